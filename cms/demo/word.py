@@ -34,6 +34,7 @@ def load() -> None:
 
 def _build_file() -> bytes:
     import docx  # noqa: PLC0415 (slow to import)
+    from docx.enum.text import WD_COLOR_INDEX  # noqa: PLC0415 (as above)
 
     word = docx.Document()
     word.sections[0].header.paragraphs[0].text = "Draft for comment"
@@ -42,6 +43,9 @@ def _build_file() -> bytes:
         word.add_heading(heading)
         for text in paragraphs:
             word.add_paragraph(text, "List Number")
+    example = word.add_paragraph("Last year, ")
+    example.add_run("Sam Example").font.highlight_color = WD_COLOR_INDEX.BLACK
+    example.add_run(" learnt the route to college in six weeks.")
     word.add_paragraph().add_run("Stages of training").bold = True
     table = word.add_table(rows=0, cols=2, style="Light Grid Accent 1")
     for row in (("Stage", "Who travels"), ("Planning", "You and your trainer"), ("Practice", ""), ("Check", "You")):

@@ -1,6 +1,7 @@
 """Save imported blocks as a draft."""
 
 from base64 import b64decode
+from copy import deepcopy
 from io import BytesIO
 from typing import Any
 
@@ -11,7 +12,7 @@ from wagtail.coreutils import find_available_slug
 from wagtail.images import get_image_model
 from wagtail.models import Page, Revision
 
-from cms.word.revision import RawBlock, is_new_picture
+from cms.word.revision import RawBlock, list_pictures
 from signpost.reserved_urls import is_reserved
 
 
@@ -47,12 +48,17 @@ def get_displaced_comments(page: Page, blocks: list[RawBlock]) -> list[Any]:
 
 
 def _store_pictures(blocks: list[RawBlock], user: Any) -> list[RawBlock]:
-    urls = dict.fromkeys(block["value"]["image"] for block in blocks if is_new_picture(block))
-    ids = {url: _store_picture(url, number, user) for number, url in enumerate(urls, 1)}
-    return [
-        block | {"value": block["value"] | {"image": ids[block["value"]["image"]]}} if is_new_picture(block) else block
-        for block in blocks
-    ]
+    blocks = deepcopy(blocks)
+    ids: dict[str, int] = {}
+    for block in blocks:
+        for picture in list_pictures(block):
+            url = picture["image"]
+            if not isinstance(url, str):
+                continue
+            if url not in ids:
+                ids[url] = _store_picture(url, len(ids) + 1, user)
+            picture["image"] = ids[url]
+    return blocks
 
 
 def _store_picture(data_url: str, number: int, user: Any) -> int:

@@ -23,7 +23,7 @@ class WordContent:
     `block_ids` are those of the draft that is being revised. Any other marked block is read as ordinary text.
     """
 
-    def __init__(self, html: str, block_ids: Collection[str] = ()) -> None:
+    def __init__(self, html: str, block_ids: Collection[str] = (), *, has_easy_read: bool = True) -> None:
         soup, notices = BeautifulSoup(html, "html.parser"), Notices()
         self.is_download = soup.find("p", class_="status") is not None
         for cover in soup.select("[data-block]:has(~ p.title)"):  # from the council's template
@@ -42,7 +42,7 @@ class WordContent:
             if block["data-block"] not in block_ids:
                 notices.add("live_block")
                 block.unwrap()
-        self.parts = list(split_into_parts(soup, notices))
+        self.parts = list(split_into_parts(soup, notices, has_easy_read=has_easy_read))
         self.notices = notices.as_list()
         self._validate()
 

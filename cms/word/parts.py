@@ -6,6 +6,7 @@ from typing import Any
 
 from bs4 import Tag
 
+from cms.word import easy_read
 from cms.word.tables import flatten_nested_tables, read_table
 from signpost.word.notices import Notices
 from signpost.word.text import get_plain_text
@@ -22,7 +23,10 @@ class Part:
     value: Any
 
 
-def split_into_parts(parent: Tag, notices: Notices) -> Iterator[Part]:
+def split_into_parts(parent: Tag, notices: Notices, *, has_easy_read: bool = True) -> Iterator[Part]:
+    """`has_easy_read` is whether the page can hold an Easy read block."""
+    for tag in parent.find_all(dir=True):  # added again when the page is shown
+        del tag["dir"]
     for tag in parent.find_all(True, recursive=False):
         if tag.has_attr("data-block"):
             yield Part(KEPT, tag["data-block"])
@@ -30,7 +34,9 @@ def split_into_parts(parent: Tag, notices: Notices) -> Iterator[Part]:
             yield _read_figure(tag)
         elif tag.name == "div" and tag.find(["h2", "table", "figure", "div"]):
             # A callout cannot hold these.
-            yield from split_into_parts(tag, notices)
+            yield from split_into_parts(tag, notices, has_easy_read=has_easy_read)
+        elif tag.name == "table" and easy_read.is_easy_read(tag):
+            yield from _split_easy_read(tag, notices, as_block=has_easy_read)
         else:
             figures = [figure.extract() for figure in tag.find_all("figure")]
             if text := get_plain_text(tag):
@@ -38,6 +44,23 @@ def split_into_parts(parent: Tag, notices: Notices) -> Iterator[Part]:
                     notices.add("moved_picture", text)
                 yield _read_text(tag, notices)
             yield from map(_read_figure, figures)
+
+
+def _split_easy_read(table: Tag, notices: Notices, *, as_block: bool) -> list[Part]:
+    """Keep each picture with its text: beside it in an Easy read block, or else just above it."""
+    parts = [Part("paragraph", f"<p>{caption.decode_contents()}</p>") for caption in table.find_all("caption")]
+    for row in table.find_all("tr"):
+        value = easy_read.read_row(row) if as_block else None
+        if value is None:
+            for cell in easy_read.get_cells(row):
+                parts += split_into_parts(cell, notices)
+            continue
+        if row.find("b"):
+            notices.add("easy_read_bold", value["text"])
+        if not parts or parts[-1].type != "easy_read":
+            parts.append(Part("easy_read", []))
+        parts[-1].value.append(value)
+    return parts
 
 
 def _read_figure(figure: Tag) -> Part:

@@ -5,32 +5,48 @@ from collections.abc import Iterable, Iterator
 
 from bs4 import BeautifulSoup
 from django.template.defaultfilters import pluralize
-from django.utils.html import format_html
-from django.utils.safestring import SafeString
+from django.utils.html import format_html, format_html_join
+from django.utils.safestring import SafeString, mark_safe
 from django.utils.text import Truncator
+from wagtail.images import get_image_model
+from wagtail.images.shortcuts import get_rendition_or_not_found
 from wagtail.models import Page
 
 from cms.downloads.presenters import get_summary_field
-from cms.word.revision import CurrentDraft, RawBlock, is_new_picture
+from cms.word.revision import CurrentDraft, RawBlock, is_new_picture, list_pictures
 from governance.documents import text_diff
 from signpost.blocks import LiveBlock
+from signpost.blocks.media import EASY_READ_RENDITION
+from signpost.exports.direction import add_directions
 
 
 def summarise(blocks: list[RawBlock]) -> str:
     counts = Counter(block["type"] for block in blocks)
     texts = "".join(block["value"] for block in blocks if block["type"] == "paragraph")
     headings = counts["heading"] + texts.count("</h3>") + texts.count("</h4>")
-    totals = {"heading": headings, "table": counts["table"], "picture": counts["image"]}
+    pictures = sum(len(list_pictures(block)) for block in blocks)
+    totals = {"heading": headings, "table": counts["table"], "picture": pictures}
     return "The text has {}, {} and {}".format(*(f"{n} {name}{pluralize(n)}" for name, n in totals.items()))
 
 
 def render_block(page: Page, block: RawBlock) -> SafeString:
+    if block["type"] == "easy_read":
+        rows = [(_get_picture_url(row["image"]), row["text"]) for row in list_pictures(block)]
+        return format_html_join("", '<p dir="auto"><img src="{}" width="120" alt=""> {}</p>', rows)
     if is_new_picture(block):
         return format_html(
             '<figure><img src="{image}" alt="{alt}"><figcaption>{caption}</figcaption></figure>', **block["value"]
         )
     definition = page.body.stream_block.child_blocks[block["type"]]
-    return format_html("{}", definition.render(definition.to_python(block["value"])))
+    html = format_html("{}", definition.render(definition.to_python(block["value"])))
+    return mark_safe(add_directions(html))  # noqa: S308 (escaped above)
+
+
+def _get_picture_url(picture: str | int | None) -> str:
+    if isinstance(picture, str):
+        return picture
+    image = get_image_model().objects.filter(pk=picture).first()
+    return get_rendition_or_not_found(image, EASY_READ_RENDITION).url if image else ""
 
 
 def compare(draft: CurrentDraft, blocks: list[RawBlock], *, summary: str) -> list[text_diff.Paragraph]:
@@ -43,7 +59,10 @@ def compare(draft: CurrentDraft, blocks: list[RawBlock], *, summary: str) -> lis
 def list_losses(draft: CurrentDraft, blocks: list[RawBlock]) -> Iterator[str]:
     """Name the draft's blocks that Word cannot express, and that the new version does not have."""
     kept = {block["id"] for block in blocks}
+    has_new_easy_read = any(block["type"] == "easy_read" and block["id"] not in draft.blocks for block in blocks)
     for key, block in draft.blocks.items():
+        if block["type"] == "easy_read" and has_new_easy_read:
+            continue
         if key in kept or _word_can_express(block):
             continue
         definition = draft.page.body.stream_block.child_blocks[block["type"]]

@@ -6,6 +6,7 @@ to Word and read back, and a block whose parts appear unchanged in the uploaded 
 
 import re
 from base64 import b64decode
+from copy import deepcopy
 from hashlib import sha1
 from typing import Any
 from urllib.parse import urljoin
@@ -77,10 +78,10 @@ class CurrentDraft:
         used = {block["id"] for block in blocks}
         unused = [block for key, block in self.blocks.items() if key not in used]
         for block in blocks:
-            same = next((each for each in unused if each | {"id": block["id"]} == block), None)
+            same = next((each for each in unused if _get_content(each) == _get_content(block)), None)
             if same and block["id"] not in self.blocks:
                 unused.remove(same)
-                block["id"] = same["id"]
+                block.update(same)
         return blocks
 
     def _append(self, blocks: list[RawBlock], part: Part) -> None:
@@ -92,19 +93,24 @@ class CurrentDraft:
             blocks.append(self.blocks[part.value] | {"id": str(uuid4())})
 
     def _index_pictures(self) -> dict[str, dict[str, Any]]:
-        """Return the image blocks' values by hash, both as first imported and as downloaded."""
+        """Return the values of image blocks and Easy read rows by hash, both as first imported and as downloaded."""
         pictures = {}
         for child in self.page.body:
             if child.block_type == "image" and child.value["image"]:
                 downloaded = [part.value["image"] for part in self._parts.get(child.id, ()) if part.type == "image"]
                 for key in (child.value["image"].file_hash, *map(_hash, downloaded)):
                     pictures[key] = self.blocks[child.id]["value"]
+            elif child.block_type == "easy_read":
+                for image in filter(None, (row["image"] for row in child.value)):
+                    pictures.setdefault(image.file_hash, {"image": image.pk})
         return pictures
 
     def _reuse_picture(self, part: Part) -> Part:
-        if part.type == "image" and (known := self._pictures.get(_hash(part.value["image"]))):
-            return Part("image", part.value | {"image": known["image"]})
-        return part
+        value = deepcopy(part.value)
+        for picture in list_pictures({"type": part.type, "value": value}):
+            if known := self._pictures.get(_hash(picture["image"])):
+                picture["image"] = known["image"]
+        return Part(part.type, value)
 
     def _get_links(self) -> dict[str, str]:
         """Map links as they come back from Word to the draft's own, which follow a page when it moves."""
@@ -115,8 +121,20 @@ class CurrentDraft:
         return links
 
 
+def list_pictures(block: RawBlock) -> list[dict[str, Any]]:
+    """Return the block's values that have an "image", which is an ID or a new picture's data URL."""
+    if block["type"] == "easy_read":
+        # Wagtail wraps each row with an ID when it saves the list.
+        return [row.get("value", row) for row in block["value"]]
+    return [block["value"]] if block["type"] == "image" else []
+
+
 def is_new_picture(block: RawBlock) -> bool:
-    return block["type"] == "image" and isinstance(block["value"]["image"], str)
+    return any(isinstance(picture["image"], str) for picture in list_pictures(block))
+
+
+def _get_content(block: RawBlock) -> tuple[str, Any]:
+    return block["type"], list_pictures(block) or block["value"]
 
 
 def strip_number(text: str) -> str:

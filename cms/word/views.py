@@ -51,7 +51,8 @@ class WordImportView(ImportView):
         return {"html": form.document.html, "notices": form.document.notices}
 
     def get_options_form(self, data: Any) -> ChoicesForm:
-        content = WordContent(self.details["html"], self.draft.marked_ids)
+        has_easy_read = "easy_read" in self.page.body.stream_block.child_blocks
+        content = WordContent(self.details["html"], self.draft.marked_ids, has_easy_read=has_easy_read)
         return ChoicesForm(data, content=content, draft=self.draft, file_name=self.details["file_name"])
 
     def get_preview_key(self, options: Any) -> str:

@@ -10,7 +10,7 @@ from governance.models import Pin
 
 WHOLE_DRAFT = 0
 # Snapshot HTML is sanitised, so a heading never has attributes.
-_HEADING = re.compile(r"<h([23])>(.*?)</h\1>", re.DOTALL)
+_HEADING = re.compile(r'<h([23])(?: dir="rtl")?>(.*?)</h\1>', re.DOTALL)
 _CONTAINER = re.compile(r"<(/?)(?:aside|blockquote|details|div|figure|ol|section|table|ul)\b")
 
 

@@ -20,6 +20,7 @@ from governance.files import storage
 from governance.models import Pin, PinnedFile
 from governance.models.redaction.reader import is_file_withheld, stored_value
 from signpost.blocks.stream import MIN_HEADINGS_FOR_CONTENTS, Heading
+from signpost.exports.direction import add_directions
 
 EXTENSIONS = {"image/png": "png", "image/jpeg": "jpg"}
 
@@ -27,7 +28,7 @@ _IMG = re.compile(r"<img\b[^>]*>")
 _DATA_URL = re.compile(r"data:(image/png|image/jpeg);base64,(.+)")
 _PLACEHOLDER = re.compile(r'<span data-image="([0-9a-f]{64})" class="([^"]*)">(?:Image: )?(.*?)</span>', re.DOTALL)
 _TABLE = re.compile(r'(<div class="scrolls"[^>]*>\s*)?<table>.*?</table>', re.DOTALL)
-_HEADING = re.compile(r"<h2>(.*?)</h2>", re.DOTALL)
+_HEADING = re.compile(r'<h2( dir="rtl")?>(.*?)</h2>', re.DOTALL)
 
 
 def data_url(media_type: str, data: bytes) -> str:
@@ -60,7 +61,8 @@ def insert_images(markup: str, sources: dict[str, str]) -> SafeString:
             return "This image is not available."
         return format_html('<img src="{}" class="{}" alt="{}">', sources[match[1]], match[2], html.unescape(match[3]))
 
-    return mark_safe(_PLACEHOLDER.sub(insert, _wrap_tables(markup)))  # noqa: S308 (sanitised before it was stored)
+    markup = _PLACEHOLDER.sub(insert, _wrap_tables(markup))
+    return mark_safe(add_directions(markup))  # noqa: S308 (sanitised before it was stored)
 
 
 def _wrap_tables(markup: str) -> str:
@@ -103,8 +105,8 @@ def with_contents(markup: str) -> tuple[SafeString, list[Heading]]:
     entries: list[Heading] = []
 
     def add_anchor(match: re.Match[str]) -> str:
-        entries.append(Heading(html.unescape(strip_tags(match[1])), f"section-{len(entries) + 1}"))
-        return f'<h2 id="{entries[-1].anchor}">{match[1]}</h2>'
+        entries.append(Heading(html.unescape(strip_tags(match[2])), f"section-{len(entries) + 1}"))
+        return f'<h2 id="{entries[-1].anchor}"{match[1] or ""}>{match[2]}</h2>'
 
     if len(_HEADING.findall(markup)) >= MIN_HEADINGS_FOR_CONTENTS:
         markup = _HEADING.sub(add_anchor, markup)

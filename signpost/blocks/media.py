@@ -14,6 +14,7 @@ from signpost.blocks.choosers import ReadableDocumentBlock, ReadableImageBlock
 # A phone, the text column, and the text column on a high-density screen.
 IMAGE_RENDITIONS = [f"width-{width}|format-webp" for width in (480, 800, 1600)]
 EASY_READ_RENDITION = "max-480x480|format-webp"
+MAX_EASY_READ_LENGTH = 200
 MAX_WEBP_SIDE = 16_383
 
 YOUTUBE_HOSTS = {"youtube.com", "m.youtube.com", "youtube-nocookie.com", "youtu.be"}
@@ -46,7 +47,7 @@ class ImageBlock(blocks.StructBlock):
 
 class EasyReadRowBlock(blocks.StructBlock):
     image = ReadableImageBlock(label="Picture", help_text="Choose a picture that shows what the sentence says.")
-    text = blocks.CharBlock(label="Sentence", max_length=200, help_text="One idea, in everyday words.")
+    text = blocks.CharBlock(label="Sentence", max_length=MAX_EASY_READ_LENGTH, help_text="One idea, in everyday words.")
 
     class Meta:
         label = "Picture and sentence"

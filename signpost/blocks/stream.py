@@ -15,6 +15,7 @@ from wagtail import blocks
 
 from signpost.blocks import media, tables, text
 from signpost.blocks.rich_text import split_at_headings
+from signpost.exports.direction import add_directions
 
 MIN_HEADINGS_FOR_CONTENTS = 3
 _SUBHEADING = re.compile(r'<h3(?: data-block-key="[^"]*")?>(.*?)</h3>', re.DOTALL)
@@ -97,4 +98,4 @@ class ContentStreamBlock(blocks.StreamBlock):
             else _SUBHEADING.sub(add_anchor, child.render(context))
             for position, child in enumerate(value)
         ]
-        return mark_safe("\n".join(parts))  # noqa: S308 (each block escapes its own text)
+        return mark_safe(add_directions("\n".join(parts)))  # noqa: S308 (each block escapes its own text)

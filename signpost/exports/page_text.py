@@ -6,6 +6,7 @@ from bs4 import BeautifulSoup, Tag
 from django.conf import settings
 from django.utils.text import slugify
 
+from signpost.exports.direction import add_directions
 from signpost.exports.outline import CONTROL_ATTRIBUTE, GENERATED, PinnedText
 
 # "4. ", "4.2 ", "A.1 " or a subparagraph's "(a) ", but not the start of "2.5 million".
@@ -17,13 +18,13 @@ PARAGRAPH_NUMBER = re.compile(
 
 def prepare_text(html: str) -> PinnedText:
     """Return the text with working links, open accordions and hanging paragraph numbers."""
-    soup = BeautifulSoup(html, "html.parser")
+    soup = BeautifulSoup(add_directions(html), "html.parser")
     _resolve_links(soup)
     for section in soup.find_all("details"):
         section["open"] = ""
     for block in soup.find_all("div", class_="live-block", recursive=False):
         block[CONTROL_ATTRIBUTE] = GENERATED
-    for paragraph in soup.find_all("p", recursive=False):
+    for paragraph in soup.find_all("p", dir=False, recursive=False):
         _mark_number(paragraph)
     return PinnedText(str(soup))
 

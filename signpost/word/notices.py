@@ -32,11 +32,18 @@ MESSAGES = {
     "long_heading": "Paragraphs of text that had a heading style are shown as ordinary text",
     "deep_heading": "Headings below the third level are shown at the third level",
     "link": "Links to a place in the document, or to a file on a computer, are shown as ordinary text",
+    "status_colour": "Colours that tables used in place of words are written as words, such as Red",
+    "table_colour": "Red, amber or green shading behind words was removed from tables. "
+    "If it shows a status, say that in words",
+    "picture_bullet": "Bullets that are pictures are shown as plain bullets. "
+    "If they were ticks or crosses, say that in words",
+    "crossed_out": "Crossed-out words are kept, and can still be read. To remove them, delete them in Word",
     "colour": "Colours, highlighting and underlining were removed. If a colour has a meaning, say it in words",
     "symbol": "Some symbols could not be read and were left out",
     "unknown": "Some content of an unknown kind was left out. Check the text against Word",
     "nested_table": "Tables inside other tables are shown as one line for each row",
     "moved_picture": "Pictures inside tables or lists were moved to just after them",
+    "easy_read_bold": "Easy Read sentences lost their bold type",
     "heading_link": "Links in main headings were removed",
     "live_block": "The file has live data, documents or videos. Any that do not match a block in this draft "
     "become ordinary text, which will not update",

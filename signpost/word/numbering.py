@@ -4,6 +4,7 @@ import re
 from collections import defaultdict
 from dataclasses import dataclass
 
+from signpost.word.appearance.symbols import read_mark
 from signpost.word.elements import Element, find, find_all, get_text, get_value, is_on, w
 from signpost.word.notices import Notices
 from signpost.word.styles import Styles
@@ -19,7 +20,7 @@ _WORDS = {
 
 @dataclass(frozen=True, slots=True)
 class Label:
-    """A paragraph's bullet or number. `text` includes a space after the number."""
+    """A paragraph's bullet or number. `text` is the number, or a bullet such as a tick, and a space."""
 
     level: int
     text: str = ""
@@ -37,6 +38,8 @@ class _Level:
     restart_above: int
     is_legal: bool
     style: str | None
+    font: str | None
+    picture: str | None
 
 
 class Numbering:
@@ -49,6 +52,7 @@ class Numbering:
         self._levels: dict[str, dict[int, _Level]] = {}
         self._counts: dict[Element, dict[int, int]] = defaultdict(dict)
         self._used: set[tuple[str, int]] = set()
+        self._pictures: set[str] = set()
 
     def count(self, paragraph: Element) -> Label | None:
         """Count the paragraph and return its label. Call it once for each paragraph, in order."""
@@ -64,7 +68,7 @@ class Numbering:
             return None
         self._advance(list_id, index, counts)
         if levels[index].format == "bullet":
-            return Label(index, is_bullet=True) if levels[index].template.strip() else None
+            return self._get_bullet(paragraph, index, levels[index])
 
         def fill(match: re.Match[str]) -> str:
             other = int(match[1]) - 1
@@ -77,6 +81,16 @@ class Numbering:
             return str(counts[other]) if text is None else text
 
         return Label(index, re.sub(r"%([1-9])", fill, levels[index].template).lstrip())
+
+    def _get_bullet(self, paragraph: Element, index: int, level: _Level) -> Label | None:
+        bullet = level.template.strip()
+        if not bullet:
+            return None
+        if level.picture and level.picture not in self._pictures:
+            self._pictures.add(level.picture)
+            self._notices.add("picture_bullet", get_text(paragraph))
+        mark = read_mark(bullet, level.font)
+        return Label(index, f"{mark} " if mark else "", is_bullet=True)
 
     def _advance(self, list_id: str, index: int, counts: dict[int, int]) -> None:
         for other, level in self._levels[list_id].items():
@@ -123,6 +137,8 @@ def _read_levels(definition: Element, instance: Element) -> dict[int, _Level]:
             restart_above=int(get_value(level, "w:lvlRestart") or index),
             is_legal=is_on(get_value(level, "w:isLgl")),
             style=get_value(level, "w:pStyle"),
+            font=find(level, "w:rPr/w:rFonts/@w:ascii"),
+            picture=get_value(level, "w:lvlPicBulletId"),
         )
     return levels
 

@@ -6,6 +6,8 @@ Mammoth looks only at a paragraph's own style and a run's own formatting, not at
 import re
 from collections import defaultdict
 
+from signpost.exports.direction import RIGHT_TO_LEFT_LETTER, RIGHT_TO_LEFT_MARK, is_right_to_left
+from signpost.word.appearance.symbols import convert_symbols
 from signpost.word.elements import (
     Element,
     find_all,
@@ -15,7 +17,6 @@ from signpost.word.elements import (
     make,
     make_text,
     remove_all,
-    replace,
     w,
 )
 from signpost.word.notes import NOTES_HEADING
@@ -35,7 +36,7 @@ _ROLES_BY_STYLE = {
 # These have a meaning only in a file that Signpost wrote.
 _DOWNLOAD_ROLES = {"summary": "summary", "document status": "status"}
 _BOXES = {"quote": "blockquote > ", "callout": "div.callout > "}
-_FORMATTING = ("b", "i", "strike", "dstrike", "vertAlign")
+_CLAUSE_ENDINGS = (":", ":-", ",", "—", "\N{EN DASH}", " and", " or")
 
 STYLE_MAP = "\n".join(
     [
@@ -83,6 +84,7 @@ class ParagraphWriter:
             if label and label.text and not role.startswith("ol") and (has_text or _shows_lone_number(paragraph)):
                 is_bold = has_text and not find_all(paragraph, ".//w:r[normalize-space(w:t)][not(w:rPr/w:b)]")
                 paragraph.insert(0, make("r", make("rPr", *([make("b")] if is_bold else [])), make_text(label.text)))
+            self._keep_direction(paragraph)
             if not role.startswith(("ul", "ol")) and (has_text or find_all(paragraph, ".//w:bookmarkStart")):
                 self.open_lists.clear()
             if (self.is_download or not self.open_lists) and not find_all(paragraph, "*[not(self::w:pPr)]"):
@@ -95,11 +97,25 @@ class ParagraphWriter:
     def _get_heading_level(self, paragraph: Element) -> int | None:
         name = self.styles.get_name(paragraph)
         built_in = re.fullmatch(r"heading ([1-9])", name)
-        outline = self.styles.get_paragraph_value(paragraph, "w:pPr/w:outlineLvl") or _guess_outline_level(name)
+        outline = self.styles.get_paragraph_value(paragraph, "w:pPr/w:outlineLvl") or self._guess_level(paragraph)
         level = int(built_in[1]) if built_in else int(outline) + 1
         if not 1 <= level <= 9 or name in self.roles or find_all(paragraph, "ancestor::w:tc"):
             return None
         return level if get_text(paragraph) else None
+
+    def _guess_level(self, paragraph: Element) -> int:
+        """A style's name is weak evidence, so the paragraph must not read as a sentence. Level 9 is body text."""
+        name = self.styles.get_name(paragraph)
+        level = _guess_outline_level(name)
+        label = self.labels.get(paragraph)
+        if level == 9 or label is None or name.startswith("heading "):
+            return level
+        text = get_text(paragraph)
+        is_main_heading = label.level == 0 and self._is_bold(paragraph)
+        if _is_sentence(text) and not is_main_heading:
+            self.notices.add("long_heading", text)
+            return 9
+        return max(level, label.level)
 
     def _demote_body_text(self) -> None:
         """Report templates often number their ordinary paragraphs with a heading style."""
@@ -109,7 +125,7 @@ class ParagraphWriter:
                 by_style[self.styles.get_id(paragraph), level, self._is_bold(paragraph)].append(paragraph)
         for (_, _, is_bold), paragraphs in by_style.items():
             texts = [get_text(each) for each in paragraphs]
-            sentences = sum(text.endswith((".", ";")) and len(text.split()) > 3 for text in texts)
+            sentences = sum(map(_is_sentence, texts))
             for paragraph, text in zip(paragraphs, texts, strict=True):
                 is_body_style = self.labels.get(paragraph) and not is_bold and sentences * 2 >= len(texts)
                 if is_body_style or len(text) > MAX_HEADING_LENGTH:
@@ -147,14 +163,28 @@ class ParagraphWriter:
         self.open_lists[level] = count if is_ordered else 0
         return f"{'ol' if is_ordered else 'ul'}{min(len(self.open_lists) - 1, _MAX_DEPTH)}"
 
+    def _keep_direction(self, paragraph: Element) -> None:
+        """Mark a right-to-left paragraph that has too many English words to be recognised from its text."""
+        if is_on(self.styles.get_paragraph_value(paragraph, "w:pPr/w:bidi")):
+            text = get_text(paragraph)
+            if RIGHT_TO_LEFT_LETTER.search(text) and not is_right_to_left(text):
+                paragraph.insert(0, make("r", make_text(RIGHT_TO_LEFT_MARK)))
+
     def _write_runs(self, paragraph: Element, style: str | None) -> None:
+        # In a download, a style's capitals come from the council's template, and are not an edit.
+        own_style = None if self.is_download else self.styles.get_id(paragraph)
         for run in find_all(paragraph, ".//w:r"):
-            values = self.styles.get_run_values(run, style, *_FORMATTING)
-            values["strike"] = "1" if is_on(values["dstrike"]) else values["strike"]
-            properties = [make(name) for name in ("b", "i", "strike") if is_on(values[name])]
+            values = self.styles.get_run_values(run, style, "b", "i", "vertAlign")
+            values |= self.styles.get_run_values(run, own_style, "strike", "dstrike", "caps", "smallCaps")
+            properties = [make(name) for name in ("b", "i") if is_on(values[name])]
+            if is_on(values["strike"]) or is_on(values["dstrike"]):
+                properties.append(make("strike"))
             if alignment := values["vertAlign"]:
                 properties.append(make("vertAlign", val=alignment))
-            _convert_symbols(run)
+            convert_symbols(run, self.styles.get_run_element(run, own_style, "w:rPr/w:rFonts/@w:ascii"), self.notices)
+            if is_on(values["caps"]) or is_on(values["smallCaps"]):
+                for text in find_all(run, "w:t[text()]"):
+                    text.text = text.text.upper()
             remove_all(run, "w:rPr")
             if properties:
                 run.insert(0, make("rPr", *properties))
@@ -173,8 +203,9 @@ def _shows_lone_number(paragraph: Element) -> bool:
     return bool(find_all(paragraph, "self::*[parent::w:tc or .//w:bookmarkStart][not(w:pPr/w:rPr/w:vanish)]"))
 
 
-def _convert_symbols(run: Element) -> None:
-    """Mark text in a symbol font, in which “ü” is a tick, so that mammoth translates it."""
-    for font in find_all(run, "w:rPr/w:rFonts/@w:ascii[. = 'Symbol' or contains(., 'dings')]"):
-        for text in run.findall(w("t")):
-            replace(text, *(make("sym", font=font, char=f"{ord(each):04X}") for each in text.text or ""))
+def _is_sentence(text: str) -> bool:
+    """Return whether the text reads as a sentence, or a clause of one, and not as a heading."""
+    words = len(text.split())
+    if text.endswith(_CLAUSE_ENDINGS):
+        return words > 2
+    return text.rstrip('”’")').endswith((".", ";")) and words > 3

@@ -10,12 +10,14 @@ from django.utils.html import format_html
 from lxml import etree
 
 from signpost.errors import error_codes
+from signpost.exports.direction import add_directions
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import LimitError
 from signpost.word import tables
 from signpost.word.appearance.concealed import read_page
 from signpost.word.appearance.legibility import Page
+from signpost.word.appearance.statuses import name_statuses
 from signpost.word.drawings import DrawingReader
 from signpost.word.elements import Element, find_all, get_text, get_value, replace
 from signpost.word.notes import append_notes
@@ -138,13 +140,14 @@ def _read(package: Package) -> WordDocument:
     labels = {each: numbering.count(each) for each in (*main_text, *find_all(body, ".//w:txbxContent//w:p"))}
 
     _unwrap_content_controls(body, placeholders)
+    name_statuses(body, page.palette, notices)
     DrawingReader(package, placeholders, notices).replace_all(body)
     tables.unwrap_boxes(body, placeholders)
     ParagraphWriter(body, labels, styles, notices).write_all()
     tables.prepare_tables(body, styles)
 
     soup = tidy(placeholders.fill(trim_spaces(_convert(package, notices))), notices)
-    return WordDocument(str(soup), notices.as_list())
+    return WordDocument(add_directions(str(soup)), notices.as_list())
 
 
 def _name_page_design(body: Element, margins: list[Element], notices: Notices) -> None:
@@ -177,5 +180,5 @@ def _convert(package: Package, notices: Notices) -> str:
     result = mammoth.convert_to_html(file, style_map=STYLE_MAP, include_default_style_map=False)
     for each in result.messages:
         if "was ignored" in each.message:
-            notices.add("symbol" if "w:sym" in each.message else "unknown")
+            notices.add("unknown")
     return str(result.value)

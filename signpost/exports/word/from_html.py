@@ -10,6 +10,7 @@ from docx.document import Document as WordFile
 from docx.oxml.ns import qn
 from docx.shared import Pt, Twips
 
+from signpost.exports.direction import is_right_to_left
 from signpost.exports.outline import CONTROL_ATTRIBUTE
 from signpost.exports.page_text import PARAGRAPH_NUMBER
 from signpost.exports.word.elements import Element, make, make_content_control
@@ -131,6 +132,8 @@ class BodyWriter:
             first.text = first.text.replace(" ", "\t", 1)
         self._last_style = style
         paragraph = make("p", make("pPr", make("pStyle", val=self.styles.get_id(style))))
+        if is_right_to_left("".join(span.text for span in spans)):
+            paragraph.pPr.append(make("bidi"))
         self.runs.write(paragraph, spans, context.width)
         return paragraph
 

@@ -3,7 +3,7 @@
 import re
 from base64 import b64decode
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from io import BytesIO
 from itertools import groupby
 from urllib.parse import quote
@@ -15,6 +15,7 @@ from docx.opc.constants import RELATIONSHIP_TYPE
 from docx.oxml.ns import qn
 from docx.shared import Cm, Twips
 
+from signpost.exports.direction import RIGHT_TO_LEFT_LETTER, is_right_to_left
 from signpost.exports.word.elements import Element, make
 from signpost.exports.word.styles import Styles
 
@@ -24,6 +25,7 @@ _TWIPS_PER_PIXEL = 15
 _PIXELS = {"indicator-chart": 320, "easy-read": 160}
 _EMBEDDED = re.compile(r"data:image/(?:png|jpeg|gif);base64,")
 _LINK = re.compile(r"https?://|mailto:|tel:|sms:|/|#.", re.IGNORECASE)
+_ENGLISH = re.compile(r"([A-Za-z](?:[ -~]*[A-Za-z0-9])?)")
 # In the order that Word's schema requires.
 _SWITCHES = {"b": {"b", "strong", "summary"}, "i": {"i", "em"}, "strike": {"s", "del"}}
 
@@ -69,12 +71,23 @@ def _flatten(nodes: Iterable[PageElement], tags: frozenset[str], href: str) -> I
             yield Span(f"[Image: {node.get('alt') or 'not included'}]", tags, href)
 
 
+def _split_by_direction(spans: list[Span]) -> Iterator[Span]:
+    """Word needs English words in runs of their own within right-to-left text."""
+    for span in spans:
+        if RIGHT_TO_LEFT_LETTER.search(span.text):
+            yield from (replace(span, text=text) for text in _ENGLISH.split(span.text) if text)
+        else:
+            yield span
+
+
 class RunWriter:
     def __init__(self, document: WordFile, styles: Styles) -> None:
         self.part, self.styles = document.part, styles
 
     def write(self, paragraph: Element, spans: list[Span], width: int) -> None:
-        for href, group in groupby(spans, key=lambda span: span.href if _LINK.match(span.href) else ""):
+        for href, group in groupby(
+            _split_by_direction(spans), key=lambda span: span.href if _LINK.match(span.href) else ""
+        ):
             runs = [self._make_run(span, width, is_link=bool(href)) for span in group]
             paragraph.extend([self._make_link(href, runs)] if href else runs)
 
@@ -94,6 +107,8 @@ class RunWriter:
             properties.insert(0, make("rStyle", val=self.styles.get_id("Hyperlink" if is_link else "HTML Code")))
         if span.tags & {"sup", "sub"}:
             properties.append(make("vertAlign", val="superscript" if "sup" in span.tags else "subscript"))
+        if is_right_to_left(span.text):
+            properties.append(make("rtl"))
         run = make("r", make("rPr", *properties)) if properties else make("r")
         for text in filter(None, re.split(r"([\t\n])", span.text)):
             if text in "\t\n":

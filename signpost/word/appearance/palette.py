@@ -66,7 +66,7 @@ class Palette:
         prefix = theme_attribute.removesuffix("Color")
         for change, towards in (("Tint", WHITE), ("Shade", BLACK)):
             if kept := element.get(w(prefix + change)):
-                colour = mix(towards, colour, int(kept, 16) / 255)
+                colour = mix(towards, colour, int(kept[:2], 16) / 255)
         return colour
 
 
