@@ -25,6 +25,8 @@ PARTS = (
 THEME_COLOURS = {0: WHITE, 1: BLACK}
 # Higher indexes mean "automatic".
 PALETTE_SIZE = 64
+MIN_CONTRAST = 1.25
+MIN_CONTRAST_WITH_BLACK = 1.5
 BLANK_NUMBER_FORMAT = ";;;"
 
 
@@ -96,7 +98,10 @@ def _is_invisible(cell: Any) -> bool:
     elif pattern:
         return False
     text = _read_colour(cell.font.color)
-    return text is not None and background is not None and contrast_ratio(text, background) < 1.25
+    if text is None or background is None:
+        return False
+    minimum = MIN_CONTRAST_WITH_BLACK if BLACK in (text, background) else MIN_CONTRAST
+    return contrast_ratio(text, background) < minimum
 
 
 def _read_colour(colour: Any) -> str | None:

@@ -24,7 +24,7 @@ class DraftAttachmentsMixin(HiddenContentMixin):
     """For a form whose action takes a snapshot of a draft, after which its attachments cannot be changed."""
 
     hidden_content_advice = (
-        "Replace each file with a clean copy under Documents, or tick the box if its readers may see all of it."
+        "Replace each file with a clean copy in the document library, or tick the box if its readers may see all of it."
     )
 
     def ask_about_attachments(self, edition: Edition) -> None:

@@ -9,8 +9,6 @@ from django.utils import timezone
 from wagtail.documents.models import Document
 
 from governance.admin.conditions.forms import SendChangesForm
-from governance.admin.consultations.circulation_forms import NewCirculationForm
-from governance.admin.consultations.forms import NewConsultationForm
 from governance.admin.forms.decisions import MakePublicForm, ResubmitForm
 from governance.admin.forms.meeting_actions import PublishForm, SubmitPrivatelyForm
 from governance.admin.views.actions.registry import ACTIONS
@@ -82,12 +80,17 @@ def test_draft_is_submitted_only_with_the_tick(cast, edition, lead):
     assert edition.pins.exists()
 
 
-@pytest.mark.parametrize("form_class", [NewConsultationForm, NewCirculationForm])
-def test_sharing_a_draft_needs_the_tick(cast, edition, rf, form_class):
-    request = rf.post("/")
-    request.user = cast.lead.user
+@pytest.mark.parametrize("url", ["/admin/consultations/new/", "/admin/circulations/new/"])
+def test_draft_is_shared_only_with_the_tick(edition, lead, url):
+    today = timezone.localdate()
+    data = {"edition": edition.pk, "title": "Plan", "introduction": "Tell us.", "reviewers": "Sam"}
+    data |= {"opens_on": today, "closes_on": today + timedelta(days=7)}
 
-    assert form_class({"edition": edition.pk}, about=Consultation(), request=request).has_error(TICK, "required")
+    page = lead.post(url, data).text
+    assert not Consultation.objects.exists()
+
+    lead.post(url, data | tick(page))
+    assert Consultation.objects.exists()
 
 
 def test_every_other_way_to_lock_or_release_a_version_needs_the_tick(cast, edition):

@@ -5,10 +5,17 @@ from pathlib import Path
 from bs4 import BeautifulSoup
 
 from signpost.hidden_content.forms import TICK
+from tests.databases import ROOT
+
+FOLDERS = {
+    ".docx": "tests/signpost/word/cases",
+    ".pdf": "tests/governance/packs/cases",
+    ".xlsx": "tests/signpost/hidden_content/cases",
+}
 
 
 def read_case(name: str) -> bytes:
-    return (Path(__file__).parent / "data" / name).read_bytes()
+    return (ROOT / FOLDERS[Path(name).suffix] / name).read_bytes()
 
 
 def tick(html: str | bytes) -> dict[str, str]:

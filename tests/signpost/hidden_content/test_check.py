@@ -54,6 +54,8 @@ def save_pdf(writer):
         ("extra-sheet.xlsx", "contains the hidden sheet “Pupils”"),
         ("sticky-note.pdf", "contains comments (page 1)"),
         ("layer-off.pdf", "contains the hidden layer “Working notes”"),
+        ("blacked-out.docx", "contains blacked-out text"),
+        ("covered-picture.docx", "contains a shape covering part of a picture"),
     ],
 )
 def test_hidden_content_is_named(name, problem):
@@ -79,7 +81,7 @@ def test_workbook_names_each_hiding_place():
     sheet["A1"].comment = Comment("Ask the family", "Officer")
     sheet.row_dimensions[2].hidden = True
     sheet.column_dimensions.group("B", "C", hidden=True)
-    sheet["A3"].fill = PatternFill("solid", fgColor=Color(theme=1, tint=0.05))
+    sheet["A3"].fill = PatternFill("solid", fgColor=Color(theme=1, tint=0.15))
     sheet["D3"].font = Font(color="FFFFFF")
     sheet["E3"].number_format = ";;;"
 
