@@ -14,6 +14,7 @@ from wagtail.contrib.redirects.models import Redirect
 from wagtail.log_actions import log
 
 from cms.redirects.forms import RedirectForm, UploadForm
+from cms.redirects.matching import RedirectMap
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.import_view import ImportResult, ImportView
 from signpost.inputs.limits import MAX_REDIRECT_ROWS
@@ -39,11 +40,13 @@ class RedirectsImportView(ImportView):
         redirects: dict[str, Redirect] = {}
         rows, table = self._read_rows(file)
         positions = [table.positions["from"], table.positions["to"]]
+        others = RedirectMap(Redirect.objects.all())
         for row in rows:
             old, new = map(row.get_address, positions)
-            form = RedirectForm({"old_path": old, "redirect_link": new, "is_permanent": True})
+            form = RedirectForm({"old_path": old, "redirect_link": new, "is_permanent": True}, others=others)
             if form.is_valid() and form.instance.old_path not in redirects:
                 redirects[form.instance.old_path] = form.instance
+                others.add(form.instance.old_path, form.instance.redirect_link)
             else:
                 reason = next((errors[0] for errors in form.errors.values()), "An earlier row has the same old URL.")
                 self.warnings.append(f"Row {row.number} (“{old}” to “{new}”) is skipped. {reason}")

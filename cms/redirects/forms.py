@@ -10,6 +10,11 @@ from django.utils.encoding import iri_to_uri
 from wagtail.contrib.redirects import forms as wagtail_forms
 from wagtail.contrib.redirects.models import Redirect
 
+from cms.redirects.matching import RedirectMap
+
+# As in a web server's rules: /old/*, /old/(.+), /old/[0-9]+, /old/\d+, /old$, /old/:slug and /old/{id}.
+WILDCARD = re.compile(r"\*|\(\.\+|\]\+|\\[dw]\+|\$$|/:[a-z]|\{[a-z_]+\}")
+
 
 class PathOrUrlField(forms.CharField):
     def validate(self, value: str) -> None:
@@ -36,9 +41,16 @@ class RedirectForm(wagtail_forms.RedirectForm):
         # Without redirect_link, whose model field rejects a path.
         fields = ("old_path", "site", "is_permanent", "redirect_page")
 
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, others: RedirectMap | None = None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        self.others = others
         self.initial["redirect_link"] = self.instance.redirect_link
+
+    def clean_old_path(self) -> str:
+        old_path: str = self.cleaned_data["old_path"]
+        if WILDCARD.search(old_path):
+            raise forms.ValidationError("Wildcards such as * do not work. Add a redirect for each old URL.", "wildcard")
+        return old_path
 
     def clean_redirect_link(self) -> str:
         link: str = self.cleaned_data["redirect_link"]
@@ -47,8 +59,18 @@ class RedirectForm(wagtail_forms.RedirectForm):
         old_path = Redirect.normalise_path(self.cleaned_data.get("old_path", ""))
         if link.startswith(("/", f"{settings.SITE_URL}/")) and Redirect.normalise_path(link) == old_path:
             raise forms.ValidationError("The old and new URLs are the same, so no redirect is needed.", "same_url")
+        if link and "old_path" in self.cleaned_data:
+            self._validate_no_loop(old_path, link)
         self.instance.redirect_link = link
         return link
+
+    def _validate_no_loop(self, old_path: str, link: str) -> None:
+        others = self.others or RedirectMap(Redirect.objects.exclude(pk=self.instance.pk))
+        if loop := others.find_loop(old_path, link):
+            raise forms.ValidationError(
+                f"This would send visitors round in a loop: {' to '.join(loop)}. Change or delete one of these redirects.",
+                "loop",
+            )
 
 
 class UploadForm(forms.Form):

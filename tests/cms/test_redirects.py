@@ -49,6 +49,10 @@ def test_a_useless_destination_is_rejected(link, code):
         ("/local-offer/services/123", "/local-offer/services/123/?a=1"),
         ("/media/7/Café guide.pdf", "/media/7/Caf%C3%A9%20guide.pdf"),
         ("/find.php?q=short+breaks", "/find.php?q=short%20breaks"),
+        ("https://old.example.org/pages/children%27s-services.aspx", "/pages/children%27s-services.aspx"),
+        ("/files/Education%2C%20health%20and%20care.pdf", "/files/education,%20health%20and%20care.pdf"),
+        ("/a%2Fb/Q%26A (1%29%3F?id=1%2c2", "/a%2Fb/Q&A%20(1)%3F?id=1,2"),
+        ("/caf%E9", "/caf%E9"),
         ("/view.do;part=2", "/view.do;part=2"),
         ("/?page_id=12", "/?page_id=12"),
     ],
@@ -115,3 +119,27 @@ def test_a_workbook_gives_its_links_and_not_its_hidden_rows():
     assert page.context["preview"].rows == ["/a to https://example.org/", "/c to https://example.org/"]
     assert "left out: 3." in page.text
     assert editor.post(IMPORT, {"file": SimpleUploadedFile("old.csv", b"From,To")}).status_code == 422
+
+
+@pytest.mark.parametrize("old", ["/directory/*", "/view?id=*", "/news/(.+)", "/news/:slug"])
+def test_a_wildcard_is_rejected(old):
+    assert RedirectForm({"old_path": old, "redirect_link": "/new/"}).has_error("old_path", "wildcard")
+
+
+def test_a_loop_through_stored_redirects_is_rejected(settings):
+    Redirect.add_redirect("/b", f"{settings.SITE_URL}/C/?from=b#top")
+    last = Redirect.add_redirect("/c", "/a%27s")
+
+    assert RedirectForm({"old_path": "/a's", "redirect_link": "/b/"}).has_error("redirect_link", "loop")
+    assert RedirectForm({"old_path": "/a's?id=1", "redirect_link": "/b/"}).is_valid()
+    assert RedirectForm({"old_path": "/a's", "redirect_link": "https://other.example.org/b"}).is_valid()
+    assert RedirectForm({"old_path": "/a's", "redirect_link": "/c"}, instance=last).is_valid()
+
+
+def test_import_skips_the_row_that_closes_a_loop():
+    file = SimpleUploadedFile("old.csv", b"From,To\n/short-breaks-old,/respite\n/respite,/short-breaks-old")
+
+    page = signed_in("Editor").post(IMPORT, {"file": file})
+
+    assert page.context["preview"].rows == ["/short-breaks-old to /respite"]
+    assert "loop" in page.context["view"].warnings[0]
