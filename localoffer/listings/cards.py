@@ -74,6 +74,7 @@ def build_card(service: Service, *, on: date) -> Mapping[str, str]:
     }
     if school := present_school(service):
         fields |= {"school_type": school.type_name, "specialism": school.specialism}
+        fields["right_to_request"] = school.right_to_request
     return {name: str(text) for name, text in fields.items() if text}
 
 

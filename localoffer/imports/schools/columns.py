@@ -18,7 +18,7 @@ COLUMNS = (
     *REQUIRED, *EXPECTED, *NEEDS[1:], "LA", "EstablishmentNumber", "TypeOfEstablishment (code)",
     "EstablishmentStatus (code)", "PhaseOfEducation", "Gender", "PlacesPRU", "ResourcedProvisionOnRoll", "SenUnitOnRoll",
     "Locality", "Address3", "Town", "Easting", "Northing", "SchoolWebsite", "TelephoneNum", "GSSLACode",
-    "DistrictAdministrative (code)", "LastChangedDate",
+    "DistrictAdministrative (code)", "LastChangedDate", "Section41Approved",
 )  # fmt: skip
 LINK_COLUMNS = ("URN", "LinkURN", "LinkType")
 

@@ -33,6 +33,7 @@ BASES = {
 # BESD is the former code for SEMH.
 NEED_CODES = {code.upper(): code for code in SchoolNeed.values} | {"BESD": SchoolNeed.SEMH.value}
 BLANK = ("", "notapplicable", "notrecorded", "na", "null")
+SECTION_41 = {"approved": True, "notapproved": False}
 NO_AGE_LIMIT = 99
 
 
@@ -100,8 +101,17 @@ def _read_facts(row: Row, ages: Values) -> Values:
         facts["phase"] = phase.value
     if "SEN1" in row.value:
         facts["needs"] = _read_needs(row)
+    if "Section41Approved" in row.value:
+        facts["is_section_41_approved"] = _read_section_41(row)
     is_specialist = facts["type"] in (SchoolType.SPECIAL, SchoolType.ALTERNATIVE_PROVISION)
     return facts | _read_places(row, is_specialist=is_specialist or code == columns.SPECIALIST_COLLEGE)
+
+
+def _read_section_41(row: Row) -> bool | None:
+    stated = heading_key(row.raw("Section41Approved") or "")
+    if stated not in SECTION_41 and stated not in BLANK:
+        row.keep("Section41Approved", "is not “Approved” or “Not approved”")
+    return SECTION_41.get(stated)
 
 
 def _read_places(row: Row, *, is_specialist: bool) -> Values:
@@ -148,11 +158,29 @@ def _read_base(row: Row) -> Values:
         return {"base": "", "specialist_places": None, "specialist_pupils": None}
     base = BASES[stated]
     facts: Values = {"base": base.value}
+    if base == SchoolBase.BOTH and _repeats_one_base(row):
+        row.warn(
+            "SenUnitCapacity",
+            f"{row.raw('EstablishmentName')} has the same figures for its resourced provision and its SEN unit, "
+            "so they are counted once. Check with the school",
+        )
+        base = SchoolBase.SEN_UNIT
     if "ResourcedProvisionCapacity" in row.value:
         facts["specialist_places"] = _count_in_base(row, base, "Capacity") or None
     if "ResourcedProvisionOnRoll" in row.value:
         facts["specialist_pupils"] = _count_in_base(row, base, "OnRoll")
     return facts
+
+
+def _repeats_one_base(row: Row) -> bool:
+    """Return whether the school seems to have entered one base under both headings."""
+    capacity = _read_number(row, "SenUnitCapacity")
+    on_roll = _read_number(row, "SenUnitOnRoll")
+    return (
+        bool(capacity or on_roll)
+        and capacity == _read_number(row, "ResourcedProvisionCapacity")
+        and on_roll == _read_number(row, "ResourcedProvisionOnRoll")
+    )
 
 
 def _count_in_base(row: Row, base: SchoolBase, measure: str) -> int | None:

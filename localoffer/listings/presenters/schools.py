@@ -31,6 +31,14 @@ class SchoolFacts:
     needs: tuple[str, ...]
     places: int | None
     pupils: int | None
+    is_section_41_approved: bool | None = None
+
+    @property
+    def right_to_request(self) -> str:
+        """One line for the card of a school that would not have this right without its approval."""
+        if not self.is_section_41_approved:
+            return ""
+        return f"Section 41 approved: you have the right to request this {self.noun} in an EHC plan"
 
     @property
     def specialism(self) -> str:
@@ -60,4 +68,5 @@ def present_school(service: Service) -> SchoolFacts | None:
         places=school.specialist_places,
         # Beside the capacity of the whole school, the number of pupils would suggest a number of vacancies.
         pupils=school.pupils if base or not school.specialist_places else None,
+        is_section_41_approved=school.is_section_41_approved,
     )

@@ -83,6 +83,8 @@ class School(Tracked):
     # The register's own wording, such as "Academy special converter".
     establishment_type = models.CharField(max_length=100, blank=True)
     is_independent = models.BooleanField("independent", default=False)
+    # Under section 41 of the Children and Families Act 2014. Null if that does not apply or is unknown.
+    is_section_41_approved = models.BooleanField("section 41 approved", null=True, blank=True)
     # GIAS gives special and independent schools no phase, so theirs is worked out from their ages.
     phase = models.CharField(max_length=20, choices=SchoolPhase, blank=True)
     base = models.CharField("specialist base", max_length=20, choices=SchoolBase, blank=True)

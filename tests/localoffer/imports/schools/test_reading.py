@@ -18,6 +18,7 @@ from tests.localoffer.imports.schools.support import (
     ACADEMY,
     PRIMARY,
     ROWS,
+    SAMPLE,
     WITH_BASE,
     as_csv,
     as_zip,
@@ -135,3 +136,22 @@ def test_a_county_is_found_by_its_districts_and_keeps_its_schools_outside_them()
 def test_unusable_input_is_rejected(content, authorities, code):
     with raises_code(UnreadableInputError, code):
         preview(content, authorities)
+
+
+def test_one_base_under_both_headings_is_counted_once():
+    plan = apply(plan=preview(SAMPLE.with_name("one-base.csv").read_bytes(), ["331"]), by=None)
+
+    assert list(School.objects.order_by("urn").values_list("specialist_places", "specialist_pupils")) == [
+        (16, 15),
+        (20, 19),
+    ]
+    [warning] = plan.warnings
+    assert "Quernstone" in warning
+
+
+def test_section_41_approval_is_shown_until_it_is_withdrawn(client):
+    school = ROWS[150525] | {"LA (code)": "331"}
+    for approval in ("Approved", "Not approved"):
+        import_rows(school | {"Section41Approved (name)": approval}, authorities=["331"])
+        for url in (listing_of(school).get_absolute_url(), "/local-offer/schools/"):
+            assert ("right to request this school" in client.get(url).text) is (approval == "Approved")
