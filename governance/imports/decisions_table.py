@@ -62,8 +62,6 @@ def read(file: IO[bytes], warn: Callable[[str], None] = lambda line: None) -> li
 
     with open_table(file, expected=FIELD_BY_COLUMN, on_bad_row=add_bad_row) as table:
         positions = _find_columns(table)
-        for warning in table.describe_ignored(positions.values()):
-            warn(warning)
         for row in table:
             if kind := table.describe_non_data(row):
                 warn(f"Line {row.line} holds {kind} and is ignored.")
@@ -72,6 +70,8 @@ def read(file: IO[bytes], warn: Callable[[str], None] = lambda line: None) -> li
             for name, position in positions.items():
                 if position in row.links and row.links[position] != rows[-1]["source"]:
                     warn(f"Line {row.line} has a link in {name}, which is ignored.")
+    for warning in table.describe_ignored(positions.values()):
+        warn(warning)
     if table.hidden_lines:
         warn(describe_hidden(table.hidden_lines))
     if not rows:

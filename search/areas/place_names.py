@@ -56,15 +56,15 @@ def read_place_names(path: Path, *, say: Callable[[str], None] = lambda line: No
         raise ValidationError(f"{path.name}: {error}", code="unreadable") from error
     if table.hidden_lines:
         raise ValidationError(
-            f"These rows of {path.name} are hidden or filtered out: {format_lines(table.hidden_lines)}. "
-            "The file replaces all place names, so unhide or delete them.",
+            f"These rows of {path.name} are crossed out, hidden or filtered out: {format_lines(table.hidden_lines)}. "
+            "The file replaces all place names, so restore or delete them.",
             code="hidden_rows",
         )
     if errors := [problem for place in places if (problem := _find_error(place))]:
         raise ValidationError(errors)
     if not places:
         raise ValidationError(f"{path.name} has headings but no place names.", code="empty")
-    for warning in table.encoding_warnings:
+    for warning in table.warnings:
         say(warning)
     if ignored:
         say(f"Ignored columns in {path.name}: {', '.join(ignored)}.")

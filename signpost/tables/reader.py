@@ -32,6 +32,7 @@ class Row:
     `number` is its row in a spreadsheet, which is lower than `line` after a cell with line breaks in a CSV file.
     `links` has the address behind each cell such as "Click here", by position. `covered` has the text of a merged cell
     for each column after its first. Those cells are empty, because the text is seldom a value for them.
+    `crossed_out` has the text of each cell that is wholly crossed out. Those cells are empty too, unless the row is hidden.
     """
 
     line: int
@@ -41,6 +42,7 @@ class Row:
     is_hidden: bool = False
     links: dict[int, str] = field(default_factory=dict)
     covered: dict[int, str] = field(default_factory=dict)
+    crossed_out: dict[int, str] = field(default_factory=dict)
 
     def get(self, column: str) -> str:
         """Return the cell for a key in `Table.columns`, or "" if the table has no such column."""
@@ -60,6 +62,7 @@ class Table:
     `skipped_sheets` names the other sheets of a workbook, which are not read. A merged cell below the headings
     applies to every row that it spans. Hidden and filtered-out rows are skipped, and added to `hidden_lines` for the
     caller to report. `hidden_columns` are read like the others, so the caller must decide whether to publish them.
+    Crossed-out text is left out and named in `warnings`. A row with nothing else counts as hidden.
     """
 
     def __init__(
@@ -96,6 +99,7 @@ class Table:
         self._rows = chain((row for row in first_rows if row[0] > heading_lines[-1]), filled)
         self.hidden_columns = layout.hidden_columns
         self.hidden_lines: list[int] = []
+        self._crossed_out_lines: list[int] = []
         self._on_bad_row = on_bad_row
         self.encoding_warnings: list[str] = []
         self.is_workbook = is_workbook
@@ -132,9 +136,17 @@ class Table:
             else:
                 yield Row(line, cells[:width] + [""] * (width - len(cells)), self.positions, number)
 
-    def describe_ignored(self, used_positions: Collection[int]) -> list[str]:
-        """Return warnings about the encoding, unused columns, lines above the headings and other sheets."""
+    @property
+    def warnings(self) -> list[str]:
+        """Warnings about the encoding, and about crossed-out text in the rows that have been read."""
         warnings = [*self.encoding_warnings]
+        if self._crossed_out_lines:
+            warnings.append(f"Crossed-out text is left out of these rows: {format_lines(self._crossed_out_lines)}.")
+        return warnings
+
+    def describe_ignored(self, used_positions: Collection[int]) -> list[str]:
+        """Return `warnings`, and others about unused columns, lines above the headings and other sheets."""
+        warnings = self.warnings
         ignored = [
             f"“{heading}”" if heading else f"column {position + 1} (no heading)"
             for position, heading in enumerate(self.headings)
@@ -168,15 +180,23 @@ class Table:
         return line in self._layout.hidden_rows or columns <= self.hidden_columns
 
     def _build_workbook_row(self, line: int, cells: list[str], filler: MergedCellFiller) -> Row:
+        layout = self._layout
+        filled = {(line, column) for column, cell in enumerate(cells) if cell}
+        is_hidden = line in layout.hidden_rows or bool(filled and filled <= layout.crossed_out)
         covered = filler.fill(line, cells)
+        crossed_out = {column: cell for column, cell in enumerate(cells) if (line, column) in layout.crossed_out}
+        if is_hidden:
+            self.hidden_lines.append(line)
+        elif crossed_out or filled & layout.partly_crossed_out:
+            self._crossed_out_lines.append(line)
+            for column in crossed_out:
+                cells[column] = ""
         links = {
             column: address
             for column, cell in enumerate(cells)
             if (link := self._layout.links.get((line, column))) and (address := find_address(cell, link))
         }
-        if is_hidden := line in self._layout.hidden_rows:
-            self.hidden_lines.append(line)
-        return Row(line, cells, self.positions, line, is_hidden, links, covered)
+        return Row(line, cells, self.positions, line, is_hidden, links, covered, crossed_out)
 
     def _reject_row(self, line: int, error: UnreadableInputError) -> None:
         if self._on_bad_row is None:
@@ -193,7 +213,7 @@ def format_lines(lines: Iterable[int]) -> str:
 
 
 def describe_hidden(lines: Iterable[int]) -> str:
-    return f"These rows are hidden or filtered out, so they are left out: {format_lines(lines)}."
+    return f"These rows are crossed out, hidden or filtered out, so they are left out: {format_lines(lines)}."
 
 
 def _find_heading_line(rows: list[tuple[int, list[str]]], expected: Collection[str], hidden: Collection[int]) -> int:
@@ -259,7 +279,8 @@ def is_workbook(file: IO[bytes]) -> bool:
     signature = file.read(4)
     if signature == OLD_EXCEL_SIGNATURE:
         raise UnreadableInputError(
-            "The file is in an old Office format or has a password. Save it as .xlsx or “CSV UTF-8” and try again.",
+            "The file is in an old Office format or has a password. Save it as .xlsx or “CSV UTF-8” and try again. "
+            "If it is a Word document, copy its table into Excel.",
             code="unsupported_format",
         )
     return signature == ZIP_SIGNATURE

@@ -2,19 +2,28 @@
 
 from collections.abc import Collection
 from dataclasses import dataclass, field
-from itertools import islice
+from itertools import islice, zip_longest
 from typing import IO
 
 from .cells import normalise_text
 from .headings import MAX_ROWS_BEFORE_HEADINGS, unique_headings
 from .reader import Table, is_workbook, open_table, report_limits
-from .workbook.fills import name_fill, read_theme
+from .workbook.fills import name_shading, read_theme
 from .workbook.rows import Worksheet, open_sheets, report_damage
+
+
+@dataclass(frozen=True, slots=True)
+class ShadedCell:
+    text: str
+    colour: str = ""
 
 
 @dataclass(slots=True)
 class SheetRow:
-    """A row's text, fill colours and links by heading. `struck_out` holds the headings of its crossed-out cells."""
+    """A row's text, fill colours and links by heading.
+
+    The cells named in `struck_out` keep their text. Those in `partly_struck_out` have lost their crossed-out words.
+    """
 
     line: int
     cells: dict[str, str]
@@ -22,6 +31,7 @@ class SheetRow:
     struck_out: set[str] = field(default_factory=set)
     is_hidden: bool = False
     links: dict[str, str] = field(default_factory=dict)
+    partly_struck_out: set[str] = field(default_factory=set)
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,6 +44,14 @@ class Sheet:
     headings: list[str]
     rows: list[SheetRow]
     hidden_headings: set[str]
+    # The cells of each line, including those above the headings.
+    grid: dict[int, list[ShadedCell]] = field(default_factory=dict)
+    colour_rules: set[tuple[range, range]] = field(default_factory=set)
+
+    def has_colour_rule(self, line: int, heading: str) -> bool:
+        """Return whether conditional formatting may cover the cell's own fill when it is empty."""
+        column = self.headings.index(heading)
+        return any(line in lines and column in columns for lines, columns in self.colour_rules)
 
 
 def read_sheets(file: IO[bytes], *, expected: Collection[str], max_rows: int) -> list[Sheet]:
@@ -48,17 +66,22 @@ def read_sheets(file: IO[bytes], *, expected: Collection[str], max_rows: int) ->
 
 def _to_sheet(name: str, table: Table, max_rows: int) -> Sheet:
     headings = unique_headings(table.headings)
-    rows = [
-        SheetRow(
-            row.line,
-            dict(zip(headings, map(normalise_text, row.cells), strict=True)),
-            is_hidden=row.is_hidden,
-            links={headings[column]: link for column, link in row.links.items()},
+    rows = []
+    grid = {line: [ShadedCell(text)] for line, text in table.titles.items()}
+    for row in islice(table.with_hidden_rows(), max_rows):
+        texts = [normalise_text(row.crossed_out.get(column, cell)) for column, cell in enumerate(row.cells)]
+        grid[row.line] = list(map(ShadedCell, texts))
+        rows.append(
+            SheetRow(
+                row.line,
+                dict(zip(headings, texts, strict=True)),
+                struck_out={headings[column] for column in row.crossed_out},
+                is_hidden=row.is_hidden,
+                links={headings[column]: link for column, link in row.links.items()},
+            )
         )
-        for row in islice(table.with_hidden_rows(), max_rows)
-    ]
     hidden = {heading for column, heading in enumerate(headings) if column in table.hidden_columns}
-    return Sheet(name, table.encoding_warnings, table.titles, headings, rows, hidden)
+    return Sheet(name, table.encoding_warnings, table.titles, headings, rows, hidden, grid)
 
 
 def _read_worksheet(worksheet: Worksheet, expected: Collection[str], max_rows: int) -> Sheet | None:
@@ -70,10 +93,18 @@ def _read_worksheet(worksheet: Worksheet, expected: Collection[str], max_rows: i
     table = Table(iter(texts.items()), expected, is_workbook=True, full_rows=False, layout=worksheet.layout)
     # Columns with no heading can be mapped too.
     table.headings += [""] * (max(map(len, texts.values())) - len(table.headings))
-    sheet, theme = _to_sheet(worksheet.name, table, max_rows), read_theme(worksheet.source.parent)
+    sheet = _to_sheet(worksheet.name, table, max_rows)
+    sheet.colour_rules.update(worksheet.layout.colour_rules)
+    theme = read_theme(worksheet.source.parent)
+    for line, row_texts in texts.items():
+        colours = [name_shading(cell, theme) for cell in cells[line][: len(sheet.headings)]]
+        pairs = zip_longest(row_texts, colours, fillvalue="")
+        sheet.grid[line] = [ShadedCell(normalise_text(text).strip(), colour) for text, colour in pairs]
     for row in sheet.rows:
-        for heading, cell in zip(sheet.headings, cells[row.line], strict=False):
-            row.fills[heading] = name_fill(cell, theme)
-            if cell.font and cell.font.strike:
-                row.struck_out.add(heading)
+        row.is_hidden = row.line in worksheet.layout.hidden_rows  # a table also counts crossed-out rows
+        for column, cell in enumerate(sheet.grid[row.line]):
+            heading = sheet.headings[column]
+            row.fills[heading] = cell.colour
+            if (row.line, column) in worksheet.layout.partly_crossed_out:
+                row.partly_struck_out.add(heading)
     return sheet

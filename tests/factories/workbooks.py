@@ -5,6 +5,7 @@ from io import BytesIO
 from zipfile import ZIP_DEFLATED, ZipFile
 
 from openpyxl import Workbook
+from openpyxl.styles import Color, Font, PatternFill
 
 
 def workbook(
@@ -13,6 +14,8 @@ def workbook(
     merged: Iterable[str] = (),
     links: Mapping[str, str] = {},
     formats: Mapping[str, str] = {},
+    fills: Mapping[str, str | Color] = {},
+    crossed_out: Iterable[str] = (),
 ) -> BytesIO:
     """A row can be text with "|" between its cells. `hidden` has row numbers and column letters."""
     book = Workbook()
@@ -27,12 +30,20 @@ def workbook(
         sheet[cell].hyperlink = link
     for cell, number_format in formats.items():
         sheet[cell].number_format = number_format
+    for cell, colour in fills.items():
+        sheet[cell].fill = PatternFill("solid", fgColor=colour)
+    for cell in crossed_out:
+        sheet[cell].font = Font(strike=True)
     book.save(file := BytesIO())
     return BytesIO(file.getvalue())
 
 
 def insert_xml(file: BytesIO, xml: str, before: bytes = b"</sheetData>") -> BytesIO:
+    return replace_xml(file, before, xml.encode() + before)
+
+
+def replace_xml(file: BytesIO, old: bytes, new: bytes) -> BytesIO:
     with ZipFile(file) as source, ZipFile(result := BytesIO(), "w", ZIP_DEFLATED) as copy:
         for name in source.namelist():
-            copy.writestr(name, source.read(name).replace(before, xml.encode() + before))
+            copy.writestr(name, source.read(name).replace(old, new))
     return result

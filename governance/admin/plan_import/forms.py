@@ -7,6 +7,7 @@ from django.http import QueryDict
 
 from governance.imports.tracker.columns import LABELS, guess_columns, guess_sheets, open_tracker
 from governance.imports.tracker.preview import Question
+from governance.models import ProgressUpdate
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.uploads import FileSizeValidator
@@ -65,4 +66,19 @@ class QuestionsForm(forms.Form):
         for name, question in questions.items():
             self.fields[name] = forms.CharField(
                 label=question.label, help_text=question.help_text, initial=question.answer, required=False
+            )
+
+
+class ColoursForm(forms.Form):
+    """Show a preview's questions about what each colour means."""
+
+    def __init__(self, questions: dict[str, Question]) -> None:
+        super().__init__()
+        for name, question in questions.items():
+            self.fields[name] = forms.ChoiceField(
+                label=question.label,
+                help_text=question.help_text,
+                choices=[("", "No status"), *ProgressUpdate.Status.choices],
+                initial=question.answer,
+                required=False,
             )

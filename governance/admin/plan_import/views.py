@@ -12,7 +12,7 @@ from django.urls import reverse
 
 from governance.admin.base import Crumb, read_only_view
 from governance.admin.import_view import GovernanceImportView
-from governance.admin.plan_import.forms import QuestionsForm, TrackerForm, UploadForm
+from governance.admin.plan_import.forms import ColoursForm, QuestionsForm, TrackerForm, UploadForm
 from governance.exceptions import raise_if_errors
 from governance.imports.actions import tracker
 from governance.imports.tracker.columns import LABELS, open_tracker
@@ -69,6 +69,7 @@ class ActionsImportView(GovernanceImportView):
         if self.preview is None:
             self.preview = read_actions(self.sheets, self.year, **self.get_choices(options))
             self.questions_form = QuestionsForm(self.preview.questions)
+            self.colours_form = ColoursForm(self.preview.colour_questions)
         return self.preview
 
     def run(self, file: IO[bytes], options: forms.Form, *, dry_run: bool) -> ImportResult:

@@ -23,6 +23,14 @@ STATUS_WORDS = {
     Status.COMPLETE: "b|blue|completed?|done|achieved|🔵",
     Status.NOT_STARTED: "not (?:yet )?started",
 }
+COLOURS = {
+    **dict.fromkeys(("r", "red", "🔴"), "red"),
+    **dict.fromkeys(("a", "amber", "yellow", "orange", "🟠", "🟡"), "amber"),
+    **dict.fromkeys(("g", "green", "🟢"), "green"),
+    **dict.fromkeys(("b", "blue", "🔵"), "blue"),
+    **dict.fromkeys(("grey", "gray"), "grey"),
+    "purple": "purple",
+}
 MAX_TITLE = PlanAction._meta.get_field("title").max_length or 0
 
 
@@ -77,7 +85,17 @@ def read_status(text: str) -> str:
     """Return the status that every part of the text gives, as in "Green: on track". "Amber/Red" gives none."""
     statuses = {
         next((status for status, words in STATUS_WORDS.items() if re.fullmatch(words, part)), "")
-        for part in map(str.strip, re.split(r"[:(),\n↑↓→↔]| [-–] ", text.casefold()))
-        if part
+        for part in _split_status(text)
     }
     return statuses.pop() if len(statuses) == 1 else ""
+
+
+def read_colour(text: str) -> str:
+    """Return the colour if the text names one and says no more, as in "G" or "Amber ↑"."""
+    colours = {COLOURS.get(part, "") for part in _split_status(text)}
+    return colours.pop() if len(colours) == 1 else ""
+
+
+def _split_status(text: str) -> list[str]:
+    parts = re.split(r"[:(),\n↑↓→↔]| [-–] ", text.casefold())
+    return [" ".join(part.split()) for part in parts if part.strip()]

@@ -7,6 +7,7 @@ from typing import IO
 
 from django.utils.text import capfirst
 
+from governance.imports.tracker.colour_key import read_key
 from governance.models import PlanAction
 from signpost.errors import ErrorDetail
 from signpost.inputs import limits
@@ -57,10 +58,10 @@ MIN_SHARED_HEADINGS = 0.75
 
 
 def open_tracker(file: IO[bytes]) -> list[Sheet]:
-    """Return the sheets that have rows. Raises UnreadableInputError."""
+    """Return the sheets that have rows or a key to the colours. Raises UnreadableInputError."""
     sheets = read_sheets(file, expected=HEADINGS, max_rows=limits.MAX_PLAN_IMPORT_ROWS + 1)
-    if filled := [sheet for sheet in sheets if sheet.rows]:
-        return filled
+    if any(sheet.rows for sheet in sheets):
+        return [sheet for sheet in sheets if sheet.rows or read_key([sheet])]
     raise UnreadableInputError("The file has no actions.", code="no_rows")
 
 

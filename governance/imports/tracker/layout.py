@@ -4,7 +4,8 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 
-from governance.imports.tracker.cells import quote
+from governance.imports.tracker.cells import PLACEHOLDER, quote
+from governance.imports.tracker.colour_key import is_key_row
 from signpost.tables.cells import FIGURE, FOOTNOTE, TOTAL, UNIT
 from signpost.tables.sheets import Sheet, SheetRow
 
@@ -29,6 +30,15 @@ class TrackerRow:
     priority: str
     cells: dict[str, str]
     status_colour: str
+    row_colour: str = ""
+    has_colour_rule: bool = False
+    # The fields whose cells are empty because they were crossed out.
+    crossed_out: tuple[str, ...] = ()
+
+    @property
+    def status_text(self) -> str:
+        text = self.cells.get("status", "")
+        return "" if PLACEHOLDER.fullmatch(text) else text
 
     @property
     def lead(self) -> str:
@@ -56,7 +66,7 @@ def find_actions(
         named = " ".join(cell for heading, cell in row.cells.items() if cell and columns.get(heading) == "priority")
         is_parent = reference.removesuffix(".0") in parents and filled == [reference, cells["title"]]
         is_bare = not cells["due_on"] and len(filled) <= 2  # a number and a title
-        if _is_note(row, filled):
+        if _is_note(row, filled) or (is_key_row(filled) and not re.search(r"\d", cells["due_on"])):
             reason = "is a heading or note"
         elif is_bare and BANNER.match(text) and not named:
             priority, names_priorities = text, True
@@ -67,7 +77,9 @@ def find_actions(
             priority, reason = named or priority, "is hidden or filtered out" if row.is_hidden else "is crossed out"
         else:
             priority = named or priority
-            _add(actions, TrackerRow(f"{prefix} {row.line}", row.line, priority, cells, _status_colour(row, headings)))
+            _add(actions, _build_row(sheet, row, headings, place=f"{prefix} {row.line}", priority=priority))
+            for heading in _find_crossed_out(row, headings):
+                others.append((row.line, "has crossed-out text in the column", heading))
             # A tracker's links usually lead to the council's internal files, and actions are public.
             others += [(row.line, "has a link that is left out", row.links[at]) for at in row.links if columns.get(at)]
             continue
@@ -98,7 +110,24 @@ def _is_note(row: SheetRow, filled: list[str]) -> bool:
     )
 
 
-def _status_colour(row: SheetRow, headings: Mapping[str, str]) -> str:
-    """A colour that the action's own cell shares may be only a stripe, so it is ignored."""
-    colour = row.fills.get(headings.get("status", ""), "")
-    return "" if colour == row.fills.get(headings["title"]) else colour
+def _find_crossed_out(row: SheetRow, headings: Mapping[str, str]) -> list[str]:
+    crossed_out = row.struck_out | row.partly_struck_out
+    return [heading for heading in headings.values() if heading in crossed_out]
+
+
+def _build_row(sheet: Sheet, row: SheetRow, headings: Mapping[str, str], *, place: str, priority: str) -> TrackerRow:
+    cells = {name: row.cells[heading] for name, heading in headings.items() if name != "priority"}
+    crossed_out = tuple(name for name in cells if headings[name] in row.struck_out)
+    status_heading = headings.get("status", headings["title"])
+    status_colour = row.fills.get(status_heading, "")
+    row_colour = row.fills.get(headings["title"], "")
+    return TrackerRow(
+        place,
+        row.line,
+        priority,
+        cells | dict.fromkeys(crossed_out, ""),
+        status_colour="" if status_colour == row_colour else status_colour,
+        row_colour=row_colour,
+        has_colour_rule=sheet.has_colour_rule(row.line, status_heading),
+        crossed_out=crossed_out,
+    )

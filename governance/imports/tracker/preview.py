@@ -74,6 +74,7 @@ class Preview:
     errors: list[str] = field(default_factory=list)
     warnings: list[str] = field(default_factory=list)
     skipped: list[str] = field(default_factory=list)
+    colour_questions: dict[str, Question] = field(default_factory=dict)
 
     def ask(self, label: str, help_text: str, default: str = "") -> str:
         """Add a question, and return the user's answer or else the default."""

@@ -5,6 +5,8 @@ from collections.abc import Mapping
 
 from governance.imports.tracker import cells
 from governance.imports.tracker.cells import match_key, quote
+from governance.imports.tracker.colour_key import read_key
+from governance.imports.tracker.colours import apply_colours
 from governance.imports.tracker.columns import (
     FIELDS,
     LABELS,
@@ -68,6 +70,7 @@ def read_actions(
     reader = _RowReader(year, rows, preview, from_workbook=bool(chosen[0].name))
     for action in preview.actions:
         reader.read(action)
+    apply_colours(preview, read_key(sheets))
     return preview
 
 
@@ -158,7 +161,7 @@ class _RowReader:
             case "description":
                 self._set(action, name, f"{action.values.get(name, '')}\n\n{text}".strip())
             case "due_on":
-                if text or not action.existing:
+                if text or not action.existing or name in action.row.crossed_out:
                     action.values |= self._read_due(action)._asdict()
             case "owner" | "owner_title":
                 self._read_lead(action, name, text)
@@ -174,11 +177,17 @@ class _RowReader:
             action.values[name] = cells.clean_value(FIELDS[name], text, self.parse_date)
 
     def _read_due(self, action: ImportedAction) -> Due:
-        row, existing = action.row, action.existing
+        row = action.row
+        existing = action.existing
+        label = f"{row.place}: due date for {quote(row.cells['title'])}"
+        if "due_on" in row.crossed_out:
+            problem = "The date in the file is crossed out. Enter the new date or period."
+            if answer := self.preview.ask(label, problem):
+                return read_timescale(answer, self.year)
+            raise ValueError(problem)
         try:
             return read_timescale(row.cells["due_on"], self.year, self.parse_date)
         except ValueError as error:
-            label = f"{row.place}: due date for {quote(row.cells['title'])}"
             settled = format_due(existing.due_on, existing.due_period) if existing else ""
             if answer := self.preview.ask(label, str(error), settled or suggest_timescale(row.cells["due_on"])):
                 return read_timescale(answer, self.year)
@@ -201,7 +210,8 @@ class _RowReader:
         self._set(action, "owner_title", post)
 
     def _read_status(self, action: ImportedAction, text: str) -> None:
-        written = text or action.row.status_colour
-        action.status = cells.read_status(written)
-        if written and not action.status:
-            self.preview.skipped.append(f"{action.row.place}: only its status, {quote(written)}, which is not clear")
+        if not text or cells.read_colour(text):
+            return  # left for `apply_colours`
+        action.status = cells.read_status(text)
+        if not action.status:
+            self.preview.skipped.append(f"{action.row.place}: only its status, {quote(text)}, which is not clear")

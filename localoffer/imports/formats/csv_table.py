@@ -77,7 +77,7 @@ def rows(file: IO[bytes], *, source: str, columns: Mapping[str, str]) -> Iterato
         if not spool.offsets and not broken:
             raise UnreadableInputError("it has headings but no rows", code="no_rows")
         yield from broken
-        yield from map(SourceWarning, table.encoding_warnings)
+        yield from map(SourceWarning, table.warnings)
         if hidden_lines := set(table.hidden_lines):
             yield SourceWarning(describe_hidden(table.hidden_lines))
         if mapping is None:
@@ -155,10 +155,10 @@ def _data_rows(
 
 
 def _read_cells(row: Row, headings: list[str], privacy_columns: Collection[str]) -> Cells:
-    """A blank in `privacy_columns` would mean “public”, so they keep errors and any text merged across them."""
+    """A blank in `privacy_columns` would mean “public”, so they keep errors, and merged or crossed-out text."""
     cells = Cells(map(normalise_text, row.cells))
     cells.row, cells.is_hidden, cells.links = row.number, row.is_hidden, {} if row.is_hidden else row.links
-    for at, text in row.covered.items():
+    for at, text in (row.covered | row.crossed_out).items():
         if headings[at] in privacy_columns:
             cells[at] = text
     for at, cell in enumerate(cells):

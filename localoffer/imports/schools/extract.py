@@ -132,7 +132,6 @@ class _Reader:
                 code="several_files",
             )
         self.extract.file_name = name
-        self.extract.encoding_warnings = table.encoding_warnings
         self.extract.missing_columns = columns.find_missing(table.headings, columns.EXPECTED)
         positions = columns.find_columns(table.headings)
         lines = table.with_hidden_rows()
@@ -154,6 +153,7 @@ class _Reader:
                 self.local[authority] += 1
                 self.local_and_open[authority] += columns.get_status(row) == columns.OPEN
             self.spool.write(f"{authority} {json.dumps([line.line, line.is_hidden, row])}\n")
+        self.extract.encoding_warnings = table.warnings
 
     def _read_links(self, table: Table, positions: Collection[int]) -> None:
         """Keep the links where one school replaced another. Mergers and splits have longer type names."""

@@ -20,12 +20,21 @@ def format_cell(cell: Any) -> str:
         return ""
     if isinstance(value, timedelta) and value.days == 0:
         value = (datetime.combine(date.min, time.min) + value).time()
+    if isinstance(value, time) and value.microsecond:
+        value = _round_to_second(datetime.combine(date.min, value)).time()
+    if isinstance(value, datetime) and value.microsecond:
+        value = _round_to_second(value)
     if isinstance(value, date | time):
         return _format_moment(value, cell.number_format.lower())
     if isinstance(value, int | float) and not isinstance(value, bool):
         return _format_number(value, cell.number_format)
     # openpyxl leaves Excel's escape for a carriage return in the text.
     return str(value).replace("_x000D_", "")
+
+
+def _round_to_second(value: datetime) -> datetime:
+    """A Strict workbook can store 10:00 as 09:59:59.999."""
+    return (value + timedelta(milliseconds=500)).replace(microsecond=0)
 
 
 def _format_moment(value: date | time, number_format: str) -> str:

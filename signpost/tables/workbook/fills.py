@@ -10,6 +10,9 @@ MIN_SATURATION = 0.08
 # A cell refers to a theme's six accent colours as 4 to 9.
 ACCENT_OFFSET = 3
 ACCENT = re.compile(rb'accent([1-6])>\s*<\w+:srgbClr val="([0-9A-Fa-f]{6})"')
+# The theme's first colours are white, black, and a light and a dark neutral.
+THEME_NEUTRALS = {0: "FFFFFF", 1: "000000", 2: "E7E6E6", 3: "44546A"}
+GREY_LEVELS = range(48, 248)
 
 
 def read_theme(workbook: Any) -> dict[int, str]:
@@ -18,12 +21,30 @@ def read_theme(workbook: Any) -> dict[int, str]:
 
 def name_fill(cell: Any, theme: dict[int, str]) -> str:
     """Return one of the names in `HUES`, or "" for white, grey or no fill."""
+    hue, saturation, _ = colorsys.rgb_to_hsv(*_read_fill(cell, theme))
+    return next(name for end, name in HUES if hue * 360 <= end) if saturation >= MIN_SATURATION else ""
+
+
+def name_shading(cell: Any, theme: dict[int, str]) -> str:
+    """Return one of the names in `HUES`, or "grey", or "" for white, black or no fill."""
+    if getattr(cell.fill, "patternType", None) != "solid":
+        return ""
+    theme = THEME_NEUTRALS | theme
+    if name := name_fill(cell, theme):
+        return name
+    level = max(_read_fill(cell, theme))
+    tint = cell.fill.fgColor.tint
+    room = 255 - level if tint > 0 else level
+    return "grey" if round(level + room * tint) in GREY_LEVELS else ""
+
+
+def _read_fill(cell: Any, theme: dict[int, str]) -> bytes:
+    """Return the red, green and blue of the fill, before any tint."""
     from openpyxl.styles.colors import COLOR_INDEX  # noqa: PLC0415 (slow to import)
 
     if getattr(cell.fill, "patternType", None) != "solid":
-        return ""
+        return bytes.fromhex("FFFFFF")
     colour = cell.fill.fgColor
     palette = dict(enumerate(COLOR_INDEX)) if colour.type == "indexed" else theme
     rgb = colour.rgb if colour.type == "rgb" else palette.get(colour.value, "FFFFFF")
-    hue, saturation, _ = colorsys.rgb_to_hsv(*bytes.fromhex(rgb[-6:]))
-    return next(name for end, name in HUES if hue * 360 <= end) if saturation >= MIN_SATURATION else ""
+    return bytes.fromhex(rgb[-6:])

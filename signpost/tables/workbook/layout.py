@@ -1,4 +1,4 @@
-"""Find a sheet's merged cells, hidden rows and columns, and links.
+"""Find a sheet's merged cells, hidden rows and columns, links and conditional formatting.
 
 openpyxl reports these only if it holds the whole sheet in memory. A search of the bytes is much quicker than parsing
 the sheet twice.
@@ -16,8 +16,10 @@ from signpost.inputs.limits import LimitError
 
 CHUNK_BYTES = limits.MB
 MAX_TAG_BYTES = 10_000
-TAG = re.compile(rb"<(?:\w++:)?(row|col|mergeCell|hyperlink|f)\b([^<]*)")
+TAG = re.compile(rb"<(?:\w++:)?(row|col|mergeCell|hyperlink|f|conditionalFormatting|cfRule|sqref)\b([^<]*)")
 ATTRIBUTE = re.compile(r"""\b(\w++)\s*=\s*(["'])(.*?)\2""")
+# The other types of conditional formatting depend on a value in the cell.
+EMPTY_CELL_RULES = ("expression", "containsBlanks", "notContainsText")
 
 # A row, counting from 1, and a column, counting from 0.
 Position = tuple[int, int]
@@ -32,6 +34,11 @@ class Layout:
     hidden_columns: set[int] = field(default_factory=set)
     links: dict[Position, str] = field(default_factory=dict)
     has_link_formulas: bool = False
+    # The rows and columns in which conditional formatting may colour an empty cell.
+    colour_rules: set[tuple[range, range]] = field(default_factory=set)
+    # These two are filled in as the rows are read.
+    crossed_out: set[Position] = field(default_factory=set)
+    partly_crossed_out: set[Position] = field(default_factory=set)
 
 
 def read_layout(sheet: Any) -> Layout:
@@ -42,6 +49,7 @@ def read_layout(sheet: Any) -> Layout:
     related = get_dependents(archive, get_rels_path(path)) if get_rels_path(path) in archive.namelist() else ()
     targets = {each.Id: each.Target for each in related}
     layout, line, linked = Layout(), 0, 0
+    rules = _RuleReader(layout)
     with archive.open(path) as xml:
         for tag, text in _find_tags(xml):
             values = {name: value for name, _, value in ATTRIBUTE.findall(text.decode(errors="replace"))}
@@ -65,7 +73,31 @@ def read_layout(sheet: Any) -> Layout:
                     layout.links |= dict.fromkeys(product(rows, columns), target + fragment)
                 case b"f" if b"HYPERLINK(" in text.upper():
                     layout.has_link_formulas = True
+                case b"conditionalFormatting" | b"cfRule" | b"sqref":
+                    rules.read(tag, values, text)
     return layout
+
+
+@dataclass
+class _RuleReader:
+    """Collect `colour_rules`. The ranges come before their rules, or after them in Excel 2010's extension."""
+
+    layout: Layout
+    ranges: str = ""
+    can_colour_empty_cell: bool = False
+
+    def read(self, tag: bytes, values: dict[str, str], text: bytes) -> None:
+        if tag == b"conditionalFormatting":
+            self.ranges = values.get("sqref", "")
+            self.can_colour_empty_cell = False
+        elif tag == b"cfRule":
+            self.can_colour_empty_cell |= values.get("type") in EMPTY_CELL_RULES
+        else:
+            self.ranges = text.partition(b">")[2].decode()
+        if self.can_colour_empty_cell and self.ranges:
+            self.layout.colour_rules.update(map(_read_range, self.ranges.split()))
+            self.can_colour_empty_cell = False
+            self.ranges = ""
 
 
 def _find_tags(xml: IO[bytes]) -> Iterator[tuple[bytes, bytes]]:

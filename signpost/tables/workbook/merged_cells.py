@@ -10,7 +10,7 @@ from .layout import Layout, Position
 
 
 class MergedCellFiller:
-    """Copy each merged cell, and its link, down to the later rows that it spans. Give it the rows in order."""
+    """Copy each merged cell, with its link and crossing-out, down to the later rows that it spans. Give it rows in order."""
 
     def __init__(self, layout: Layout) -> None:
         self.layout = layout
@@ -29,6 +29,8 @@ class MergedCellFiller:
                 covered |= dict.fromkeys(range(len(cells))[column + 1 : last_column + 1], text)
                 if first in self.layout.links:
                     self.layout.links[line, column] = self.layout.links[first]
+                if first in self.layout.crossed_out:
+                    self.layout.crossed_out.add((line, column))
         # LibreOffice can keep the old text of a covered cell, out of sight.
         for column in covered:
             cells[column] = ""

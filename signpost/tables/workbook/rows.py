@@ -15,6 +15,7 @@ from signpost.inputs.limits import LimitError
 from signpost.tables.headings import MAX_ROWS_BEFORE_HEADINGS, count_expected
 
 from .cell_text import format_cell
+from .crossed_out import RUN_END, split_crossed_out
 from .layout import Layout, read_layout
 from .links import read_link_formula
 from .trim import trim_workbook
@@ -43,7 +44,10 @@ class Worksheet:
             return read_layout(self.source)
 
     def read_rows(self) -> Iterator[tuple[int, list[str], tuple[Any, ...]]]:
-        """Yield the number, text and openpyxl cells of each row with content. Adds formulas' links to `layout`."""
+        """Yield the number, text and openpyxl cells of each row with content.
+
+        Adds formulas' links and crossed-out cells to `layout`.
+        """
         with report_damage():
             formulas = self.load_formulas()[self.name].values if self.layout.has_link_formulas else repeat(())
             for line, (cells, row_formulas) in enumerate(zip(self.source.rows, formulas, strict=False), start=1):
@@ -54,6 +58,7 @@ class Worksheet:
 
     def _read_row(self, line: int, cells: tuple[Any, ...], formulas: tuple[Any, ...]) -> list[str]:
         texts = list(map(format_cell, cells))
+        self._read_crossing_out(line, cells, texts)
         for column, formula in enumerate(formulas):
             if isinstance(formula, str) and formula.startswith("="):
                 link, label = read_link_formula(formula, line, texts)
@@ -67,6 +72,24 @@ class Worksheet:
         if len(texts) > limits.MAX_CSV_COLUMNS:
             raise LimitError(f"has more than {limits.MAX_CSV_COLUMNS} columns in row {line}", code="too_many_columns")
         return texts
+
+    @cached_property
+    def _has_crossed_out_font(self) -> bool:
+        """Saves looking up every cell's font. openpyxl has no public list of them."""
+        return any(font.strike for font in self.source.parent._fonts)
+
+    def _read_crossing_out(self, line: int, cells: tuple[Any, ...], texts: list[str]) -> None:
+        """Remove crossed-out words. A cell with no others keeps its text, so that its row can be identified."""
+        for column, text in enumerate(texts):
+            is_crossed_out = bool(text and self._has_crossed_out_font and cells[column].font.strike)
+            if not is_crossed_out and RUN_END not in text:
+                continue
+            remaining, removed = split_crossed_out(text, is_cell_crossed_out=is_crossed_out)
+            texts[column] = remaining or removed
+            if removed and remaining:
+                self.layout.partly_crossed_out.add((line, column))
+            elif removed:
+                self.layout.crossed_out.add((line, column))
 
 
 @contextmanager

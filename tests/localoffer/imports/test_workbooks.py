@@ -43,6 +43,7 @@ def test_hidden_session_is_neither_added_nor_removed(load):
     ("heading", "rows", "formatting"),
     [
         ("Confidential", ["Mon||Yes"], {"hidden": ["F"]}),
+        ("Confidential", ["Mon||Yes"], {"crossed_out": ["F2"]}),
         ("Keep private?", ["Mon||Yes"], {"hidden": ["F"]}),
         ("Confidential", ["Mon"], {"hidden": ["B", "C"]}),
         ("Confidential", ["Mon|Yes"], {"merged": ["E2:F2"]}),

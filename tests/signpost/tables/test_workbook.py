@@ -7,8 +7,9 @@ from openpyxl.utils import get_column_letter
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.tables.reader import format_lines, open_table
+from signpost.tables.workbook import trim
 from tests.errors import raises_code
-from tests.factories.workbooks import insert_xml, workbook
+from tests.factories.workbooks import insert_xml, replace_xml, workbook
 
 URL = "https://otter.example.org/?a=1&b=2"
 
@@ -94,3 +95,46 @@ def test_formatting_to_the_last_row_and_column_is_not_parsed(monkeypatch):
     down = "".join(f'<row r="{n}"><c r="A{n}" s="0"/></row>' for n in range(1_040_000, 1_048_577))
     file = insert_xml(workbook("Name"), f'<row r="2"><c r="A2"><v>1</v></c>{across}</row>{down}')
     assert read(file)[1] == {2: ["1"]}
+
+
+def run(text, font=None):
+    properties = f"<rPr>{font}</rPr>" if font else ""
+    return f'<r>{properties}<t xml:space="preserve">{text}</t></r>'
+
+
+@pytest.mark.parametrize(
+    ("runs", "crossed_out", "text"),
+    [
+        (run("Open ") + run("40", "<b/><strike/>") + run(" 24 places", "<b/>"), [], "Open 24 places"),
+        (run("Open") + run(" 40 ", '<strike val="true"/>') + run("24", '<strike val="false"/>'), [], "Open 24"),
+        (run("Monday") + run(" Tuesday", '<sz val="11"/>'), ["A2"], "Tuesday"),
+    ],
+)
+def test_crossed_out_words_are_left_out(runs, crossed_out, text):
+    file = replace_xml(workbook("Name", "x", crossed_out=crossed_out), b"<t>x</t>", runs.encode())
+    table, rows = read(file)
+    assert rows == {2: [text]}
+    assert table.warnings[0].endswith(": 2.")
+
+
+def test_crossed_out_words_are_found_wherever_a_chunk_ends(monkeypatch):
+    monkeypatch.setattr(trim, "CHUNK_BYTES", 211)
+    runs = (run("a") + run("b", "<strike/>")) * 211
+    assert read(replace_xml(workbook("Name", "x"), b"<t>x</t>", runs.encode()))[1] == {2: ["a" * 211]}
+
+
+def test_crossed_out_cells_and_rows_are_left_out():
+    table, rows = read(
+        workbook("Name|Town", "a|Rugby", "b", "c|Bath", merged=["B2:B3"], crossed_out=["B2", "A4", "B4"])
+    )
+    assert rows == {2: ["a", ""], 3: ["b", ""]}
+    assert table.hidden_lines == [4]
+
+
+def test_strict_workbook_is_read():
+    file = workbook("Name|Link|At", ["a", "Here", 0.5], links={"B2": URL}, formats={"C2": "hh:mm"})
+    file = replace_xml(file, b't="n"><v>0.5', b't="d"><v>09:59:59.99999999999680')
+    file = replace_xml(file, b"<workbook ", b'<workbook conformance="strict" ')
+    for part in (b"spreadsheetml", b"officeDocument", b"drawingml"):
+        file = replace_xml(file, b"schemas.openxmlformats.org/%b/2006" % part, b"purl.oclc.org/ooxml/%b" % part)
+    assert read(file)[1] == {2: ["a", URL, "10:00"]}

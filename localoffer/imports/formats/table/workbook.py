@@ -63,7 +63,9 @@ def build_visible_services(
         for entry in visible:
             entry.fields.setdefault("secret", "yes")
     if hidden and _would_lose_sessions(entries, visible, source):
-        visible[0].warn("listing", "is not updated, because some of its sessions are hidden. Unhide or delete them")
+        visible[0].warn(
+            "listing", "is not updated, because some of its sessions are hidden or crossed out. Restore or delete them"
+        )
         yield HiddenRow(derive_id(visible[0], source))
     else:
         yield from build_services(visible, source)

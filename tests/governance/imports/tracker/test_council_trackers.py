@@ -2,6 +2,7 @@
 
 from datetime import date
 from io import BytesIO
+from pathlib import Path
 
 import pytest
 from openpyxl import Workbook
@@ -14,12 +15,21 @@ from governance.imports.tracker.timescales import read_timescale
 from governance.models import PlanAction, ProgressUpdate, SubmittedUpdate
 from governance.plan import selectors, snapshot
 from governance.plan.actions import content, years
+from signpost.inputs.exceptions import UnreadableInputError
+from tests.errors import raises_code
 from tests.factories import governance as making
+from tests.factories import workbooks
 from tests.governance.support import approval_rounds, officers
 from tests.governance.support.database_dump import rows_containing
 from tests.governance.support.trackers import preview_upload, read_actions
 
 END = date(2030, 3, 31)
+CASES = Path(__file__).with_name("cases")
+HEADINGS = "Priority|Action|Due|RAG"
+AUDIT = "Health|Audit|Dec-27"
+TRAIN = "Health|Train|Dec-27"
+BLUE = "00B0F0"
+GREEN = "00B050"
 
 
 @pytest.fixture(scope="module")
@@ -178,3 +188,126 @@ def test_the_lead_maps_a_column_and_settles_a_date_on_the_screen(send_board, yea
     assert SubmittedUpdate.objects.values_list("status", "text").get() == ("amber", "Started")
     assert not ProgressUpdate.objects.exists()
     assert not rows_containing("Bloggs")
+
+
+def read_case(name, year, **choices):
+    return read_actions(BytesIO((CASES / name).read_bytes()), year, **choices)
+
+
+def statuses(preview):
+    assert not preview.errors
+    return [action.status for action in preview.actions]
+
+
+def test_crossed_out_words_are_left_out_and_a_crossed_out_date_is_asked_for(send_board, year):
+    priority = content.add_priority(year=year, number=1, title="Places", by=send_board.lead)
+    content.add_action(priority=priority, title="Review the banding scheme", due_on=END, by=send_board.lead)
+    unanswered = read_case("part-struck.xlsx", year)
+    [question] = unanswered.questions
+    assert unanswered.errors
+
+    first, second = read_case("part-struck.xlsx", year, answers={question: "May 2028"}).actions
+
+    assert first.values["title"] == "Open 24 new places"
+    assert second.values["due_on"] == date(2028, 5, 31)
+
+
+def test_a_word_document_is_named_as_one(year):
+    with raises_code(UnreadableInputError, "word_document"):
+        read_case("tracker-in-word.docx", year)
+
+
+@pytest.mark.parametrize(
+    ("name", "expected"),
+    [("own-key.xlsx", ["not_started", "red"]), ("row-colour.xlsx", ["red", "green"]), ("rule-colour.xlsx", ["", ""])],
+)
+def test_status_from_a_colour(send_board, year, name, expected):
+    content.add_priority(year=year, number=1, title="Places", by=send_board.lead)
+    preview = read_case(name, year)
+    assert statuses(preview) == expected
+    assert ("conditional formatting" in str(preview.warnings)) is (name == "rule-colour.xlsx")
+
+
+@pytest.mark.parametrize("place", ["above", "below", "beside", "sheet"])
+@pytest.mark.parametrize(
+    "key",
+    [
+        "Key: B = not started; G = complete",
+        "Key: Not started (blue) / Complete (green)",
+        "Key|Blue,Action not yet started|Green,Completed - evidence seen",
+        "Key,Not started,Complete",
+    ],
+)
+def test_a_key_is_followed_wherever_it_is(year, key, place):
+    book = Workbook()
+    sheet = book.active
+    for line in ("Plan", "", "", "", HEADINGS, f"{AUDIT}|B", f"{TRAIN}|Green"):
+        sheet.append(line.split("|"))
+    if place == "sheet":
+        sheet = book.create_sheet("Guidance")
+    top, left = {"below": (9, 1), "beside": (5, 6)}.get(place, (2, 1))
+    if place == "beside" and "|" not in key:
+        top += 1
+    for row, line in enumerate(key.split("|"), start=top):
+        for column, text in enumerate(line.split(","), start=left):
+            cell = sheet.cell(row, column, text)
+            if colour := {"Not started": BLUE, "Complete": GREEN}.get(text):
+                cell.fill = PatternFill("solid", fgColor=colour)
+
+    assert statuses(read_actions(save(book), year)) == ["not_started", "complete"]
+
+
+@pytest.mark.parametrize(
+    ("title", "expected"),
+    [
+        ("Appendix A: Green Paper actions", ["amber", "green"]),
+        ("Rate each action red, amber or green", ["amber", "green"]),
+        ("Amber: some delay. Green: on track to be completed", ["amber", "green"]),
+        ("Amber = under way with no issues, Green = not complete", ["", ""]),
+        ("Amber = N/A, Green = done", ["", "complete"]),
+        ("Light green = on track, dark green = complete", ["", ""]),
+    ],
+)
+def test_only_a_clear_meaning_is_suggested(year, title, expected):
+    assert statuses(read_actions(workbooks.workbook(title, HEADINGS, f"{AUDIT}|A", f"{TRAIN}|G"), year)) == expected
+
+
+@pytest.mark.parametrize(
+    ("second_row", "fills"),
+    [
+        (TRAIN, {"D2": BLUE}),
+        (TRAIN, {"D2": Color(theme=0, tint=-0.25)}),
+        (TRAIN, {"B2": GREEN, "D2": GREEN}),
+        ("Schools|Train|Dec-27", {"B2": GREEN, "B3": "FF0000"}),
+        (f"{TRAIN}|Complete", {"D2": GREEN, "D3": GREEN}),
+    ],
+    ids=["blue", "grey", "stripe", "colour for each priority", "contradicted"],
+)
+def test_doubtful_shading_is_asked_about_and_gives_no_status(year, second_row, fills):
+    preview = read_actions(workbooks.workbook(HEADINGS, AUDIT, second_row, fills=fills), year)
+    assert statuses(preview)[0] == ""
+    assert preview.colour_questions
+
+
+def test_a_shaded_subheading_is_not_a_key(year):
+    file = workbooks.workbook(HEADINGS, f"{AUDIT}|G", "Completed", f"{TRAIN}|Done", fills={"A3": GREEN})
+    assert statuses(read_actions(file, year)) == ["green", "complete"]
+
+
+def test_a_rule_about_a_cells_own_text_does_not_hide_its_fill(year):
+    rule = '<conditionalFormatting sqref="D2:D9"><cfRule type="containsText" priority="1"/></conditionalFormatting>'
+    file = workbooks.workbook(HEADINGS, AUDIT, fills={"D2": GREEN})
+    assert statuses(read_actions(workbooks.insert_xml(file, rule, b"<pageMargins"), year)) == ["green"]
+
+
+def test_the_lead_says_once_what_a_colour_means(send_board, year):
+    lead = officers.signed_in(send_board.lead, role="Lead officer")
+    page = preview_upload(lead, year, workbooks.workbook(HEADINGS, AUDIT, f"{TRAIN}|B", fills={"D2": BLUE}))
+    assert page.text.count('<select name="colour-') == 1
+
+    for _ in ("changed preview", "import"):
+        page = lead.post(
+            page.context["view"].action_url, {"colour-blue": "complete", "confirm": page.context["choices"]}
+        )
+
+    assert [update.status for update in SubmittedUpdate.objects.all()] == ["complete", "complete"]
