@@ -100,4 +100,5 @@ DEFAULT_INDICATORS = (
 
 def get_file_name(indicator: Indicator) -> str:
     """Return the name of the DfE file that has the indicator's column, or "" if it is not known."""
-    return next((each.file_name for each in DEFAULT_INDICATORS if each.column == indicator.import_column), "")
+    column = indicator.import_column.casefold()
+    return next((each.file_name for each in DEFAULT_INDICATORS if each.column.casefold() == column), "")

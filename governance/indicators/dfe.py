@@ -38,6 +38,11 @@ MAX_ERRORS = 10
 MAX_CHOICES = 300
 MAX_EXAMPLES = 8
 TOTAL = re.compile(r"(total|all)\b", re.IGNORECASE)
+# Totals in “Education, health and care plans”, as labelled in 2025 and in 2026. A saved filter matches either.
+RENAMED_LABELS = {
+    "all ehc plans issued": "all ehc plans",
+    "all requests for ehc needs assessments": "all requests for an ehc needs assessment",
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -96,7 +101,7 @@ def read_extract(file: IO[bytes], *, column: str, filters: Mapping[str, str], pr
         extract = Extract(table.headings[positions[0]], dict(filters))
         duplicate = _read_rows(progress(_filter_rows(table, table, filters)), positions, extract)
     if hidden := table.hidden_lines:
-        extract.skipped[f"hidden or filtered out ({format_lines(hidden)})"] = len(hidden)
+        extract.skipped[f"crossed out, hidden or filtered out ({format_lines(hidden)})"] = len(hidden)
     if duplicate:
         raise UnreadableInputError(_describe_duplicate(file, extract, *duplicate), code="duplicate_rows")
     if hidden and not extract.observations:
@@ -118,6 +123,18 @@ def parse_filters(expressions: Iterable[str]) -> dict[str, str]:
                 f"Give one value for “{column}”. Rows are never added up.", code="repeated_filter"
             )
     return filters
+
+
+def find_label(saved: str, labels: list[str]) -> str:
+    """Return a saved column or filter value as it is written in `labels`, or "". Releases differ in case and wording."""
+    if saved in labels:
+        return saved
+    return next((label for label in labels if _label_key(label) == _label_key(saved)), "")
+
+
+def _label_key(label: str) -> str:
+    folded = _fold(label)
+    return RENAMED_LABELS.get(folded, folded)
 
 
 @contextmanager
@@ -157,8 +174,8 @@ def _find_column(table: Table, name: str) -> list[int]:
 
 
 def _filter_rows(table: Table, rows: Iterable[Row], filters: Mapping[str, str]) -> Iterator[Row]:
-    wanted = [(_find_column(table, column)[0], _fold(value)) for column, value in filters.items()]
-    return (row for row in rows if all(_fold(row.cells[position]) == value for position, value in wanted))
+    wanted = [(_find_column(table, column)[0], _label_key(value)) for column, value in filters.items()]
+    return (row for row in rows if all(_label_key(row.cells[position]) == value for position, value in wanted))
 
 
 def _read_rows(rows: Iterable[Row], positions: list[int], extract: Extract) -> tuple[Observation, Observation] | None:
@@ -189,6 +206,9 @@ def _read_rows(rows: Iterable[Row], positions: list[int], extract: Extract) -> t
 
 
 def _read_row(row: Row, positions: list[int], extract: Extract) -> Observation | None:
+    if positions[0] in row.crossed_out:
+        extract.skipped["crossed out"] += 1
+        return None
     cell = row.cells[positions[0]]
     level_name = _fold(row.get("geographic_level"))
     if level_name not in LEVELS:

@@ -35,7 +35,8 @@ def guess_unit(extract: Extract) -> str:
 
 def describe_unit_doubt(extract: Extract, indicator: Indicator) -> str:
     """Return the reason to check an existing indicator's unit before importing into it, or ""."""
-    unit, is_new_column = guess_unit(extract), extract.column != indicator.import_column
+    unit = guess_unit(extract)
+    is_new_column = extract.column.casefold() != indicator.import_column.casefold()
     if unit == Unit.PERCENT and indicator.unit != unit and (is_new_column or indicator.unit == Unit.COUNT):
         finding = "seems to hold percentages"
     elif is_new_column and unit == Unit.COUNT and indicator.unit == Unit.PERCENT:

@@ -173,16 +173,16 @@ class ImportForm(forms.Form):
         self.fields["column"] = forms.ChoiceField(
             label="Column of figures",
             choices=[("", "Choose a column"), *((name, name) for name in layout.columns)],
-            initial=indicator.import_column,
+            initial=dfe.find_label(indicator.import_column, layout.columns),
         )
         for name, heading in self.filter_fields.items():
             choices = [value for value in layout.filters[heading] if value]
-            remembered = indicator.import_filters.get(heading)
+            remembered = dfe.find_label(indicator.import_filters.get(heading, ""), choices)
             self.fields[name] = forms.ChoiceField(
                 label=f"Filter: {heading}",
                 required=False,
                 choices=[(ANY, "Any"), *((value, value) for value in choices)],
-                initial=remembered if remembered in choices else next(filter(dfe.TOTAL.match, choices), ANY),
+                initial=remembered or next(filter(dfe.TOTAL.match, choices), ANY),
             )
         self.fields["other_filter"] = forms.CharField(
             required=False,

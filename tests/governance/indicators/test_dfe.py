@@ -6,7 +6,8 @@ from decimal import Decimal
 
 import pytest
 
-from governance.indicators import dfe
+from governance.admin.indicators.forms import ImportForm
+from governance.indicators import defaults, dfe
 from governance.indicators.periods import Period, parse_period
 from governance.indicators.units import guess_unit
 from governance.indicators.values import parse_value
@@ -162,4 +163,23 @@ def test_hidden_rows_are_skipped_and_named():
     extract = dfe.read_extract(workbook(*rows, hidden=[3]), column="plans", filters={})
 
     assert [each.value for each in extract.observations] == [10]
-    assert extract.skipped == {"hidden or filtered out (3)": 1}
+    assert extract.skipped == {"crossed out, hidden or filtered out (3)": 1}
+
+
+@pytest.mark.parametrize("default", defaults.DEFAULT_INDICATORS[3:], ids=lambda default: default.slug)
+def test_built_in_indicator_reads_the_labels_of_2025_and_2026(default):
+    earlier = (PUBLISHED / default.file_name).read_bytes()
+    later = earlier.replace(b"PC_", b"pc_").replace(b"All EHC plans issued", b"All EHC plans")
+    later = later.replace(b"for EHC needs assessments", b"for an EHC needs assessment")
+    indicator = default.build()
+    readings = []
+    for file in map(io.BytesIO, (later, earlier)):
+        extract = dfe.read_extract(file, column=indicator.import_column, filters=indicator.import_filters)
+        readings.append(extract.observations)
+        form = ImportForm(layout=dfe.read_layout(file), indicator=indicator)
+        assert form["column"].initial == extract.column
+
+        indicator.import_column = extract.column
+        indicator.import_filters = {"breakdown": form["filter_1"].initial}
+        assert defaults.get_file_name(indicator) == default.file_name
+    assert readings[0] == readings[1]
