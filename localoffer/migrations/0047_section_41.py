@@ -4,7 +4,7 @@ from django.db import migrations, models
 class Migration(migrations.Migration):
 
     dependencies = [
-        ('localoffer', '0045_flag_reasons'),
+        ('localoffer', '0046_private_links'),
     ]
 
     operations = [
