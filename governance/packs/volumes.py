@@ -45,7 +45,7 @@ class Volume:
 
 def list_volumes(meeting: Meeting) -> list[Volume]:
     """Return the volumes in order. A published paper stays in its volume when it is replaced."""
-    related = meeting.papers.select_related("agenda_item", "file", "replaced_by")
+    related = meeting.papers.filter(is_removed=False).select_related("agenda_item", "file", "replaced_by")
     papers = [each for each in related.order_by("agenda_item__number", "number") if not is_to_follow(each)]
     late = sorted({each.published_at for each in papers if each.is_supplementary and each.published_at})
     dates = [meeting.papers_published_at, *late, None]

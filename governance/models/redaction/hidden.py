@@ -12,6 +12,7 @@ from governance.models.redaction import indicators
 from governance.models.redaction.columns import PUBLIC_TEXT_COLUMNS, SLUG_COLUMN
 from governance.models.redaction.kinds import KINDS, MEMBERSHIP_KIND
 from governance.models.redaction.matching import TextMatcher, has_letters, matchers_for, normalize_text
+from governance.models.redaction.paper_files import with_file_names
 from governance.models.redaction.related_rows import (
     REPORTS,
     by_kind,
@@ -83,7 +84,8 @@ def _build_hidden(
     for pk in by_kind(parts).get("indicator", ()):
         if notice := parts[f"indicator:{pk}"].get("title") or parts[f"indicator:{pk}"].get(""):
             titles |= dict.fromkeys(indicators.titles_of(Q(id=pk)), notice)
-    return Hidden(parts, copies, frozenset([*_files(parts), *indicators.chart_hashes(titles)]), erased, titles)
+    files = frozenset([*_files(parts), *indicators.chart_hashes(titles)])
+    return Hidden(with_file_names(parts), copies, files, erased, titles)
 
 
 def withheld_parts() -> dict[str, dict[str, str]]:

@@ -11,12 +11,14 @@ from django.utils import timezone
 
 from governance.admin.dashboard import todo
 from governance.admin.papers.forms import describe_oversight
+from governance.data_protection.actions import erase
 from governance.exceptions import ActionError
 from governance.files.actions import store_file
 from governance.meetings.actions import agenda, papers, schedule, takedowns
 from governance.meetings.papers import current_papers, is_taken_down
-from governance.models import Post
+from governance.models import ErasureRequest, Post, Withholding
 from governance.packs.content import load_content
+from governance.redaction.actions import withhold
 from tests import answers
 from tests.errors import raises_code
 from tests.factories import governance as making
@@ -190,3 +192,48 @@ def test_removing_a_correction_goes_back_to_the_published_version(meeting, paper
     assert not papers.has_unpublished(meeting)
     with raises_code(ActionError, "paper_removed"):
         replace(third, by)
+
+
+def test_removed_paper_is_in_no_pack(client, meeting, unpublished, by):
+    takedowns.remove_paper(paper=unpublished, by=by)
+    assert load_content(meeting.pk, "pack").sections == ()
+
+    papers.publish_papers(meeting=meeting, by=by)
+
+    assert load_content(meeting.pk, "supplement-1") is None
+    assert client.get(file_url(unpublished)).status_code == 404
+
+
+def test_taken_down_paper_can_be_erased(meeting, paper, by):
+    with making.clock(meeting.starts_at):
+        schedule.hold_meeting(meeting=meeting, by=by)
+    protection = making.council_officer(Post.DATA_PROTECTION_OFFICER)
+    monitoring = making.council_officer(Post.MONITORING_OFFICER)
+    takedowns.take_down_paper(paper=paper, reason="Private.", by=by)
+
+    request = erase.request_erasure(subject=paper, basis=ErasureRequest.Basis.PERSON, reason="Asked.", by=protection)
+    erase.approve_erasure(request=request, by=monitoring)
+
+    with raises_code(ActionError, "already_erased"):
+        takedowns.restore_paper(paper=paper, reason="A mistake.", by=monitoring)
+
+
+def test_taken_down_paper_loses_its_title(client, meeting, paper, by):
+    takedowns.take_down_paper(paper=paper, reason="Private.", by=by)
+
+    assert "Paper 1: Withheld on" in text_at(client, f"/meetings/{meeting.pk}/")
+
+
+@pytest.mark.parametrize("by_clerk", [True, False])
+def test_file_name_leaves_the_audit_trail_and_its_exports(paper, by, by_clerk):
+    outsider = officers.of_role("Governance officer")
+    urls = [reverse(f"governance_admin:{name}") for name in ("ledger", "ledger-entries", "ledger-export")]
+    assert all(b"Fallow" in outsider.get(url).getvalue() for url in urls)
+
+    if by_clerk:
+        takedowns.take_down_paper(paper=paper, reason="It names Kit Fallow.", by=by)
+    else:
+        withhold(subject=paper, ground=Withholding.Ground.PERSONAL, by=making.council_officer(Post.MONITORING_OFFICER))
+
+    for url in [*urls, reverse("governance_admin:record", args=["paper", paper.pk])]:
+        assert b"Fallow" not in outsider.get(url).getvalue(), url
