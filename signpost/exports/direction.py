@@ -10,6 +10,8 @@ from bs4 import BeautifulSoup
 
 RIGHT_TO_LEFT_MARK = "\u200f"
 RIGHT_TO_LEFT_LETTER = re.compile("[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]")
+_LEFT_TO_RIGHT_MARK = "\u200e"
+_PHONE_START = re.compile(r"(?<![\d\u200e+])(?<!\d )(?=\+?[0-9]{2,5} [0-9]{2})")
 _BLOCKS = ["p", "h2", "h3", "h4", "ul", "ol", "li", "th", "td", "caption", "figcaption", "summary"]
 
 
@@ -30,6 +32,10 @@ def add_directions(html: str) -> str:
             block["dir"] = "rtl"
         elif block.find_parent(dir="rtl"):
             block["dir"] = "ltr"
+    # Otherwise the groups of digits in a phone number appear in reverse order.
+    for text in soup.find_all(string=_PHONE_START):
+        if text.find_parent(dir="rtl"):
+            text.replace_with(_PHONE_START.sub(_LEFT_TO_RIGHT_MARK, str(text)))
     return str(soup)
 
 

@@ -25,7 +25,7 @@ _TWIPS_PER_PIXEL = 15
 _PIXELS = {"indicator-chart": 320, "easy-read": 160}
 _EMBEDDED = re.compile(r"data:image/(?:png|jpeg|gif);base64,")
 _LINK = re.compile(r"https?://|mailto:|tel:|sms:|/|#.", re.IGNORECASE)
-_ENGLISH = re.compile(r"([A-Za-z](?:[ -~]*[A-Za-z0-9])?)")
+_ENGLISH = re.compile(r"([A-Za-z\u200e](?:[ -~]*[A-Za-z0-9])?)")
 # In the order that Word's schema requires.
 _SWITCHES = {"b": {"b", "strong", "summary"}, "i": {"i", "em"}, "strike": {"s", "del"}}
 

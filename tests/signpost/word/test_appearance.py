@@ -95,3 +95,7 @@ def test_safe_links_are_unwrapped_in_text_too_and_then_checked():
 def test_direction_follows_word_or_else_most_of_the_text():
     body = p("Local Offer اردو", properties="<w:bidi/>"), p("EHC پلان کریں"), p("Ask for اردو")
     assert texts(word_file(*body), "p:not([dir=rtl])") == ["Ask for اردو"]
+
+
+def test_a_phone_number_reads_left_to_right():
+    assert texts(word_file(p("فون 024 7600 0000")), "p") == ["فون \u200e024 7600 0000"]
