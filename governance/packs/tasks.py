@@ -45,7 +45,7 @@ def request_build(pack: storage.StoredPack, *, wait: bool) -> None:
 def build_now(pack: storage.StoredPack) -> None:
     """Build a pack in this request, or leave it to the worker if another request is waiting."""
     with suppress(TimeoutError):
-        _run_unless_busy(lambda: storage.build(pack.meeting_id, pack.slug))
+        _run_unless_busy(lambda: build_pack.call(meeting_id=pack.meeting_id, slug=pack.slug))
     if is_queue_enabled() and not pack.path.exists():
         _queue_once(pack)
 

@@ -21,7 +21,7 @@ def file(request: HttpRequest, pk: int, slug: str) -> HttpResponseBase:
     if volume is None or not volume.is_public:
         raise Http404
     # A program would save the page as if it were the PDF, so it waits for the build.
-    must_wait = "text/html" not in request.headers.get("Accept", "") and FORMATS["pdf"].is_available()
+    must_wait = "text/html" not in request.headers.get("Accept", "")
     pdf = _build_and_serve(volume) if must_wait else serve_volume(volume)
     if pdf:
         return pdf
@@ -30,7 +30,8 @@ def file(request: HttpRequest, pk: int, slug: str) -> HttpResponseBase:
     )
     response["Retry-After"] = "30"
     add_never_cache_headers(response)
-    if must_wait or tasks.is_busy():
+    # is_available() imports WeasyPrint, which takes seconds, so a request that is turned away must not call it.
+    if tasks.is_busy() or (must_wait and FORMATS["pdf"].is_available()):
         response.status_code = HTTPStatus.SERVICE_UNAVAILABLE.value
         # Django would log a 503 as an error, which emails the operator.
         log_response("An agenda pack is not built yet.", response=response, request=request, level="warning")
