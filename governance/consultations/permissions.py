@@ -1,16 +1,25 @@
 """Decide whether a draft can be circulated, and whether a link to it still works."""
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 
+from governance.consultations.removed_content import find_removed_content
 from governance.documents.actions import snapshots
 from governance.models import CLOSED, Consultation, Edition, Pin, Reviewer
+from governance.models.redaction.columns import ERASED
+from governance.models.redaction.hidden import withheld_parts
 from governance.models.redaction.reader import as_the_public
+from governance.models.redaction.related_rows import by_kind
 from governance.redaction.permissions import restricted_pages
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
 EXEMPT = ErrorDetail("This draft is exempt or confidential, so it cannot be shared by link.", code="edition_exempt")
 REDACTED = ErrorDetail("Part of this draft is redacted, so it cannot be shared by link.", code="edition_redacted")
+NOT_CLEANED = ErrorDetail(
+    "The draft still has everything that is in its redacted copy. The lead officer must first take the private "
+    "information out of the draft.",
+    code="draft_not_cleaned",
+)
 
 
 def validate_shareable(edition: Edition) -> list[str]:
@@ -21,7 +30,28 @@ def validate_shareable(edition: Edition) -> list[str]:
     )
     if edition.passages.filter(is_exempt).exists():
         return [EXEMPT]
-    return [REDACTED] if edition.page_id in restricted_pages() else []
+    if edition.page_id not in restricted_pages():
+        return []
+    # A redacted copy that was only circulated leaves the draft free to be cleaned and shared again.
+    parts = withheld_parts()
+    submitted = edition.pins.filter(consultation=None, pk__in=by_kind(parts).get("pin", ()))
+    is_untitled = {"", "title"} & parts.get(f"document:{edition.document_id}", {}).keys()
+    if is_untitled or f"edition:{edition.pk}" in parts or submitted.exists():
+        return [REDACTED]
+    return []
+
+
+def get_redacted_copies() -> QuerySet[Pin]:
+    """Return the snapshots of circulations and consultations that are redacted, and not yet erased."""
+    redacted = by_kind(withheld_parts()).get("pin", ())
+    return Pin.objects.filter(pk__in=redacted, consultation__isnull=False).exclude(html=ERASED)
+
+
+def validate_cleaned(edition: Edition) -> list[str]:
+    for copy in get_redacted_copies().filter(edition=edition):
+        if not find_removed_content(copy):
+            return [NOT_CLEANED]
+    return []
 
 
 def validate_links(consultation: Consultation) -> list[str]:

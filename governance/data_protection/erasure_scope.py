@@ -7,13 +7,15 @@ for the row blocks it.
 import json
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from typing import Any
+from typing import Any, TypeGuard
 
 from django.apps import apps
 from django.db.models import ForeignKey, Model, Q
 from django.utils import timezone
 
-from governance.data_protection import page_comments
+from governance.consultations.permissions import NOT_CLEANED
+from governance.consultations.removed_content import find_removed_content
+from governance.data_protection import page_comments, update_versions
 from governance.decisions import selectors as decision_selectors
 from governance.ledger import registry as ledger_registry
 from governance.ledger.serializers import subject_of
@@ -21,6 +23,7 @@ from governance.models import (
     Appointment,
     BoardReport,
     CallIn,
+    Consultation,
     ConsultationComment,
     Decision,
     Document,
@@ -88,6 +91,8 @@ def _columns(model: type[Model], part: str) -> tuple[str, ...]:
     """Return the columns to erase. A slug is derived from the title, so it is erased with it."""
     if part == "title" and SLUG_COLUMN in text_columns(model):
         return (part, SLUG_COLUMN)
+    if part == "html":  # a snapshot holds its text twice
+        return (part, "content")
     return (part,) if part else text_columns(model)
 
 
@@ -99,11 +104,11 @@ def find_repeats(taken: ErasureTarget, chosen: Collection[str] | None = None) ->
     None).
     """
     matchers = build_matchers(taken)
-    if not matchers:
+    matches = _find_earlier_wording(taken.row)
+    if not (matchers or matches):
         return []
     within = _get_scope(taken)
     others = {subject_of(person) for person in namesakes(taken)}
-    matches: dict[str, set[str]] = {}
     for subject, words in (*_in_rows(matchers), *_in_payloads(matchers)):
         is_namesake = subject in others or (others and chosen is not None and subject not in chosen)
         if subject != taken.subject and not is_namesake and _is_in_scope(subject, taken, within):
@@ -113,6 +118,37 @@ def find_repeats(taken: ErasureTarget, chosen: Collection[str] | None = None) ->
         for subject, words in sorted(matches.items())
         if (row := row_of(subject)) is not None
     ]
+
+
+def _find_earlier_wording(row: Model) -> dict[str, set[str]]:
+    """Map each version of a progress update to its text, and to the reason for returning it, which may quote it."""
+    wording = {}
+    for version in update_versions.find_versions(row):
+        words = set(target_for(version, "text").words)
+        if isinstance(version, SubmittedUpdate):
+            words.update(target_for(version, "return_reason").words)
+        if words:
+            wording[subject_of(version)] = words
+    return wording
+
+
+def is_copy_of_current_draft(row: Model) -> TypeGuard[Pin]:
+    """Return whether the row is a circulation's or consultation's snapshot of an edition that has not ended.
+
+    No board relies on it, so it can be erased. Other records lose only what has since been taken out of the draft.
+    """
+    if not isinstance(row, Pin) or row.edition.state in ENDED_STATES:
+        return False
+    return Consultation.objects.filter(pin=row).exists()
+
+
+def get_words_to_erase_elsewhere(taken: ErasureTarget) -> tuple[str, ...]:
+    """Return the target's text, apart from any that a current draft still needs."""
+    if not is_copy_of_current_draft(taken.row):
+        return taken.words
+    chosen = normalize_text(" ".join(taken.words))
+    removed = find_removed_content(taken.row).paragraphs
+    return tuple(each for each in removed if normalize_text(each) in chosen)
 
 
 def ambiguous_mentions(taken: ErasureTarget) -> list[ErasureTarget]:
@@ -212,6 +248,8 @@ def _files_of(row: Model) -> list[KeptFile | PinnedFile]:
             return [row]
         case Paper() if row.file is not None:
             return [row.file]
+        case Pin() if is_copy_of_current_draft(row):
+            return list(find_removed_content(row).files)
         case Pin():
             return list(row.files.all())
     return []
@@ -258,6 +296,8 @@ def still_needed_errors(row: Model) -> list[str]:
     match row:
         case Person():
             return list(_person_blockers(row))
+        case Pin() if is_copy_of_current_draft(row):
+            return [] if find_removed_content(row) else [NOT_CLEANED]
         case Pin():
             return _edition_blockers(row.edition)
         case Edition():
@@ -335,7 +375,7 @@ def build_matchers(taken: ErasureTarget) -> list[TextMatcher]:
         titles = titles_of_open_texts([taken.subject], parts)[taken.subject]
         shared = set() if taken.part else shared_labels(taken.subject, parts)
     matchers = {}
-    for words in taken.words:
+    for words in get_words_to_erase_elsewhere(taken):
         if words in shared or (names is not None and words not in names):
             continue
         is_text = isinstance(taken.row, Pin)

@@ -16,7 +16,7 @@ from django.utils import timezone
 
 from governance.audit.field_changes import RelatedNames, display_value
 from governance.audit.timeline import entries
-from governance.data_protection import erasure_scope, page_comments
+from governance.data_protection import erasure_scope, page_comments, page_text
 from governance.ledger import registry as ledger_registry
 from governance.ledger.serializers import format_timestamp, serialize_unredacted, subject_of
 from governance.models import (
@@ -108,6 +108,7 @@ def search_by_name(
     period = (since or date.min, until or date.max)
     matches += _consultation_matches(numbers, body, period)
     matches += _submitted_update_matches(numbers.get("submittedupdate", ()), persons, body, period)
+    matches += _page_text_matches(names, body, period)
     matches += _page_comment_matches(names, persons, body, period)
     return matches
 
@@ -169,12 +170,43 @@ def _texts(names: Collection[str]) -> dict[str, dict[str, str]]:
     return matches
 
 
+def _get_other_bodies_pages(body: Body | None) -> set[int | None]:
+    return set(Edition.objects.exclude(pk__in=_rows_for_body(Edition, body)).values_list("page", flat=True))
+
+
+def _page_text_matches(names: Collection[str], body: Body | None, period: tuple[date, date]) -> Iterator[SearchMatch]:
+    """Yield each paragraph of a draft or other page that contains one of the names, once however often it was saved."""
+    other_pages = _get_other_bodies_pages(body)
+    editions = dict(Edition.objects.values_list("page", "pk"))
+    seen = set()
+    for version in page_text.iter_versions():
+        if version.page_id in other_pages:
+            continue
+        if version.saved_at and not period[0] <= timezone.localdate(version.saved_at) <= period[1]:
+            continue
+        for paragraph in version.paragraphs:
+            if (version.page_id, paragraph) in seen:
+                continue
+            seen.add((version.page_id, paragraph))
+            if any(name in searchable_text(paragraph) for name in names):
+                yield _build_page_match(version, paragraph, editions.get(version.page_id))
+
+
+def _build_page_match(version: page_text.PageVersion, paragraph: str, edition_id: int | None) -> SearchMatch:
+    entered = format_timestamp(version.saved_at) if version.saved_at else ""
+    where = "in" if version.is_current else f"{_EARLIER} of"
+    says = f"{where} “{version.title}”: {paragraph}"
+    if edition_id:
+        return SearchMatch(f"edition:{edition_id}", "draft", entered, says)
+    return SearchMatch(f"page:{version.page_id}", "page", entered, says)
+
+
 def _page_comment_matches(
     names: Collection[str], persons: Collection[int], body: Body | None, period: tuple[date, date]
 ) -> Iterator[SearchMatch]:
     """Yield the page editor's comments that contain one of the names, or that someone of that name wrote."""
     accounts = set(Person.history.filter(id__in=persons).values_list("user_id", flat=True)) - {None}
-    other_pages = set(Edition.objects.exclude(pk__in=_rows_for_body(Edition, body)).values_list("page", flat=True))
+    other_pages = _get_other_bodies_pages(body)
     for comment in page_comments.find_comments():
         if comment.page_id in other_pages or not period[0] <= timezone.localdate(comment.at) <= period[1]:
             continue

@@ -1,5 +1,6 @@
 """Decisions and their confirmations. Decisions are append-only, so a correction is a new decision."""
 
+from collections.abc import Collection
 from datetime import date
 from functools import cached_property
 from typing import Any
@@ -80,15 +81,18 @@ class DecisionQuerySet(GovernedQuerySet):
         drafts = self.current().filter(confirmation__isnull=True).exclude(basis=Basis.IMPORTED)
         return drafts.exclude(pk__in=Decision.objects.moot().values("pk"))
 
-    def made_private(self) -> dict[int, dict[str, str]]:
+    def made_private(self, redacted_titles: Collection[str] = ()) -> dict[int, dict[str, str]]:
         """Map the ID of each open decision later re-recorded as private between meetings to its notices, by field.
 
         The notices also replace repeats in other rows. They never use the public wording, which would read as what
-        those rows decided.
+        those rows decided. `redacted_titles` lists the subjects whose public title must not be used either.
         """
         now = self.current().filter(kept_private(), replaces__isnull=False)
         notices: dict[int, dict[str, str]] = {}
-        before = {pk: {"": NOT_PUBLIC, "title": title} for pk, title in now.values_list("replaces", "public_title")}
+        before = {}
+        for pk, replaced, title in now.values_list("pk", "replaces", "public_title"):
+            is_redacted = f"decision:{pk}" in redacted_titles
+            before[replaced] = {"": NOT_PUBLIC, "title": NOT_PUBLIC if is_redacted else title}
         while before:
             entries = list(self.filter(pk__in=before).values_list("pk", "access", "replaces"))
             notices |= {pk: before[pk] for pk, access, _ in entries if access not in CLOSED}

@@ -19,9 +19,9 @@ def is_redacted(row: Model) -> bool:
 
 
 @register.simple_tag(takes_context=True)
-def redaction_link(context: template.Context, row: Model) -> str:
+def redaction_link(context: template.Context, row: Model, label: str = "Redact, erase or hold") -> str:
     """Show the link only to the monitoring officer and the data protection officer."""
     if not is_information_officer(context["request"]):
         return ""
     url = reverse("governance_admin:record", args=[row._meta.model_name, row.pk])
-    return format_html('<a href="{}">Redact, erase or hold<span class="w-sr-only">: {}</span></a>', url, row)
+    return format_html('<a href="{}">{}<span class="w-sr-only">: {}</span></a>', url, label, row)

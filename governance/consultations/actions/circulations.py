@@ -76,6 +76,7 @@ def validate_circulate(*, edition: Edition, by: Person) -> list[str]:
         consultations.validate_lead(edition=edition, by=by)
         or permissions.validate_shareable(edition)
         or consultations.validate_create(edition=edition, by=by)
+        or permissions.validate_cleaned(edition)
     )
 
 

@@ -19,7 +19,7 @@ from django.utils import timezone
 from wagtail.contrib.redirects.models import Redirect
 from wagtail.models import Comment, ModelLogEntry, Page, PageLogEntry, Revision
 
-from governance.data_protection import erasure_scope, page_comments, retention
+from governance.data_protection import draft_revisions, erasure_scope, page_comments, retention
 from governance.data_protection.erasure_scope import ENDED_STATES, ErasureTarget
 from governance.documents import attachments
 from governance.exceptions import raise_if_errors
@@ -288,6 +288,7 @@ def _erase(request: ErasureRequest, row: Model, by: Person) -> list[Erasure]:
     if not _is_disposal(request):
         _erase_from_comments(own)
     others = erasure_scope.namesakes(own)
+    words_elsewhere = erasure_scope.get_words_to_erase_elsewhere(own)
     pages = _pages(row, is_over=_is_disposal(request))
     # Find the uploads now, while the drafts still refer to them and their bytes can be compared.
     hashes = {item.sha256 for item in files if isinstance(item, KeptFile | PinnedFile)}
@@ -303,11 +304,12 @@ def _erase(request: ErasureRequest, row: Model, by: Person) -> list[Erasure]:
         _clear(page)
     for upload in uploads:
         _delete_upload(upload)
-    for item in targets:
-        for edition in _editions_named_after(item.row):
-            _rename_page(edition, item.words)
-    if isinstance(row, _LOGGED):
-        _clear_logs(own.words, but_of=others)
+    if erasure_scope.is_copy_of_current_draft(row):
+        _erase_from_current_draft(row, words_elsewhere)
+    else:
+        _rename_pages(targets)
+        if isinstance(row, _LOGGED):
+            _clear_logs(own.words, but_of=others)
     transaction.on_commit(lambda: clean_up_after_commit(hashes))
     for pk in _decisions_to_reindex(targets):
         record_changed.send(sender=Decision, pk=pk)
@@ -412,6 +414,8 @@ def _erase_from_revision(pin: Pin, words: Iterable[str]) -> None:
     revision = Revision.objects.get(pk=pin.revision_id)
     slug = neutral_slug(pin.edition)  # the page's new slug
     remaining = {} if is_gone else _erase_from_json(revision.content, words) | {"slug": slug, "url_path": f"/{slug}/"}
+    if is_gone and erasure_scope.is_copy_of_current_draft(pin):
+        remaining = draft_revisions.build_blank_content(pin)
     content = json.dumps(remaining, cls=DjangoJSONEncoder)
     statement = "UPDATE wagtailcore_revision SET content = %s, object_str = %s WHERE id = %s"
     _run(statement, content, ERASED if is_gone else _erase_from_json(revision.object_str, words), pin.revision_id)
@@ -524,6 +528,19 @@ def _editions_named_after(row: Model) -> list[Edition]:
         case Pin():
             return list(editions.filter(pk=row.edition_id))
     return []
+
+
+def _erase_from_current_draft(copy: Pin, removed: Collection[str]) -> None:
+    draft_revisions.delete_uncleaned_drafts(copy, removed)
+    if copy.title in removed:
+        _rename_page(copy.edition, [copy.title])
+        _clear_logs([copy.title], but_of=())
+
+
+def _rename_pages(targets: Iterable[ErasureTarget]) -> None:
+    for target in targets:
+        for edition in _editions_named_after(target.row):
+            _rename_page(edition, target.words)
 
 
 def _rename_page(edition: Edition, phrases: Iterable[str]) -> None:

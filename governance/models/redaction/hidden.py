@@ -8,7 +8,7 @@ from typing import Any
 from django.apps import apps
 from django.db.models import Q
 
-from governance.models.redaction import indicators
+from governance.models.redaction import cleaned_copies, indicators
 from governance.models.redaction.columns import PUBLIC_TEXT_COLUMNS, SLUG_COLUMN
 from governance.models.redaction.kinds import KINDS, MEMBERSHIP_KIND
 from governance.models.redaction.matching import TextMatcher, has_letters, matchers_for, normalize_text
@@ -102,8 +102,10 @@ _list_cached_withholdings = cache_until_changed(_list_withholdings)
 _cached_private_titles = cache_until_changed(indicators.private_titles)
 
 
-def _collect_parts(withholdings: Iterable[tuple[str, str, str]]) -> dict[str, dict[str, str]]:
-    parts = {f"decision:{pk}": dict(notices) for pk, notices in _model("Decision").objects.made_private().items()}
+def _collect_parts(withholdings: Collection[tuple[str, str, str]]) -> dict[str, dict[str, str]]:
+    redacted_titles = {subject for subject, part, _ in withholdings if part in ("", "public_title")}
+    made_private = _model("Decision").objects.made_private(redacted_titles)
+    parts = {f"decision:{pk}": dict(notices) for pk, notices in made_private.items()}
     for subject, part, notice in withholdings:
         parts.setdefault(subject, {})[part] = notice
     _add_contents(parts, "edition", "pin", path="edition", part="")
@@ -157,6 +159,9 @@ def _build_matchers(
     source = model.history if KINDS[kind].is_copied and hasattr(model, "history") else model._base_manager
     columns = PUBLIC_TEXT_COLUMNS[kind]
     shared = {subject: shared_labels(subject, parts) for subject in subjects if "" in parts[subject]}
+    cleared = {}
+    if kind == "pin":
+        cleared = {f"pin:{pk}": cleaned_copies.get_cleared_text(pk) for pk in numbers}
     rows = source.filter(id__in=numbers).order_by("id").values_list("id", *columns)
     texts = ((f"{kind}:{pk}", *each) for pk, *row in rows for each in zip(columns, row, strict=True))
     for subject, column, text in dict.fromkeys(texts):
@@ -164,13 +169,17 @@ def _build_matchers(
             continue
         hidden = parts[subject]
         if notice := hidden.get(column) or (text not in shared.get(subject, ()) and hidden.get("")):
-            yield from matchers_for(
+            matchers = matchers_for(
                 text,
                 notice=notice,
                 within=_scope(kind, related[subject]),
                 is_text=column == "html",
                 titles=titles[subject],
             )
+            is_chosen_title = column == "title" and column in hidden
+            for matcher in matchers:
+                if is_chosen_title or not matcher.is_in(cleared.get(subject, "")):
+                    yield matcher
 
 
 def shared_labels(subject: str, parts: dict[str, dict[str, str]]) -> set[str]:
@@ -248,8 +257,11 @@ def _files(parts: dict[str, dict[str, str]]) -> Iterator[str]:
     """Yield the SHA-256 of each file that is withheld, directly or with its paper or snapshot."""
     owners = (("keptfile", "KeptFile", "pk"), ("paper", "KeptFile", "papers"), ("pinnedfile", "PinnedFile", "pk"))
     hidden = by_kind(parts)
-    for kind, model, path in (*owners, ("pin", "PinnedFile", "pin")):
+    for kind, model, path in owners:
         if kind in hidden:
             yield from (
                 _model(model)._base_manager.filter(**{f"{path}__in": hidden[kind]}).values_list("sha256", flat=True)
             )
+    if pins := hidden.get("pin"):
+        files = _model("PinnedFile")._base_manager.filter(pin__in=pins)
+        yield from files.exclude(pk__in=cleaned_copies.list_cleared_files(pins)).values_list("sha256", flat=True)

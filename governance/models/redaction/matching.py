@@ -222,6 +222,12 @@ def map_strings(value: Any, read: Callable[[str], str]) -> Any:
     return value
 
 
+def split_paragraphs(markup: str) -> list[str]:
+    """Return the text of each paragraph, heading, list item and table cell. HTML entities stay escaped."""
+    lines = _strip_tags(markup, block="\n").splitlines()
+    return [line.strip() for line in lines if line.strip()]
+
+
 def matchers_for(
     words: str,
     *,
@@ -236,7 +242,7 @@ def matchers_for(
     A paragraph must be long enough and contain more than boilerplate and `titles`. Names skip the boilerplate check.
     """
     shortest = _SHORTEST_PARAGRAPH if is_text else _SHORTEST_NAME if is_name else _SHORTEST
-    lines = {line.strip() for line in (_strip_tags(words, block="\n") if is_text else words).splitlines()}
+    lines = {line.strip() for line in (split_paragraphs(words) if is_text else words.splitlines())}
     if not is_text:  # also look for each line as a report prints it
         lines |= {str(linkify(line, {}, is_typed=True)).removeprefix(ORIGIN_OPENING) for line in lines}
     for line in sorted({words.strip(), *lines} if not is_text else lines, key=len, reverse=True):

@@ -1,6 +1,7 @@
 """The subject access search."""
 
 import json
+from datetime import date
 
 import pytest
 from django.urls import reverse
@@ -97,3 +98,20 @@ def test_finds_name_in_any_spelling(send_board, typed):
         assert [each.kind for each in subject_access.search_by_name(query)] == ["minutes"]
     assert subject_access.search_by_name("Sam Jones") == []
     assert subject_access.search_by_name("\u200b") == []
+
+
+def test_finds_a_name_in_a_draft_and_its_revisions():
+    cast = approval_rounds.boards()
+    edition = approval_rounds.draft(cast, "<b>Zoë</b>&nbsp;O’Quill waited.")
+    page = edition.page.specific
+    page.body = approval_rounds.body_of("Ask Zoe O&#x27;Quill.</p><p>Nobody else.")
+    page.save_revision()
+    page.save_revision()
+
+    matches = subject_access.search_by_name("zoe o'quill", body=cast.board)
+
+    assert [(match.kind, match.says) for match in matches] == [
+        ("draft", "in “Strategy 2026”: Ask Zoe O'Quill."),
+        ("draft", "in an earlier version of “Strategy 2026”: Zoë\xa0O’Quill waited."),
+    ]
+    assert subject_access.search_by_name("Quill", until=date(2020, 1, 1)) == []

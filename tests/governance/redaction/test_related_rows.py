@@ -197,6 +197,21 @@ def test_decision_made_private_shows_public_title_on_agenda(client, send_board, 
     assert SECRET in client.get(f"/meetings/{meeting.pk}/").content.decode()
 
 
+def test_redacted_public_title_does_not_stand_in_for_the_private_one(client, send_board, monitoring):
+    first = between_meetings(send_board)
+    meeting = on_the_next_agenda(send_board)
+    exempt = Privacy(access=Access.NOT_FOR_PUBLICATION, closed_reason="It is about a child.")
+    public = {
+        "public_title": "A placement for Zoe Quill, who lives at the children’s home on Mill Lane",
+        "public_wording": "A placement was agreed.",
+    }
+    decision = between_meetings(send_board, replaces=first, privacy=exempt, **public)
+
+    redaction_actions.withhold(subject=decision, part="public_title", ground="personal", by=monitoring)
+
+    assert "Quill" not in client.get(f"/meetings/{meeting.pk}/").text
+
+
 def made_private(send, decision, monitoring, protection):
     exempt = Privacy(access=Access.NOT_FOR_PUBLICATION, closed_reason="It is about a child.")
     safe = {"public_title": "A placement", "public_wording": "A placement was agreed."}

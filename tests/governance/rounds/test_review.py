@@ -3,11 +3,15 @@
 from django.urls import reverse
 from django.utils import timezone
 
+from governance.audit import integrity
+from governance.data_protection import subject_access
+from governance.data_protection.actions import erase
 from governance.documents import draft_diff
 from governance.models import ProgressUpdate, SubmittedUpdate
 from governance.plan import selectors as plans
 from governance.plan.actions import amendments, progress
-from governance.rounds.actions import rounds, updates
+from governance.redaction.actions import withhold
+from governance.rounds.actions import review, rounds, updates
 from tests.governance.support import officers
 
 
@@ -112,3 +116,26 @@ def test_an_action_reassigned_or_withdrawn_during_typing_keeps_the_text(cast, le
     for refused in (reassigned, lead.post(url, answer())):
         assert (refused.status_code, "No employers." in refused.text) == (422, True)
     assert not SubmittedUpdate.objects.exists()
+
+
+def test_erasing_an_edited_update_erases_the_versions_that_it_replaced(cast, plan, send, monitoring, protection):
+    def publish(text, round=plan.round):
+        values = {"year": plan.year, "subject": plan.therapy, "status": "red", "by": cast.lead}
+        return updates.submit_update(text=text, round=round, **values).published_as
+
+    publish("An earlier report.", round=None)
+    send(text="Zoe Quill has no therapist.")
+    review.return_update(update=SubmittedUpdate.objects.last(), reason="Who is Zoe Quill?", by=cast.lead)
+    send(text="Zoe Quill, aged 6, is waiting.")
+    publish("A pupil, Zoe Quill, waits.")
+    edited = publish("Zoe Quill is still waiting.")
+    publish("One pupil is waiting.")
+    withhold(subject=edited, ground="personal", by=monitoring)
+
+    request = erase.request_erasure(subject=edited, basis="person", reason="Asked.", by=protection)
+    erase.approve_erasure(request=request, by=monitoring)
+
+    assert subject_access.search_by_name("Quill") == []
+    remaining = SubmittedUpdate.objects.exclude(text="[erased]")
+    assert [each.text for each in remaining] == ["An earlier report.", "One pupil is waiting."]
+    assert integrity.verify().problems == ()
