@@ -297,7 +297,7 @@ def still_needed_errors(row: Model) -> list[str]:
         case Person():
             return list(_person_blockers(row))
         case Pin() if is_copy_of_current_draft(row):
-            return [] if find_removed_content(row) else [NOT_CLEANED]
+            return []
         case Pin():
             return _edition_blockers(row.edition)
         case Edition():
@@ -312,6 +312,13 @@ def still_needed_errors(row: Model) -> list[str]:
             return [ErrorDetail("This comment is with the safeguarding team.", code="comment_held")]
     meeting = getattr(row, "meeting", None)
     return _meeting_blockers(meeting) if isinstance(meeting, Meeting) else []
+
+
+def uncleaned_draft_errors(row: Model) -> list[str]:
+    """Return an error if erasing a circulated copy would leave all of its text in the draft."""
+    if is_copy_of_current_draft(row) and not find_removed_content(row):
+        return [NOT_CLEANED]
+    return []
 
 
 def _person_blockers(person: Person) -> Iterator[str]:

@@ -116,6 +116,8 @@ def validate_erasure_request(
                 code="erasure_pending",
             )
         )
+    if basis is not None:  # any sooner, it would hide the button without saying why
+        errors += erasure_scope.uncleaned_draft_errors(subject)
     if basis == Basis.RETENTION:
         errors += retention.validate_disposal(subject)
     elif basis is not None and not _is_withheld(subject, part or ""):
@@ -149,6 +151,7 @@ def validate_erasure_approval(*, request: ErasureRequest, by: Person) -> list[st
     if row is None:
         return [*errors, ErrorDetail("The record no longer exists.", code="record_gone")]
     errors += [*_blocking_errors(row), *(retention.validate_disposal(row) if _is_disposal(request) else ())]
+    errors += erasure_scope.uncleaned_draft_errors(row)
     return errors + _validate_namesakes_reviewed(request, row)
 
 
