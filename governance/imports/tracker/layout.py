@@ -79,7 +79,7 @@ def find_actions(
             priority = named or priority
             _add(actions, _build_row(sheet, row, headings, place=f"{prefix} {row.line}", priority=priority))
             for heading in _find_crossed_out(row, headings):
-                others.append((row.line, "has crossed-out text in the column", heading))
+                others.append((row.line, "is read without the crossed-out text in this column", heading))
             # A tracker's links usually lead to the council's internal files, and actions are public.
             others += [(row.line, "has a link that is left out", row.links[at]) for at in row.links if columns.get(at)]
             continue
