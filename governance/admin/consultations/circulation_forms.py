@@ -9,6 +9,7 @@ from django.core.validators import EmailValidator
 from django.utils import timezone
 
 from governance.admin.base import get_current_person
+from governance.admin.consultations.cleaned_drafts import CleanedDraftMixin
 from governance.admin.consultations.forms import get_drafts_led_by
 from governance.admin.forms.base import ActionModelForm, BaseActionForm, ReasonForm
 from governance.admin.forms.fields import raise_errors, set_queryset, textarea
@@ -61,7 +62,7 @@ class CirculationForm(ActionModelForm):
         return closes_on
 
 
-class NewCirculationForm(DraftAttachmentsMixin, CirculationForm):
+class NewCirculationForm(CleanedDraftMixin, DraftAttachmentsMixin, CirculationForm):
     intro = (
         "Reviewers get a private link to a fixed copy of the draft as it was last saved. They need no account, and "
         "cannot see each other’s comments. You can carry on editing, and submit the draft at any time."

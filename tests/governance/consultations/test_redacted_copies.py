@@ -56,6 +56,7 @@ def test_only_a_cleaned_draft_can_be_circulated_again(client, lead, cast, editio
     url = reverse("circulations_admin:add")
     data = {"edition": edition.pk, "reviewers": "Forum", "introduction": "Again.", "closes_on": timezone.localdate()}
 
+    assert lead.post(url, data).context["form"].has_error("is_cleaned", "required")
     assert lead.post(url, data | {"is_cleaned": "on"}).status_code == 302
 
     reviewer = edition.consultations.latest("pk").reviewers.get()
