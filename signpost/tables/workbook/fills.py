@@ -21,7 +21,12 @@ def read_theme(workbook: Any) -> dict[int, str]:
 
 def name_fill(cell: Any, theme: dict[int, str]) -> str:
     """Return one of the names in `HUES`, or "" for white, grey or no fill."""
-    hue, saturation, _ = colorsys.rgb_to_hsv(*_read_fill(cell, theme))
+    return name_hue(_read_fill(cell, theme))
+
+
+def name_hue(rgb: bytes) -> str:
+    """Return one of the names in `HUES`, or "" for white, grey or black."""
+    hue, saturation, _ = colorsys.rgb_to_hsv(*rgb)
     return next(name for end, name in HUES if hue * 360 <= end) if saturation >= MIN_SATURATION else ""
 
 

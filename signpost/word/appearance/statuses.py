@@ -1,12 +1,11 @@
 """Put into words the colours that a table uses for a status, such as red, amber and green."""
 
-import colorsys
 import re
 from collections import defaultdict
 from dataclasses import dataclass
 
 from signpost.colours import WHITE
-from signpost.tables.workbook.fills import HUES, MIN_SATURATION
+from signpost.tables.workbook.fills import name_hue
 from signpost.word.appearance.palette import Palette, is_black
 from signpost.word.elements import Element, find, find_all, get_text, get_value, make, make_text
 from signpost.word.notices import Notices
@@ -66,8 +65,7 @@ def _read_cell(cell: Element, palette: Palette) -> _Cell:
 
 
 def _name_colour(colour: str) -> str:
-    hue, saturation, _ = colorsys.rgb_to_hsv(*bytes.fromhex(colour[1:]))
-    return next(name for end, name in HUES if hue * 360 <= end) if saturation >= MIN_SATURATION else "grey"
+    return name_hue(bytes.fromhex(colour[1:])) or "grey"
 
 
 def _find_statuses(column: list[_Cell]) -> list[_Cell]:
