@@ -82,6 +82,11 @@ class ApproveErasureForm(BaseActionForm):
         seen.label = f"I have checked {what}. {about.get_basis_display()}: {about.reason}"
         row = erasure_scope.row_of(about.subject)
         seen.help_text = format_html("{}. {}", _record_link(row) if row else about.subject, seen.help_text)
+        if row and erasure_scope.is_copy_of_current_draft(row):
+            seen.help_text = format_html(
+                "{} The draft’s history will lose the versions saved before this copy, and later ones with the removed text.",
+                seen.help_text,
+            )
         if row and erasure_scope.namesakes(erasure_scope.target_for(row)):
             seen.help_text = format_html(
                 "{} Someone else has the same name, so it will remain in records that are not listed here.",

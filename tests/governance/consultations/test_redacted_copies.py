@@ -7,6 +7,7 @@ from django.utils import timezone
 from wagtail.documents import get_document_model
 from wagtail.models import Page
 
+from governance.admin.forms.data_protection import ApproveErasureForm
 from governance.audit import integrity
 from governance.consultations.actions import circulations
 from governance.consultations.permissions import can_review
@@ -76,7 +77,9 @@ def test_erasing_the_copy_leaves_the_cleaned_draft_whole(lead, cast, edition, co
     save_draft(cast, edition, PRIVATE)
     save_draft(cast, edition, KEPT)
 
-    erase.approve_erasure(request=erase.request_erasure(**request), by=monitoring)
+    erasure = erase.request_erasure(**request)
+    assert "history will lose" in ApproveErasureForm(about=erasure).fields["seen"].help_text
+    erase.approve_erasure(request=erasure, by=monitoring)
 
     assert subject_access.search_by_name("Quill") == []
     comparison = reverse("wagtailadmin_pages:revisions_compare", args=[edition.page_id, copy.revision_id, "latest"])
