@@ -13,7 +13,7 @@ MESSAGES = {
     "blacked_out": "Hidden text that was blacked out was left out, and is marked [redacted]",
     "invisible_text": "Hidden text in the same colour as its background was left out",
     "covered_text": "Paragraphs that a shape covered, wholly or partly, were left out and are marked [redacted]. "
-    "To keep the rest of one, delete the shape and the words under it in Word",
+    "A shape’s position is estimated, so check the text around it, or delete the shape and the words under it in Word",
     "covered_picture": "Pictures that a shape covered, wholly or partly, were left out. "
     "To keep one, replace it in Word with a screenshot that includes the shape",
     "headers": "Headers, footers and any watermark were left out",

@@ -5,7 +5,7 @@ import re
 from dataclasses import dataclass
 
 from signpost.word.appearance.table_styles import CELLS, ROWS
-from signpost.word.elements import Element, find, find_all, parse_points, w
+from signpost.word.elements import Element, find, find_all, is_on, parse_points, w
 from signpost.word.styles import Styles
 
 EMUS_PER_POINT = 12_700
@@ -86,7 +86,14 @@ class Layout:
         if find_all(paragraph, "w:r/w:br[@w:type='page'] | w:pPr/w:sectPr[not(w:type/@w:val='continuous')]"):
             self._page_top = top + height + PAGE_HEIGHT
             return self._page_top
-        return top + height + parse_points(self._get_setting(paragraph, "w:pPr/w:spacing/@w:after"))
+        return top + height + self._measure_space_after(paragraph)
+
+    def _measure_space_after(self, paragraph: Element) -> float:
+        following = paragraph.getnext()
+        is_same_style = following is not None and self._styles.get_id(following) == self._styles.get_id(paragraph)
+        if is_same_style and is_on(self._styles.get_paragraph_value(paragraph, "w:pPr/w:contextualSpacing")):
+            return 0  # as between the items of a list
+        return parse_points(self._get_setting(paragraph, "w:pPr/w:spacing/@w:after"))
 
     def _measure_text(self, paragraph: Element, text: str, width: float) -> float:
         half_points = find(paragraph, "w:r/w:rPr/w:sz/@w:val") or self._get_setting(paragraph, "w:rPr/w:sz/@w:val")
@@ -98,7 +105,9 @@ class Layout:
 
     def _get_setting(self, paragraph: Element, path: str) -> str | None:
         inherited = self._styles.get_element(self._styles.get_id(paragraph), path)
-        return find(paragraph, path) or inherited or self._styles.get_default(path)
+        table_style = find(paragraph, "ancestor::w:tbl[1]/w:tblPr/w:tblStyle/@w:val")
+        from_table = self._styles.get_element(table_style, path)
+        return find(paragraph, path) or inherited or from_table or self._styles.get_default(path)
 
 
 def read_css(shape: Element) -> dict[str, str]:

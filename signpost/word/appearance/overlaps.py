@@ -18,6 +18,8 @@ _NEARBY_ERROR = 20
 _PAGE_ERROR = 150
 # Anything thinner is a rule.
 _MIN_BAR_HEIGHT = 6
+# Anything narrower is a traffic light or a margin rule, unless it is a black or blank strip.
+_MIN_BOX_WIDTH = 25
 _MAX_COMPARISONS = 5_000_000
 
 
@@ -39,7 +41,7 @@ class Overlaps:
                 yield lower.picture
 
     def find_covered_paragraphs(self) -> Iterator[Element]:
-        """Yield the paragraphs under a black or blank bar. Only Word can tell which of their words it covers."""
+        """Yield the paragraphs under a filled box. Only Word can tell which of their words it covers."""
         for bar in filter(_is_bar, self.shapes.values()):
             for paragraph, place in self._places.items():
                 is_anchor = paragraph is bar.frame.paragraph
@@ -102,8 +104,15 @@ def _is_sticker(upper: Box, lower: Box) -> bool:
 
 
 def _is_bar(shape: Shape) -> bool:
-    if shape.frame.layer != IN_FRONT or shape.frame.displaces_text or shape.has_text or shape.colour is None:
+    if shape.frame.layer != IN_FRONT or shape.frame.displaces_text or not shape.is_opaque:
         return False
-    is_blank = shape.colour == WHITE and shape.outline in (None, WHITE)
-    is_wide = shape.box.width > shape.box.height >= _MIN_BAR_HEIGHT
-    return (is_blank or is_black(shape.colour)) and is_wide and not _POINTER.search(shape.geometry)
+    if shape.box.height < _MIN_BAR_HEIGHT or _POINTER.search(shape.geometry):
+        return False
+    is_dark = shape.colour is not None and is_black(shape.colour)
+    if shape.has_text:
+        return is_dark  # labelled "Redacted", for example
+    if shape.colour == WHITE and shape.outline not in (None, WHITE):
+        return False  # a box to fill in
+    if shape.box.width >= _MIN_BOX_WIDTH:
+        return True
+    return (is_dark or shape.colour == WHITE) and shape.box.width > shape.box.height

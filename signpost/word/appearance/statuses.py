@@ -38,7 +38,8 @@ def _read_columns(table: Element, palette: Palette) -> list[list[_Cell]]:
     columns = defaultdict(list)
     for number, row in enumerate(find_all(table, "w:tr")):
         cells = [_read_cell(each, palette) for each in find_all(row, "w:tc")]
-        is_band = len({cell.colour for cell in cells}) == 1
+        colours = {cell.colour for cell in cells}
+        is_band = len(colours) == 1 and all(colours)
         if is_band or not get_text(row):
             continue
         column = int(get_value(row, "w:trPr/w:gridBefore") or 0)
@@ -76,7 +77,9 @@ def _find_statuses(column: list[_Cell]) -> list[_Cell]:
         return [cell for cell in shaded if not _NAMES_A_COLOUR.search(cell.text) and not _has_words(cell)]
     # A colour that is also behind text is part of the table's design.
     design = {cell.colour for cell in shaded if len(cell.text) > 1 or cell.text.isalnum()}
-    if not colours & _STATUSES:
+    # Grey alone means "not applicable", unless it is all that tells two empty cells apart, as in a timeline.
+    has_blank = any(not cell.text and not cell.colour for cell in column)
+    if colours == {"grey"} and not has_blank:
         design.add("grey")
     return [cell for cell in shaded if cell.colour not in design]
 

@@ -53,6 +53,7 @@ COLUMNS = {
     "dots": ([cell(p(run("●", font_colour("FF0000"))))], ["● (Red)"]),
     "already named": ([cell("R", RED), cell("Green", GREEN)], ["R", "Green"]),
     "tinted column": ([cell("Note", BLUE), cell("", BLUE)], ["Note", ""]),
+    "timeline": ([cell("", GREY), cell("", "")], ["Grey", ""]),
     "greyed out": ([cell("", GREY)], [""]),
 }
 
