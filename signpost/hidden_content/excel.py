@@ -69,9 +69,11 @@ def _find_hidden_cells(sheet: Worksheet) -> Iterator[str]:
         for column, cell in enumerate(cells):
             if cell.value is None or not str(cell.value).strip():
                 continue
-            if line in sheet.layout.hidden_rows:
+            # A merged cell shows if any part of it does.
+            last_line, last_column = sheet.layout.merged.get((line, column), (line, column))
+            if sheet.layout.hidden_rows.issuperset(range(line, last_line + 1)):
                 rows.add(line)
-            if column in sheet.layout.hidden_columns:
+            if sheet.layout.hidden_columns.issuperset(range(column, last_column + 1)):
                 columns.add(column + 1)
             if _is_invisible(cell):
                 invisible.append(cell.coordinate)

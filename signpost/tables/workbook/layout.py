@@ -20,6 +20,8 @@ TAG = re.compile(rb"<(?:\w++:)?(row|col|mergeCell|hyperlink|f|conditionalFormatt
 ATTRIBUTE = re.compile(r"""\b(\w++)\s*=\s*(["'])(.*?)\2""")
 # The other types of conditional formatting depend on a value in the cell.
 EMPTY_CELL_RULES = ("expression", "containsBlanks", "notContainsText")
+# A row or column that was dragged smaller than this shows nothing legible. Height is in points, width in characters.
+MIN_VISIBLE_SIZE = {"ht": 4, "width": 0.8}
 
 # A row, counting from 1, and a column, counting from 0.
 Position = tuple[int, int]
@@ -110,7 +112,9 @@ def _find_tags(xml: IO[bytes]) -> Iterator[tuple[bytes, bytes]]:
 
 
 def _is_hidden(values: dict[str, str], size: str) -> bool:
-    return values.get("hidden") in ("1", "true") or float(values.get(size, 1)) == 0
+    if values.get("hidden") in ("1", "true"):
+        return True
+    return size in values and float(values[size]) < MIN_VISIBLE_SIZE[size]
 
 
 def _read_range(reference: str) -> tuple[range, range]:

@@ -94,6 +94,26 @@ def test_workbook_names_each_hiding_place():
     ]
 
 
+@pytest.mark.parametrize(
+    ("width", "height", "merged", "expected"),
+    [
+        (0.1, 0.75, False, ["hidden row 1 of “Sheet”", "hidden column A of “Sheet”"]),
+        (0.1, 0.75, True, []),
+        (2, 9, False, []),
+    ],
+)
+def test_rows_and_columns_dragged_shut_are_hidden(width, height, merged, expected):
+    workbook = Workbook()
+    sheet = workbook.active
+    sheet.append(["Name"])
+    sheet.column_dimensions["A"].width = width
+    sheet.row_dimensions[1].height = height
+    if merged:
+        sheet.merge_cells("A1:C2")
+
+    assert find_in_workbook(save_workbook(workbook)) == expected
+
+
 def test_tidy_workbook_is_clean():
     workbook = Workbook()
     sheet = workbook.active
