@@ -3,12 +3,12 @@
 from collections.abc import Collection
 from dataclasses import dataclass, field
 from itertools import islice, zip_longest
-from typing import IO
+from typing import IO, Any
 
 from .cells import normalise_text
 from .headings import MAX_ROWS_BEFORE_HEADINGS, unique_headings
 from .reader import Table, is_workbook, open_table, report_limits
-from .workbook.fills import name_shading, read_theme
+from .workbook.fills import name_shading, read_shading, read_theme
 from .workbook.rows import Worksheet, open_sheets, report_damage
 
 
@@ -16,6 +16,7 @@ from .workbook.rows import Worksheet, open_sheets, report_damage
 class ShadedCell:
     text: str
     colour: str = ""
+    rgb: bytes = b""
 
 
 @dataclass(slots=True)
@@ -47,6 +48,11 @@ class Sheet:
     # The cells of each line, including those above the headings.
     grid: dict[int, list[ShadedCell]] = field(default_factory=dict)
     colour_rules: set[tuple[range, range]] = field(default_factory=set)
+
+    def get_cell(self, line: int, heading: str) -> ShadedCell:
+        cells = self.grid.get(line, [])
+        column = self.headings.index(heading)
+        return cells[column] if column < len(cells) else ShadedCell("")
 
     def has_colour_rule(self, line: int, heading: str) -> bool:
         """Return whether conditional formatting may cover the cell's own fill when it is empty."""
@@ -97,9 +103,8 @@ def _read_worksheet(worksheet: Worksheet, expected: Collection[str], max_rows: i
     sheet.colour_rules.update(worksheet.layout.colour_rules)
     theme = read_theme(worksheet.source.parent)
     for line, row_texts in texts.items():
-        colours = [name_shading(cell, theme) for cell in cells[line][: len(sheet.headings)]]
-        pairs = zip_longest(row_texts, colours, fillvalue="")
-        sheet.grid[line] = [ShadedCell(normalise_text(text).strip(), colour) for text, colour in pairs]
+        pairs = zip_longest(row_texts, cells[line][: len(sheet.headings)])
+        sheet.grid[line] = [_read_cell(text or "", cell, theme) for text, cell in pairs]
     for row in sheet.rows:
         row.is_hidden = row.line in worksheet.layout.hidden_rows  # a table also counts crossed-out rows
         for column, cell in enumerate(sheet.grid[row.line]):
@@ -108,3 +113,10 @@ def _read_worksheet(worksheet: Worksheet, expected: Collection[str], max_rows: i
             if (row.line, column) in worksheet.layout.partly_crossed_out:
                 row.partly_struck_out.add(heading)
     return sheet
+
+
+def _read_cell(text: str, cell: Any, theme: dict[int, str]) -> ShadedCell:
+    text = normalise_text(text).strip()
+    if cell is not None and (colour := name_shading(cell, theme)):
+        return ShadedCell(text, colour, read_shading(cell, theme))
+    return ShadedCell(text)

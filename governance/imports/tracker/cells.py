@@ -31,6 +31,8 @@ COLOURS = {
     **dict.fromkeys(("grey", "gray"), "grey"),
     "purple": "purple",
 }
+SHADE_WORDS = {"light": "light", "pale": "light", "mid": "mid", "dark": "dark"}
+AMBER_SHADES = {"yellow": "yellow", "🟡": "yellow", "orange": "orange", "🟠": "orange"}
 MAX_TITLE = PlanAction._meta.get_field("title").max_length or 0
 
 
@@ -92,8 +94,24 @@ def read_status(text: str) -> str:
 
 def read_colour(text: str) -> str:
     """Return the colour if the text names one and says no more, as in "G" or "Amber ↑"."""
-    colours = {COLOURS.get(part, "") for part in _split_status(text)}
-    return colours.pop() if len(colours) == 1 else ""
+    shade = read_shade(text)
+    return COLOURS[shade.split()[-1]] if shade else ""
+
+
+def read_shade(text: str) -> str:
+    """Read a colour as `read_colour` does, but keep its shade, as in "light green" or "yellow"."""
+    shades = set(map(_name_shade, _split_status(text)))
+    if len(shades) > 1:  # as in "A (yellow)"
+        shades = {COLOURS.get(shade, "") for shade in shades}
+    return shades.pop() if len(shades) == 1 else ""
+
+
+def _name_shade(text: str) -> str:
+    prefix, _, word = text.rpartition(" ")
+    colour = AMBER_SHADES.get(word) or COLOURS.get(word, "")
+    if colour and prefix in SHADE_WORDS:
+        return f"{SHADE_WORDS[prefix]} {colour}"
+    return "" if prefix else colour
 
 
 def _split_status(text: str) -> list[str]:

@@ -1,10 +1,10 @@
 """Find the key in which a tracker says what its colours mean."""
 
 import re
-from collections import defaultdict
 from collections.abc import Iterator
 
-from governance.imports.tracker.cells import COLOURS, Status, read_colour, read_status
+from governance.imports.tracker.cells import SHADE_WORDS, Status, read_colour, read_shade, read_status
+from governance.imports.tracker.shades import name_shades
 from signpost.tables.sheets import ShadedCell, Sheet
 
 KEY_WORD = re.compile(r"(?:(?:b?rag|colour|status) )?(?:key|legend)(?: to \w+)? ?(?::|$)", re.IGNORECASE)
@@ -12,7 +12,10 @@ KEY_SHEET = re.compile(r"\b(?:key$|key to|legend|definitions)", re.IGNORECASE)
 # Dropdown lists that stand side by side would read as a key.
 LISTS_SHEET = re.compile(r"\b(?:list|look ?up|drop[- ]?down|validation)", re.IGNORECASE)
 NO_HEADING = re.compile(r"Column \d+")
-COLOUR_WORD = re.compile(r"(\b(?:red|amber|yellow|orange|green|blue|purple|gr[ae]y)\b|[🔴🟠🟡🟢🔵])", re.IGNORECASE)
+SHADE_WORD = "|".join(SHADE_WORDS)
+COLOUR_WORD = re.compile(
+    rf"(\b(?:(?:{SHADE_WORD}) )?(?:red|amber|yellow|orange|green|blue|purple|gr[ae]y)\b|[🔴🟠🟡🟢🔵])", re.IGNORECASE
+)
 COLOUR_LETTER = re.compile(r"\b([BRAG])\b")
 PUNCTUATION = " \n=:;,.()/|-–—"
 FILLER = re.compile(r"^(?:(?:means|is|the|actions?|has|been|fully) )+", re.IGNORECASE)
@@ -32,24 +35,25 @@ OTHER_PROGRESS = re.compile(
 )
 
 
-def read_key(sheets: list[Sheet]) -> dict[str, list[str]]:
-    """Return what the sheets say about each colour, as written."""
-    key: dict[str, list[str]] = defaultdict(list)
+def read_key(sheets: list[Sheet]) -> list[ShadedCell]:
+    """Return each meaning, as written, with its colour. A colour that is given in words has no `rgb`."""
+    entries = []
     for sheet in sheets:
-        if LISTS_SHEET.search(sheet.name):
-            continue
-        for colour, meaning in _read_sheet(sheet):
-            if meaning not in key[colour]:
-                key[colour].append(meaning)
-    return dict(key)
+        if not LISTS_SHEET.search(sheet.name):
+            entries += _read_sheet(sheet)
+    return entries
 
 
-def interpret(colour: str, meaning: str) -> str:
-    """Return the status that a key gives to a colour, or "" if that is not clear."""
+def interpret(shade: str, meaning: str) -> str:
+    """Return the status that a key gives to a colour or shade, or "" if that is not clear."""
+    colour = read_colour(shade)
+    status = read_status(_first_clause(meaning))
+    if status and shade != colour:
+        return status
     stated = NO_CONCERN.sub("", meaning.casefold())
     if colour in USUAL_MEANINGS and re.search(USUAL_MEANINGS[colour], stated):
         return colour
-    return read_status(_first_clause(meaning))
+    return status
 
 
 def is_key_row(texts: list[str]) -> bool:
@@ -61,16 +65,16 @@ def is_key_row(texts: list[str]) -> bool:
     return len(texts) > 1 and bool(read_colour(texts[0])) and _is_progress(texts[1])
 
 
-def _read_sheet(sheet: Sheet) -> list[tuple[str, str]]:
+def _read_sheet(sheet: Sheet) -> list[ShadedCell]:
     written = []
-    swatches: list[tuple[str, str]] = []
+    swatches: list[ShadedCell] = []
     for cells in _find_possible_keys(sheet):
         if entries := _read_words(cells):
             written += entries
         else:
             swatches += _read_swatches(cells)
-    # Shaded words in only one colour are subheadings, such as "Completed".
-    if len({colour for colour, _ in swatches}) > 1:
+    # Shaded words in only one shade are subheadings, such as "Completed".
+    if len(set(name_shades(swatches).values())) > 1:
         return written + swatches
     return written
 
@@ -93,12 +97,12 @@ def _find_possible_keys(sheet: Sheet) -> Iterator[list[ShadedCell]]:
             yield [cell for column, cell in enumerate(cells) if column in margin]
 
 
-def _read_words(cells: list[ShadedCell]) -> list[tuple[str, str]]:
+def _read_words(cells: list[ShadedCell]) -> list[ShadedCell]:
     """Read "Blue = not started, Green = complete" or "Complete (green)", in one cell or several."""
     text = "\n".join(cell.text for cell in cells if cell.text)
     pattern = COLOUR_WORD if COLOUR_WORD.search(text) else COLOUR_LETTER
     parts = pattern.split(text)
-    colours = [COLOURS.get(name.casefold(), "") for name in parts[1::2]]
+    colours = [read_shade(name) for name in parts[1::2]]
     between = [_trim(part) for part in parts[::2]]
     meanings = between[1:] if between[-1] else between[:-1]
     if "=" not in text and not all(re.search(r"[a-zA-Z]{4}", meaning) for meaning in meanings):
@@ -106,18 +110,18 @@ def _read_words(cells: list[ShadedCell]) -> list[tuple[str, str]]:
     # "Blue Badge scheme" and "Theme A: Inclusion" are not keys.
     has_colour_cell = any(COLOUR_WORD.fullmatch(cell.text) for cell in cells)
     if len(colours) > 1 or "=" in text or has_colour_cell or any(map(_is_progress, meanings)):
-        return list(zip(colours, meanings, strict=True))
+        return list(map(ShadedCell, meanings, colours))
     return []
 
 
-def _read_swatches(cells: list[ShadedCell]) -> Iterator[tuple[str, str]]:
+def _read_swatches(cells: list[ShadedCell]) -> Iterator[ShadedCell]:
     """Read words such as "Complete" that are in a shaded cell, or after an empty one."""
-    swatch = ""
+    swatch = None
     for cell in cells:
-        colour = swatch or cell.colour
-        if colour and _is_progress(cell.text):
-            yield colour, cell.text
-        swatch = "" if cell.text else cell.colour
+        shaded = swatch or cell
+        if shaded.colour and _is_progress(cell.text):
+            yield ShadedCell(cell.text, shaded.colour, shaded.rgb)
+        swatch = cell if cell.colour and not cell.text else None
 
 
 def _trim(text: str) -> str:

@@ -6,8 +6,9 @@ from dataclasses import dataclass
 
 from governance.imports.tracker.cells import PLACEHOLDER, quote
 from governance.imports.tracker.colour_key import is_key_row
+from governance.imports.tracker.shades import is_same_shade
 from signpost.tables.cells import FIGURE, FOOTNOTE, TOTAL, UNIT
-from signpost.tables.sheets import Sheet, SheetRow
+from signpost.tables.sheets import ShadedCell, Sheet, SheetRow
 
 PRIORITY_WORD = (
     r"(?:(?:strategic |area for )?priority(?: area| action)?|theme|work ?stream|area for improvement|"
@@ -34,6 +35,8 @@ class TrackerRow:
     has_colour_rule: bool = False
     # The fields whose cells are empty because they were crossed out.
     crossed_out: tuple[str, ...] = ()
+    # The cell that gives `status_colour`, or else `row_colour`.
+    shading: ShadedCell | None = None
 
     @property
     def status_text(self) -> str:
@@ -119,15 +122,17 @@ def _build_row(sheet: Sheet, row: SheetRow, headings: Mapping[str, str], *, plac
     cells = {name: row.cells[heading] for name, heading in headings.items() if name != "priority"}
     crossed_out = tuple(name for name in cells if headings[name] in row.struck_out)
     status_heading = headings.get("status", headings["title"])
-    status_colour = row.fills.get(status_heading, "")
-    row_colour = row.fills.get(headings["title"], "")
+    status_cell = sheet.get_cell(row.line, status_heading)
+    title_cell = sheet.get_cell(row.line, headings["title"])
+    status_colour = "" if is_same_shade(status_cell, title_cell) else status_cell.colour
     return TrackerRow(
         place,
         row.line,
         priority,
         cells | dict.fromkeys(crossed_out, ""),
-        status_colour="" if status_colour == row_colour else status_colour,
-        row_colour=row_colour,
+        status_colour=status_colour,
+        row_colour=title_cell.colour,
+        shading=status_cell if status_colour else title_cell,
         has_colour_rule=sheet.has_colour_rule(row.line, status_heading),
         crossed_out=crossed_out,
     )

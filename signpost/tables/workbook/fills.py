@@ -4,6 +4,8 @@ import colorsys
 import re
 from typing import Any
 
+from signpost.colours import BLACK, WHITE, mix
+
 # The hue, in degrees, at which each colour ends.
 HUES = ((15, "red"), (68, "amber"), (170, "green"), (255, "blue"), (335, "purple"), (360, "red"))
 MIN_SATURATION = 0.08
@@ -34,13 +36,17 @@ def name_shading(cell: Any, theme: dict[int, str]) -> str:
     """Return one of the names in `HUES`, or "grey", or "" for white, black or no fill."""
     if getattr(cell.fill, "patternType", None) != "solid":
         return ""
-    theme = THEME_NEUTRALS | theme
-    if name := name_fill(cell, theme):
+    if name := name_fill(cell, THEME_NEUTRALS | theme):
         return name
-    level = max(_read_fill(cell, theme))
+    return "grey" if max(read_shading(cell, theme)) in GREY_LEVELS else ""
+
+
+def read_shading(cell: Any, theme: dict[int, str]) -> bytes:
+    """Return the red, green and blue of a solid fill, with its tint."""
+    base = _read_fill(cell, THEME_NEUTRALS | theme)
     tint = cell.fill.fgColor.tint
-    room = 255 - level if tint > 0 else level
-    return "grey" if round(level + room * tint) in GREY_LEVELS else ""
+    tinted = mix(f"#{base.hex()}", WHITE if tint > 0 else BLACK, abs(tint))
+    return bytes.fromhex(tinted[1:])
 
 
 def _read_fill(cell: Any, theme: dict[int, str]) -> bytes:

@@ -30,6 +30,7 @@ AUDIT = "Health|Audit|Dec-27"
 TRAIN = "Health|Train|Dec-27"
 BLUE = "00B0F0"
 GREEN = "00B050"
+LIGHT_GREEN = "C6EFCE"
 
 
 @pytest.fixture(scope="module")
@@ -287,6 +288,55 @@ def test_doubtful_shading_is_asked_about_and_gives_no_status(year, second_row, f
     preview = read_actions(workbooks.workbook(HEADINGS, AUDIT, second_row, fills=fills), year)
     assert statuses(preview)[0] == ""
     assert preview.colour_questions
+
+
+def answers_by_colour(preview):
+    names = [name.removeprefix("colour-") for name in preview.colour_questions]
+    return dict(zip(names, statuses(preview), strict=False))
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "text", "names"),
+    [
+        (GREEN, LIGHT_GREEN, "", ["dark-green", "light-green"]),
+        (GREEN, "92D050", "G", ["dark-green", "light-green"]),
+        (Color(theme=4), Color(theme=4, tint=0.6), "", ["dark-blue", "light-blue"]),
+        ("FFFF00", "FFC000", "", ["yellow", "orange"]),
+    ],
+)
+def test_each_shade_follows_its_swatch_in_the_key(year, first, second, text, names):
+    fills = {"B1": first, "C1": second, "D3": first, "D4": second}
+    file = workbooks.workbook("Key|Complete|On track", HEADINGS, f"{AUDIT}|{text}", f"{TRAIN}|{text}", fills=fills)
+    assert answers_by_colour(read_actions(file, year)) == {names[0]: "complete", names[1]: "green"}
+
+
+@pytest.mark.parametrize(
+    ("title", "second", "expected"),
+    [
+        ("Pale green = on track, dark green = done", LIGHT_GREEN, {"dark-green": "complete", "light-green": "green"}),
+        ("Green = on track, dark green = done", LIGHT_GREEN, {"dark-green": "complete", "light-green": "green"}),
+        ("Green = on track, dark green = done", GREEN, {"green": ""}),
+        ("Green = done", LIGHT_GREEN, {"dark-green": "", "light-green": ""}),
+        ("Plan", LIGHT_GREEN, {"dark-green": "", "light-green": ""}),
+        ("Plan", "10B85A", {"green": "green"}),
+    ],
+)
+def test_shades_with_a_key_in_words_or_none(year, title, second, expected):
+    fills = {"D2": LIGHT_GREEN, "D3": GREEN, "D4": second}
+    file = workbooks.workbook(title, HEADINGS, AUDIT, TRAIN, fills=fills)
+    assert answers_by_colour(read_actions(file, year)) == expected
+
+
+@pytest.mark.parametrize(
+    ("title", "second", "expected"),
+    [
+        ("Yellow = not started, orange = at risk", "Orange", {"yellow": "not_started", "orange": "amber"}),
+        ("Plan", "Light green", {"amber": "amber", "light-green": ""}),
+    ],
+)
+def test_typed_shades(year, title, second, expected):
+    file = workbooks.workbook(title, HEADINGS, f"{AUDIT}|Yellow", f"{TRAIN}|{second}")
+    assert answers_by_colour(read_actions(file, year)) == expected
 
 
 def test_a_shaded_subheading_is_not_a_key(year):
