@@ -90,11 +90,14 @@ def notify_changes_sent(decision: Decision, conditions: Iterable[Condition]) -> 
     notify(clerks, subject, f"{intro} Send the changes to whoever signs them off, and record their decision:\n\n{url}")
 
 
-def notify_paper_taken_down(paper: Paper) -> None:
+def notify_paper_taken_down(paper: Paper, copies: list[str]) -> None:
     """Email the monitoring officer. The title and the reason are left out, because they may name someone."""
     url = absolute_url(reverse("governance_admin:record", args=["paper", paper.pk]))
-    message = (
-        f"The clerk has taken down paper {paper.number} of this meeting: {paper.meeting}.\n\n"
+    message = f"The clerk has taken down paper {paper.number} of this meeting: {paper.meeting}.\n\n"
+    if copies:
+        places = "\n".join(f"- {copy}" for copy in copies)
+        message += f"The identical file is also withheld in these places:\n\n{places}\n\n"
+    message += (
         "Anyone who has already downloaded the paper or its agenda pack still has their copy.\n\n"
         f"Read the paper and the clerk’s reason. You can restore it from the same page:\n\n{url}"
     )

@@ -7,11 +7,12 @@ from datetime import datetime
 from typing import Any, cast
 
 from django.contrib.auth import get_user_model
-from django.db.models import Model, Q
+from django.db.models import Model
 
 from governance.audit.event_text import EVENT_TEXT
 from governance.audit.field_changes import FieldChange, Line, RelatedNames, diff_rows
 from governance.ledger import registry as ledger_registry
+from governance.ledger import visibility
 from governance.ledger.actors import account_reference
 from governance.models import (
     Apology,
@@ -20,24 +21,30 @@ from governance.models import (
     ConsultationComment,
     LedgerEntry,
     Membership,
+    Paper,
     Person,
     Reviewer,
     SubmittedUpdate,
+    Withholding,
 )
 from governance.models.redaction.columns import ERASED
-from governance.models.redaction.reader import redaction_notice
+from governance.models.redaction.reader import public_redactor, redaction_notice
 
 
 def sentences(found: Iterable[LedgerEntry]) -> list[Line]:
     """Return a timeline line for each entry, in the order given."""
     listed = list(found)
     rows = _rows(listed) | _account_names({entry.subject for entry in listed})
-    people, payloads, changed = actor_names(listed), _payloads(listed), _changes(listed)
+    unnamed = _find_unnamed_files(listed)
+    people = actor_names(listed)
+    history = _load_payloads(listed)
+    payloads = {seq: payload for seq, (_, payload) in history.items()}
+    changed = _changes([entry for entry in listed if entry.subject not in unnamed], history)
     return [
         Line(
             seq=entry.seq,
             at=datetime.fromisoformat(entry.at),
-            sentence=_sentence(entry, rows.get(entry.subject), people, payloads.get(entry.seq, {})),
+            sentence=_sentence(entry, rows.get(entry.subject), people, payloads.get(entry.seq, {}), unnamed),
             why=payloads.get(entry.seq, {}).get("why", "") or redaction_notice(entry.subject),
             subject=entry.subject,
             changes=changed.get(entry.seq, ()),
@@ -46,19 +53,30 @@ def sentences(found: Iterable[LedgerEntry]) -> list[Line]:
     ]
 
 
-def _changes(listed: list[LedgerEntry]) -> dict[int, tuple[FieldChange, ...]]:
+def _find_unnamed_files(listed: list[LedgerEntry]) -> set[str]:
+    """Return the redacted and removed papers and files. The trail names them to nobody, because it gets passed on."""
+    files = {entry.subject for entry in listed if entry.subject.startswith(("paper:", "keptfile:", "pinnedfile:"))}
+    if not files:
+        return set()
+    unnamed = set(visibility.removed_subjects())
+    if Withholding.objects.filter(lifted_at=None).exists():
+        unnamed.update(public_redactor().hidden.parts)
+    return files & unnamed
+
+
+def _changes(
+    listed: list[LedgerEntry], history: dict[int, tuple[str, dict[str, Any]]]
+) -> dict[int, tuple[FieldChange, ...]]:
     """Return the fields that each entry changed, keyed by entry number."""
-    subjects = {entry.subject for entry in listed}
-    with_payload = LedgerEntry.objects.filter(subject__in=subjects, payload__isnull=False)
     listed_seqs, models = (
         {entry.seq for entry in listed},
         {str(each._meta.model_name): each for each in ledger_registry.recorded_models()},
     )
     last: dict[str, dict[str, Any]] = {}
     pairs = {}
-    for seq, subject, text in with_payload.order_by("seq").values_list("seq", "subject", "payload__canonical"):
-        row, model = json.loads(text).get("row"), models.get(subject.partition(":")[0])
-        if row and model and not redaction_notice(subject, text):
+    for seq, (subject, payload) in history.items():
+        row, model = payload.get("row"), models.get(subject.partition(":")[0])
+        if row and model:
             if seq in listed_seqs and subject in last:
                 pairs[seq] = (model, last[subject], row)
             last[subject] = row
@@ -66,9 +84,14 @@ def _changes(listed: list[LedgerEntry]) -> dict[int, tuple[FieldChange, ...]]:
     return {seq: diff_rows(model, before, after, names) for seq, (model, before, after) in pairs.items()}
 
 
-def _sentence(entry: LedgerEntry, row: Model | str | None, people: dict[str, str], payload: dict[str, Any]) -> str:
+def _sentence(
+    entry: LedgerEntry, row: Model | str | None, people: dict[str, str], payload: dict[str, Any], unnamed: set[str]
+) -> str:
     text = EVENT_TEXT.get(entry.action, f"recorded “{entry.action}” for {{what}}")
-    sentence = f"{text.format_map(_placeholders(row, payload)).removesuffix('.')}."
+    values = _placeholders(row, payload)
+    if entry.subject in unnamed and str(row) != ERASED:
+        values["what"] = f"paper {row.number}" if isinstance(row, Paper) else "(name withheld)"
+    sentence = f"{text.format_map(values).removesuffix('.')}."
     # A submission follows automatically from starting an approval round or confirming a decision.
     return sentence if entry.action == "submission.proposed" else f"{people[entry.actor]} {sentence}"
 
@@ -144,8 +167,8 @@ def _unnamed(actor: str) -> str:
     return "A former user"
 
 
-def _payloads(listed: list[LedgerEntry]) -> dict[int, dict[str, Any]]:
-    """Return the payloads that the reader may see, keyed by entry number."""
-    related = LedgerEntry.objects.filter(Q(seq__in=[entry.seq for entry in listed]), payload__isnull=False)
-    payloads = related.values_list("seq", "subject", "payload__canonical")
-    return {seq: json.loads(text) for seq, subject, text in payloads if not redaction_notice(subject, text)}
+def _load_payloads(listed: list[LedgerEntry]) -> dict[int, tuple[str, dict[str, Any]]]:
+    """Return every readable payload about the entries' subjects, with its subject, by entry number in order."""
+    related = LedgerEntry.objects.filter(subject__in={entry.subject for entry in listed}, payload__isnull=False)
+    payloads = related.order_by("seq").values_list("seq", "subject", "payload__canonical")
+    return {seq: (subject, json.loads(text)) for seq, subject, text in payloads if not redaction_notice(subject, text)}

@@ -153,7 +153,14 @@ def documents_of(editions: Iterable[Edition]) -> Iterator[AbstractDocument]:
 
 def find_documents_by_hash(sha256: str) -> list[AbstractDocument]:
     """Return the Wagtail documents with this content: the uploads from which a snapshot's file was copied."""
-    return [document for document in get_document_model().objects.all() if _sha256(document) == sha256]
+    return find_documents({sha256})
+
+
+def find_documents(hashes: Collection[str]) -> list[AbstractDocument]:
+    """Return the Wagtail documents whose content has one of these SHA-256 hashes."""
+    if not hashes:
+        return []
+    return [document for document in get_document_model().objects.all() if _sha256(document) in hashes]
 
 
 def _is_withheld(document: AbstractDocument) -> bool:

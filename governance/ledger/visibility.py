@@ -16,8 +16,10 @@ from governance.models import (
     Document,
     Edition,
     Erasure,
+    KeptFile,
     LedgerEntry,
     Minutes,
+    Paper,
     Passage,
     Pin,
     PinnedFile,
@@ -59,10 +61,21 @@ def grounds(*subjects: str) -> dict[str, str]:
 @cache_until_changed
 def _grounds() -> dict[str, str]:
     by_subject = dict.fromkeys(_circulated_subjects(), "Private draft") | dict(_private_subjects())
+    by_subject |= dict.fromkeys(removed_subjects(), "Removed before publication")
     with unredacted():
         hidden = list(Withholding.objects.filter(lifted_at__isnull=True))
     by_subject |= {takedown.subject: takedown.get_ground_display() for takedown in hidden}
     return by_subject | {f"withholding:{takedown.pk}": takedown.get_ground_display() for takedown in hidden}
+
+
+@cache_until_changed
+def removed_subjects() -> frozenset[str]:
+    """Return the removed papers, and each upload of their files that no remaining paper uses."""
+    hashes = dict(Paper.objects.filter(is_removed=True).values_list("pk", "file__sha256"))
+    uploads = KeptFile.objects.filter(sha256__in=hashes.values()).exclude(papers__is_removed=False)
+    papers = [f"paper:{pk}" for pk in hashes]
+    files = [f"keptfile:{pk}" for pk in uploads.values_list("pk", flat=True)]
+    return frozenset(papers + files)
 
 
 # Marks the payload of minutes saved before publication. Free text cannot match it, because its quotes are escaped.

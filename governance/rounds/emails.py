@@ -20,7 +20,10 @@ from signpost.mail import send_notification
 
 def send_request(link: ReportingLink, items: Sequence[Item], by: Actor, *, is_reminder: bool) -> None:
     subject = f"{'Reminder: progress' if is_reminder else 'Progress'} update due {format_date(link.round.due_on)}"
-    _send("update_request", subject, link.owner, items, by, url=link.get_private_url(), is_reminder=is_reminder)
+    earlier_links = link.round.links.filter(owner=link.owner).exclude(pk=link.pk)
+    is_replacement = link.emailed_on is None and earlier_links.exists()
+    url = link.get_private_url()
+    _send("update_request", subject, link.owner, items, by, url, is_reminder=is_reminder, is_replacement=is_replacement)
 
 
 def send_returned(owner: Person, item: Item, link: ReportingLink | None, reason: str, by: Actor) -> None:

@@ -54,8 +54,7 @@ CHECKED = {
         "governance/redaction/permissions.py:kept_back",
     ),
     "applies redactions itself": (
-        "governance/audit/descriptions.py:_changes",
-        "governance/audit/descriptions.py:_payloads",
+        "governance/audit/descriptions.py:_load_payloads",
         "governance/models/decisions.py:made_private",
     ),
 }

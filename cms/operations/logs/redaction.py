@@ -31,9 +31,11 @@ def redact_text(text: str) -> str:
 
 
 def redact_path(request: HttpRequest) -> str:
-    """Return the request's path as one line, with any token replaced by its parameter's name."""
+    """Return the request's path as one line, with any token or paper's file name replaced by its parameter's name."""
     path = request.path
     for match in _find_matches(request):
+        if match.view_name == "governance:paper-file":  # the paper may be taken down later
+            path = path.removesuffix(match.kwargs["name"]) + "<name>"
         for name in SECRET_PARAMETERS:
             value = match.kwargs.get(name)
             if isinstance(value, LinkKey):

@@ -8,6 +8,7 @@ from governance.admin.forms.base import BaseActionForm, ReasonForm
 from governance.admin.forms.fields import textarea
 from governance.admin.forms.meeting_actions import build_file_field
 from governance.meetings import papers
+from governance.meetings.paper_copies import describe_copies
 from governance.models import Paper
 
 
@@ -23,7 +24,14 @@ def describe_oversight() -> str:
     return "The monitoring officer is told by email. Only they can restore the paper."
 
 
-class CorrectPaperForm(BaseActionForm):
+class _CopiesForm(BaseActionForm):
+    def warn_of_copies(self, paper: Paper) -> None:
+        self.copies = describe_copies(paper, with_titles=True)
+        if self.copies:
+            self.intro_template = "governance/admin/meetings/_paper_copies.html"
+
+
+class CorrectPaperForm(_CopiesForm):
     file = build_file_field(label="Corrected paper")
     title = forms.CharField(max_length=255, required=False)
     why = forms.CharField(widget=textarea(2), label="Reason for correction")
@@ -34,10 +42,12 @@ class CorrectPaperForm(BaseActionForm):
             self.fields["title"].help_text = "Leave blank to use the name of the file."
 
         if published := papers.get_readable_version(about):
+            self.warn_of_copies(published)
+            what = "it and the copies listed above" if self.copies else "it"
             self.fields["take_down"] = forms.TypedChoiceField(
                 label=f"Take down the published version (paper {published.number})?",
                 choices=[
-                    ("yes", "Yes, take it off every page and agenda pack now"),
+                    ("yes", f"Yes, take {what} off every page and agenda pack now"),
                     ("no", "No, keep it readable and mark it as replaced"),
                 ],
                 coerce=lambda answer: answer == "yes",
@@ -54,7 +64,7 @@ class RemovePaperForm(BaseActionForm):
             self.warning = f"Its earlier version, paper {published.number}, will stay published."
 
 
-class TakeDownForm(BaseActionForm):
+class TakeDownForm(_CopiesForm):
     reason = forms.CharField(widget=textarea(3), help_text="Not shown to the public.")
     is_title_private = forms.BooleanField(
         required=False,
@@ -67,6 +77,7 @@ class TakeDownForm(BaseActionForm):
             "The paper will leave every page and agenda pack at once, including the pack that members were sent a "
             f"link to. Copies that people have already downloaded cannot be recalled. {describe_oversight()}"
         )
+        self.warn_of_copies(about)
         if about.pin_id:
             del self.fields["is_title_private"]
             self.warning = (

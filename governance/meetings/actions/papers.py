@@ -26,6 +26,7 @@ from governance.models import (
     Post,
     Submission,
 )
+from governance.models.redaction.reader import is_file_withheld
 from governance.redaction import actions as redaction_actions
 from governance.rules import agenda, exempt_information
 from governance.signals import record_changed
@@ -42,12 +43,18 @@ def attach_paper(
     pin: Pin | None = None,
     access: Access | None = None,
     is_background: bool = False,
+    is_carried: bool = False,
 ) -> Paper:
-    """Attach a snapshot, a file or, with neither, a paper "to follow". `access` defaults to the item's."""
+    """Attach a snapshot, a file or, with neither, a paper "to follow". `access` defaults to the item's.
+
+    A withheld file is refused, unless it `is_carried` forward from another agenda with its redactions.
+    """
     with chain.write_transaction():
         meeting = Meeting.objects.select_for_update().get(pk=agenda_item.meeting_id)
         title = title or (pin.title if pin else file.name if file else "")
         raise_if_errors(validate_paper(agenda_item=agenda_item, by=by, title=title, file=file, pin=pin))
+        if not is_carried:
+            raise_if_errors(_validate_not_withheld(file))
         paper = Paper(
             meeting=meeting,
             number=_next_number(meeting),
@@ -100,6 +107,7 @@ def supply_paper(*, paper: Paper, file: KeptFile, by: Person) -> Paper:
 
 def validate_supply(*, paper: Paper, by: Person, file: KeptFile | None = None) -> list[str]:
     errors = validate_paper(agenda_item=paper.agenda_item, by=by, file=file) + papers.validate_not_removed(paper)
+    errors += _validate_not_withheld(file)
     if not papers.is_to_follow(paper):
         errors.append(
             ErrorDetail(
@@ -141,6 +149,7 @@ def correct_paper(
 def validate_correction(*, paper: Paper, by: Person, file: KeptFile | None = None, why: str | None = None) -> list[str]:
     """Validate a correction. A submitted snapshot can only be changed by resubmitting the edition."""
     errors = validate_paper(agenda_item=paper.agenda_item, by=by, file=file) + papers.validate_not_removed(paper)
+    errors += _validate_not_withheld(file)
     if paper.pin_id:
         errors.append(
             ErrorDetail(
@@ -184,6 +193,7 @@ def carry_papers(*, item: AgendaItem, onto: AgendaItem, by: Person) -> list[Pape
                     pin=paper.pin,
                     access=Access(paper.access),
                     is_background=paper.is_background,
+                    is_carried=True,
                     by=by,
                 )
                 redaction_actions.copy_redactions(came_from=paper, onto=attached, by=by)
@@ -280,6 +290,16 @@ def _validate_clerk(meeting: Meeting, by: Person) -> list[str]:
 
 def _next_number(meeting: Meeting) -> int:
     return (meeting.papers.aggregate(last=Max("number"))["last"] or 0) + 1
+
+
+def _validate_not_withheld(file: KeptFile | None) -> list[str]:
+    if file is None or not is_file_withheld(file):
+        return []
+    message = (
+        "This file has been taken down or redacted, so it cannot be attached. "
+        "Choose a different file, or ask the monitoring officer to restore it."
+    )
+    return [ErrorDetail(message, code="file_withheld")]
 
 
 def _validate_not_duplicate(item: AgendaItem, file: KeptFile) -> list[str]:

@@ -9,6 +9,7 @@ from governance import emails, permissions
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.meetings import papers
+from governance.meetings.paper_copies import describe_copies
 from governance.models import Paper, Person, Post, Withholding
 from governance.models.redaction.paper_files import FILE_PART
 from governance.redaction import actions as redaction_actions
@@ -63,7 +64,7 @@ def take_down_paper(*, paper: Paper, reason: str, by: Person, is_title_private: 
             by=by,
         )
         chain.save_with_entry(paper, action="paper.taken_down", by=by)
-        emails.notify_paper_taken_down(paper)
+        emails.notify_paper_taken_down(paper, describe_copies(paper, with_titles=False))
         return takedown
 
 

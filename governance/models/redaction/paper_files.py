@@ -1,6 +1,7 @@
 """Hide the names that a withheld file goes by: its paper's title and its file name."""
 
 from django.apps import apps
+from django.db.models import F
 
 from governance.models.redaction.related_rows import by_kind
 
@@ -18,9 +19,16 @@ def with_file_names(parts: dict[str, dict[str, str]]) -> dict[str, dict[str, str
         if FILE_PART in notices:
             notices.setdefault("", notices[FILE_PART])
 
-    for file, owner in _find_files(by_kind(parts)).items():
+    owners = _find_files(by_kind(parts))
+    for file, owner in owners.items():
         notice = next(iter(parts[owner].values()))
         extended.setdefault(file, {}).setdefault("name", notice)
+
+    papers = apps.get_model("governance", "Paper")._base_manager
+    named_after_file = papers.filter(file__in=by_kind(owners).get("keptfile", ()), title=F("file__name"))
+    for pk, file_id in named_after_file.values_list("pk", "file"):
+        notice = extended[f"keptfile:{file_id}"]["name"]
+        extended.setdefault(f"paper:{pk}", {"title": notice})
     return extended
 
 

@@ -1,9 +1,12 @@
 """Every way into the document library checks for hidden content."""
 
 import os
+import re
 from pathlib import Path
 
 import pytest
+from bs4 import BeautifulSoup
+from django.contrib.staticfiles import finders
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from wagtail.documents.models import Document
@@ -54,6 +57,19 @@ def test_chooser_upload_needs_the_tick(client):
 
     assert tick(client.post(reverse("wagtaildocs_chooser:create"), data).json()["htmlFragment"])
     assert not Document.objects.exists()
+
+
+def test_the_rule_that_hides_upload_successful_matches_a_held_upload(client):
+    held = client.post(reverse("wagtaildocs:add_multiple"), {"files[]": upload()}).json()
+    page = BeautifulSoup(client.get(reverse("wagtaildocs:add_multiple")).text, "html.parser")
+    row = page.select_one("#upload-list-item li")
+    page.select_one("#upload-list").append(row)
+    selector = re.search(r"#upload-list[^{]+", Path(finders.find("cms/admin.css")).read_text())[0]
+    assert page.select(selector) == []
+
+    row.append(BeautifulSoup(held["form"], "html.parser"))
+
+    assert "Upload successful" in str(page.select_one(selector))
 
 
 def test_multiple_upload_is_held_until_it_is_ticked(client):

@@ -6,16 +6,19 @@ from io import BytesIO
 import docx
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
-from django.urls import reverse
+from django.urls import resolve, reverse
 from django.utils import timezone
+from wagtail.documents.models import Document
 
+from cms.operations.logs.redaction import redact_path
 from governance.admin.dashboard import todo
 from governance.admin.papers.forms import describe_oversight
 from governance.data_protection.actions import erase
 from governance.exceptions import ActionError
+from governance.files import storage
 from governance.files.actions import store_file
 from governance.meetings.actions import agenda, papers, schedule, takedowns
-from governance.meetings.papers import current_papers, is_taken_down
+from governance.meetings.papers import current_papers, is_taken_down, status_label
 from governance.models import ErasureRequest, Post, Withholding
 from governance.packs.content import load_content
 from governance.redaction.actions import withhold
@@ -222,6 +225,7 @@ def test_taken_down_paper_loses_its_title(client, meeting, paper, by):
     takedowns.take_down_paper(paper=paper, reason="Private.", by=by)
 
     assert "Paper 1: Withheld on" in text_at(client, f"/meetings/{meeting.pk}/")
+    assert status_label(meeting.papers.public().get()) == "Withheld"
 
 
 @pytest.mark.parametrize("by_clerk", [True, False])
@@ -237,3 +241,70 @@ def test_file_name_leaves_the_audit_trail_and_its_exports(paper, by, by_clerk):
 
     for url in [*urls, reverse("governance_admin:record", args=["paper", paper.pk])]:
         assert b"Fallow" not in outsider.get(url).getvalue(), url
+
+
+def upload_again(paper, by):
+    return store_file(name=paper.file.name, data=storage.path(paper.file.sha256).read_bytes(), by=by)
+
+
+@pytest.fixture
+def later_item(meeting, by):
+    later = schedule.schedule_meeting(body=meeting.body, starts_at=meeting.starts_at + timedelta(days=7), by=by)
+    return agenda.list_item(meeting=later, title="Exclusions", by=by)
+
+
+def test_forms_and_email_name_the_other_copies(paper, later_item, by, mailoutbox, django_capture_on_commit_callbacks):
+    making.council_officer(Post.MONITORING_OFFICER)
+    clerk = officers.signed_in(by, role="Governance officer")
+    assert "identical" not in text_at(clerk, action_url(paper, "take-down"))
+    papers.attach_paper(agenda_item=later_item, title="Quill", file=upload_again(paper, by), by=by)
+    file = SimpleUploadedFile("case.docx", storage.path(paper.file.sha256).read_bytes())
+    Document.objects.create(title="Case notes", file=file)
+
+    forms = [text_at(clerk, action_url(paper, name)) for name in ("take-down", "correct")]
+    with django_capture_on_commit_callbacks(execute=True):
+        takedowns.take_down_paper(paper=paper, reason="Private.", by=by)
+
+    email = mailoutbox[-1].body
+    for text in [*forms, email]:
+        assert f"paper 1 of {later_item.meeting}" in text
+        assert "in the document library" in text
+        assert "Quill" not in text
+    assert "Case notes" in forms[0]
+    assert "Case notes" not in email
+
+
+def test_taken_down_file_cannot_be_attached_again(paper, later_item, by):
+    takedowns.take_down_paper(paper=paper, reason="Private.", by=by)
+    file = upload_again(paper, by)
+    to_follow = papers.attach_paper(agenda_item=later_item, title="Report", by=by)
+    corrected = replace(paper, by)
+
+    with raises_code(ActionError, "file_withheld"):
+        papers.attach_paper(agenda_item=later_item, file=file, by=by)
+    with raises_code(ActionError, "file_withheld"):
+        papers.supply_paper(paper=to_follow, file=file, by=by)
+    with raises_code(ActionError, "file_withheld"):
+        papers.correct_paper(paper=corrected, file=file, why="Again.", by=by)
+
+
+def test_audit_trail_names_a_wrong_file_to_nobody(paper, later_item, by):
+    officer = making.council_officer(Post.MONITORING_OFFICER)
+    papers.attach_paper(agenda_item=later_item, file=upload_again(paper, by), by=by)
+    takedowns.remove_paper(paper=replace(paper, by, "Quill.txt"), by=by)
+    takedowns.take_down_paper(paper=paper, reason="Fallow.docx is private.", by=by)
+
+    for person, role in [(by, "Governance officer"), (officer, "Monitoring officer")]:
+        browser = officers.signed_in(person, role=role)
+        for name in ("ledger", "ledger-entries", "ledger-export"):
+            content = browser.get(reverse(f"governance_admin:{name}")).getvalue()
+            assert b"paper" in content
+            assert b"Fallow" not in content, name
+            assert b"Quill" not in content, name
+
+
+def test_access_log_never_holds_the_file_name(rf):
+    request = rf.get("/meetings/1/papers/2/Fallow.docx")
+    request.resolver_match = resolve(request.path)
+
+    assert redact_path(request) == "/meetings/1/papers/2/<name>"

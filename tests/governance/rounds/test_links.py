@@ -98,6 +98,7 @@ def test_only_the_lead_replaces_a_link_and_a_double_click_replaces_it_once(clien
 
     new_url = links.last().get_private_url()
     assert new_url in email.body
+    assert "Your old link has stopped working." in email.body
     assert client.get(new_url).status_code == 200
     assert client.get(plan.url).status_code == 410
 
