@@ -85,8 +85,8 @@ test-package: $(VENV)/installed-dev ## Build the wheel, install it outside the c
 
 # The cluster and package checks spend much of their time waiting or on one core, so they run beside a long suite.
 prove: $(VENV)/installed-dev ## What test-all adds to test
-	@$(MAKE) --no-print-directory -j2 test-slow test-cluster test-machines
-	@$(MAKE) --no-print-directory -j2 test-postgresql test-package
+	@$(MAKE) --no-print-directory -j2 test-slow test-cluster
+	@$(MAKE) --no-print-directory -j2 test-postgresql test-package test-machines
 
 check: $(VENV)/installed-dev docs ## Lint, types, architecture and the manual
 	$(BIN)/ruff check .
