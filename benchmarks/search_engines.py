@@ -40,7 +40,7 @@ from django.conf import settings
 DOCUMENTS = (1_000, 10_000, 100_000)
 MODELSEARCH_UP_TO = int(os.environ.get("MODELSEARCH_UP_TO", "100000"))
 QUERIES = 200
-SECONDS_PER_PEER = int(os.environ.get("SECONDS_PER_PEER", "20"))
+SECONDS_PER_PEER = 20
 SECONDS_PER_QUERY = 20
 UPDATES = 30
 SEED = 7

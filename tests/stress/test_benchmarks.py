@@ -13,7 +13,7 @@ def test_the_benchmark_of_search_measures_every_peer():
     run = [sys.executable, "-m", "benchmarks.search_engines", "300"]
 
     output = subprocess.run(
-        run, cwd=Path(__file__).parents[2], env={"SECONDS_PER_PEER": "2"}, capture_output=True, text=True, check=True
+        run, cwd=Path(__file__).parents[2], env={}, capture_output=True, text=True, check=True
     ).stdout
 
     for peer in ("raw FTS5", "raw tantivy", "modelsearch on SQLite"):
