@@ -1,7 +1,6 @@
 """Open a Word file's parts, within the limits, and explain why another kind of file cannot be read."""
 
 import posixpath
-import re
 from io import BytesIO
 from urllib.parse import unquote
 from zipfile import ZipFile
@@ -12,13 +11,12 @@ from signpost.inputs import limits
 from signpost.inputs.bounded_readers import check_word_archive
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import LimitError, format_size
+from signpost.inputs.strict_office import convert_strict
 from signpost.word.elements import Element, find_all, make, w
 
 SAVE_AS = "Open it in Word, choose Save As, then Word Document (.docx)."
 # Both Word 97-2003 files and encrypted .docx files are OLE compound files.
 _OLE_SIGNATURE = b"\xd0\xcf\x11\xe0"
-# "Strict Open XML" differs from the usual format in its namespaces.
-_STRICT_NAMESPACE = re.compile(rb"http://purl\.oclc\.org/ooxml/(\w+)/")
 
 
 class Package:
@@ -83,10 +81,6 @@ class Package:
             elif part := self._names.get(path.lstrip("/").lower()):
                 self.parts[key] = part
                 self._parts_by_type.setdefault(part_type, []).append(part)
-
-
-def convert_strict(xml: bytes) -> bytes:
-    return _STRICT_NAMESPACE.sub(rb"http://schemas.openxmlformats.org/\1/2006/", xml)
 
 
 def _check_signature(data: bytes) -> None:

@@ -4,7 +4,9 @@ from collections.abc import Iterable
 from typing import Any
 
 from pypdf import PageObject, PdfWriter
-from pypdf.generic import ArrayObject, DecodedStreamObject, DictionaryObject, NameObject, NullObject, PdfObject
+from pypdf.generic import ArrayObject, DecodedStreamObject, DictionaryObject, NameObject, PdfObject
+
+from signpost.hidden_content.pdf_objects import get_entry
 
 
 def entries(**values: PdfObject) -> DictionaryObject:
@@ -19,8 +21,7 @@ def add_object(writer: PdfWriter, new: PdfObject) -> Any:
 
 def lookup(parent: Any, key: str) -> Any:
     """Return a dictionary's value, following a reference, or None."""
-    value = parent[key] if isinstance(parent, dict) and key in parent else None
-    return None if isinstance(value, NullObject) else value
+    return get_entry(parent, key)
 
 
 def as_list(parent: Any, key: str) -> list[Any]:

@@ -17,7 +17,8 @@ from signpost.exports.word.styles import Styles
 from signpost.exports.word.template import PARSE_ERRORS
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import LimitError
-from signpost.word.package import Package, convert_strict
+from signpost.inputs.strict_office import convert_strict
+from signpost.word.package import Package
 
 _DOTX = b"application/vnd.openxmlformats-officedocument.wordprocessingml.template.main+xml"
 _DESIGN_PARTS = {"officeDocument", "styles", "numbering", "settings", "theme", "fontTable"}

@@ -13,6 +13,7 @@ from signpost.inputs import limits
 from signpost.inputs.bounded_readers import check_archive, get_tag_limit
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import LimitError, format_size
+from signpost.inputs.strict_office import convert_strict
 
 from .crossed_out import mark_runs
 
@@ -24,9 +25,6 @@ EMPTY_ROW = re.compile(rb'<row r="[^<>]*+(?:(?<=/)>|>(?:<c%b)*+</row>)' % NO_VAL
 # Nearer cells are kept for their colour.
 EMPTY_FAR_CELL = re.compile(rb'<c r="[A-Z]{3}\d%b' % NO_VALUE)
 RUN_START = re.compile(rb"<(?:\w+:)?r>")
-# openpyxl knows only the usual names of these.
-STRICT_NAMESPACE = re.compile(rb"http://purl\.oclc\.org/ooxml/(\w+)/")
-USUAL_NAMESPACE = rb"http://schemas.openxmlformats.org/\1/2006/"
 
 
 def trim_workbook(file: IO[bytes], target: IO[bytes]) -> None:
@@ -49,7 +47,7 @@ def trim_workbook(file: IO[bytes], target: IO[bytes]) -> None:
                             "has too many empty or repeated cells. Save it as “CSV UTF-8” and try again",
                             code="too_many_elements",
                         )
-                    trimmed.write(mark_runs(STRICT_NAMESPACE.sub(USUAL_NAMESPACE, chunk)))
+                    trimmed.write(mark_runs(convert_strict(chunk)))
 
 
 def _read_chunks(part: IO[bytes]) -> Iterator[bytes]:
