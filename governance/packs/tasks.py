@@ -65,7 +65,8 @@ def _queue_once(pack: storage.StoredPack) -> bool:
 
 def _wait_for_worker(pack: storage.StoredPack) -> None:
     deadline = time.monotonic() + WAIT_SECONDS
-    while not pack.path.exists() and time.monotonic() < deadline:
+    path = pack.path
+    while not path.exists() and time.monotonic() < deadline:
         time.sleep(0.2)
 
 

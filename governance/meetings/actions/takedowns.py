@@ -52,6 +52,7 @@ def take_down_paper(*, paper: Paper, reason: str, by: Person, is_title_private: 
 
     With `is_title_private`, also hide its title where other records repeat it.
     """
+    copies = describe_copies(paper, with_titles=False)  # before the write lock, because it reads the whole library
     with chain.write_transaction():
         paper = Paper.objects.select_for_update().get(pk=paper.pk)
         raise_if_errors(validate_takedown(paper=paper, reason=reason, by=by))
@@ -64,7 +65,7 @@ def take_down_paper(*, paper: Paper, reason: str, by: Person, is_title_private: 
             by=by,
         )
         chain.save_with_entry(paper, action="paper.taken_down", by=by)
-        emails.notify_paper_taken_down(paper, describe_copies(paper, with_titles=False))
+        emails.notify_paper_taken_down(paper, copies)
         return takedown
 
 
