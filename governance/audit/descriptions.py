@@ -75,7 +75,8 @@ def _changes(
     last: dict[str, dict[str, Any]] = {}
     pairs = {}
     for seq, (subject, payload) in history.items():
-        row, model = payload.get("row"), models.get(subject.partition(":")[0])
+        row = payload.get("row")
+        model = models.get(subject.partition(":")[0])
         if row and model:
             if seq in listed_seqs and subject in last:
                 pairs[seq] = (model, last[subject], row)

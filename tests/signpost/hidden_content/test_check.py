@@ -1,4 +1,4 @@
-"""What the check finds in each type of file, and what it leaves alone."""
+"""The check names the hidden content in each type of file, and passes clean files."""
 
 from io import BytesIO
 from zipfile import ZipFile
