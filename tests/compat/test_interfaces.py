@@ -14,12 +14,12 @@ from django.urls import URLResolver, get_resolver
 
 from tests.compat.test_renamed_urls import example_url, is_served
 
-RELEASES = sorted(Path(__file__).parent.glob("release_*"))
-
 
 def listed(name):
-    """Return the lines of that list in every release."""
-    return sorted({line for release in RELEASES for line in (release / name).read_text().splitlines()})
+    """Return the lines of that list in every release that has it."""
+    paths = list(Path(__file__).parent.glob(f"release_*/{name}"))
+    assert paths
+    return sorted({line for path in paths for line in path.read_text().splitlines()})
 
 
 def url_patterns(resolver, prefix="/"):
