@@ -16,20 +16,40 @@ from wagtail_modeladmin.options import modeladmin_register
 
 from governance.admin import menu
 from governance.admin import urls as admin_urls
+from governance.admin.action_views import registry as action_registry
+from governance.admin.approvals import actions as approval_actions
+from governance.admin.approvals.viewsets import RouteAdmin, RouteStageAdmin
+from governance.admin.approvals.workshops import viewsets as workshops
+from governance.admin.bodies import actions as body_actions
+from governance.admin.bodies.viewsets import BodyAdmin, PersonAdmin
 from governance.admin.consultations import circulations
 from governance.admin.consultations import viewsets as consultations
 from governance.admin.coproduction import viewsets as coproduction
+from governance.admin.dashboard import views as dashboard_views
+from governance.admin.data_protection import actions as data_protection_actions
+from governance.admin.decisions import actions as decision_actions
+from governance.admin.decisions.conditions import actions as condition_actions
+from governance.admin.decisions.viewsets import DecisionAdmin
+from governance.admin.documents import actions as document_actions
+from governance.admin.documents import views as document_views
 from governance.admin.evidence import viewsets as evidence
+from governance.admin.forward_plan import actions as forward_plan_actions
 from governance.admin.indicators import viewsets as indicators
+from governance.admin.meetings import actions as meeting_actions
+from governance.admin.meetings import home_panel
+from governance.admin.meetings.action_items import actions as action_item_actions
+from governance.admin.meetings.agenda import actions as agenda_actions
+from governance.admin.meetings.attendance import actions as attendance_actions
+from governance.admin.meetings.minutes import actions as minutes_actions
+from governance.admin.meetings.papers import actions as paper_actions
+from governance.admin.meetings.work_programme import actions as work_programme_actions
 from governance.admin.plan import owner_views
 from governance.admin.plan import viewsets as plan
 from governance.admin.plan.amendments import AmendmentViewSet
+from governance.admin.redaction import actions as redaction_actions
 from governance.admin.reports import viewsets as reports
 from governance.admin.scrutiny import viewsets as scrutiny
-from governance.admin.views import dashboard, editions
-from governance.admin.views.meetings import home_panel
-from governance.admin.viewsets import BodyAdmin, DecisionAdmin, PersonAdmin, RouteAdmin, RouteStageAdmin
-from governance.admin.workshops import viewsets as workshops
+from governance.admin.scrutiny.call_in import actions as call_in_actions
 from governance.consultations.actions.comments import RELEASE_LOG_ACTION
 from governance.data_protection.actions.erase_comments import ERASE_LOG_ACTION
 from governance.documents import attachments, permissions
@@ -43,10 +63,30 @@ register_permission_policy(get_document_model(), attachments.policy(), exact_cla
 for register in (BodyAdmin, PersonAdmin, DecisionAdmin, RouteAdmin, RouteStageAdmin):
     modeladmin_register(register)
 
-hooks.register("construct_homepage_panels", dashboard.add_tasks_panel)
+# This is the order of the buttons on a page that several features share.
+action_registry.register(decision_actions.ACTIONS)
+action_registry.register(condition_actions.ACTIONS)
+action_registry.register(call_in_actions.ACTIONS)
+action_registry.register(approval_actions.ACTIONS)
+action_registry.register(document_actions.ACTIONS)
+action_registry.register(meeting_actions.ACTIONS)
+action_registry.register(agenda_actions.ACTIONS)
+action_registry.register(attendance_actions.ACTIONS)
+action_registry.register(paper_actions.ACTIONS)
+action_registry.register(minutes_actions.ACTIONS)
+action_registry.register(action_item_actions.ACTIONS)
+action_registry.register(work_programme_actions.ACTIONS)
+action_registry.register(forward_plan_actions.ACTIONS)
+action_registry.register(body_actions.ACTIONS)
+action_registry.register(redaction_actions.ACTIONS)
+action_registry.register(data_protection_actions.ACTIONS)
+action_registry.register(redaction_actions.COMMON_ACTIONS)
+action_registry.register(data_protection_actions.COMMON_ACTIONS)
+
+hooks.register("construct_homepage_panels", dashboard_views.add_tasks_panel)
 hooks.register("construct_homepage_panels", home_panel.add_next_meeting_panel)
 hooks.register("construct_homepage_panels", owner_views.add_my_actions_panel)
-hooks.register("after_edit_page", editions.continue_to_submit)
+hooks.register("after_edit_page", document_views.continue_to_submit)
 hooks.register("before_serve_document", attachments.check_document_access)
 hooks.register(choosers.PRIVATE_FILE_HOOK, attachments.is_hidden_from_current_user)
 hooks.register("register_page_header_buttons", menu.edition_button)
@@ -104,7 +144,7 @@ def governance_urls() -> list[URLResolver]:
     return [
         path("governance/", include(admin_urls)),
         path("rounds/", include("governance.admin.rounds.urls")),
-        path("plan-import/", include("governance.admin.plan_import.urls")),
+        path("plan-import/", include("governance.admin.imports.tracker.urls")),
         path("tracker/", include("governance.admin.tracker.urls")),
     ]
 

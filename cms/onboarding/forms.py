@@ -9,7 +9,7 @@ from django.utils import timezone
 from cms.onboarding.actions.boards import CALL_IN_DAYS, NewBoard, OtherBody
 from cms.onboarding.actions.people import NewPerson
 from cms.onboarding.fields import SEATS, PeopleField, PersonForm
-from governance.admin.forms.fields import DayInput
+from governance.admin.fields import DayInput
 from governance.models import Body, LegalKind, Post, Seat
 
 BOARDS = {"partnership": "Partnership Board", "health": "Health and Wellbeing Board"}

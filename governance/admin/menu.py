@@ -11,8 +11,8 @@ from wagtail.models import Page
 
 from governance.admin.base import can_view_governance
 from governance.admin.consultations.held_comments import HeldCommentsMenuItem
+from governance.admin.meetings.papers import my_papers
 from governance.admin.plan import owner_views
-from governance.admin.views import my_papers
 from governance.models import Edition
 
 GOVERNANCE = (

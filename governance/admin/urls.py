@@ -1,73 +1,77 @@
-"""URLs under /admin/governance/. The ModelAdmin URLs are in viewsets.py."""
+"""URLs under /admin/governance/. The ModelAdmin URLs come from model_admin.py."""
 
 from django.urls import path, re_path
 
-from governance.admin.conditions import views as condition_views
-from governance.admin.views import (
-    bodies,
-    dashboard,
-    data_protection,
-    editions,
-    imports,
-    ledger,
-    my_papers,
-    record_detail,
-    registers,
-)
-from governance.admin.views.actions import registry as action_registry
-from governance.admin.views.meetings import packs
-from governance.admin.views.meetings import papers as paper_views
-from governance.admin.views.meetings import views as meeting_views
+from governance.admin.action_views import views as action_views
+from governance.admin.approvals import views as approval_views
+from governance.admin.audit import record_views
+from governance.admin.audit import views as audit_views
+from governance.admin.bodies import views as body_views
+from governance.admin.dashboard import views as dashboard_views
+from governance.admin.data_protection import views as data_protection_views
+from governance.admin.decisions import views as decision_views
+from governance.admin.decisions.conditions import views as condition_views
+from governance.admin.documents import views as document_views
+from governance.admin.imports import views as import_views
+from governance.admin.meetings import views as meeting_views
+from governance.admin.meetings.agenda import views as agenda_views
+from governance.admin.meetings.attendance import views as attendance_views
+from governance.admin.meetings.minutes import views as minutes_views
+from governance.admin.meetings.papers import my_papers
+from governance.admin.meetings.papers import views as paper_views
+from governance.admin.packs import views as pack_views
+from governance.admin.redaction import views as redaction_views
+from governance.admin.registers import views as register_views
 
 app_name = "governance_admin"
 urlpatterns = [
-    path("", dashboard.index, name="desk"),
-    path("editions/", editions.editions, name="editions"),
-    path("editions/new/", editions.new, name="edition-new"),
-    path("documents/new/", editions.new_document, name="document-new"),
-    path("editions/<int:pk>/", editions.edition, name="edition"),
-    path("editions/<int:pk>/download.<slug:form>", editions.download, name="edition-download"),
-    path("editions/<int:pk>/submit/", editions.submit, name="edition-submit"),
-    path("editions/<int:pk>/agenda/", editions.put_on_agenda, name="edition-list"),
+    path("", dashboard_views.index, name="desk"),
+    path("editions/", document_views.editions, name="editions"),
+    path("editions/new/", document_views.new, name="edition-new"),
+    path("documents/new/", document_views.new_document, name="document-new"),
+    path("editions/<int:pk>/", document_views.edition, name="edition"),
+    path("editions/<int:pk>/download.<slug:form>", document_views.download, name="edition-download"),
+    path("editions/<int:pk>/submit/", approval_views.submit, name="edition-submit"),
+    path("editions/<int:pk>/agenda/", approval_views.put_on_agenda, name="edition-list"),
     path("meetings/", meeting_views.meetings, name="meetings"),
     path("meetings/new/", meeting_views.schedule, name="meeting-new"),
     path("meetings/<int:pk>/", meeting_views.meeting, name="meeting"),
     path("meetings/<int:pk>/hold/", meeting_views.hold, name="meeting-hold"),
-    path("meetings/<int:pk>/attendance/", meeting_views.take_attendance, name="meeting-attendance"),
-    path("meetings/<int:pk>/quorum/", meeting_views.preview_quorum, name="meeting-quorum"),
-    path("meetings/<int:pk>/items/", meeting_views.list_item, name="meeting-items"),
-    path("meetings/<int:pk>/print/pack/", packs.index, name="meeting-packs"),
-    path("meetings/<int:pk>/print/pack/pdf/", packs.file, name="meeting-pack-pdf"),
-    path("meetings/<int:pk>/packs/<slug:slug>/", packs.file, name="pack-file"),
-    path("meetings/<int:pk>/files/<slug:sha256>/", packs.original, name="pack-original"),
+    path("meetings/<int:pk>/attendance/", attendance_views.take_attendance, name="meeting-attendance"),
+    path("meetings/<int:pk>/quorum/", attendance_views.preview_quorum, name="meeting-quorum"),
+    path("meetings/<int:pk>/items/", agenda_views.list_item, name="meeting-items"),
+    path("meetings/<int:pk>/print/pack/", pack_views.index, name="meeting-packs"),
+    path("meetings/<int:pk>/print/pack/pdf/", pack_views.file, name="meeting-pack-pdf"),
+    path("meetings/<int:pk>/packs/<slug:slug>/", pack_views.file, name="pack-file"),
+    path("meetings/<int:pk>/files/<slug:sha256>/", pack_views.original, name="pack-original"),
     path("meetings/<int:pk>/print/<slug:kind>/", meeting_views.printed, name="printed"),
     path("meetings/<int:pk>/print/<slug:kind>/<slug:form>/", meeting_views.printed_file, name="printed-file"),
-    path("items/<int:pk>/", meeting_views.write_up, name="item"),
+    path("items/<int:pk>/", agenda_views.write_up, name="item"),
     path("papers/<int:pk>/", paper_views.open_paper, name="paper"),
-    path("decisions/<int:pk>/confirm/", meeting_views.confirm, name="decision-confirm"),
+    path("decisions/<int:pk>/confirm/", decision_views.confirm, name="decision-confirm"),
     path("decisions/<int:pk>/changes/", condition_views.changes, name="decision-changes"),
     path("decisions/<int:pk>/changes/download/", condition_views.download_changes, name="decision-changes-file"),
-    path("bodies/<int:pk>/terms/", bodies.agree_terms, name="terms-new"),
-    path("bodies/<int:pk>/appointments/", bodies.appoint, name="appointment-new"),
-    path("bodies/<int:pk>/members/", bodies.seat_member, name="membership-new"),
-    re_path(r"^(?P<kind>terms|appointment|membership)/(?P<pk>[0-9]+)/end/$", bodies.end, name="end"),
-    path("actions/<slug:kind>/<int:pk>/<slug:name>/", action_registry.perform_action, name="act"),
-    path("imports/meeting/", imports.MeetingImportView.as_view(), name="import-meeting"),
-    path("imports/decisions/", imports.DecisionsImportView.as_view(), name="import-decisions"),
-    path("records/<slug:kind>/<int:pk>/", record_detail.record, name="record"),
-    path("records/<slug:kind>/<int:pk>/<slug:column>/", record_detail.file, name="record-file"),
-    path("minutes/<int:pk>/signed/", meeting_views.signed, name="minutes-signed"),
-    path("withheld/new/", record_detail.withhold, name="withhold"),
-    path("subject-access/", data_protection.subject_access_search, name="disclosure"),
-    path("subject-access/comments/<int:pk>/", data_protection.erase_page_comments, name="page-comments"),
-    path("disposal/", data_protection.disposal, name="disposal"),
-    path("disposal/request/", data_protection.request_disposal, name="disposal-request"),
-    path("disposal/approve/", data_protection.approve_disposal, name="disposal-approve"),
-    path("erasures/<int:pk>/receipt/", data_protection.receipt, name="erasure-receipt"),
+    path("bodies/<int:pk>/terms/", body_views.agree_terms, name="terms-new"),
+    path("bodies/<int:pk>/appointments/", body_views.appoint, name="appointment-new"),
+    path("bodies/<int:pk>/members/", body_views.seat_member, name="membership-new"),
+    re_path(r"^(?P<kind>terms|appointment|membership)/(?P<pk>[0-9]+)/end/$", body_views.end, name="end"),
+    path("actions/<slug:kind>/<int:pk>/<slug:name>/", action_views.perform_action, name="act"),
+    path("imports/meeting/", import_views.MeetingImportView.as_view(), name="import-meeting"),
+    path("imports/decisions/", import_views.DecisionsImportView.as_view(), name="import-decisions"),
+    path("records/<slug:kind>/<int:pk>/", record_views.record, name="record"),
+    path("records/<slug:kind>/<int:pk>/<slug:column>/", record_views.file, name="record-file"),
+    path("minutes/<int:pk>/signed/", minutes_views.signed, name="minutes-signed"),
+    path("withheld/new/", redaction_views.withhold, name="withhold"),
+    path("subject-access/", data_protection_views.subject_access_search, name="disclosure"),
+    path("subject-access/comments/<int:pk>/", data_protection_views.erase_page_comments, name="page-comments"),
+    path("disposal/", data_protection_views.disposal, name="disposal"),
+    path("disposal/request/", data_protection_views.request_disposal, name="disposal-request"),
+    path("disposal/approve/", data_protection_views.approve_disposal, name="disposal-approve"),
+    path("erasures/<int:pk>/receipt/", data_protection_views.receipt, name="erasure-receipt"),
     path("your-papers/", my_papers.own_papers, name="own-papers"),
-    *registers.get_urlpatterns(),
-    path("ledger/", ledger.ledger, name="ledger"),
-    path("ledger/entries/", ledger.entries, name="ledger-entries"),
-    path("ledger/verify/", ledger.verify, name="ledger-verify"),
-    path("ledger/export/", ledger.export, name="ledger-export"),
+    *register_views.get_urlpatterns(),
+    path("ledger/", audit_views.ledger, name="ledger"),
+    path("ledger/entries/", audit_views.entries, name="ledger-entries"),
+    path("ledger/verify/", audit_views.verify, name="ledger-verify"),
+    path("ledger/export/", audit_views.export, name="ledger-export"),
 ]

@@ -13,8 +13,8 @@ from django.urls import reverse
 from wagtail.documents import get_document_model
 from wagtail.documents.forms import get_document_form
 
-from governance.admin.forms.meeting_actions import build_file_field
-from governance.admin.import_view import UploadForm
+from governance.admin.fields import build_file_field
+from governance.admin.imports.base import UploadForm
 from governance.bodies.actions import registers
 from governance.files import actions as file_actions
 from governance.imports import decisions_table, moderngov

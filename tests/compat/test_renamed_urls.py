@@ -8,7 +8,7 @@ from django.test import Client
 from django.urls import resolve
 
 from cms.renamed_urls import RENAMED_URLS
-from governance.admin.views.actions.registry import ACTIONS
+from governance.admin.action_views.registry import ACTIONS
 
 pytestmark = pytest.mark.django_db
 

@@ -9,11 +9,11 @@ from django.core.validators import EmailValidator
 from django.utils import timezone
 
 from governance.admin.base import get_current_person
+from governance.admin.base_forms import ActionModelForm, BaseActionForm, ReasonForm
 from governance.admin.consultations.cleaned_drafts import CleanedDraftMixin
 from governance.admin.consultations.forms import get_drafts_led_by
-from governance.admin.forms.base import ActionModelForm, BaseActionForm, ReasonForm
-from governance.admin.forms.fields import raise_errors, set_queryset, textarea
-from governance.admin.forms.hidden_content import DraftAttachmentsMixin
+from governance.admin.fields import raise_errors, set_queryset, textarea
+from governance.admin.hidden_content import DraftAttachmentsMixin
 from governance.consultations.actions import circulations
 from governance.consultations.actions.circulations import Invitee
 from governance.models import Consultation, Edition

@@ -5,8 +5,8 @@ from typing import Any
 from django import forms
 
 from governance.admin.base import get_current_person
+from governance.admin.base_forms import BaseActionForm
 from governance.admin.consultations.forms import get_drafts_led_by
-from governance.admin.forms.base import BaseActionForm
 from governance.consultations.permissions import get_redacted_copies
 
 

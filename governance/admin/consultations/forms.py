@@ -7,9 +7,9 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from governance.admin.base import get_current_person
-from governance.admin.forms.base import ActionModelForm, BaseActionForm, PrefilledForm, ReasonForm
-from governance.admin.forms.fields import set_queryset, textarea
-from governance.admin.forms.hidden_content import DraftAttachmentsMixin
+from governance.admin.base_forms import ActionModelForm, BaseActionForm, PrefilledForm, ReasonForm
+from governance.admin.fields import set_queryset, textarea
+from governance.admin.hidden_content import DraftAttachmentsMixin
 from governance.consultations.actions import comments, consultations
 from governance.models import Appointment, Consultation, ConsultationComment, Edition, FeedbackTheme, Person, Post
 

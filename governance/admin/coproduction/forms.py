@@ -7,8 +7,8 @@ from django import forms
 from django.db.models import Q
 from django.utils import timezone
 
-from governance.admin.forms.base import ActionModelForm, BaseActionForm
-from governance.admin.forms.fields import PlanActionField, raise_errors, set_queryset, textarea
+from governance.admin.base_forms import ActionModelForm, BaseActionForm
+from governance.admin.fields import PlanActionField, raise_errors, set_queryset, textarea
 from governance.coproduction import actions, selectors
 from governance.models import Engagement, FeedbackTheme, StakeholderGroup
 from governance.redaction.permissions import private_pages

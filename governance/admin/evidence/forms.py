@@ -6,8 +6,8 @@ from django import forms
 from django.db.models import Q
 from django.utils import timezone
 
-from governance.admin.forms.base import ActionModelForm, BaseActionForm
-from governance.admin.forms.fields import raise_errors, set_queryset, textarea
+from governance.admin.base_forms import ActionModelForm, BaseActionForm
+from governance.admin.fields import raise_errors, set_queryset, textarea
 from governance.evidence import actions
 from governance.models import Edition, Finding, Indicator, InspectionCriterion, Judgement, NationalDocument, Priority
 from governance.models.redaction.reader import redacted_rows_filter, redaction_notice

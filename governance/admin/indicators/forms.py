@@ -9,8 +9,8 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html
 
-from governance.admin.forms.base import ActionModelForm, BaseActionForm
-from governance.admin.forms.fields import DayInput, selectable_people, set_choices, set_queryset
+from governance.admin.base_forms import ActionModelForm, BaseActionForm
+from governance.admin.fields import DayInput, selectable_people, set_choices, set_queryset
 from governance.indicators import actions, dfe, values
 from governance.indicators.areas import Area, list_own_areas
 from governance.indicators.periods import Period, list_periods, parse_period

@@ -9,7 +9,7 @@ from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 
 from governance.admin.base import Crumb
-from governance.admin.import_view import GovernanceImportView
+from governance.admin.imports.base import GovernanceImportView
 from governance.admin.indicators.forms import ImportForm, UploadForm
 from governance.indicators import actions, areas, dfe, units
 from governance.indicators.values import format_value

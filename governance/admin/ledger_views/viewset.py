@@ -15,8 +15,8 @@ from django.utils.text import capfirst, slugify
 from wagtail.admin.viewsets.model import ModelViewSet
 
 from governance.admin.base import Crumb, form_view, get_blocking_errors, read_only_view
+from governance.admin.base_forms import ActionModelForm, BaseActionForm
 from governance.admin.form_pages import post_data, process_form
-from governance.admin.forms.base import ActionModelForm, BaseActionForm
 from governance.admin.ledger_views.index import LedgerIndexView
 from governance.models import Person
 from governance.permissions import validate_partnership_officer

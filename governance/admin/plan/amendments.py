@@ -8,8 +8,8 @@ from django.db.models import QuerySet
 from django.http import HttpRequest
 
 from governance.admin.base import Crumb
-from governance.admin.forms.base import BaseActionForm
-from governance.admin.forms.fields import set_queryset, textarea
+from governance.admin.base_forms import BaseActionForm
+from governance.admin.fields import set_queryset, textarea
 from governance.admin.ledger_views import FormScreen
 from governance.admin.plan.forms import ActionForm, DueForm
 from governance.admin.plan.navigation import crumbs_to, detail_url

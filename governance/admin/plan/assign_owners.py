@@ -11,8 +11,8 @@ from django.http import HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import get_object_or_404
 
 from governance.admin.base import form_view, get_blocking_errors
+from governance.admin.fields import selectable_people
 from governance.admin.form_pages import post_data, process_form
-from governance.admin.forms.fields import selectable_people
 from governance.admin.plan.navigation import crumbs_to
 from governance.models import Person, PlanAction, PlanYear
 from governance.plan import selectors

@@ -5,8 +5,8 @@ from typing import Any
 
 from django import forms
 
-from governance.admin.forms.base import ActionModelForm, BaseActionForm
-from governance.admin.forms.fields import raise_errors, selectable_people, set_queryset, textarea
+from governance.admin.base_forms import ActionModelForm, BaseActionForm
+from governance.admin.fields import raise_errors, selectable_people, set_queryset, textarea
 from governance.lib.due_dates import EXAMPLES, format_due, parse_due
 from governance.models import (
     Ambition,

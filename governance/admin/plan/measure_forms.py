@@ -7,8 +7,8 @@ from typing import Any
 
 from django import forms
 
-from governance.admin.forms.base import ActionModelForm
-from governance.admin.forms.fields import textarea
+from governance.admin.base_forms import ActionModelForm
+from governance.admin.fields import textarea
 from governance.indicators.values import parse_value, to_number
 from governance.lib.due_dates import parse_due
 from governance.models import Measure

@@ -20,11 +20,11 @@ from governance.admin.base import (
     render_admin,
 )
 from governance.admin.form_pages import post_data, process_form
+from governance.admin.meetings.papers.my_papers import ACTIONS
 from governance.admin.plan import forms
 from governance.admin.plan.navigation import crumbs_to
 from governance.admin.rounds import navigation as round_navigation
 from governance.admin.rounds.forms import SignedInUpdateForm
-from governance.admin.views.my_papers import ACTIONS
 from governance.models import Person, PlanAction, ProgressUpdate, ReportingRound
 from governance.plan import selectors
 from governance.plan.actions import progress as progress_actions

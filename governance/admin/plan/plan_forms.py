@@ -4,8 +4,8 @@ from django import forms
 from django.utils import timezone
 
 from governance.admin.base import get_current_person
-from governance.admin.forms.base import ActionModelForm, BaseActionForm
-from governance.admin.forms.fields import DayInput, raise_errors, set_choices, set_queryset, textarea
+from governance.admin.base_forms import ActionModelForm, BaseActionForm
+from governance.admin.fields import DayInput, raise_errors, set_choices, set_queryset, textarea
 from governance.models import Body, Document, PlanYear, Post
 from governance.permissions import holds
 from governance.plan.actions import years

@@ -9,7 +9,7 @@ from django.urls import URLPattern, path
 from wagtail.admin import messages
 
 from governance.admin.base import Crumb, form_view, get_current_person
-from governance.admin.forms.base import BaseActionForm
+from governance.admin.base_forms import BaseActionForm
 from governance.admin.ledger_views import FormScreen, LedgerViewSet
 from governance.admin.plan import forms, owner_views, plan_forms, views, workbooks
 from governance.admin.plan.assign_owners import assign_owners

@@ -6,8 +6,8 @@ from django import forms
 from django.core.validators import MaxLengthValidator
 from django.utils import timezone
 
-from governance.admin.forms.base import ActionModelForm
-from governance.admin.forms.fields import DayInput, set_choices, textarea
+from governance.admin.base_forms import ActionModelForm
+from governance.admin.fields import DayInput, set_choices, textarea
 from governance.models import AgendaItem, BoardReport, Document, Indicator, Person
 from governance.plan import selectors as plan_selectors
 from governance.reports import actions, selectors

@@ -9,9 +9,9 @@ from django.urls import reverse
 
 from governance import permissions
 from governance.admin import base
+from governance.admin.base_forms import OptimisticLockForm
+from governance.admin.fields import textarea
 from governance.admin.form_pages import post_data, process_form
-from governance.admin.forms.base import OptimisticLockForm
-from governance.admin.forms.fields import textarea
 from governance.admin.reports.forms import MAX_NARRATIVE_LENGTH, PARAGRAPHS
 from governance.models import BoardReport, Person
 from governance.reports import actions, briefing_note, selectors

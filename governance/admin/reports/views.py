@@ -13,8 +13,8 @@ from wagtail.admin import messages
 from governance import permissions
 from governance.admin import base
 from governance.admin.form_pages import post_data
+from governance.admin.meetings.context import parts
 from governance.admin.reports.forms import AsAtForm, AttachForm
-from governance.admin.views.meetings.context import parts
 from governance.exceptions import ActionError
 from governance.models import BoardReport, Person
 from governance.reports import actions, briefing_note, formats, highlight, inspection_pack, pack_pages, selectors

@@ -9,8 +9,8 @@ from django.urls import URLPattern, path
 from django.utils import timezone
 
 from governance.admin.base import get_current_person
+from governance.admin.base_forms import BaseActionForm
 from governance.admin.form_pages import apply_changes
-from governance.admin.forms.base import BaseActionForm
 from governance.admin.ledger_views import FormScreen, LedgerViewSet
 from governance.admin.reports import paragraphs, views
 from governance.admin.reports.forms import ReportForm

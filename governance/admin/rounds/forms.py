@@ -6,8 +6,8 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from governance.admin.forms.base import BaseActionForm, PrefilledForm
-from governance.admin.forms.fields import DayInput
+from governance.admin.base_forms import BaseActionForm, PrefilledForm
+from governance.admin.fields import DayInput
 from governance.models import ReportingLink, ReportingRound
 from governance.plan import validators
 from governance.rounds.defaults import name_period

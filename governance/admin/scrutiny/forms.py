@@ -1,13 +1,16 @@
-"""Forms for scrutiny questions, responses and follow-up."""
+"""Forms for scrutiny questions, recommendations, responses and follow-up."""
 
 from datetime import date
 
 from django import forms
+from django.utils import timezone
 
-from governance.admin.forms.base import ActionModelForm, BaseActionForm, PrefilledForm
-from governance.admin.forms.fields import DayInput, PlanActionField, raise_errors, textarea
-from governance.models import MeetingAction
-from governance.scrutiny.actions import questions
+from governance.admin.base_forms import ActionModelForm, BaseActionForm, PrefilledForm
+from governance.admin.fields import DayInput, PlanActionField, raise_errors, set_queryset, textarea
+from governance.models import AgendaItem, Body, MeetingAction, Terms
+from governance.scrutiny.actions import questions, recommendations
+
+PUBLIC_UNLESS_EXEMPT = "This will be public, unless the agenda item is exempt."
 
 
 class QuestionForm(ActionModelForm):
@@ -48,3 +51,25 @@ class PlanActionForm(BaseActionForm):
 
     def configure(self, about: MeetingAction) -> None:
         self.initial["plan_action"] = about.scrutiny.plan_action_id if hasattr(about, "scrutiny") else None
+
+
+class RecommendForm(BaseActionForm):
+    intro = "Send the recommendation to the executive first. Recording it here does not email it."
+
+    to = forms.ModelChoiceField(Body.objects.none(), empty_label=None)
+    text = forms.CharField(widget=textarea(3), label="Recommendation", help_text=PUBLIC_UNLESS_EXEMPT)
+    received_on = forms.DateField(
+        widget=DayInput(), label="Received on", help_text="A response is due within two months of this date."
+    )
+
+    def configure(self, about: AgendaItem) -> None:
+        answering = Terms.objects.on(timezone.localdate()).filter(legal_kind__in=recommendations.RESPONDING_KINDS)
+        set_queryset(self, "to", Body.objects.filter(terms__in=answering).distinct())
+
+
+class AnswerRecommendationForm(PrefilledForm):
+    answer = forms.CharField(widget=textarea(4), label="Response", help_text=PUBLIC_UNLESS_EXEMPT)
+    answered_on = forms.DateField(widget=DayInput(), label="Date of response")
+
+    def current_state(self) -> str:
+        return str(self.about.answer)

@@ -9,8 +9,8 @@ from django.urls import reverse
 
 from governance.admin.base import get_blocking_errors, get_current_person
 from governance.admin.ledger_views import FormScreen, LedgerViewSet
-from governance.admin.scrutiny import forms
-from governance.admin.views.agenda_item_panel import get_item_url
+from governance.admin.record_urls import get_item_url
+from governance.admin.scrutiny.forms import PlanActionForm, QuestionForm, ResponseForm
 from governance.models import AgendaItem, LegalKind, Meeting, MeetingAction, Person, Terms
 from governance.permissions import validate_partnership_officer
 from governance.scrutiny import selectors
@@ -30,7 +30,7 @@ class ScrutinyViewSet(LedgerViewSet):
     parent_field = "agenda_item"
     add_path = "items/<int:parent_pk>/question/"
     edit_path = None
-    form_class = forms.QuestionForm
+    form_class = QuestionForm
     index_template_name = "governance/admin/scrutiny/index.html"
     index_results_template_name = "governance/admin/scrutiny/results.html"
     list_per_page = 25
@@ -41,7 +41,7 @@ class ScrutinyViewSet(LedgerViewSet):
         FormScreen(
             "response",
             "<int:pk>/response/",
-            forms.ResponseForm,
+            ResponseForm,
             questions.record_response,
             validate=questions.validate_response,
             title="Record response",
@@ -50,7 +50,7 @@ class ScrutinyViewSet(LedgerViewSet):
         FormScreen(
             "plan_action",
             "<int:pk>/plan-action/",
-            forms.PlanActionForm,
+            PlanActionForm,
             questions.link_plan_action,
             validate=questions.validate_link,
             row_argument="action",

@@ -9,7 +9,7 @@ import pytest
 from django.utils import timezone
 from playwright.sync_api import Locator, Page, expect
 
-from governance.admin.views import agenda_item_panel
+from governance.admin.record_urls import get_item_url
 from governance.meetings.actions import agenda, schedule
 from governance.models import AgendaItem, Body, Decision, Document, Edition, Meeting, Person, Seat
 from governance.states import EditionState
@@ -160,7 +160,7 @@ def confirm(chair: Page) -> None:
     chair.get_by_text("Reason given: The papers went out by email.").wait_for()
     press(chair.get_by_role("button", name="Confirm decision"))
     chair.get_by_role("heading", name="Decision confirmed").wait_for()
-    chair.goto(agenda_item_panel.get_item_url(AgendaItem.objects.get(title="Strategy for the browser")))
+    chair.goto(get_item_url(AgendaItem.objects.get(title="Strategy for the browser")))
 
 
 def test_every_control_of_a_meeting_is_reached_with_the_tab_key(officer, current_meeting):
@@ -195,7 +195,7 @@ def test_long_word_does_not_overflow(officer, current_meeting):
     schedule.hold_meeting(meeting=current_meeting, by=clerk)
     page = officer("clerk")
 
-    for url in (agenda_item_panel.get_item_url(item), "/admin/governance/", "/admin/governance/ledger/"):
+    for url in (get_item_url(item), "/admin/governance/", "/admin/governance/ledger/"):
         page.goto(url)
         for size in ("phone", "desktop"):
             page.set_viewport_size(SIZES[size])

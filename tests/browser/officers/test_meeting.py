@@ -12,7 +12,7 @@ from django.urls import reverse
 from django.utils import timezone
 from playwright.sync_api import Locator, Page
 
-from governance.admin.views import agenda_item_panel
+from governance.admin.record_urls import get_item_url
 from governance.decisions.actions import confirm
 from governance.meetings.actions import agenda, schedule, work_programme
 from governance.models import (
@@ -131,14 +131,14 @@ def request_override(clerk: Page, agenda_item: AgendaItem) -> None:
 
 
 def approve_override(monitoring: Page, agenda_item: AgendaItem) -> None:
-    monitoring.goto(agenda_item_panel.get_item_url(agenda_item))
+    monitoring.goto(get_item_url(agenda_item))
     open_by_tab(monitoring.get_by_role("link", name="Approve separation-of-duties override"))
     checks.assert_controls_in_viewport(monitoring, ".governance-form")
     submit_form(monitoring, "Approve separation-of-duties override", "Override approved")
 
 
 def make_item_exempt(clerk: Page, agenda_item: AgendaItem) -> None:
-    clerk.goto(agenda_item_panel.get_item_url(agenda_item))
+    clerk.goto(get_item_url(agenda_item))
     open_by_tab(clerk.locator("summary", has_text="More actions for item"))
     open_by_tab(clerk.get_by_role("link", name="Make exempt (Part 2)"))
     type_by_tab(clerk.get_by_label("Ground for exclusion"), "Not")

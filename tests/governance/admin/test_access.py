@@ -6,8 +6,10 @@ from django.contrib.auth.models import Group
 from django.urls import URLPattern, reverse
 
 from governance.admin import urls as admin_urls
-from governance.admin.views.actions import registry as action_registry
-from governance.admin.viewsets import BodyAdmin, DecisionAdmin, PersonAdmin, RouteAdmin, RouteStageAdmin
+from governance.admin.action_views import registry as action_registry
+from governance.admin.approvals.viewsets import RouteAdmin, RouteStageAdmin
+from governance.admin.bodies.viewsets import BodyAdmin, PersonAdmin
+from governance.admin.decisions.viewsets import DecisionAdmin
 from governance.data_protection.actions import erase
 from governance.decisions.actions import send_changes
 from governance.files import actions as file_actions

@@ -11,7 +11,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance import permissions
-from governance.admin.views.actions import registry as action_registry
+from governance.admin.action_views import registry as action_registry
 from governance.approvals.actions import submit
 from governance.bodies.actions import appointments
 from governance.decisions.actions import amend, publish

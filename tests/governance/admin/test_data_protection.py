@@ -8,7 +8,7 @@ from django.core.management import call_command
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.admin.views import data_protection
+from governance.admin.data_protection import views as data_protection
 from governance.bodies.actions import appointments
 from governance.data_protection.actions import dispose, erase
 from governance.meetings.actions import minutes as minutes_actions

@@ -6,8 +6,9 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.admin.forms.decisions import BetweenMeetingsForm, CallInForm, CallInOutcomeForm
-from governance.admin.views.actions import registry
+from governance.admin.decisions.forms import BetweenMeetingsForm
+from governance.admin.record_urls import get_detail_url, get_record_url
+from governance.admin.scrutiny.call_in.forms import CallInForm, CallInOutcomeForm
 from governance.decisions.actions import publish
 from governance.forward_plan import actions as forward_plan
 from governance.models import Decision
@@ -42,7 +43,7 @@ def call_in(executive):
 def test_clerk_learns_why_a_call_in_cannot_be_accepted(clerk, call_in):
     url = action_url("call-in", call_in, "accept")
 
-    assert url in text(clerk.get(registry.get_detail_url(call_in)))
+    assert url in text(clerk.get(get_detail_url(call_in)))
     assert "This one has 1." in text(clerk.get(url))
     assert clerk.post(url).status_code == 422
     call_in.refresh_from_db()
@@ -50,7 +51,7 @@ def test_clerk_learns_why_a_call_in_cannot_be_accepted(clerk, call_in):
 
 
 def test_call_in_names_its_signatories(clerk, call_in):
-    assert "Ada Moss" in text(clerk.get(registry.get_record_url(call_in)))
+    assert "Ada Moss" in text(clerk.get(get_record_url(call_in)))
 
 
 def test_decision_makers_are_not_offered_as_signatories(executive, call_in):

@@ -8,10 +8,11 @@ from django.urls import reverse
 from django.utils import timezone
 from wagtail.documents.models import Document
 
-from governance.admin.conditions.forms import SendChangesForm
-from governance.admin.forms.decisions import MakePublicForm, ResubmitForm
-from governance.admin.forms.meeting_actions import PublishForm, SubmitPrivatelyForm
-from governance.admin.views.actions.registry import ACTIONS
+from governance.admin.action_views.registry import ACTIONS
+from governance.admin.approvals.forms import ResubmitForm, SubmitPrivatelyForm
+from governance.admin.decisions.conditions.forms import SendChangesForm
+from governance.admin.decisions.forms import MakePublicForm
+from governance.admin.meetings.papers.forms import PublishForm
 from governance.files.actions import store_file
 from governance.meetings.actions import agenda, papers, private_session, schedule
 from governance.models import Access, AgendaItem, Consultation, Decision

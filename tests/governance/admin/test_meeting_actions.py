@@ -11,7 +11,7 @@ from django.db import transaction
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.admin.views import agenda_item_panel
+from governance.admin.record_urls import get_item_url
 from governance.bodies.actions import appointments, registers
 from governance.imports import moderngov
 from governance.imports.actions.meetings import import_meeting
@@ -542,7 +542,7 @@ def test_unclear_outcome_can_be_entered_once(elsewhere, clerk):
     budget = AgendaItem.objects.get(title="Budget")
     url = reverse("governance_admin:act", args=["item", budget.pk, "outcome"])
     data = {"outcome": "approved_with_conditions", "wording": "That the budget be approved, if the Secretary agrees."}
-    assert url in officers.text(clerk.get(agenda_item_panel.get_item_url(budget)))
+    assert url in officers.text(clerk.get(get_item_url(budget)))
 
     clerk.post(url, data)
     again = clerk.post(url, data)

@@ -4,7 +4,7 @@ import pytest
 from django.urls import reverse
 
 from governance.admin import menu
-from governance.admin.views.registers import REGISTERS
+from governance.admin.registers.views import REGISTERS
 from tests.governance.support import officers
 
 pytestmark = pytest.mark.django_db

@@ -10,7 +10,7 @@ from django.contrib.auth.models import Group
 from django.urls import reverse
 from openpyxl import load_workbook
 
-from governance.admin.views.registers import REGISTERS
+from governance.admin.registers.views import REGISTERS
 from governance.bodies.actions import appointments
 from governance.documents.actions import editions
 from governance.imports.actions import historic

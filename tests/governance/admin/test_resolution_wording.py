@@ -4,8 +4,8 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.admin.forms.agenda_items import DecisionForm
-from governance.admin.forms.decisions import RerecordDecisionForm
+from governance.admin.decisions.forms import RerecordDecisionForm
+from governance.admin.meetings.agenda.decision_forms import DecisionForm
 from governance.decisions.actions import delegated
 from governance.models import AgendaItem, Basis, Decision
 from governance.rules.types import Mandate, Resolution

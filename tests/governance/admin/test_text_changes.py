@@ -9,7 +9,7 @@ from django.utils import timezone
 from docx import Document as WordDocument
 
 from governance.admin.dashboard import todo
-from governance.admin.forms.agenda_items import ConditionForm
+from governance.admin.meetings.agenda.decision_forms import ConditionForm
 from governance.decisions import text_changes
 from governance.decisions.actions import amend, conditions, confirm, send_changes
 from governance.documents import draft_diff

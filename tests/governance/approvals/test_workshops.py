@@ -7,7 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance import bootstrap
-from governance.admin.views.submit_form import SubmitForm
+from governance.admin.approvals.forms import SubmitForm
 from governance.approvals import selectors
 from governance.approvals.actions import default_route, submit, workshops
 from governance.audit import timeline

@@ -7,7 +7,7 @@ from django.utils import timezone
 from wagtail.documents import get_document_model
 from wagtail.models import Page
 
-from governance.admin.forms.data_protection import ApproveErasureForm
+from governance.admin.data_protection.forms import ApproveErasureForm
 from governance.audit import integrity
 from governance.consultations.actions import circulations
 from governance.consultations.permissions import can_review

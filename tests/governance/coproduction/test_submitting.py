@@ -6,9 +6,8 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.admin.forms import RouteForm
-from governance.admin.forms.meeting_actions import SubmitPrivatelyForm
-from governance.admin.views import agenda_item_panel
+from governance.admin.approvals.forms import RouteForm, SubmitPrivatelyForm
+from governance.admin.record_urls import get_item_url
 from governance.approvals.actions import submit
 from governance.coproduction import actions, selectors
 from governance.documents.actions import editions
@@ -77,7 +76,7 @@ def test_the_reason_typed_at_submission_reaches_the_board(cast, lead, clerk, cli
     papers.publish_papers(meeting=meeting, by=cast.clerk)
 
     for response in (
-        clerk.get(agenda_item_panel.get_item_url(item)),
+        clerk.get(get_item_url(item)),
         client.get(reverse("governance:paper", args=[meeting.pk, 1])),
         client.get(reverse("governance:printed", args=[meeting.pk, "agenda"])),
     ):

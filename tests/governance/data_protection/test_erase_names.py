@@ -8,7 +8,7 @@ from django.db import connection
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.admin.forms import AppointmentForm
+from governance.admin.bodies.forms import AppointmentForm
 from governance.approvals.actions import submit
 from governance.audit import integrity
 from governance.bodies.actions import appointments, registers

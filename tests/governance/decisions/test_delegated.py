@@ -8,7 +8,7 @@ from django.utils import timezone
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from governance.admin.forms.decisions import BetweenMeetingsForm
+from governance.admin.decisions.forms import BetweenMeetingsForm
 from governance.audit import integrity
 from governance.bodies.actions import appointments
 from governance.decisions import mandates

@@ -5,7 +5,7 @@ from datetime import date, time, timedelta
 import pytest
 from django.utils import timezone
 
-from governance.admin.forms import ItemForms
+from governance.admin.meetings.agenda.decision_forms import ItemForms
 from governance.bodies.actions import appointments
 from governance.decisions.actions import confirm
 from governance.decisions.actions import record as record_actions

@@ -7,7 +7,7 @@ from django.utils import timezone
 
 from cms.integrations import decision_search
 from governance.admin.dashboard import todo
-from governance.admin.views import agenda_item_panel
+from governance.admin.meetings.agenda import panel as agenda_item_panel
 from governance.approvals.actions import submit as submit_actions
 from governance.audit import integrity
 from governance.decisions import follow_up

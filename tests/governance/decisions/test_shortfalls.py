@@ -9,9 +9,9 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance import verify
-from governance.admin.conditions.forms import DischargeForm
-from governance.admin.forms import ItemForms
-from governance.admin.forms.decisions import BetweenMeetingsForm
+from governance.admin.decisions.conditions.forms import DischargeForm
+from governance.admin.decisions.forms import BetweenMeetingsForm
+from governance.admin.meetings.agenda.decision_forms import ItemForms
 from governance.audit import integrity
 from governance.data_protection.actions import erase
 from governance.decisions import shortfalls

@@ -7,7 +7,7 @@ from django.utils import timezone
 from hypothesis import given
 from hypothesis import strategies as st
 
-from governance.admin.forms import attendance_forms
+from governance.admin.meetings.attendance.forms import attendance_forms
 from governance.bodies.actions import appointments
 from governance.exceptions import ActionError
 from governance.meetings.actions import agenda, attendance, schedule

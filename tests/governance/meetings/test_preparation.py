@@ -8,8 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 from icalendar import Calendar
 
-from governance.admin.forms import attendance_forms
-from governance.admin.forms.attendance import ApologiesForm
+from governance.admin.meetings.attendance.forms import ApologiesForm, attendance_forms
 from governance.audit import integrity
 from governance.bodies.actions import registers
 from governance.exceptions import ActionError

@@ -7,7 +7,7 @@ from django.utils import timezone
 
 from governance import verify
 from governance.admin.dashboard import todo
-from governance.admin.forms.meeting_actions import CloseItemForm
+from governance.admin.meetings.agenda.forms import CloseItemForm
 from governance.approvals.actions import submit
 from governance.audit import integrity
 from governance.bodies.actions import appointments

@@ -5,7 +5,7 @@ from datetime import UTC, datetime, time, timedelta
 import pytest
 from django.utils import timezone
 
-from governance.admin.forms import AgendaItemForm
+from governance.admin.meetings.agenda.forms import AgendaItemForm
 from governance.approvals.actions import submit
 from governance.decisions.actions import confirm, duty_overrides
 from governance.decisions.actions import record as record_actions

@@ -12,7 +12,7 @@ from wagtail.documents.models import Document
 
 from cms.operations.logs.redaction import redact_path
 from governance.admin.dashboard import todo
-from governance.admin.papers.forms import describe_oversight
+from governance.admin.meetings.papers.forms import describe_oversight
 from governance.data_protection.actions import erase
 from governance.exceptions import ActionError
 from governance.files import storage

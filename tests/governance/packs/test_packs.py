@@ -14,7 +14,7 @@ from django.utils import timezone
 from pypdf import PdfReader, PdfWriter
 from pypdf.generic import RectangleObject
 
-from governance.admin.forms.meeting_actions import PublishForm
+from governance.admin.meetings.papers.forms import PublishForm
 from governance.data_protection.actions import erase
 from governance.files.actions import store_file
 from governance.meetings.actions import agenda, papers, private_session, schedule

@@ -6,7 +6,7 @@ from io import BytesIO
 import pytest
 from django.urls import reverse
 
-from governance.admin.plan_import.forms import TrackerForm
+from governance.admin.imports.tracker.forms import TrackerForm
 from governance.documents import approval_status
 from governance.imports.actions import tracker
 from governance.imports.tracker import columns

@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
-from governance.admin.forms.withholding import LiftForm
+from governance.admin.redaction.forms import LiftForm
 from governance.audit import integrity
 from governance.exceptions import ActionError
 from governance.files import actions as file_actions

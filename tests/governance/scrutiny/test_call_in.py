@@ -8,8 +8,8 @@ import pytest
 from django.utils import timezone
 
 from governance.admin.dashboard import todo
-from governance.admin.forms import ItemForms
-from governance.admin.forms.decisions import CallInOutcomeForm
+from governance.admin.meetings.agenda.decision_forms import ItemForms
+from governance.admin.scrutiny.call_in.forms import CallInOutcomeForm
 from governance.approvals.actions import adopt
 from governance.approvals.actions import submit as submit_actions
 from governance.audit import integrity

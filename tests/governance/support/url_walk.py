@@ -7,9 +7,11 @@ from django.db.models import Model
 from django.urls import reverse
 
 from governance.admin import urls as admin_urls
-from governance.admin.views import record_detail
-from governance.admin.views.actions import registry as action_registry
-from governance.admin.viewsets import BodyAdmin, DecisionAdmin, PersonAdmin, RouteAdmin, RouteStageAdmin
+from governance.admin.action_views import registry as action_registry
+from governance.admin.approvals.viewsets import RouteAdmin, RouteStageAdmin
+from governance.admin.audit import record_views
+from governance.admin.bodies.viewsets import BodyAdmin, PersonAdmin
+from governance.admin.decisions.viewsets import DecisionAdmin
 from governance.exports import registry as export_registry
 from governance.models import AgendaItem, LedgerEntry, LedgerPayload
 from signpost.exports.formats import FORMATS
@@ -49,7 +51,7 @@ def _export_urls(item: AgendaItem) -> Iterator[str]:
 
 
 def _record_urls() -> Iterator[str]:
-    for kind, model in record_detail.KINDS.items():
+    for kind, model in record_views.KINDS.items():
         for pk in _sample_pks(model):
             yield reverse("governance_admin:record", args=[kind, pk])
     for word, model in action_registry.MODELS.items():

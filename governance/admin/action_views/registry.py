@@ -1,0 +1,54 @@
+"""Look up the actions that the features have registered for a record."""
+
+from collections.abc import Collection
+
+from django.db.models import Model
+from django.urls import reverse
+
+from governance.admin.action_views.base import GovernanceAction
+from governance.admin.base import AvailableAction, get_blocking_errors
+from governance.ledger.registry import get_model
+from governance.models import Person
+from governance.models.redaction.kinds import KINDS
+
+# The models that actions apply to, keyed by URL slug.
+MODELS = {kind.slug or name: get_model(name) for name, kind in KINDS.items() if kind.slug or kind.is_redactable}
+
+# The registered actions, keyed by the model's slug and then by their own. `wagtail_hooks.py` registers each feature's.
+ACTIONS: dict[str, dict[str, GovernanceAction]] = {}
+
+
+def register(actions_by_kind: dict[str, dict[str, GovernanceAction]]) -> None:
+    """Add a feature's actions. A page offers them in the order in which they were registered."""
+    for kind, actions in actions_by_kind.items():
+        ACTIONS.setdefault(kind, {}).update(actions)
+
+
+def get_available(
+    kind: str, about: Model, by: Person | None, *, names: Collection[str] | None = None, in_place: bool = False
+) -> list[AvailableAction]:
+    """Return the actions that can be run on `about` now. With `in_place`, each one includes its form."""
+    return [action for action in get_all(kind, about, by, names=names, in_place=in_place) if not action.blocking_errors]
+
+
+def get_all(
+    kind: str, about: Model, by: Person | None, *, names: Collection[str] | None = None, in_place: bool = False
+) -> list[AvailableAction]:
+    """Return every action for `about`, or those in `names` in that order, each with its blocking errors."""
+    actions = ACTIONS.get(kind, {}) if names is None else {name: ACTIONS[kind][name] for name in names}
+    return [
+        AvailableAction(
+            action.label,
+            get_blocking_errors(action.validator, by=by, **{action.subject: about}),
+            reverse("governance_admin:act", args=[kind, about.pk, name]),
+            # Several forms share the page, so their field IDs must be unique.
+            action.form(about=about, auto_id=f"{kind}-{about.pk}-{name}-%s") if in_place else None,
+            name=name,
+        )
+        for name, action in actions.items()
+    ]
+
+
+def get_kind(about: Model) -> str:
+    """Return the record's slug in action URLs, or an empty string if it has no actions."""
+    return next((kind for kind, model in MODELS.items() if isinstance(about, model)), "")

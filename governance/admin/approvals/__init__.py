@@ -1,0 +1,1 @@
+"""Admin screens for approval routes and for taking an edition through one."""

@@ -1,0 +1,222 @@
+"""Forms for approval routes and for taking an edition through one."""
+
+from typing import Any
+
+from django import forms
+from django.db import transaction
+from django.db.models import QuerySet
+from django.http import QueryDict
+
+from governance.admin.approvals.workshops.forms import CompleteWorkshopForm
+from governance.admin.base_forms import BaseActionForm, ReasonForm
+from governance.admin.documents.implication_forms import ImplicationReviewMixin, ImplicationTextForm
+from governance.admin.fields import OUTCOMES, MeetingChoiceField, set_queryset, textarea
+from governance.admin.hidden_content import DraftAttachmentsMixin
+from governance.admin.meetings.agenda.forms import PrivateForm
+from governance.admin.model_admin import RegisterForm
+from governance.approvals import selectors
+from governance.approvals import selectors as approval_selectors
+from governance.approvals.actions import submit, workshops
+from governance.coproduction import selectors as coproduction_selectors
+from governance.documents import implications, text_diff
+from governance.documents.actions import implications as implication_actions
+from governance.models import (
+    Edition,
+    ImplicationType,
+    Meeting,
+    Passage,
+    Person,
+    Route,
+    RouteStage,
+    Submission,
+    Workshop,
+)
+from governance.rules import approval_routes
+from governance.states import Outcome
+
+
+def build_recommendation_field() -> forms.CharField:
+    return forms.CharField(
+        required=False,
+        max_length=5000,
+        widget=textarea(3),
+        help_text="What each board is asked to agree. It appears on the agenda and is the starting point for the resolution.",
+    )
+
+
+class RouteForm(DraftAttachmentsMixin, ImplicationReviewMixin):
+    """The approval route and recommendation for a draft that is being submitted."""
+
+    route = forms.ModelChoiceField(Route.objects.none(), empty_label=None, label="Approval route")
+    recommendation = build_recommendation_field()
+
+    def __init__(self, *args: Any, routes: QuerySet[Route], edition: Edition | None = None, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        set_queryset(self, "route", routes)
+        if edition:
+            self.initial.setdefault("recommendation", suggest_recommendation(edition))
+            ask_about_groups_not_engaged(self, edition)
+            self.ask_if_resubmitting(edition)
+            self.ask_about_attachments(edition)
+
+
+def suggest_recommendation(edition: Edition) -> str:
+    """Return the recommendation from the edition's last submission, or a standard one."""
+    last = Submission.objects.filter(passage__edition=edition).order_by("pk").last()
+    return last.recommendation if last and last.recommendation else f"That “{edition.title}” be approved."
+
+
+def ask_about_groups_not_engaged(form: forms.BaseForm, edition: Edition) -> None:
+    """Add a required reason to a submit form if the draft has yet to engage some stakeholder groups."""
+    if groups := coproduction_selectors.groups_not_engaged(edition):
+        form.fields["engagement_reason"] = forms.CharField(
+            max_length=2000,
+            widget=textarea(3),
+            label="Reason for submitting before every group has been engaged",
+            help_text=f"Not yet engaged: {'; '.join(group.name for group in groups)}. "
+            "The board will see your reason. It is published unless the draft is submitted in private.",
+            error_messages={"required": "Enter the reason for submitting before these groups have been engaged."},
+        )
+
+
+class SelectMeetingForm(forms.Form):
+    """Choose the meeting that will consider an edition."""
+
+    meeting = MeetingChoiceField(Meeting.objects.none(), empty_label=None)
+
+    def __init__(self, *args: Any, meetings: QuerySet[Meeting], **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        set_queryset(self, "meeting", meetings)
+
+
+class SubmitPrivatelyForm(DraftAttachmentsMixin, ImplicationReviewMixin, PrivateForm):
+    route = forms.ModelChoiceField(Route.objects.none(), empty_label=None, label="Approval route")
+    recommendation = build_recommendation_field()
+
+    field_order = ("route", "recommendation", "access", "exempt_paragraph", "public_title", "closed_reason")
+
+    def configure(self, about: Edition) -> None:
+        ask_about_groups_not_engaged(self, about)
+        self.ask_if_resubmitting(about)
+        self.ask_about_attachments(about)
+        set_queryset(self, "route", Route.objects.order_by("name"))
+        self.initial["route"] = approval_selectors.suggested_route(about)
+        self.initial["recommendation"] = suggest_recommendation(about)
+
+
+class WithdrawForm(ReasonForm):
+    intro = "Withdrawal is permanent. The edition’s history is kept."
+
+
+class ResubmitForm(DraftAttachmentsMixin, ImplicationReviewMixin, ReasonForm):
+    intro = (
+        "The draft returns to the board that referred it back, whose clerk must agree that the change is minor. Earlier "
+        "approvals remain valid. For a material change, submit it for approval so that every board considers it again."
+    )
+
+    def configure(self, about: Edition) -> None:
+        self.ask_if_resubmitting(about)
+        self.ask_about_attachments(about)
+
+
+class ChangeRulingForm(BaseActionForm):
+    """Shows the changes to the text to the clerk who rules on them."""
+
+    def configure(self, about: Passage) -> None:
+        submission = about.submissions.select_related("body", "pin").order_by("stage").first()
+        self.difference = (
+            text_diff.since_own_decision(submission.body, submission.pin) if submission and submission.pin else None
+        )
+
+
+class AgreeMinorForm(ChangeRulingForm):
+    intro = "Earlier approvals remain valid."
+
+
+class FindMaterialForm(ChangeRulingForm, ReasonForm):
+    intro = "The draft restarts its approval route, and every board considers it again."
+
+
+class SubmitForm(RouteForm):
+    """Adds a subform for each implication that is still to be written, and one for the workshop if it is due."""
+
+    def __init__(self, data: QueryDict | None = None, *, edition: Edition, routes: QuerySet[Route]) -> None:
+        default = selectors.suggested_route(edition)
+        if default not in routes:
+            default = routes.exclude(pk__in=selectors.workshop_routes()).first() or routes.first()
+        super().__init__(data, edition=edition, routes=routes, initial={"route": default})
+        self.edition = edition
+        chosen = [each for each in routes if data and str(each.pk) == data.get("route")]
+        route = chosen[0] if chosen else default
+        self.implications = self._build_implication_forms(route)
+        self.workshop = self._build_workshop_form(route)
+
+    def _build_implication_forms(self, route: Route | None) -> list[tuple[ImplicationType, ImplicationTextForm]]:
+        boards = [stage.body_id for stage in approval_routes.board_stages(route)] if route else []
+        kinds = [line.kind for line in implications.of_edition(self.edition, also=boards) if line.said is None]
+        return [(kind, self._build_implication_form(kind)) for kind in kinds]
+
+    def _build_implication_form(self, kind: ImplicationType) -> ImplicationTextForm:
+        # Boards share the health inequalities statement, so its form prefix must not depend on the approval route.
+        prefix = f"implication-{'health' if kind.name == implications.HEALTH_INEQUALITIES else kind.pk}"
+        names = ("text", "none_needed_because", "signed_off_by_post")
+        is_started = any(self.data.get(f"{prefix}-{name}", "").strip() for name in names)
+        form = ImplicationTextForm(self.data if is_started else None, prefix=prefix)
+        if not is_started:
+            # The sign-off is only required once a statement has been entered.
+            form.fields["signed_off_by_post"].required = form.fields["signed_off_on"].required = False
+        return form
+
+    def _build_workshop_form(self, route: Route | None) -> CompleteWorkshopForm | None:
+        workshop = selectors.workshop_for(self.edition) or Workshop(edition=self.edition)
+        if route is None or workshop.is_completed or not approval_routes.workshop_stage(route):
+            return None
+        form = CompleteWorkshopForm(self.data if self.is_bound else None, about=workshop, prefix="workshop")
+        form.fields.pop("route", None)
+        form.fields["draft_due_on"].widget = forms.HiddenInput()
+        return form
+
+    @property
+    def subforms(self) -> list[forms.Form]:
+        """The subforms that were filled in. An implication that is left blank can be added later."""
+        candidates = [self.workshop, *self.reviews, *(form for _, form in self.implications)]
+        return [form for form in candidates if form is not None and form.is_bound]
+
+    def is_valid(self) -> bool:
+        results = [super().is_valid(), *(form.is_valid() for form in self.subforms)]
+        return all(results)
+
+    @transaction.atomic
+    def save(self, *, by: Person) -> Submission:
+        """Submit the draft with everything on the form, or raise ActionError and save nothing."""
+        edition = self.edition
+        if self.workshop:
+            route = self.cleaned_data["route"]
+            workshops.complete_workshop(edition=edition, route=route, by=by, **self.workshop.cleaned_data)
+        submission = submit.submit_edition(edition=edition, by=by, **self.cleaned_data)
+        for kind, form in self.implications:
+            if form.is_bound:
+                implication_actions.record_implication(edition=edition, kind=kind, by=by, **form.cleaned_data)
+        return submission
+
+
+class RouteStageForm(RegisterForm):
+    accepts = forms.MultipleChoiceField(
+        choices=OUTCOMES,
+        widget=forms.CheckboxSelectMultiple(),
+        label="Outcomes needed to proceed",
+        help_text="Leave empty for a workshop, which takes no vote.",
+        required=False,
+    )
+
+    def clean_accepts(self) -> list[str]:
+        if self.cleaned_data.get("purpose") == RouteStage.Purpose.WORKSHOP:
+            # The model needs a value, but nothing reads it for a workshop.
+            return [Outcome.NOTED]
+        if not self.cleaned_data["accepts"]:
+            raise forms.ValidationError("Select at least one outcome.", code="required")
+        return self.cleaned_data["accepts"]
+
+    def _get_validation_exclusions(self) -> set[str]:
+        """Include `taken_off_on` in the uniqueness check, so that a removed stage's number can be reused."""
+        return super()._get_validation_exclusions() - {"taken_off_on"}

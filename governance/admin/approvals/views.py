@@ -1,0 +1,65 @@
+"""Views that submit an edition for approval and put it on an agenda."""
+
+from functools import partial
+from typing import Any
+
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import redirect
+from django.urls import reverse
+from wagtail.admin import messages
+
+from governance.admin.approvals.forms import SelectMeetingForm, SubmitForm
+from governance.admin.approvals.next_steps import meetings_for
+from governance.admin.base import action_view, form_view, get_blocking_errors, render_admin, run_action
+from governance.admin.documents.views import get_crumb, get_edition, get_parallel_warnings
+from governance.approvals.actions import submit as submit_actions
+from governance.exceptions import ActionError
+from governance.meetings.actions import agenda
+from governance.models import Person, Route, Submission
+
+
+@form_view
+def submit(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+    """Submit a draft for approval. The edition's page posts here, and any errors are shown here with the input kept."""
+    edition = get_edition(pk)
+    is_post = request.method == "POST"
+    routes = Route.objects.order_by("name")
+    submit_form = SubmitForm(request.POST if is_post else None, edition=edition, routes=routes)
+    if errors := get_blocking_errors(submit_actions.validate_submission, edition=edition, by=by):
+        if not is_post:
+            return redirect("governance_admin:edition", edition.pk)
+    elif by and submit_form.is_valid():
+        try:
+            submission = submit_form.save(by=by)
+        except ActionError as error:
+            errors = error.reasons
+        else:
+            messages.success(request, f"Submitted to the {submission.body}. This version is now locked.")
+            return redirect("governance_admin:edition", edition.pk)
+    crumb = str(edition), reverse("governance_admin:edition", args=[edition.pk])
+    context: dict[str, Any] = {
+        "form": submit_form,
+        "action_errors": errors,
+        "edition": edition,
+        "warnings": get_parallel_warnings(edition),
+    }
+    return render_admin(request, "documents/submit", "Submit for approval", get_crumb(), crumb, **context)
+
+
+@action_view
+def put_on_agenda(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
+    """Add the edition's latest submission to a meeting's agenda. The action rejects one that is no longer waiting."""
+    edition = get_edition(pk)
+    submission = Submission.objects.filter(passage__edition=edition).order_by("pk").last()
+    if submission is None:
+        raise Http404
+    meeting_form = SelectMeetingForm(request.POST, meetings=meetings_for(submission))
+    if not meeting_form.is_valid():
+        messages.error(request, " ".join(str(error) for errors in meeting_form.errors.values() for error in errors))
+    elif item := run_action(
+        request,
+        "Added to the agenda.",
+        partial(agenda.list_item, submission=submission, by=by, **meeting_form.cleaned_data),
+    ):
+        return redirect("governance_admin:meeting", item.meeting_id)
+    return redirect("governance_admin:edition", edition.pk)

@@ -1,0 +1,1 @@
+"""Admin screens for the audit trail and each record’s history."""

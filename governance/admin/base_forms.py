@@ -1,0 +1,92 @@
+"""Base classes for the forms that collect the input for an action."""
+
+import hashlib
+from copy import copy
+from typing import Any
+
+from django import forms
+from django.db import models
+
+from governance.admin.fields import DayInput, textarea
+
+
+class BaseActionForm(forms.Form):
+    """The input for an action on the record `about`. With no fields, it is a plain confirmation."""
+
+    # Introductory text shown above the form.
+    intro = ""
+
+    def __init__(self, *args: Any, about: Any, request: Any = None, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.about, self.request = about, request
+        self.configure(about)
+
+    def configure(self, about: Any) -> None:
+        """Set the choices and initial values that depend on `about`."""
+
+
+class OptimisticLockForm(BaseActionForm):
+    """A form that is rejected once if the values it would overwrite have changed since the page was loaded."""
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields["seen"] = forms.CharField(required=False, widget=forms.HiddenInput())
+        self.initial["seen"] = hashlib.sha256(self.current_state().encode()).hexdigest()
+
+    def current_state(self) -> str:
+        """Return the current values as a string, to be hashed for the concurrent-edit check."""
+        return repr(sorted(self.initial.items()))
+
+    def clean(self) -> dict[str, Any]:
+        super().clean()  # a model form checks unique fields only if this is called
+        name, now = self.add_prefix("seen"), self.initial["seen"]
+        if self.cleaned_data.pop("seen", now) != now and name in self.data:
+            data: Any = copy(self.data)  # a QueryDict's copy is mutable, and keeps fields with several values
+            data[name] = now
+            self.data = data
+            self.add_error(
+                None,
+                forms.ValidationError(
+                    "Someone changed this after you opened the page. Check the current version, then save again to replace "
+                    "it with yours.",
+                    code="concurrent_edit",
+                ),
+            )
+        return self.cleaned_data
+
+
+class PrefilledForm(OptimisticLockForm):
+    """A form whose initial values are the record's attributes of the same names."""
+
+    def configure(self, about: Any) -> None:
+        self.initial.update({name: getattr(about, name) for name in self.fields})
+
+
+def _build_field(column: models.Field, **options: Any) -> forms.Field | None:
+    """Return a model field's form field, with the admin's date picker or text area unless the form names a widget."""
+    if isinstance(column, models.TextField):
+        options.setdefault("widget", textarea(3))
+    elif type(column) is models.DateField:
+        options.setdefault("widget", DayInput())
+    elif isinstance(column, models.URLField):
+        options.setdefault("assume_scheme", "https")
+    return column.formfield(**options)
+
+
+class ActionModelForm(OptimisticLockForm, forms.ModelForm):
+    """A model form whose cleaned data goes to an action. Its `Meta` must extend this one's.
+
+    `about` is the row to edit, or a record of another model that a new row will belong to.
+    """
+
+    class Meta:
+        formfield_callback = _build_field
+
+    def __init__(self, *args: Any, about: Any, **kwargs: Any) -> None:
+        # Django writes the input to the instance. The action needs the row as it was.
+        instance = copy(about) if isinstance(about, self._meta.model) else None
+        super().__init__(*args, about=about, instance=instance, **kwargs)
+
+
+class ReasonForm(BaseActionForm):
+    reason = forms.CharField(widget=textarea(3))

@@ -1,0 +1,1 @@
+"""Admin screens for committees, boards and people."""

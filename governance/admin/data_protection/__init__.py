@@ -1,0 +1,1 @@
+"""Admin screens for subject access, erasure, rectification, retention and legal holds."""

@@ -1,0 +1,179 @@
+"""Forms for subject access searches, erasure, disposal and legal holds."""
+
+from typing import Any
+
+from django import forms
+from django.db.models import Model
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.html import format_html
+
+from governance.admin.base_forms import BaseActionForm, ReasonForm
+from governance.admin.fields import DayInput, set_choices, textarea
+from governance.data_protection import erasure_scope
+from governance.data_protection.actions import erase
+from governance.data_protection.page_comments import PageComment
+from governance.data_protection.retention import DueForDisposal
+from governance.ledger.serializers import subject_of
+from governance.models import Body, Edition, ErasureRequest, KeptFile, Pin, PinnedFile, RetentionRule
+from governance.models.redaction.columns import text_columns
+from governance.redaction.references import column_label
+from signpost.dates import format_date
+
+
+class SubjectAccessForm(forms.Form):
+    name = forms.CharField(min_length=3, max_length=200, help_text="A person’s name, or a phrase from the request.")
+    body = forms.ModelChoiceField(Body.objects.all(), required=False, empty_label="All")
+    since = forms.DateField(required=False, widget=DayInput(), label="Recorded from")
+    until = forms.DateField(required=False, widget=DayInput(), label="Recorded to")
+
+
+class EraseForm(BaseActionForm):
+    part = forms.ChoiceField(
+        required=False, label="Field", help_text="Copies of this text in other records will also be erased."
+    )
+    also_in = forms.MultipleChoiceField(
+        required=False,
+        widget=forms.CheckboxSelectMultiple,
+        label="Records that refer to this person",
+        help_text="Someone else has the same name. Check each record and tick those that the name should be erased from.",
+    )
+    basis = forms.ChoiceField(
+        choices=[each for each in ErasureRequest.Basis.choices if each[0] != ErasureRequest.Basis.RETENTION]
+    )
+    reason = forms.CharField(
+        widget=textarea(3), help_text="The reason is retained, so do not repeat the data to be erased."
+    )
+
+    def configure(self, about: Any) -> None:
+        filled = [
+            each for each in text_columns(type(about)) if getattr(about, each) and about._meta.get_field(each).editable
+        ]
+        set_choices(self, "part", [("", "All text"), *((each, column_label(about, each)) for each in filled)])
+        if ambiguous := erasure_scope.ambiguous_mentions(erasure_scope.target_for(about)):
+            set_choices(self, "also_in", [(each.subject, _record_link(each.row)) for each in ambiguous])
+        else:
+            del self.fields["also_in"]
+
+
+class EraseCommentsForm(BaseActionForm):
+    intro = "These are the comments and replies on one page, including earlier versions and deleted ones."
+
+    keys = forms.MultipleChoiceField(
+        widget=forms.CheckboxSelectMultiple,
+        label="Comments to erase",
+        help_text="Erasure cannot be undone.",
+        error_messages={"required": "Select the comments to erase."},
+    )
+
+    def configure(self, about: list[PageComment]) -> None:
+        choices = [
+            (each.key, f"“{each.text}” by {each.author}, {format_date(timezone.localdate(each.at))}") for each in about
+        ]
+        set_choices(self, "keys", choices)
+
+
+class ApproveErasureForm(BaseActionForm):
+    seen = forms.BooleanField(help_text="Erasure cannot be undone. Only the hash, date and record type are retained.")
+
+    def configure(self, about: ErasureRequest) -> None:
+        what = f"{about.subject}, {about.part or 'all text'}"
+        seen = self.fields["seen"]
+        seen.label = f"I have checked {what}. {about.get_basis_display()}: {about.reason}"
+        row = erasure_scope.row_of(about.subject)
+        seen.help_text = format_html("{}. {}", _record_link(row) if row else about.subject, seen.help_text)
+        if row and erasure_scope.is_copy_of_current_draft(row):
+            seen.help_text = format_html(
+                "{} The draft’s history will lose the versions saved before this copy, and later ones with the removed text.",
+                seen.help_text,
+            )
+        if row and erasure_scope.namesakes(erasure_scope.target_for(row)):
+            seen.help_text = format_html(
+                "{} Someone else has the same name, so it will remain in records that are not listed here.",
+                seen.help_text,
+            )
+        if not self.is_bound and (others := erase.affected_rows(about)):
+            named = "; ".join(f"{each} ({subject_of(each)})" for each in others)
+            seen.help_text = format_html("{} The same text will be erased from: {}.", seen.help_text, named)
+            if files := [each for each in others if isinstance(each, KeptFile | PinnedFile)]:
+                seen.help_text = format_html(
+                    "{} These files will be deleted: {}.", seen.help_text, "; ".join(map(str, files))
+                )
+            if needed := [
+                each for each in others if isinstance(each, Edition | Pin) and erasure_scope.still_needed_errors(each)
+            ]:
+                seen.help_text = format_html(
+                    "{} These editions are still in use and will permanently lose their title or other text: {}. To avoid "
+                    "this, refuse the request and leave the text redacted, or ask for only another field to be erased.",
+                    seen.help_text,
+                    "; ".join(f"“{each}”" for each in needed),
+                )
+
+
+def _record_link(row: Model) -> str:
+    """Return a link that opens the record in another tab."""
+    url = reverse("governance_admin:record", args=subject_of(row).split(":"))
+    return format_html('<a href="{}" target="_blank">Open {} in another tab</a>', url, row)
+
+
+class NoteForm(BaseActionForm):
+    note = forms.CharField(
+        widget=textarea(3),
+        label="Rectification note",
+        help_text="Say what is inaccurate and give the correct facts. The note is published beside the unchanged record, so avoid names.",
+    )
+    asked_on = forms.DateField(widget=DayInput(), label="Date requested")
+
+
+def build_review_date_field() -> forms.DateField:
+    return forms.DateField(
+        required=False,
+        widget=DayInput(),
+        label="Review date",
+        help_text="The hold will appear in My tasks on this date. It continues until it is lifted.",
+    )
+
+
+class HoldForm(BaseActionForm):
+    reason = forms.CharField(
+        widget=textarea(3), help_text="For example, an inquiry, a legal claim or an open information request."
+    )
+    until = build_review_date_field()
+
+
+class ExtendHoldForm(ReasonForm):
+    until = build_review_date_field()
+
+
+class RuleForm(BaseActionForm):
+    months = forms.IntegerField(
+        required=False,
+        min_value=1,
+        max_value=1200,
+        label="Retention period (months)",
+        help_text="Leave blank to retain permanently.",
+    )
+    authority = forms.CharField(
+        max_length=200, label="Authority", help_text="The legislation or your retention schedule."
+    )
+    reason = forms.CharField(widget=textarea(2), label="Reason for the change")
+
+    def configure(self, about: RetentionRule) -> None:
+        self.initial = {"months": about.months, "authority": about.authority, **self.initial}
+
+
+class DisposalBatchForm(forms.Form):
+    """Select records that are due for disposal, and give a reason."""
+
+    rows = forms.MultipleChoiceField(label="", widget=forms.CheckboxSelectMultiple, required=False)
+    every = forms.BooleanField(required=False)
+    reason = forms.CharField(widget=textarea(2), help_text="The reason is retained, so do not include names.")
+
+    def __init__(self, *args: Any, due: list[DueForDisposal], **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.due = {subject_of(line.row): line for line in due if not line.kept_because and not line.waits}
+        set_choices(self, "rows", [(subject, str(line.row)) for subject, line in self.due.items()])
+
+    def chosen(self) -> list[Any]:
+        chosen = self.due if self.cleaned_data["every"] else self.cleaned_data["rows"]
+        return [self.due[subject].row for subject in chosen]

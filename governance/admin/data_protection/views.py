@@ -1,0 +1,185 @@
+"""Admin views for subject access searches, retention rules, disposal batches and erasure receipts."""
+
+from dataclasses import asdict, astuple, fields
+from functools import partial
+from http import HTTPStatus
+from typing import Any
+
+from django.db.models import Q
+from django.http import HttpRequest, HttpResponse, JsonResponse
+from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
+from django.utils import timezone
+
+from governance.admin.base import (
+    form_view,
+    get_blocking_errors,
+    get_current_person,
+    read_only_view,
+    render_admin,
+    run_action,
+)
+from governance.admin.data_protection.forms import DisposalBatchForm, EraseCommentsForm, SubjectAccessForm
+from governance.admin.record_urls import get_record_url
+from governance.data_protection import page_comments, retention, subject_access
+from governance.data_protection.actions import dispose, erase, erase_comments
+from governance.ledger.serializers import subject_of
+from governance.lib import csv_export
+from governance.models import ErasureRequest, LegalHold, Person, RetentionRule
+
+COLUMNS = [field.name for field in fields(subject_access.SearchMatch)]
+
+
+@read_only_view
+def subject_access_search(request: HttpRequest) -> HttpResponse:
+    """Show the search form and its results, or download the results."""
+    errors = get_blocking_errors(
+        subject_access.validate_export, by=get_current_person(request), on=timezone.localdate()
+    )
+    search_form = SubjectAccessForm(request.GET or None)
+    matches = subject_access.search_by_name(**search_form.cleaned_data) if not errors and search_form.is_valid() else []
+    if matches and (file_format := request.GET.get("as")):
+        return _download(file_format, matches)
+    context: dict[str, Any] = {
+        "blocking_errors": errors,
+        "form": search_form,
+        "found": matches,
+        "asked": bool(request.GET),
+    }
+    if not errors and search_form.is_valid():
+        filters = {name: value for name, value in search_form.cleaned_data.items() if name != "name"}
+        context["files"] = [(each, get_record_url(each)) for each in subject_access.files(**filters)]
+    return render_admin(request, "data_protection/subject_access", "Subject access search", **context)
+
+
+def _download(file_format: str, matches: list[subject_access.SearchMatch]) -> HttpResponse:
+    """Return the results as JSON or CSV. The file name omits the name that was searched for."""
+    name = f"held-{timezone.localdate()}"
+    if file_format == "json":
+        headers = {"Content-Disposition": f'attachment; filename="{name}.json"'}
+        return JsonResponse({"held": [asdict(each) for each in matches]}, headers=headers)
+    headers = {"Content-Disposition": f'attachment; filename="{name}.csv"'}
+    text = csv_export.to_csv(COLUMNS, [astuple(each) for each in matches])
+    return HttpResponse(text, content_type="text/csv; charset=utf-8", headers=headers)
+
+
+@form_view
+def erase_page_comments(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+    """List the editors' comments on a page, and erase the selected ones."""
+    errors = get_blocking_errors(erase_comments.validate_comment_erasure, page_id=pk, by=by)
+    is_post = request.method == "POST"
+    form = EraseCommentsForm(
+        request.POST if is_post else None, about=[] if errors else page_comments.find_comments([pk])
+    )
+    search_url = reverse("governance_admin:disclosure")
+    if by and form.is_valid():
+        action = partial(erase_comments.erase_comments, page_id=pk, by=by, **form.cleaned_data)
+        if run_action(request, "Comments erased.", action):
+            return redirect(search_url)
+    return render_admin(
+        request,
+        "form",
+        "Erase comments",
+        ("Subject access search", search_url),
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if is_post else HTTPStatus.OK,
+        form=form,
+        blocking_errors=errors,
+        button="Erase selected comments",
+    )
+
+
+Basis, State = ErasureRequest.Basis, ErasureRequest.State
+# The most rows that one person is asked to review at a time.
+BATCH_SIZE = 200
+
+
+@read_only_view
+def disposal(request: HttpRequest) -> HttpResponse:
+    """Show the records due for disposal, pending requests, legal holds and retention rules."""
+    return _render_disposal(request, get_current_person(request), DisposalBatchForm(due=_get_due()[:BATCH_SIZE]))
+
+
+@form_view
+def request_disposal(request: HttpRequest, by: Person | None) -> HttpResponse:
+    """Request disposal of the selected records as one batch."""
+    if request.method != "POST" or by is None:
+        return redirect("governance_admin:disposal")
+    batch_form = DisposalBatchForm(request.POST, due=_get_due()[:BATCH_SIZE])
+    message = "Disposal requested. A second officer must approve it before anything is erased."
+    if batch_form.is_valid() and run_action(
+        request,
+        message,
+        lambda: dispose.request_disposal(rows=batch_form.chosen(), reason=batch_form.cleaned_data["reason"], by=by),
+    ):
+        return redirect("governance_admin:disposal")
+    return _render_disposal(request, by, batch_form, status=HTTPStatus.UNPROCESSABLE_ENTITY)
+
+
+@form_view
+def approve_disposal(request: HttpRequest, by: Person | None) -> HttpResponse:
+    """Approve the selected requests, or every retention request up to the last one that the page showed."""
+    if request.method == "POST" and by is not None:
+        ticked = Q(pk__in=[each for each in request.POST.getlist("requests") if each.isdecimal()])
+        if (last := request.POST.get("every", "")).isdecimal():
+            ticked |= Q(pk__lte=last, basis=Basis.RETENTION) & ~Q(asked_by=by)
+        waiting = ErasureRequest.objects.filter(ticked, state=State.ASKED)
+        message = "Records disposed of. The receipts are under Erasure requests."
+        run_action(request, message, lambda: dispose.dispose(requests=list(waiting), by=by))
+    return redirect("governance_admin:disposal")
+
+
+@read_only_view
+def receipt(request: HttpRequest, pk: int) -> HttpResponse:
+    """Show the receipt for the requester: what was erased, when, on what basis and by whom."""
+    erasure = get_object_or_404(ErasureRequest.objects.select_related("asked_by", "answered_by"), pk=pk)
+    crumb = ("Erasure requests", reverse("governance_admin:register-erasures"))
+    return render_admin(
+        request,
+        "data_protection/erasure_receipt",
+        f"Receipt: {erasure}",
+        crumb,
+        erasure=erasure,
+        receipts=erasure.erasures.all(),
+    )
+
+
+def _get_due() -> list[retention.DueForDisposal]:
+    """Return the records due for disposal, oldest first, with held and already requested ones last."""
+    return sorted(retention.due_for_disposal(), key=lambda line: line.waits or bool(line.kept_because))
+
+
+def _render_disposal(
+    request: HttpRequest, by: Person | None, batch_form: DisposalBatchForm, *, status: int = 200
+) -> HttpResponse:
+    ticked, lines = batch_form["rows"].value() or [], _get_due()
+    due = [
+        (subject_of(line.row), line, get_record_url(line.row), subject_of(line.row) in ticked)
+        for line in lines[:BATCH_SIZE]
+    ]
+    pending = ErasureRequest.objects.filter(state=State.ASKED).select_related("asked_by").order_by("pk")
+    waiting = [
+        (
+            each,
+            get_blocking_errors(erase.validate_erasure_approval, by=by, request=each),
+            get_record_url(each),
+        )
+        for each in pending[:BATCH_SIZE]
+    ]
+    return render_admin(
+        request,
+        "data_protection/disposal",
+        "Retention and disposal",
+        status=status,
+        rules=RetentionRule.objects.all(),
+        due=due,
+        more_due=len(lines) - len(due),
+        form=batch_form,
+        can_choose=any(not line.kept_because and not line.waits for _, line, *_ in due),
+        waiting=waiting,
+        last_over=max(
+            (each.pk for each, errors, _ in waiting if each.basis == Basis.RETENTION and not errors), default=None
+        ),
+        can_agree=any(not errors for _, errors, _ in waiting),
+        holds=[(each, get_record_url(each)) for each in LegalHold.objects.filter(lifted_at=None)],
+        blocking_errors=get_blocking_errors(erase.validate_officer, by=by),
+    )

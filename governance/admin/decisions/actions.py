@@ -1,0 +1,178 @@
+"""Admin actions for decisions."""
+
+from typing import Any
+
+from governance.admin.action_views.base import GovernanceAction, store_uploads
+from governance.admin.decisions.forms import (
+    WRITTEN_VOTE_FIELDS,
+    ApproveOverrideForm,
+    BetweenMeetingsForm,
+    ConfirmForm,
+    CorrectImportedDecisionForm,
+    CorrectionForm,
+    LinkForm,
+    LockVersionForm,
+    MakePublicForm,
+    OverrideForm,
+    RerecordCorrectionForm,
+    RerecordDecisionForm,
+    SheetForm,
+    VoidDecisionForm,
+)
+from governance.admin.meetings.agenda.decision_forms import FormalitiesForm
+from governance.admin.scrutiny.call_in.forms import CallInForm
+from governance.decisions.actions import amend, confirm, delegated, duty_overrides, publish
+from governance.imports.actions import historic
+from governance.meetings.actions import private_session
+from governance.models import Person
+from governance.rules.types import Formalities, Mandate, Privacy, Resolution, Votes
+from governance.scrutiny.actions import call_in
+
+
+def _between_meetings_kwargs(data: dict[str, Any], by: Person) -> dict[str, Any]:
+    mandate_fields = ("basis", "decided_by", "authorised_by", "clause")
+    mandate = Mandate(**{name: data.pop(name) for name in mandate_fields})
+    privacy = Privacy(**{name: data.pop(name) for name in ("access", "exempt_paragraph", "closed_reason")})
+    about = {name: data.pop(name) for name in ("submission", "title") if name in data}
+    formal = Formalities(**{name: data.pop(name) for name in FormalitiesForm.base_fields if name in data})
+    votes = Votes(**{name: data.pop(name) for name in WRITTEN_VOTE_FIELDS if name in data})
+    resolution = Resolution(formalities=formal, votes=votes, **data)
+    return {**about, "mandate": mandate, "privacy": privacy, "resolution": resolution}
+
+
+DECISION = {
+    "confirm": GovernanceAction(
+        "Confirm decision",
+        "Confirmed: {about}.",
+        confirm.confirm_decision,
+        "decision",
+        confirm.validate_confirmation,
+        form=ConfirmForm,
+    ),
+    "re-record": GovernanceAction(
+        "Re-record decision",
+        "Re-recorded: {about}.",
+        delegated.rerecord_decision,
+        "replaces",
+        delegated.validate_rerecord,
+        form=RerecordDecisionForm,
+        to_kwargs=_between_meetings_kwargs,
+    ),
+    "void": GovernanceAction(
+        "Void decision",
+        "Voided as entered by mistake: {about}.",
+        delegated.void_decision,
+        "replaces",
+        delegated.validate_void,
+        form=VoidDecisionForm,
+    ),
+    "edit": GovernanceAction(
+        "Correct imported decision",
+        "Updated: {about}.",
+        historic.correct_imported_decision,
+        "decision",
+        historic.validate_correct_imported_decision,
+        form=CorrectImportedDecisionForm,
+    ),
+    "publish": GovernanceAction(
+        "Publish decision", "Published: {about}.", publish.publish_notice, "decision", publish.validate_publication
+    ),
+    "send-link": GovernanceAction(
+        "Send sign-off link to chair",
+        "Link sent to the chair: {about}.",
+        confirm.send_link,
+        "decision",
+        confirm.validate_send_link,
+        form=LinkForm,
+    ),
+    "confirm-from-sheet": GovernanceAction(
+        "Confirm from the signed sheet",
+        "Confirmed from the signed sheet: {about}.",
+        confirm.confirm_against_sheet,
+        "decision",
+        confirm.validate_sheet_confirmation,
+        form=SheetForm,
+        to_kwargs=store_uploads,
+    ),
+    "call-in": GovernanceAction(
+        "Record call-in",
+        "Call-in recorded: {about}.",
+        call_in.receive_call_in,
+        "decision",
+        call_in.validate_request,
+        form=CallInForm,
+    ),
+    "amend": GovernanceAction(
+        "Lock version amended under delegation",
+        "Version locked: {about}.",
+        amend.amend_under,
+        "decision",
+        amend.validate_amendment_under,
+        form=LockVersionForm,
+    ),
+    "correct": GovernanceAction(
+        "Correct a clerical error",
+        "Correction recorded: {about}.",
+        amend.correct_text,
+        "decision",
+        amend.validate_correction,
+        form=CorrectionForm,
+    ),
+    "re-record-correction": GovernanceAction(
+        "Re-record correction",
+        "Re-recorded: {about}.",
+        amend.rerecord_correction,
+        "replaces",
+        amend.validate_rerecord_correction,
+        form=RerecordCorrectionForm,
+    ),
+    "make-public": GovernanceAction(
+        "Make public",
+        "Made public: {about}.",
+        private_session.make_decision_public,
+        "decision",
+        private_session.validate_make_decision_public,
+        form=MakePublicForm,
+    ),
+}
+
+ITEM = {
+    "amend": GovernanceAction(
+        "Lock version amended at the meeting",
+        "Version locked: {about}.",
+        amend.amend_in_meeting,
+        "agenda_item",
+        amend.validate_meeting_amendment,
+        form=LockVersionForm,
+    ),
+    "override": GovernanceAction(
+        "Request separation-of-duties override",
+        "Override requested: {about}.",
+        duty_overrides.propose_override,
+        "agenda_item",
+        duty_overrides.validate_proposal,
+        form=OverrideForm,
+    ),
+    "approve-override": GovernanceAction(
+        "Approve separation-of-duties override",
+        "Override approved: {about}.",
+        duty_overrides.agree_override,
+        "agenda_item",
+        duty_overrides.validate_approval,
+        form=ApproveOverrideForm,
+    ),
+}
+
+BODY = {
+    "decide": GovernanceAction(
+        "Record a decision between meetings",
+        "Decision recorded for the {about}.",
+        delegated.decide_outside_a_meeting,
+        "body",
+        delegated.validate_delegated_decision,
+        form=BetweenMeetingsForm,
+        to_kwargs=_between_meetings_kwargs,
+    ),
+}
+
+ACTIONS = {"decision": DECISION, "item": ITEM, "body": BODY}

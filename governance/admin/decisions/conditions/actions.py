@@ -1,0 +1,36 @@
+"""Admin actions for the conditions of a decision."""
+
+from typing import Any
+
+from governance.admin.action_views.base import GovernanceAction, store_uploads
+from governance.admin.decisions.conditions.forms import DischargeForm, RerecordDischargeForm
+from governance.decisions.actions import conditions
+from governance.models import Person
+
+
+def _discharge_kwargs(data: dict[str, Any], by: Person) -> dict[str, Any]:
+    return store_uploads({"outcome": data.pop("is_met"), **data}, by)
+
+
+CONDITION = {
+    "discharge": GovernanceAction(
+        "Record sign-off",
+        "Recorded: {about}.",
+        conditions.discharge_condition,
+        "condition",
+        conditions.validate_discharge,
+        form=DischargeForm,
+        to_kwargs=_discharge_kwargs,
+    ),
+    "re-record": GovernanceAction(
+        "Correct the sign-off",
+        "Re-recorded: {about}.",
+        conditions.rerecord_discharge,
+        "condition",
+        conditions.validate_rerecord_discharge,
+        form=RerecordDischargeForm,
+        to_kwargs=_discharge_kwargs,
+    ),
+}
+
+ACTIONS = {"condition": CONDITION}

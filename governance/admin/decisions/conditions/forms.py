@@ -1,0 +1,185 @@
+"""Forms that send changes for sign-off and record whether a condition is met."""
+
+from typing import Any, cast
+
+from django import forms
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.html import format_html
+
+from governance.admin.base_forms import BaseActionForm
+from governance.admin.decisions import resolution_wording
+from governance.admin.documents.implication_forms import ImplicationReviewMixin
+from governance.admin.fields import DayInput, DocumentField, build_reason_field, require_reason, set_queryset, textarea
+from governance.admin.hidden_content import DraftAttachmentsMixin
+from governance.decisions import mandates, shortfalls, text_changes
+from governance.documents import amendments, implications
+from governance.models import AgendaItem, Condition, Decision, Person, Pin
+from governance.states import Outcome
+from signpost.dates import format_date
+
+
+class AgendaItemField(forms.ModelChoiceField):
+    """Labels each item with its meeting's date, since the items come from several meetings."""
+
+    def label_from_instance(self, obj: AgendaItem) -> str:
+        return f"{format_date(timezone.localdate(obj.meeting.starts_at))}: {obj}"
+
+
+class SendChangesForm(DraftAttachmentsMixin, ImplicationReviewMixin, BaseActionForm):
+    def configure(self, about: Decision) -> None:
+        if about.pin:
+            self.ask_to_review(implications.list_to_review(about.pin.edition, since=about.pin))
+            self.ask_about_attachments(about.pin.edition)
+
+
+class DischargeForm(BaseActionForm):
+    is_met = forms.TypedChoiceField(
+        choices=[("", "Choose"), (Outcome.APPROVED, "Yes"), (Outcome.REJECTED, "No")],
+        coerce=Outcome,
+        label="Has the condition been met?",
+    )
+    wording = forms.CharField(widget=textarea(2), label="Wording of decision")
+    evidence = forms.CharField(
+        required=False,
+        widget=textarea(2),
+        label="Evidence",
+        help_text="How the condition was met or, if it was not, what is still needed. Leave out private information.",
+    )
+    evidence_file = DocumentField(required=False, label="Evidence file")
+    unchanged_reason = forms.CharField(
+        required=False,
+        widget=textarea(2),
+        label="Reason for signing off unchanged text",
+        help_text="Needed if the condition is met without a change. This is published.",
+    )
+    decided_by = forms.ModelChoiceField(Person.objects.none(), label="Signed off by")
+    agenda_item = AgendaItemField(AgendaItem.objects.none(), label="Agenda item")
+    decided_on = forms.DateField(widget=DayInput(), label="Date of decision")
+    amended = forms.ModelChoiceField(
+        Pin.objects.none(),
+        required=False,
+        label="Amended version",
+        empty_label="None: the text does not change",
+        help_text="The version that goes forward if the condition is met.",
+    )
+    shortfall_reason = build_reason_field(
+        "Reason for late or missing papers or notice",
+        when="Only needed if this was decided at a meeting whose agenda or papers were late or missing.",
+    )
+
+    def configure(self, about: Condition) -> None:
+        self.intro = f"Condition {about.number}: {about.text}"
+        self.suggestions = resolution_wording.for_discharge(about).add_recorded(about.discharge)
+        self.suggestions.attach(self, outcome_field="is_met")
+        self._configure_signer(about)
+        if about.changes_text:
+            self._configure_sent_version(about)
+        else:
+            self._configure_locked_versions(about)
+
+    def _configure_signer(self, about: Condition) -> None:
+        """Offer the body's agenda items and, if sign-off was delegated, only the people it was delegated to."""
+        body = about.decision.body
+        items = AgendaItem.objects.listed().filter(meeting__body=body, submission=None, decisions=None)
+        if about.decision.decided_on:
+            items = items.filter(meeting__starts_at__date__gte=about.decision.decided_on)
+        set_queryset(self, "agenda_item", items.select_related("meeting__body"))
+        if about.discharging == Condition.Discharging.BODY:
+            del self.fields["decided_by"]
+            self.fields["agenda_item"].help_text = format_html(
+                'Only the board can sign this off. Add an item for it to <a href="{}">a meeting</a>. Afterwards, record '
+                "the attendance and mark the meeting as held, then record the decision here.",
+                reverse("governance_admin:meetings"),
+            )
+            return
+        chairs = Person.objects.filter(appointments__body=body, appointments__post__in=mandates.CHAIRS).distinct()
+        is_chair = about.discharging == Condition.Discharging.CHAIR
+        set_queryset(self, "decided_by", chairs if is_chair else Person.objects.filter(pk__in=[about.discharger_id]))
+        self.fields["decided_by"].required = self.fields["agenda_item"].required = False
+        self.fields["agenda_item"].label = "Or the agenda item at which the board signed it off"
+
+    def _configure_sent_version(self, about: Condition) -> None:
+        """Show the version that was sent. There is a choice only if the lead officer sent more than one."""
+        self.sent = text_changes.get_sent_version(about)
+        versions = Pin.objects.filter(amended_under=about.decision, amends=self.sent.amends_id if self.sent else None)
+        set_queryset(self, "amended", versions)
+        self.initial["amended"] = self.sent
+        if versions.count() > 1:
+            cast(forms.ModelChoiceField, self.fields["amended"]).empty_label = None
+            self.fields["amended"].label = "Version signed off"
+            self.fields["amended"].help_text = "Keep the latest, unless it was sent after the decision."
+        else:
+            self.fields["amended"].widget = forms.HiddenInput()
+        self.difference = text_changes.compare(about.decision, self.sent)
+        if self.difference is None:
+            state = "sent it unchanged" if self.sent else "has not sent one yet"
+            self.warning = f"This condition needs a change to the text, but the lead officer {state}."
+        elif not any(text_changes.is_unchanged(about.decision, version) for version in versions):
+            del self.fields["unchanged_reason"]
+
+    def _configure_locked_versions(self, about: Condition) -> None:
+        """Offer any version locked under the decision, unless it belongs to the sign-off of another condition."""
+        del self.fields["unchanged_reason"]
+        decision = about.decision
+        newest = amendments.get_latest_decided_version(decision)
+        if newest is None or not newest.amended_by.exists() or decision.conditions.filter(changes_text=True).exists():
+            del self.fields["amended"]
+            return
+        set_queryset(self, "amended", newest.amended_by.all())
+        self.initial["amended"] = newest.amended_by.filter(amended_under=decision, decisions=None).first()
+        self.difference = text_changes.compare(decision, self.initial["amended"])
+
+    def clean(self) -> dict[str, Any]:
+        self.suggestions.check(self, outcome_field="is_met")
+        if item := self.cleaned_data.get("agenda_item"):
+            require_reason(self, shortfalls.find_for_item(item))
+        if self.about.changes_text:
+            self._check_version()
+        if self.cleaned_data.get("is_met") == Outcome.REJECTED:
+            # A decision publishes its version, and this one was not accepted.
+            self.cleaned_data["amended"] = None
+        return self.cleaned_data
+
+    def _check_version(self) -> None:
+        version = self.cleaned_data.get("amended")
+        if self.sent and version is None:
+            self.data = {name: self.data[name] for name in self.data} | {"amended": self.sent.pk}
+            message = (
+                "The lead officer sent a version after you opened this page. Check that whoever signs off has seen it, "
+                "then save again."
+            )
+            self.add_error(None, forms.ValidationError(message, code="newer_version_sent"))
+        elif (
+            self.cleaned_data.get("is_met") == Outcome.APPROVED
+            and text_changes.is_unchanged(self.about.decision, version)
+            and not self.cleaned_data.get("unchanged_reason")
+        ):
+            message = "Enter why the condition is met although the text has not changed."
+            self.add_error("unchanged_reason", forms.ValidationError(message, code="unchanged_reason_required"))
+
+
+class RerecordDischargeForm(DischargeForm):
+    """Prefilled from the discharge that is being re-recorded."""
+
+    def configure(self, about: Condition) -> None:
+        super().configure(about)
+        recorded = about.discharge
+        if recorded is None:
+            return
+        if recorded.agenda_item and "agenda_item" in self.fields:
+            set_queryset(self, "agenda_item", AgendaItem.objects.filter(pk=recorded.agenda_item.pk))
+        copied = ("wording", "decided_by", "agenda_item", "decided_on", "shortfall_reason", "unchanged_reason")
+        self.initial.update({name: getattr(recorded, name) for name in copied})
+        self.initial.update({"is_met": recorded.outcome, "evidence": about.evidence})
+        if recorded.pin or (recorded.outcome == Outcome.APPROVED and not about.changes_text):
+            self.initial["amended"] = recorded.pin
+
+    def clean(self) -> dict[str, Any]:
+        super().clean()
+        recorded, evidence = self.about.discharge, self.cleaned_data.get("evidence")
+        is_reversed = recorded is not None and self.cleaned_data.get("is_met", recorded.outcome) != recorded.outcome
+        if is_reversed and evidence and evidence == self.about.evidence:
+            message = "This was written for the opposite answer. Rewrite it to match."
+            self.add_error("evidence", forms.ValidationError(message, code="wording_contradicts_outcome"))
+        return self.cleaned_data

@@ -1,0 +1,1 @@
+"""Admin screens for importing meetings and past decisions."""

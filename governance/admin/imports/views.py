@@ -1,0 +1,72 @@
+"""Views that import a meeting from Modern.gov or past decisions from a table."""
+
+from typing import IO, Any
+
+from django import forms
+from django.db.models import QuerySet
+from django.urls import reverse
+from django.utils.formats import date_format
+
+from governance.admin.base import Crumb
+from governance.admin.fields import set_queryset
+from governance.admin.imports.base import GovernanceImportView
+from governance.admin.imports.forms import MeetingUploadForm
+from governance.admin.meetings.context import crumb
+from governance.admin.meetings.views import get_clerked_bodies
+from governance.imports import decisions_table, moderngov
+from governance.imports.actions import decisions_csv, meetings
+from governance.models import Body
+from signpost.inputs.import_view import ImportResult
+
+
+class MeetingImportView(GovernanceImportView):
+    """Import a meeting from Modern.gov XML, for a body whose official record is held there."""
+
+    page_title = "Import from Modern.gov"
+    intro = "Upload the XML file from Modern.gov’s GetMeeting service, without editing it."
+
+    def get_crumbs(self) -> list[Crumb]:
+        return [crumb()]
+
+    def get_bodies(self) -> QuerySet[Body]:
+        return get_clerked_bodies(self.by).filter(official_record=Body.OfficialRecord.ELSEWHERE)
+
+    def validate(self) -> list[str]:
+        if self.get_bodies():
+            return []
+        return ["You must be the clerk of a body whose official record is held in another system."]
+
+    def get_form(self, *data: Any) -> forms.Form:
+        form = MeetingUploadForm(*data)
+        set_queryset(form, "body", self.get_bodies())
+        return form
+
+    def get_details(self, form: MeetingUploadForm) -> dict[str, Any]:
+        return {"body": form.cleaned_data["body"].pk}
+
+    def run(self, file: IO[bytes], options: forms.Form, *, dry_run: bool) -> ImportResult:
+        body = Body.objects.get(pk=self.details["body"])
+        result = meetings.import_meeting(
+            published=moderngov.read(file.read()), body=body, by=self.by, dry_run=dry_run, say=self.warnings.append
+        )
+        day = date_format(result.meeting.starts_at, "j F Y")
+        url = reverse("governance_admin:meeting", args=[result.meeting.pk])
+        return ImportResult(f"{body}, {day}: {result}", url, result.agenda)
+
+
+class DecisionsImportView(GovernanceImportView):
+    page_title = "Import past decisions"
+    intro = f"Upload a CSV file or Excel workbook with these column headings: {', '.join(decisions_table.HEADINGS)}."
+
+    def get_crumbs(self) -> list[Crumb]:
+        return [crumb()]
+
+    def validate(self) -> list[str]:
+        if get_clerked_bodies(self.by):
+            return []
+        return ["You must be the clerk of a committee or board to import its decisions."]
+
+    def run(self, file: IO[bytes], options: forms.Form, *, dry_run: bool) -> ImportResult:
+        table = decisions_table.read(file, warn=self.warnings.append)
+        result = decisions_csv.import_decisions(table=table, by=self.by, dry_run=dry_run, say=self.warnings.append)
+        return ImportResult(str(result), reverse("governance_decisions_modeladmin_index"), result.new)

@@ -1,0 +1,89 @@
+"""Forms for scheduling and running meetings."""
+
+from datetime import datetime, time
+from typing import Any
+
+from django import forms
+from django.db.models import QuerySet
+from django.utils import timezone
+
+from governance.admin.base_forms import BaseActionForm, ReasonForm
+from governance.admin.fields import ClockInput, DayInput, MeetingChoiceField, set_queryset
+from governance.models import Body, Meeting, Minutes, Submission
+from governance.states import HAS_MET, MeetingState
+
+
+class MeetingForm(forms.Form):
+    """The date and venue of a new meeting. Given a `submission`, the meeting is for that submission's board."""
+
+    body = forms.ModelChoiceField(Body.objects.none(), empty_label=None, label="Committee or board")
+    day = forms.DateField(widget=DayInput(), label="Date")
+    begins = forms.TimeField(widget=ClockInput(), label="Start time", initial=time(14, 0))
+    place = forms.CharField(max_length=200, required=False, label="Venue", help_text="A room, or how to join online.")
+    in_the_past = forms.BooleanField(required=False, label="This meeting has already taken place")
+
+    def __init__(self, *args: Any, bodies: QuerySet[Body], submission: Submission | None = None, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        set_queryset(self, "body", bodies.filter(pk=submission.body_id) if submission else bodies)
+
+    @property
+    def starts_at(self) -> datetime:
+        moment = datetime.combine(self.cleaned_data["day"], self.cleaned_data["begins"])
+        return timezone.make_aware(moment)
+
+
+class MeetingDateForm(BaseActionForm):
+    day = forms.DateField(widget=DayInput(), label="Date")
+    begins = forms.TimeField(widget=ClockInput(), label="Start time")
+    place = forms.CharField(max_length=200, required=False, label="Venue", help_text="Leave blank for the same venue.")
+
+    def configure(self, about: Meeting) -> None:
+        self.initial.setdefault("begins", timezone.localtime(about.starts_at).time())
+
+    def clean(self) -> dict[str, Any]:
+        values = self.cleaned_data
+        if "day" in values and "begins" in values:
+            values["starts_at"] = timezone.make_aware(datetime.combine(values.pop("day"), values.pop("begins")))
+        return values
+
+
+class AmendMeetingForm(MeetingDateForm):
+    """Correct a meeting's date, time or venue."""
+
+    place = forms.CharField(max_length=200, required=False, label="Venue", help_text="A room, or how to join online.")
+
+    def configure(self, about: Meeting) -> None:
+        super().configure(about)
+        self.initial = {**self.initial, "day": timezone.localdate(about.starts_at), "place": about.place}
+
+
+class RescheduleForm(MeetingDateForm, ReasonForm):
+    field_order = ("day", "begins", "place", "reason")
+
+
+class RelistForm(BaseActionForm):
+    onto = MeetingChoiceField(Meeting.objects.none(), label="Meeting", empty_label=None)
+
+    def configure(self, about: Meeting) -> None:
+        set_queryset(self, "onto", get_scheduled_meetings(about.body))
+
+
+def get_scheduled_meetings(body: Body) -> Any:
+    """Return the body's future meetings whose agendas are not published yet, earliest first."""
+    meetings = body.meetings.filter(state=MeetingState.SCHEDULED, starts_at__gt=timezone.now())
+    return meetings.select_related("body").order_by("starts_at")
+
+
+class LaterMeetingForm(BaseActionForm):
+    """Choose the later meeting that dealt with the minutes or the action."""
+
+    at_meeting = MeetingChoiceField(Meeting.objects.none(), label="Meeting", empty_label=None)
+
+    def configure(self, about: Any) -> None:
+        body = about.meeting.body if isinstance(about, Minutes) else about.body
+        held = Meeting.objects.filter(body=body, state__in=HAS_MET).select_related("body").order_by("-starts_at")
+        if isinstance(about, Minutes):
+            held = held.filter(starts_at__gt=about.meeting.starts_at)
+        elif about.agenda_item:
+            held = held.filter(starts_at__gte=about.agenda_item.meeting.starts_at)
+        set_queryset(self, "at_meeting", held)

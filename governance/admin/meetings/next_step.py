@@ -1,0 +1,72 @@
+"""Choose the main button on a meeting's page."""
+
+from collections.abc import Iterator, Sequence
+
+from django.urls import reverse
+from django.utils import timezone
+
+from governance.admin.action_views import registry as action_registry
+from governance.admin.base import AvailableAction
+from governance.admin.meetings.agenda.panel import ItemLine, validate_recording
+from governance.decisions.actions import confirm
+from governance.meetings.actions import agenda, schedule
+from governance.models import Meeting, Minutes, Person
+from governance.states import HAS_MET, TO_COME, MeetingState
+
+
+def find(
+    meeting: Meeting, by: Person, *, items: Sequence[ItemLine], actions: Sequence[AvailableAction]
+) -> AvailableAction | None:
+    """Return the next thing for `by` to do, or None. `actions` are the registry's actions on the meeting and minutes."""
+    if meeting.state in TO_COME and meeting.starts_at > timezone.now():
+        steps = _before_meeting(meeting, by, items, actions)
+    elif meeting.state in TO_COME or meeting.state in HAS_MET:
+        steps = _after_start(meeting, by, items, actions)
+    else:
+        return None
+    return next(steps, None)
+
+
+def _before_meeting(
+    meeting: Meeting, by: Person, items: Sequence[ItemLine], actions: Sequence[AvailableAction]
+) -> Iterator[AvailableAction]:
+    if agenda.validate_new_item(meeting=meeting, by=by):
+        return
+    if not items:
+        yield AvailableAction("Add agenda item", [], "#add-item")
+    # Until the agenda is out, publishing is the next step even when something blocks it.
+    is_due = meeting.state == MeetingState.SCHEDULED
+    yield from (each for each in actions if each.name == "publish" and (is_due or not each.blocking_errors))
+
+
+def _after_start(
+    meeting: Meeting, by: Person, items: Sequence[ItemLine], actions: Sequence[AvailableAction]
+) -> Iterator[AvailableAction]:
+    for line in items:
+        is_waiting = line.is_for_decision and not line.decision and not line.item.is_withdrawn
+        if is_waiting and not validate_recording(agenda_item=line.item, by=by):
+            url = f"#item-{line.item.pk}" if line.panel else line.address
+            yield AvailableAction(f"Record decision for item {line.item.display_number}", [], url)
+    if not schedule.validate_hold(meeting=meeting, by=by):
+        yield AvailableAction(
+            "Mark as held", [], reverse("governance_admin:meeting-hold", args=[meeting.pk]), name="held"
+        )
+    for line in items:
+        if line.decision is None:
+            continue
+        if not line.decision.is_settled and not confirm.validate_confirmation(decision=line.decision, by=by):
+            url = reverse("governance_admin:decision-confirm", args=[line.decision.pk])
+            yield AvailableAction(f"Confirm decision for item {line.item.display_number}", [], url)
+        names = (
+            ("confirm-from-sheet",)
+            if line.decision.confirmation_links.exists()
+            else ("send-link", "confirm-from-sheet")
+        )
+        yield from action_registry.get_available(
+            "decision", line.decision, by, names=() if line.decision.is_settled else names
+        )
+    minutes = meeting.minutes.order_by("pk").last()
+    if minutes is None:
+        yield from (each for each in actions if each.name == "minutes" and not each.blocking_errors)
+    elif minutes.state == Minutes.State.DRAFT:
+        yield from action_registry.get_available("minutes", minutes, by, names=("publish",))

@@ -1,0 +1,1 @@
+"""Admin screens for a meeting’s papers."""

@@ -1,0 +1,129 @@
+"""The page for members and action owners who have no other access to governance.
+
+It lists their bodies' published papers, their actions and the recommendations that they respond to. Private papers
+are not listed: they are in the exempt pack.
+"""
+
+from collections.abc import Iterator
+from datetime import timedelta
+from functools import partial
+from http import HTTPStatus
+from typing import Any
+
+from django.core.exceptions import PermissionDenied
+from django.db.models import F, Q
+from django.http import HttpRequest, HttpResponse, QueryDict
+from django.shortcuts import get_object_or_404, redirect
+from django.utils import timezone
+from django.views.decorators.http import require_http_methods
+from wagtail.admin.auth import any_permission_required
+from wagtail.admin.ui.components import Component
+
+from governance.admin.base import READ_ONLY_MESSAGE, get_current_person, render_admin, run_action
+from governance.admin.base_forms import BaseActionForm
+from governance.admin.meetings.action_items.forms import ProgressForm
+from governance.admin.scrutiny.forms import AnswerRecommendationForm
+from governance.meetings.actions import action_items
+from governance.models import CLOSED, Appointment, Body, Meeting, MeetingAction, Membership, Paper, Person, Post
+from governance.models.redaction.reader import stored_value
+from governance.scrutiny.actions import recommendations
+
+PAPERS, ACTIONS = "governance.view_paper", "governance.view_meetingaction"
+# The page title for users who can read papers, and for users who only have actions.
+TITLES = {PAPERS: "Your papers", ACTIONS: "Your actions"}
+SHOWN_FOR = timedelta(days=365)
+
+
+def get_title(user: Any) -> str:
+    """Return the page title for `user`, or an empty string if they cannot open the page."""
+    return next((title for permission, title in TITLES.items() if user.has_perm(permission)), "")
+
+
+class MyPapersPanel(Component):
+    """Links to the page from the admin home page."""
+
+    name = "governance-own"
+    order = 50
+    template_name = "governance/admin/dashboard/my_papers_panel.html"
+
+    def __init__(self, request: HttpRequest) -> None:
+        self.request = request
+
+    def get_context_data(self, parent_context: dict | None) -> dict:
+        by = get_current_person(self.request)
+        return {
+            "title": get_title(self.request.user),
+            "waiting": [each.about for each in _build_action_forms(by, None)] if by else [],
+        }
+
+
+@any_permission_required(PAPERS, ACTIONS)
+@require_http_methods(["GET", "HEAD", "POST"])
+def own_papers(request: HttpRequest) -> HttpResponse:
+    """List the user's papers and actions. A POST saves a progress update or a response."""
+    by = get_current_person(request)
+    posted_form = _get_posted_form(request, by) if request.method == "POST" else None
+    if posted_form and by and posted_form.is_valid():
+        save = recommendations.answer if posted_form.about.asked_of else action_items.report_progress
+        if run_action(request, "Saved.", partial(save, action=posted_form.about, by=by, **posted_form.cleaned_data)):
+            return redirect("governance_admin:own-papers")
+    reads_papers = request.user.has_perm(PAPERS)
+    bodies = _bodies(by) if reads_papers else []
+    return render_admin(
+        request,
+        "dashboard/my_papers",
+        get_title(request.user),
+        status=HTTPStatus.UNPROCESSABLE_ENTITY if posted_form else HTTPStatus.OK,
+        person=by,
+        reads_papers=reads_papers,
+        bodies=bodies,
+        meetings=[
+            (each, Paper.objects.filter(meeting=each).public(), _count_private_papers(each))
+            for each in _meetings(bodies)
+        ],
+        actions=list(_build_action_forms(by, posted_form)) if by else [],
+    )
+
+
+def _bodies(by: Person | None) -> list[Body]:
+    """Return the bodies that `by` is a member of today."""
+    seats = Membership.objects.on(timezone.localdate()).filter(person=by)
+    return list(Body.objects.filter(memberships__in=seats).distinct())
+
+
+def _meetings(bodies: list[Body]) -> Iterator[Meeting]:
+    published = Meeting.objects.filter(body__in=bodies, papers_published_at__isnull=False)
+    yield from published.filter(starts_at__gte=timezone.now() - SHOWN_FOR).order_by("-starts_at")
+
+
+def _build_action_forms(by: Person, posted_form: BaseActionForm | None) -> Iterator[BaseActionForm]:
+    """Yield the posted form, if any, then a progress or response form for each of the person's other open actions."""
+    if posted_form:
+        yield posted_form
+    owned = MeetingAction.objects.filter(owner=by, state=MeetingAction.State.OPEN).select_related("body")
+    answers = recommendations.awaiting_responder(by, timezone.localdate())
+    for action in (*answers, *owned.order_by(F("due_on").asc(nulls_last=True), "pk")):
+        if posted_form is None or action != posted_form.about:
+            yield _form(action)
+
+
+def _get_posted_form(request: HttpRequest, by: Person | None) -> BaseActionForm:
+    if by is None:
+        raise PermissionDenied(READ_ONLY_MESSAGE)
+    number = request.POST.get("action", "")
+    answers = Appointment.objects.on(timezone.localdate()).filter(person=by, post=Post.RESPONDER).values("body")
+    own_actions = MeetingAction.objects.filter(Q(owner=by) | Q(asked_of__in=answers))
+    return _form(get_object_or_404(own_actions, pk=number if number.isdecimal() else 0), request.POST)
+
+
+def _form(action: MeetingAction, data: QueryDict | None = None) -> BaseActionForm:
+    if action.asked_of:
+        return AnswerRecommendationForm(data, about=action, auto_id=f"action-{action.pk}-%s")
+    # Do not prefill a redaction notice, which would be saved over the real text.
+    progress = action.progress if stored_value(action, "progress") == action.progress else ""
+    return ProgressForm(data, about=action, auto_id=f"action-{action.pk}-%s", initial={"progress": progress})
+
+
+def _count_private_papers(meeting: Meeting) -> int:
+    published = Paper.objects.filter(meeting=meeting, published_at__isnull=False)
+    return published.filter(access__in=CLOSED).count()

@@ -1,0 +1,28 @@
+"""Open a paper from the meeting page, including one that is exempt or not yet published."""
+
+from django.http import Http404, HttpRequest, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
+
+from governance.admin.base import read_only_view, render_admin
+from governance.admin.meetings.context import crumb
+from governance.meetings import papers
+from governance.models import Paper
+from governance.public.views.documents import serve_file
+from governance.redaction import permissions as redaction_permissions
+
+
+@read_only_view
+def open_paper(request: HttpRequest, pk: int) -> HttpResponseBase:
+    """Serve the file or show the submitted version. Officers of other bodies get only the public page."""
+    paper = get_object_or_404(Paper.objects.select_related("meeting__body", "file", "pin"), pk=pk)
+    if not redaction_permissions.can_open_files(paper, request.user):
+        return redirect("governance:paper", paper.meeting_id, paper.number)
+    if paper.file and papers.is_taken_down(paper):
+        return redirect("governance_admin:record", "paper", paper.pk)
+    if paper.file:
+        return serve_file(paper.file)
+    if paper.pin is None:
+        raise Http404
+    meeting_crumb = (str(paper.meeting), reverse("governance_admin:meeting", args=[paper.meeting_id]))
+    return render_admin(request, "meetings/paper", str(paper), crumb(), meeting_crumb, pin=paper.pin)

@@ -1,0 +1,129 @@
+"""Views for scheduling and running meetings."""
+
+from functools import partial
+from typing import Any
+
+from django.db import transaction
+from django.db.models import QuerySet
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
+from django.utils import timezone
+
+from governance.admin.approvals import next_steps
+from governance.admin.base import action_view, form_view, get_blocking_errors, read_only_view, render_admin, run_action
+from governance.admin.meetings.context import crumb, get_meeting, parts, render_meeting
+from governance.admin.meetings.forms import MeetingForm
+from governance.exports import registry as export_registry
+from governance.lib import dates
+from governance.meetings.actions import agenda
+from governance.meetings.actions import base as meeting_base
+from governance.meetings.actions import schedule as schedule_actions
+from governance.models import Appointment, Body, Meeting, Person, Post, Submission
+from governance.public.views.exports import as_file
+from signpost.exports.formats import FORMATS
+
+
+@read_only_view
+def meetings(request: HttpRequest) -> HttpResponse:
+    """List all meetings, upcoming ones first."""
+    queryset = Meeting.objects.select_related("body").order_by("starts_at")
+    upcoming = queryset.filter(state__in=schedule_actions.TO_COME)
+    past = queryset.exclude(state__in=schedule_actions.TO_COME).reverse()
+    return render_admin(request, "meetings/meetings", "Meetings", to_come=upcoming, past=past)
+
+
+@form_view
+def schedule(request: HttpRequest, by: Person | None) -> HttpResponse:
+    """Schedule a meeting. With `?submission=`, schedule it for that draft's board and add the draft to the agenda."""
+    submission = _requested_submission(request)
+    bodies = get_clerked_bodies(by)
+    meeting_form = MeetingForm(request.POST or None, bodies=bodies, submission=submission, initial=request.GET.dict())
+    if submission:
+        errors = get_blocking_errors(meeting_base.validate_clerk, body=submission.body, by=by)
+    else:
+        errors = [] if bodies else ["Only the clerk of a committee or board can schedule its meetings."]
+    if by and meeting_form.is_valid():
+        values = {name: meeting_form.cleaned_data[name] for name in ("body", "place", "in_the_past")}
+        create = partial(_schedule, submission, starts_at=meeting_form.starts_at, by=by, **values)
+        added = f" “{submission.passage.edition}” is on the agenda." if submission else ""
+        if created := run_action(
+            request, f"Meeting scheduled.{added}{dates.ambiguous_time_warning(meeting_form.starts_at)}", create
+        ):
+            return redirect("governance_admin:meeting", created.pk)
+    return render_admin(
+        request,
+        "meetings/schedule",
+        "Schedule a meeting",
+        crumb(),
+        form=meeting_form,
+        blocking_errors=errors,
+        button="Schedule meeting",
+        submission=submission,
+        existing=next_steps.add_to_existing_meeting(submission) if submission and not errors else None,
+    )
+
+
+def _requested_submission(request: HttpRequest) -> Submission | None:
+    number = request.GET.get("submission")
+    if number is None:
+        return None
+    return get_object_or_404(Submission, pk=number if number.isdecimal() else 0)
+
+
+@transaction.atomic
+def _schedule(submission: Submission | None, *, by: Person, **values: Any) -> Meeting:
+    created = schedule_actions.schedule_meeting(by=by, **values)
+    if submission:
+        agenda.list_item(meeting=created, submission=submission, by=by)
+    return created
+
+
+@read_only_view
+def meeting(request: HttpRequest, pk: int) -> HttpResponse:
+    return render_meeting(request, pk)
+
+
+@action_view
+def hold(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
+    run_action(
+        request, "Meeting marked as held.", partial(schedule_actions.hold_meeting, meeting=get_meeting(pk), by=by)
+    )
+    return redirect("governance_admin:meeting", pk)
+
+
+@read_only_view
+def printed(request: HttpRequest, pk: int, kind: str) -> HttpResponse:
+    """Preview a printable document, including one that is not public yet."""
+    meeting = _printable(pk, kind)
+    outline = export_registry.KINDS[kind].outline(meeting)
+    return render_admin(
+        request,
+        "meetings/printed",
+        outline.title,
+        crumb(),
+        (str(meeting), reverse("governance_admin:meeting", args=[pk])),
+        meeting=meeting,
+        kind=kind,
+        outline=outline,
+        parts=parts(outline),
+        forms=FORMATS,
+        is_public=kind in export_registry.get_public_kinds(meeting),
+    )
+
+
+@read_only_view
+def printed_file(request: HttpRequest, pk: int, kind: str, form: str) -> HttpResponse:
+    return as_file(request, _printable(pk, kind), kind, form)
+
+
+def _printable(pk: int, kind: str) -> Meeting:
+    if kind not in export_registry.KINDS:
+        raise Http404
+    return get_meeting(pk)
+
+
+def get_clerked_bodies(by: Person | None) -> QuerySet[Body]:
+    """Return the bodies that `by` is clerk of today."""
+    today = Appointment.objects.on(timezone.localdate()).filter(person=by, post=Post.CLERK)
+    return Body.objects.filter(appointments__in=today).distinct()

@@ -1,0 +1,1 @@
+"""Admin screens for the work programme."""

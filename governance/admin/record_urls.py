@@ -1,0 +1,69 @@
+"""Find the admin page that shows a record."""
+
+from django.db.models import Model
+from django.urls import reverse
+
+from governance.models import (
+    AgendaItem,
+    Body,
+    CallIn,
+    Condition,
+    Decision,
+    Edition,
+    Interest,
+    Meeting,
+    MeetingAction,
+    Minutes,
+    Paper,
+    Passage,
+    PlannedDecision,
+    RouteStage,
+    Workshop,
+)
+
+
+def get_detail_url(about: Model) -> str:
+    """Return the URL of the admin page that shows `about`, which may be its parent's page."""
+    match about:
+        case Decision():
+            return reverse("governance_decisions_modeladmin_inspect", args=[about.pk])
+        case Edition():
+            return reverse("governance_admin:edition", args=[about.pk])
+        case AgendaItem():
+            return get_item_url(about)
+        case Meeting():
+            return reverse("governance_admin:meeting", args=[about.pk])
+        case Body():
+            return reverse("governance_bodies_modeladmin_inspect", args=[about.pk])
+        case RouteStage():
+            return reverse("governance_routes_modeladmin_inspect", args=[about.route_id])
+    parent = _get_parent(about)
+    return get_detail_url(parent) if parent else get_record_url(about)
+
+
+def get_record_url(about: Model) -> str:
+    """Return the URL of the generic page that shows a record's fields and history."""
+    return reverse("governance_admin:record", args=[about._meta.model_name, about.pk])
+
+
+def _get_parent(about: Model) -> Model | None:
+    """Return the record on whose page `about` is shown, or None if it has its own page."""
+    match about:
+        case Condition() | CallIn():
+            return about.decision
+        case Passage() | Workshop():
+            return about.edition
+        case Paper() | Interest():
+            return about.agenda_item
+        case Minutes():
+            return about.meeting
+        case MeetingAction():
+            return about.agenda_item or about.body
+        case PlannedDecision():
+            return about.body
+    return None
+
+
+def get_item_url(item: AgendaItem) -> str:
+    """Return the URL of the meeting page with this item expanded."""
+    return f"{reverse('governance_admin:meeting', args=[item.meeting_id])}?item={item.pk}#item-{item.pk}"

@@ -1,0 +1,1 @@
+"""Admin screens for redacting a record and lifting a redaction."""

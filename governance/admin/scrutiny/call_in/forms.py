@@ -1,0 +1,63 @@
+"""Forms for call-ins."""
+
+from django import forms
+from django.utils import timezone
+
+from governance.admin.base_forms import BaseActionForm
+from governance.admin.fields import set_queryset, textarea
+from governance.models import CallIn, Decision, Meeting, Person
+from governance.scrutiny.actions import call_in
+from governance.states import HAS_MET, CallInState
+
+
+class DateTimeLocalInput(forms.DateTimeInput):
+    input_type = "datetime-local"
+
+    def __init__(self) -> None:
+        super().__init__(format="%Y-%m-%dT%H:%M")
+
+
+class CallInForm(BaseActionForm):
+    received_at = forms.DateTimeField(widget=DateTimeLocalInput(), label="Date and time received")
+    grounds = forms.CharField(widget=textarea(4))
+    signatories = forms.ModelMultipleChoiceField(
+        Person.objects.none(), label="Signed by", widget=forms.CheckboxSelectMultiple
+    )
+
+    def configure(self, about: Decision) -> None:
+        set_queryset(self, "signatories", call_in.eligible_signatories(about, timezone.localdate()))
+
+
+class AcceptCallInForm(BaseActionForm):
+    def configure(self, about: CallIn) -> None:
+        self.intro = f"Grounds: {about.grounds}"
+        if defects := call_in.find_defects(about):
+            self.warning = f"{' '.join(defects)} Go back and reject it. If you entered it wrongly, record it again."
+
+
+class CallInOutcomeForm(BaseActionForm):
+    state = forms.ChoiceField(
+        choices=[
+            ("", "Choose"),
+            *(
+                (each.value, each.label)
+                for each in (CallInState.UPHELD, CallInState.REFERRED_BACK, CallInState.TO_COUNCIL)
+            ),
+        ],
+        label="Outcome",
+    )
+    heard_at = forms.ModelChoiceField(Meeting.objects.none(), label="Heard at", empty_label="Select a meeting")
+    answer = forms.CharField(widget=textarea(3), label="Resolution")
+
+    def configure(self, about: CallIn) -> None:
+        met = Meeting.objects.filter(state__in=HAS_MET, starts_at__gte=about.received_at)
+        heard = met.filter(body__terms__legal_kind=call_in.HEARING_BODY_KINDS.get(CallInState(about.state)))
+        set_queryset(self, "heard_at", heard.select_related("body").distinct())
+        if not heard.exists():
+            self.fields["heard_at"].help_text = (
+                f"No meeting {call_in.hearing_body_phrase(about)} has been held since the request was received. Add the meeting, "
+                "and the committee if necessary, first."
+            )
+
+    def clean_state(self) -> CallInState:
+        return CallInState(self.cleaned_data["state"])

@@ -1,1 +1,0 @@
-"""One generic confirmation view, and the registry of actions that it serves."""

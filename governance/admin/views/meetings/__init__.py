@@ -1,1 +1,0 @@
-"""The meeting list and the page from which a clerk runs a meeting."""
