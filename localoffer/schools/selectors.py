@@ -6,17 +6,14 @@ from datetime import date
 from math import inf
 from uuid import UUID
 
-from django.db.models import Q
-
 from localoffer.listings.cards import build_card
 from localoffer.listings.loading import load_with_parts
 from localoffer.models import SchoolType, Service
 from localoffer.models.services.choices import NO_DIAGNOSIS
 from localoffer.models.services.listing import ServiceQuerySet
-from localoffer.models.services.school import NEED_TERMS, PHASE_AGES
 from localoffer.privacy.masking import masked
 from localoffer.schools.filters import SchoolFilters
-from search import registry
+from localoffer.search.school_provision import get_base_needs, get_phases
 from search.documents import Point
 from search.lib import dates
 from signpost.caching.lookups import cache_until_changed
@@ -39,6 +36,8 @@ class SchoolResult:
     districts: Mapping[Point, str]
     district: str
     miles: float | None = None
+    phases: frozenset[str] = frozenset()
+    base_needs: frozenset[str] = frozenset()
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,8 +63,10 @@ def find_schools(filters: SchoolFilters) -> Matches:
     near, radius = filters.search.request.near, filters.search.request.miles
     candidates = _filter_by_age_and_type(filters)
     ids = set(candidates.values_list("pk", flat=True))
-    with_need = _find_with_need(candidates, filters) if filters.needs else ids
     schools = [school for school in _load_schools(dates.today()) if school.id in ids]
+    if filters.phases:
+        schools = [school for school in schools if school.phases.intersection(filters.phases)]
+    with_need = _find_with_need(candidates, schools, filters) if filters.needs else ids
     without_location = 0
     if near:
         schools = [_add_distance(school, near.point) for school in schools]
@@ -85,25 +86,21 @@ def _get_public_schools() -> ServiceQuerySet:
 
 
 def _filter_by_age_and_type(filters: SchoolFilters) -> ServiceQuerySet:
-    in_phase = Q()
-    for phase in filters.phases:
-        youngest, oldest = PHASE_AGES[phase]
-        in_phase |= Q(school__phase=phase) | Q(minimum_age__lte=oldest, maximum_age__gte=youngest)
-    schools = _get_public_schools().filter(in_phase)
+    schools = _get_public_schools()
     if (age := filters.search.request.age) is not None:
         schools = schools.for_age(age)
     return schools.filter(school__type__in=filters.types) if filters.types else schools
 
 
-def _find_with_need(schools: ServiceQuerySet, filters: SchoolFilters) -> set[UUID]:
+def _find_with_need(candidates: ServiceQuerySet, schools: list[SchoolResult], filters: SchoolFilters) -> set[UUID]:
     """Match the listing's needs. If a base was asked for, leave out those that the register gives to other needs."""
-    ids = set(schools.about("need", filters.needs).values_list("pk", flat=True))
+    ids = set(candidates.about("need", filters.needs).values_list("pk", flat=True))
     if SchoolType.MAINSTREAM_WITH_BASE not in filters.types:
         return ids
-    terms = (term for term in registry.vocabulary("need") if {term.code, term.parent} & {*filters.needs})
-    wanted = {code for term in terms for code in (term.code, *term.formerly)}
-    bases = schools.filter(school__type=SchoolType.MAINSTREAM_WITH_BASE).values_list("pk", "school__needs")
-    return ids - {pk for pk, needs in bases if needs and wanted.isdisjoint(map(NEED_TERMS.get, needs))}
+    for school in schools:
+        if school.type == SchoolType.MAINSTREAM_WITH_BASE and school.base_needs.isdisjoint(filters.needs):
+            ids.discard(school.id)
+    return ids
 
 
 def _add_distance(school: SchoolResult, origin: Point) -> SchoolResult:
@@ -134,4 +131,6 @@ def _build_result(service: Service, today: date) -> SchoolResult:
         card=build_card(service, on=today),
         districts={point: venue.outcode for venue in venues if (point := venue.get_distance_point())},
         district=venues[0].outcode if venues else "",
+        phases=get_phases(service),
+        base_needs=get_base_needs(service),
     )
