@@ -1,13 +1,17 @@
 """Make the copy of an image that a snapshot stores."""
 
 import hashlib
+import mimetypes
 from io import BytesIO
 
 from django.core.cache import cache
 from PIL import Image, ImageOps
 from wagtail.images.models import AbstractImage
 
+from signpost.photos.decoding import make_web_copy
+
 MAX_PIXELS = 1600
+_JPEG_QUALITY = 85
 
 
 def read_original(image: AbstractImage) -> bytes:
@@ -28,11 +32,11 @@ def web_copy(image: AbstractImage) -> tuple[str, bytes]:
 
 
 def _reduce(original: bytes) -> tuple[str, bytes]:
+    """The copy is part of a snapshot's hash, so other settings would make an unchanged document look amended."""
     with Image.open(BytesIO(original)) as source:
-        is_png = source.format in ("PNG", "GIF") or source.has_transparency_data
-        copy = ImageOps.exif_transpose(source).convert("RGBA" if source.has_transparency_data else "RGB")
-    copy.thumbnail((MAX_PIXELS, MAX_PIXELS))
-    copy.info.clear()
-    output = BytesIO()
-    copy.save(output, "PNG" if is_png else "JPEG", quality=85)
-    return "image/png" if is_png else "image/jpeg", output.getvalue()
+        # This also decodes a JPEG at full size.
+        ImageOps.exif_transpose(source, in_place=True)
+        source.info.pop("icc_profile", None)
+        copy = make_web_copy(source, "copy", max_side=MAX_PIXELS, quality=_JPEG_QUALITY)
+    media_type, _ = mimetypes.guess_type(str(copy.name))
+    return str(media_type), copy.read()

@@ -13,9 +13,8 @@ from wagtail.images.models import Image
 from localoffer.models import Claim, PatchRow, PendingPhoto, Provider, RowState
 from signpost import throttling
 from signpost.inputs import limits
-from signpost.photos.decoding import make_web_copy, open_image
+from signpost.photos.decoding import PAGE_SIDE, make_web_copy, open_image
 
-MAX_SIDE = 1600
 MAX_PNG_PIXELS = 25_000_000  # anyone can upload, so this is lower than the limit for staff
 MAX_PER_HOUR = 20  # per network
 UNSENT_LIFETIME = timedelta(days=2)
@@ -31,7 +30,7 @@ def store_photo(file: IO[bytes], *, provider: Provider | None, network: str) -> 
     if len(content) > limits.MAX_IMAGE_BYTES:
         raise ValidationError(f"Choose a photo that is smaller than {MAX_MEGABYTES} MB.", code="file_too_large")
     with open_image(BytesIO(content), max_png_pixels=MAX_PNG_PIXELS) as original:
-        scaled = make_web_copy(original, uuid4().hex, max_side=MAX_SIDE, as_jpeg=True)
+        scaled = make_web_copy(original, uuid4().hex, max_side=PAGE_SIDE, as_jpeg=True)
     with transaction.atomic():
         image = Image.objects.create(title="Photo from a provider", file=scaled)
         return int(PendingPhoto.objects.create(image=image, provider=provider).pk)

@@ -24,6 +24,11 @@ _WEB_EXTENSIONS = {"JPEG": "jpg", "MPO": "jpg", "PNG": "png", "GIF": "gif", "WEB
 # Wagtail decodes the whole original for every rendition, so a large one is stored smaller.
 MAX_STORED_PIXELS = 13_000_000
 REDUCED_PIXELS = 12_000_000
+# The longest side of a picture that is shown in a page.
+PAGE_SIDE = 1600
+_JPEG_QUALITY = 90
+# A Word file can repeat one picture many times, and each copy carries the colour profile.
+_MAX_PROFILE_BYTES = 100_000
 
 
 @contextmanager
@@ -72,22 +77,42 @@ def prepare_original(file: IO[bytes], name: str) -> SimpleUploadedFile:
         return _build_file(file.read(), name, image.format)
 
 
-def make_web_copy(image: Image.Image, name: str, *, max_side: int, as_jpeg: bool = False) -> SimpleUploadedFile:
+def make_web_copy(
+    image: Image.Image, name: str, *, max_side: int, as_jpeg: bool = False, quality: int = _JPEG_QUALITY
+) -> SimpleUploadedFile:
     """Return an upright JPEG or PNG without camera metadata. To save memory, this may alter `image`."""
     is_graphic = image.format in ("PNG", "GIF") or image.has_transparency_data
     image_format = "PNG" if is_graphic and not as_jpeg else "JPEG"
-    profile = image.info.get("icc_profile") if image.mode in ("RGB", "RGBA") else None
-    # A JPEG can be decoded at a fraction of its size.
-    scale = max_side / max(image.size)
-    image.draft(None, (math.ceil(image.width * scale), math.ceil(image.height * scale)))
-    copy, output = to_rgb(image), BytesIO()
-    copy.thumbnail((max_side, max_side))
+    copy = shrink(image, max_side)
     ImageOps.exif_transpose(copy, in_place=True)
     if as_jpeg and copy.mode == "RGBA":
-        copy = Image.alpha_composite(Image.new("RGBA", copy.size, "white"), copy).convert("RGB")
-    copy.info.clear()
-    copy.save(output, image_format, quality=90, icc_profile=profile)
-    return _build_file(output.getvalue(), name, image_format)
+        background = Image.new("RGBA", copy.size, "white")
+        background.info = copy.info
+        copy = Image.alpha_composite(background, copy).convert("RGB")
+    return _build_file(encode(copy, image_format, quality=quality), name, image_format)
+
+
+def shrink(image: Image.Image, max_side: int) -> Image.Image:
+    """Return the image in RGB or RGBA mode, with no side over `max_side`. To save memory, this may alter `image`."""
+    # A JPEG can be decoded at a fraction of its size.
+    scale = max_side / max(*image.size, 1)
+    image.draft(None, (math.ceil(image.width * scale), math.ceil(image.height * scale)))
+    copy = to_rgb(image)
+    if image.mode not in ("RGB", "RGBA"):
+        copy.info.pop("icc_profile", None)  # it describes the colours before conversion
+    copy.thumbnail((max_side, max_side))
+    return copy
+
+
+def encode(image: Image.Image, image_format: str, *, quality: int = _JPEG_QUALITY) -> bytes:
+    """Return a file whose only metadata is the colour profile. This clears `image.info`."""
+    profile = image.info.get("icc_profile")
+    if not isinstance(profile, bytes) or len(profile) > _MAX_PROFILE_BYTES:
+        profile = None
+    image.info.clear()
+    output = BytesIO()
+    image.save(output, image_format, quality=quality, icc_profile=profile)
+    return output.getvalue()
 
 
 def to_rgb(image: Image.Image) -> Image.Image:

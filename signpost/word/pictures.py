@@ -8,12 +8,11 @@ from PIL import Image, ImageOps
 
 from signpost.inputs import limits
 from signpost.inputs.limits import LimitError
-from signpost.photos.decoding import CAMERA_FORMATS, FORMATS, open_image, to_rgb
+from signpost.photos.decoding import CAMERA_FORMATS, FORMATS, PAGE_SIDE, encode, open_image, shrink
 from signpost.word.appearance.palette import parse_fraction
 from signpost.word.elements import Element, find, find_all, is_on
 from signpost.word.package import Package
 
-MAX_SIDE = 1600
 _FORMATS = (*FORMATS, "BMP", "TIFF")
 _SIDES = ("left", "top", "right", "bottom")
 # A thinner strip is a trimmed border, with no room for a line of text.
@@ -32,16 +31,13 @@ class Pictures:
             return None
         try:
             with open_image(BytesIO(self._package.archive.read(part)), formats=_FORMATS) as source:
-                source.draft(None, (MAX_SIDE, MAX_SIDE))
+                source.draft(None, (PAGE_SIDE, PAGE_SIDE))
                 self._check_limits(source)
                 image_format = "jpeg" if source.format in CAMERA_FORMATS and not source.has_transparency_data else "png"
-                picture = _transform(source, reference)
-                picture.info.clear()
-                output = BytesIO()
-                picture.save(output, image_format, quality=90)
+                content = encode(_transform(source, reference), image_format)
         except ValidationError:
             return None
-        return f"data:image/{image_format};base64,{b64encode(output.getvalue()).decode()}"
+        return f"data:image/{image_format};base64,{b64encode(content).decode()}"
 
     def _check_limits(self, source: Image.Image) -> None:
         self._count += 1
@@ -65,11 +61,10 @@ def _transform(source: Image.Image, reference: Element) -> Image.Image:
     # Word records a camera's orientation as a rotation. Other programs leave it in the picture.
     if not degrees:
         ImageOps.exif_transpose(source, in_place=True)
-    picture = to_rgb(source)
     left, top, right, bottom = (max(_get_crop(reference, side), 0) for side in _SIDES)
-    width, height = picture.size
-    picture = picture.crop((left * width, top * height, (1 - right) * width, (1 - bottom) * height))
-    picture.thumbnail((MAX_SIDE, MAX_SIDE))
+    width, height = source.size
+    picture = source.crop((left * width, top * height, (1 - right) * width, (1 - bottom) * height))
+    picture = shrink(picture, PAGE_SIDE)
     if is_on(settings.get("flipH")):
         picture = ImageOps.mirror(picture)
     if is_on(settings.get("flipV")):

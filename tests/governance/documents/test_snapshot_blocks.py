@@ -143,6 +143,28 @@ def test_the_stored_copy_of_a_photo_is_reduced_and_has_no_camera_metadata():
     assert b"Pat Parent" not in data
 
 
+def test_the_stored_copy_of_a_photo_has_the_same_bytes_as_in_earlier_releases():
+    original = BytesIO()
+    PillowImage.effect_noise((3300, 40), 50).convert("RGB").save(original, "JPEG", icc_profile=b"profile")
+    reduced = PillowImage.open(original).convert("RGB")
+    reduced.thumbnail((1600, 1600))
+    expected = BytesIO()
+    reduced.save(expected, "JPEG", quality=85)
+    photo = Image.objects.create(title="Photo", file=ImageFile(original, "photo.jpg"))
+
+    assert images.web_copy(photo) == ("image/jpeg", expected.getvalue())
+
+
+def test_the_stored_copy_of_a_16_bit_scan_keeps_its_greys():
+    original = BytesIO()
+    PillowImage.new("I;16", (4, 4), 0x8000).save(original, "PNG")
+    scan = Image.objects.create(title="Scan", file=ImageFile(original, "scan.png"))
+
+    _, data = images.web_copy(scan)
+
+    assert PillowImage.open(BytesIO(data)).getpixel((0, 0)) == (128, 128, 128)
+
+
 @pytest.mark.slow
 def test_new_readings_neither_alter_a_submitted_draft_nor_change_the_approved_text(send_board, wellbeing, route, draft):
     SiteSettings.objects.update_or_create(site=Site.objects.get(), defaults={"council_area_code": "E08000026"})

@@ -132,6 +132,13 @@ def test_heic_picture_becomes_an_upright_jpeg():
     assert (image.format, image.size, dict(image.getexif())) == ("JPEG", (40, 60), {})
 
 
+@pytest.mark.parametrize(("size", "is_kept"), [(500, True), (200_000, False)])
+def test_picture_keeps_a_colour_profile_of_ordinary_size(size, is_kept):
+    html, _ = read(p(picture("A garden")), image=located_photo("JPEG", icc_profile=bytes(size)))
+    image = Image.open(BytesIO(b64decode(BeautifulSoup(html, "html.parser").img["src"].partition(",")[2])))
+    assert ("icc_profile" in image.info) is is_kept
+
+
 def test_picture_is_cropped_and_guessed_alt_text_is_dropped():
     body = p(picture("A dog\n\nDescription automatically generated", '<a:srcRect l="25000" b="50000"/>'))
     figure = BeautifulSoup(read(body, p("Figure 1", style="Caption"))[0], "html.parser").figure
