@@ -13,6 +13,7 @@ from cms.middleware.full_disk import is_disk_full, render_disk_full
 from cms.templating.environment import site_settings
 from governance import middleware
 from signpost.colours import BLACK, WHITE, mix
+from signpost.csrf import is_same_origin
 
 
 @require_safe
@@ -64,7 +65,8 @@ def permission_denied(request: HttpRequest, exception: Exception) -> HttpRespons
 @requires_csrf_token
 def csrf_failure(request: HttpRequest, reason: str = "") -> HttpResponse:
     """Handle a form submitted from an expired page or without cookies."""
-    if middleware.is_governance_post(request) and middleware.is_same_origin(request):
+    # Another site must not be able to prefill an officer's form.
+    if middleware.is_governance_post(request) and is_same_origin(request):
         return middleware.session_expired(request)
     return HttpResponse(loader.render_to_string("403_form.html", request=request), status=403)
 

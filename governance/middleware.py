@@ -46,11 +46,6 @@ def is_governance_post(request: HttpRequest) -> bool:
     return ADMIN_NAMESPACE in match.namespaces or match.func.__module__.startswith("governance.admin.")
 
 
-def is_same_origin(request: HttpRequest) -> bool:
-    """Return whether the request came from this site. Another site must not be able to prefill an officer's form."""
-    return request.headers.get("Origin") == f"{request.scheme}://{request.get_host()}"
-
-
 @never_cache
 def session_expired(request: HttpRequest) -> HttpResponse:
     """Show the posted data, so that it can be copied or resubmitted."""

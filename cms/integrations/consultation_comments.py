@@ -9,7 +9,7 @@ from governance.consultations import screening
 from governance.consultations.actions import comments
 from governance.models import ConsultationComment
 from localoffer.feedback import safeguarding
-from localoffer.lib import antispam, csrf, personal_data
+from localoffer.lib import antispam, personal_data
 from localoffer.lib.screening.flag_reasons import FlagReason
 from localoffer.lib.screening.messages import Screening, screen_message
 from localoffer.models import SafeguardingAlert
@@ -27,9 +27,6 @@ def register() -> None:
 
 class LocalOfferScreening:
     """Implements `governance.consultations.screening.CommentScreening`."""
-
-    def is_same_origin(self, request: HttpRequest) -> bool:
-        return csrf.is_same_origin(request)
 
     def new_spam_token(self, request: HttpRequest) -> str:
         return antispam.create_form_token(request.POST.get("seal", ""))

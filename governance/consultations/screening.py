@@ -18,9 +18,6 @@ class ScreenedText(Protocol):
 
 
 class CommentScreening(Protocol):
-    def is_same_origin(self, request: HttpRequest) -> bool:
-        """Return whether the form was posted from this site. Public forms have no CSRF cookie."""
-
     def new_spam_token(self, request: HttpRequest) -> str:
         """Return the value for the form's hidden `seal` field."""
 

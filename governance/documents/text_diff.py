@@ -16,6 +16,7 @@ from governance.documents import approval_status, snapshot_format
 from governance.models import Body, Decision, Pin, PlanYear
 from governance.models.decisions import DecisionQuerySet
 from governance.states import Outcome
+from signpost.word_diff import diff_words
 
 # Elements that count as one paragraph.
 _PARAGRAPH_TAGS = ("h2", "h3", "h4", "p", "li", "blockquote", "caption", "tr", "figcaption", "summary")
@@ -28,6 +29,9 @@ class Change(Enum):
     ADDED = "added"
     REMOVED = "removed"
     CHANGED = "changed"
+
+
+_CHANGES = {"same": Change.SAME, "gone": Change.REMOVED, "new": Change.ADDED}
 
 
 @dataclass(frozen=True, slots=True)
@@ -125,8 +129,10 @@ def between_lines(before: list[str], after: list[str]) -> tuple[Paragraph, ...]:
 
 
 def words_between(before: str, after: str) -> tuple[Words, ...]:
-    """Return the word diff between two short texts."""
-    return tuple(_diff_words(before.split(), after.split()))
+    """Return the word diff between two short texts, ignoring changes of spacing."""
+    old = " ".join(before.split())
+    new = " ".join(after.split())
+    return tuple(Words(text.strip(), _CHANGES[kind]) for kind, text in diff_words(old, new))
 
 
 def extract_paragraphs(html: str) -> list[str]:
@@ -166,21 +172,9 @@ def _diff_replaced(old: list[str], new: list[str]) -> Iterator[Paragraph]:
             continue
         index = unmatched.index(similar)
         yield from (_make_paragraph(old_text, Change.REMOVED) for old_text in unmatched[:index])
-        yield Paragraph(Change.CHANGED, tuple(_diff_words(similar.split(), text.split())))
+        yield Paragraph(Change.CHANGED, words_between(similar, text))
         unmatched = unmatched[index + 1 :]
     yield from (_make_paragraph(old_text, Change.REMOVED) for old_text in unmatched)
-
-
-def _diff_words(before: list[str], after: list[str]) -> Iterator[Words]:
-    matcher = SequenceMatcher(a=before, b=after, autojunk=False)
-    for tag, old_from, old_to, new_from, new_to in matcher.get_opcodes():
-        if tag == "equal":
-            yield Words(" ".join(after[new_from:new_to]), Change.SAME)
-            continue
-        if old_from < old_to:
-            yield Words(" ".join(before[old_from:old_to]), Change.REMOVED)
-        if new_from < new_to:
-            yield Words(" ".join(after[new_from:new_to]), Change.ADDED)
 
 
 def _shares_enough_words(old: Counter[str], new: Counter[str]) -> bool:

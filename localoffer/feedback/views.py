@@ -10,12 +10,12 @@ from localoffer.feedback.forms import CommentForm
 from localoffer.feedback.selectors import get_comments_page
 from localoffer.feedback.subjects import Subject, get_subject
 from localoffer.lib import antispam
-from localoffer.lib.csrf import require_same_origin
 from localoffer.lib.screening.messages import screen_message
 from localoffer.models import Comment, Theme
 from localoffer.privacy.masking import masked_comment
 from search.lib import dates
 from signpost import throttling
+from signpost.csrf import require_same_origin
 
 
 @require_safe

@@ -16,13 +16,11 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from localoffer.exceptions import ActionError
-from localoffer.lib.csrf import require_same_origin
 from localoffer.listings.link_checker import get_broken_links
 from localoffer.listings.presenters.listing import present_listing
 from localoffer.models import Flag, Patch, PatchRow, Provider, RowState, Service
 from localoffer.providers import auth, editable_fields, quick_updates
 from localoffer.providers.actions import changes
-from localoffer.providers.diff import Piece, diff_words
 from localoffer.providers.forms.change import PageForm, get_page_fields
 from localoffer.providers.forms.claim import EmailForm
 from localoffer.providers.preview import preview_page
@@ -31,6 +29,8 @@ from localoffer.reviews.actions.flag import flag
 from localoffer.reviews.forms import ROLES
 from localoffer.schedules.school_calendar import school_calendar
 from search.lib import dates
+from signpost.csrf import require_same_origin
+from signpost.word_diff import Piece, diff_words
 
 PAGES = dict(editable_fields.PAGES)
 Params = ParamSpec("Params")

@@ -12,7 +12,6 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from localoffer.feedback.safeguarding import alert_if_flagged
-from localoffer.lib.csrf import require_same_origin
 from localoffer.lib.screening.messages import build_receipt_url, parse_receipt_query, screen_message
 from localoffer.listings.presenters.listing import present_listing
 from localoffer.models import ReviewLink, Service
@@ -23,6 +22,7 @@ from localoffer.reviews.tokens import get_link
 from localoffer.schedules.school_calendar import school_calendar
 from search.lib import dates
 from search.lib.request_cache import request_cache_scope
+from signpost.csrf import require_same_origin
 
 
 @require_safe

@@ -8,13 +8,13 @@ from django.urls import reverse
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
-from localoffer.lib.csrf import get_safe_referer, require_same_origin
 from localoffer.models import Service
 from localoffer.shortlist.cookie import MAX_AGE, MyList, set_cookie
 from localoffer.shortlist.cookie import my_list as list_of
 from localoffer.shortlist.guides import load_guides
 from localoffer.shortlist.presenters import build_my_list_page
 from search.lib import dates
+from signpost.csrf import get_safe_referer, require_same_origin
 
 
 @require_safe

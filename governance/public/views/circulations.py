@@ -18,8 +18,9 @@ from governance.consultations.sections import split_sections
 from governance.exceptions import ActionError
 from governance.files import snapshot_html
 from governance.models import ConsultationComment, Reviewer
-from governance.public.views.consultations import require_same_origin, return_late_comment
+from governance.public.views.consultations import return_late_comment
 from governance.public.views.documents import serve_file
+from signpost.csrf import check_origin
 from signpost.private_links import LinkKey
 
 # A forum passes one link round its members, so the link alone shows no comments. This lists the browser's own.
@@ -34,7 +35,7 @@ LINK_ENDED = "This link no longer works. Copy your comments and email them to th
 def review(request: HttpRequest, token: LinkKey) -> HttpResponse:
     reviewer, screening = get_object_or_404(Reviewer, token=token), get_screening()
     if is_post := request.method == "POST":
-        require_same_origin(request)
+        check_origin(request)
     boxes = (str(text).strip() for name, text in request.POST.items() if name.startswith(ReviewForm.PREFIX))
     unsent = "\n\n".join(filter(None, boxes))
     own = reviewer.comments.counted().filter(pk__in=_get_own_ids(request, token))

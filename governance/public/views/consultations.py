@@ -2,7 +2,6 @@
 
 from http import HTTPStatus
 
-from django.core.exceptions import PermissionDenied
 from django.core.paginator import Paginator
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
@@ -21,6 +20,7 @@ from governance.files import snapshot_html
 from governance.models import Consultation, ConsultationComment
 from governance.public.presenters.coproduction import get_responses
 from governance.public.views.documents import serve_file
+from signpost.csrf import check_origin
 
 COMMENTS_PER_PAGE = 50
 
@@ -75,7 +75,7 @@ def results(request: HttpRequest, pk: int) -> HttpResponse:
 def comment(request: HttpRequest, pk: int) -> HttpResponse:
     screening = get_screening()
     if request.method == "POST":
-        require_same_origin(request)
+        check_origin(request)
         if not (target := Consultation.objects.public().filter(pk=pk).first()) or not target.is_open:
             return return_late_comment(request, request.POST.get("text", ""), target)
     consultation = _get_consultation(pk)
@@ -115,7 +115,7 @@ def agreement(request: HttpRequest, pk: int) -> HttpResponse:
     if not consultation.asks_agreement:
         raise Http404
     if request.method == "POST":
-        require_same_origin(request)
+        check_origin(request)
     sections = select_for_agreement(_get_sections(consultation))
     form = AgreementForm(request, sections)
     if consultation.is_open and form.is_valid():
@@ -143,7 +143,7 @@ def own_comment(request: HttpRequest, token: str) -> HttpResponse:
     """Show the writer their comment. A POST withdraws it."""
     own = get_object_or_404(ConsultationComment, token=token)
     if request.method == "POST":
-        require_same_origin(request)
+        check_origin(request)
         comments.withdraw_comment(comment=own)
         return redirect(own.get_private_url())
     context = {
@@ -188,8 +188,3 @@ def _get_sections(consultation: Consultation) -> list[Section]:
         lambda image: reverse("governance:consultation-file", args=[consultation.pk, image.sha256, image.name]),
     )
     return split_sections(markup)
-
-
-def require_same_origin(request: HttpRequest) -> None:
-    if not get_screening().is_same_origin(request):
-        raise PermissionDenied

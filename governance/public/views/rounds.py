@@ -10,10 +10,10 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from governance.exceptions import ActionError
 from governance.models import ReportingLink
-from governance.public.views.consultations import require_same_origin
 from governance.rounds import permissions, selectors
 from governance.rounds.forms import UpdateForm
 from governance.rounds.items import Item
+from signpost.csrf import check_origin
 
 
 @never_cache
@@ -28,7 +28,7 @@ def task_list(request: HttpRequest, token: str) -> HttpResponse:
 @require_http_methods(["GET", "HEAD", "POST"])
 def update(request: HttpRequest, token: str, item_key: str) -> HttpResponse:
     if is_post := request.method == "POST":
-        require_same_origin(request)
+        check_origin(request)
     link, items = _load(token)
     listed = next((item for item in items if item.key == item_key), None)
     if listed is None:

@@ -1,6 +1,6 @@
 """CSRF protection without a cookie.
 
-Django's token needs a cookie on every page with a form, and browsing sets none. The shortlist forms check the Origin
+Django's token needs a cookie on every page with a form, and browsing sets none. Public forms check the Origin
 header instead, or else Referer (OWASP, Cross-Site Request Forgery Prevention, "Verifying Origin With Standard
 Headers"). All supported browsers send both on same-site requests under our Referrer-Policy. Requests with neither
 are rejected.
@@ -27,15 +27,23 @@ def require_same_origin(view: View[Params]) -> View[Params]:
     @csrf_exempt
     @wraps(view)
     def wrapper(request: HttpRequest, /, *args: Params.args, **kwargs: Params.kwargs) -> HttpResponse:
-        if not is_same_origin(request):
-            raise PermissionDenied
+        check_origin(request)
         return view(request, *args, **kwargs)
 
     return wrapper
 
 
+def check_origin(request: HttpRequest) -> None:
+    """Raise PermissionDenied unless the request came from this site."""
+    if not is_same_origin(request):
+        raise PermissionDenied
+
+
 def is_same_origin(request: HttpRequest) -> bool:
-    source = urlsplit(request.headers.get("Origin") or request.headers.get("Referer", ""))
+    try:
+        source = urlsplit(request.headers.get("Origin") or request.headers.get("Referer", ""))
+    except ValueError:
+        return False
     allowed_origins = {f"{request.scheme}://{request.get_host()}", *settings.CSRF_TRUSTED_ORIGINS}
     return f"{source.scheme}://{source.netloc}" in allowed_origins
 
