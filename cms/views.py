@@ -13,7 +13,7 @@ from cms.middleware.full_disk import is_disk_full, render_disk_full
 from cms.templating.environment import site_settings
 from governance import middleware
 from signpost.colours import BLACK, WHITE, mix
-from signpost.csrf import is_same_origin
+from signpost.inputs.csrf import is_same_origin
 
 
 @require_safe

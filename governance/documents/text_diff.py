@@ -16,7 +16,7 @@ from governance.documents import approval_status, snapshot_format
 from governance.models import Body, Decision, Pin, PlanYear
 from governance.models.decisions import DecisionQuerySet
 from governance.states import Outcome
-from signpost.word_diff import diff_words
+from signpost.text.word_diff import diff_words
 
 # Elements that count as one paragraph.
 _PARAGRAPH_TAGS = ("h2", "h3", "h4", "p", "li", "blockquote", "caption", "tr", "figcaption", "summary")

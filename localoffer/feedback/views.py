@@ -15,7 +15,7 @@ from localoffer.models import Comment, Theme
 from localoffer.privacy.masking import masked_comment
 from search.lib import dates
 from signpost import throttling
-from signpost.csrf import require_same_origin
+from signpost.inputs.csrf import require_same_origin
 
 
 @require_safe

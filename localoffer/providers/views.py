@@ -29,8 +29,8 @@ from localoffer.reviews.actions.flag import flag
 from localoffer.reviews.forms import ROLES
 from localoffer.schedules.school_calendar import school_calendar
 from search.lib import dates
-from signpost.csrf import require_same_origin
-from signpost.word_diff import Piece, diff_words
+from signpost.inputs.csrf import require_same_origin
+from signpost.text.word_diff import Piece, diff_words
 
 PAGES = dict(editable_fields.PAGES)
 Params = ParamSpec("Params")

@@ -22,7 +22,7 @@ from localoffer.reviews.tokens import get_link
 from localoffer.schedules.school_calendar import school_calendar
 from search.lib import dates
 from search.lib.request_cache import request_cache_scope
-from signpost.csrf import require_same_origin
+from signpost.inputs.csrf import require_same_origin
 
 
 @require_safe

@@ -24,7 +24,7 @@ from search.pipeline.run import execute_search
 from search.pipeline.serializers import as_json, suggestions_as_json
 from search.unmet_needs import summary as unmet_need_summary
 from search.unmet_needs.actions import RATE_LIMITED, claim_token, count_unmet_need
-from signpost.csrf import get_safe_referer, require_same_origin
+from signpost.inputs.csrf import get_safe_referer, require_same_origin
 
 # Proxies reject long headers (4 kB in nginx). Someone in crisis would get an error page instead of a helpline.
 MAX_REDIRECT_LENGTH = 2_000

@@ -14,7 +14,7 @@ from localoffer.shortlist.cookie import my_list as list_of
 from localoffer.shortlist.guides import load_guides
 from localoffer.shortlist.presenters import build_my_list_page
 from search.lib import dates
-from signpost.csrf import get_safe_referer, require_same_origin
+from signpost.inputs.csrf import get_safe_referer, require_same_origin
 
 
 @require_safe

@@ -1,1 +1,1 @@
-"""Limits on uploads and imports, the readers that enforce them, and the admin view that previews an import."""
+"""Checks on forms, uploads and imports, the readers that enforce limits, and the admin view that previews an import."""

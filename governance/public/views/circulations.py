@@ -20,7 +20,7 @@ from governance.files import snapshot_html
 from governance.models import ConsultationComment, Reviewer
 from governance.public.views.consultations import return_late_comment
 from governance.public.views.documents import serve_file
-from signpost.csrf import check_origin
+from signpost.inputs.csrf import check_origin
 from signpost.private_links import LinkKey
 
 # A forum passes one link round its members, so the link alone shows no comments. This lists the browser's own.

@@ -20,7 +20,7 @@ from governance.files import snapshot_html
 from governance.models import Consultation, ConsultationComment
 from governance.public.presenters.coproduction import get_responses
 from governance.public.views.documents import serve_file
-from signpost.csrf import check_origin
+from signpost.inputs.csrf import check_origin
 
 COMMENTS_PER_PAGE = 50
 

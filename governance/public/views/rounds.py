@@ -13,7 +13,7 @@ from governance.models import ReportingLink
 from governance.rounds import permissions, selectors
 from governance.rounds.forms import UpdateForm
 from governance.rounds.items import Item
-from signpost.csrf import check_origin
+from signpost.inputs.csrf import check_origin
 
 
 @never_cache

@@ -31,7 +31,7 @@ from localoffer.providers.admin.links import url_for_listing
 from localoffer.providers.editable_fields import Change
 from localoffer.providers.forms.change import FieldForm
 from localoffer.providers.preview import preview_page
-from signpost.word_diff import Piece, diff_words
+from signpost.text.word_diff import Piece, diff_words
 
 ACCEPT, AMEND, REJECT, LATER = RowState.TAKEN.value, RowState.AMENDED.value, RowState.REFUSED.value, ""
 DECISION_CHOICES = [(ACCEPT, "Accept"), (AMEND, "Accept with edits"), (REJECT, "Reject"), (LATER, "Decide later")]

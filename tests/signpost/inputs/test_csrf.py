@@ -2,7 +2,7 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from signpost.csrf import is_same_origin
+from signpost.inputs.csrf import is_same_origin
 
 
 @pytest.mark.parametrize(
