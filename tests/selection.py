@@ -16,6 +16,9 @@ RUN_ON_POSTGRESQL = (
     "tests/stress/",
     "tests/test_databases.py",
     "tests/governance/bodies/",
+    "tests/governance/admin/data_protection/test_page_comments.py",
+    "tests/governance/admin/data_protection/test_rectify.py",
+    "tests/governance/admin/data_protection/test_retention.py",
     "tests/governance/data_protection/",
     "tests/governance/documents/test_guarded_publishing_committed.py",
     "tests/governance/documents/test_snapshots.py",
@@ -27,8 +30,11 @@ RUN_ON_POSTGRESQL = (
     # Outside input: PostgreSQL enforces lengths and ranges, rejects NUL and aborts a transaction after an error.
     "tests/cms/test_hostile_urls.py",
     "tests/cms/word/",
+    "tests/governance/admin/consultations/",
     "tests/governance/consultations/",
+    "tests/governance/admin/imports/tracker/",
     "tests/governance/imports/",
+    "tests/governance/admin/indicators/",
     "tests/governance/indicators/",
     "tests/governance/rounds/test_links.py",
     "tests/localoffer/feedback/",
@@ -37,6 +43,7 @@ RUN_ON_POSTGRESQL = (
     "tests/localoffer/listings/test_loading.py",
     "tests/localoffer/providers/",
     # Queries that rely on text matching, ordering, JSON or aggregation.
+    "tests/governance/admin/packs/",
     "tests/governance/packs/",
     "tests/governance/redaction/test_actions.py",
     "tests/governance/redaction/test_text_matching.py",
@@ -63,7 +70,7 @@ RUN_FIRST = (
     "tests/cms/test_every_page.py",
     "tests/cms/operations/backup/test_conversion.py",
     "tests/compat/test_upgrade.py",
-    "tests/governance/redaction/test_every_kind.py",
+    "tests/governance/admin/redaction/test_every_kind.py",
     "tests/browser/officers/",
     "tests/browser/test_manual_screenshots.py",
 )

@@ -3,7 +3,6 @@
 from datetime import date, timedelta
 
 import pytest
-from django.urls import reverse
 from django.utils import timezone
 
 from governance import bootstrap
@@ -26,7 +25,7 @@ from signpost.errors import error_codes
 from signpost.exports.outline import Paragraph
 from tests.errors import raises_code
 from tests.factories import governance as making
-from tests.governance.support import approval_rounds, officers
+from tests.governance.support import approval_rounds
 
 HELD_ON = date(2025, 3, 11)
 DETAILS = {"held_on": HELD_ON, "organisations": "NHS\n\n Parent carer forum \nNHS", "shared_priorities": "Early help"}
@@ -208,41 +207,6 @@ def test_a_draft_is_public_from_its_workshop_and_goes_through_both_boards(client
 
     assert states(draft) == ["done"] * 4
     assert draft.state == EditionState.IN_FORCE
-
-
-@pytest.mark.slow
-def test_the_lead_officer_completes_it_in_the_admin(lead, draft, default):
-    edition_url = reverse("governance_admin:edition", args=[draft.pk])
-    plan, url, cancel = (reverse(f"workshops_admin:{name}", args=[draft.pk]) for name in ("plan", "complete", "cancel"))
-    assert url in lead.get(edition_url).text
-    assert plan in lead.get(reverse("workshops_admin:index")).text
-    assert lead.post(plan, {"held_on": HELD_ON, "venue": "Town hall"}).status_code == 302
-    assert "Town hall" in lead.get(url).text
-
-    response = lead.post(url, DETAILS | {"held_on": "2999-01-01"})
-    assert list(response.context["form"].errors) == ["held_on"]
-    assert "Early help" in response.text
-
-    page = lead.post(url, DETAILS, follow=True).text
-    assert "Parent carer forum" in page
-    assert f'<option value="{default.pk}" selected>' in page
-
-    assert lead.post(cancel, {"reason": "Wrong draft."}).status_code == 302
-    assert selectors.workshop_for(draft) is None
-
-
-@pytest.mark.slow
-def test_a_clerk_sets_up_the_default_route_in_the_admin(cast, default):
-    registers.remove_stage(stage=approval_routes.workshop_stage(default), reason="Start again.", by=cast.clerk)
-    default.name = "Old route"
-    registers.save_record(row=default, by=cast.clerk)
-    clerk, url = officers.signed_in(cast.clerk), reverse("workshops_admin:default-route")
-    assert url in clerk.get(reverse("workshops_admin:index")).text
-
-    page = clerk.post(url, {"partnership_board": cast.board.pk, "health_board": cast.wellbeing.pk}, follow=True)
-
-    assert "proceeds when the workshop is completed" in page.text
-    assert cast.board.implication_types.count() == 1
 
 
 def test_the_briefing_note_keeps_each_drafts_workshop_with_its_own_approvals(cast, draft, default):

@@ -220,29 +220,6 @@ def test_comments_cannot_be_published(cast, consultation, comment):
         consultations.publish_results(consultation=consultation, results="Summary", by=cast.lead)
 
 
-def test_other_officers_cannot_read_or_mark_comments(clerk, cast, consultation, reviewer, comment):
-    for url in (
-        f"/admin/circulations/{consultation.pk}/",
-        f"/admin/consultations/{consultation.pk}/comments.csv",
-        f"/admin/consultations/comments/{comment.pk}/",
-        reverse("governance_admin:record", args=["reviewer", reviewer.pk]),
-    ):
-        assert clerk.get(url).status_code == 404
-    with raises_code(ActionError, "not_lead_officer"):
-        comments.mark_comment(comment=comment, is_dealt_with=True, by=cast.clerk)
-
-
-def test_lead_deals_with_a_comment_beside_its_text_and_can_log_the_round(lead, comment):
-    url = f"/admin/circulations/comments/{comment.pk}/mark/"
-
-    page = lead.post(url, follow=True)
-
-    assert all(each in select(page, ".circulation-section[open]").text for each in (DRAFT_TEXT, TEXT, "Dealt with"))
-    assert lead.post(url, {"reopen": ""}, follow=True).context["counts"].pending == 1
-    form = lead.get(select(page, "a[href*='engagements/new']")["href"]).context["form"]
-    assert (form["method"].value(), form["number_reached"].value()) == ("written", "1")
-
-
 def test_subject_access_and_erasure_cover_reviewers_and_comments(edition, reviewer, comment, protection, monitoring):
     found = subject_access.search_by_name(CLINICIAN.email, since=timezone.localdate())
     assert [each.subject for each in found] == [f"reviewer:{reviewer.pk}", f"consultationcomment:{comment.pk}"]

@@ -6,18 +6,15 @@ from datetime import timedelta
 import pytest
 from bs4 import BeautifulSoup
 from django.core import signing
-from django.urls import reverse
 from django.utils import timezone
 
 from governance.consultations.actions import comments, consultations
-from governance.data_protection.actions import dispose, erase
+from governance.data_protection.actions import dispose
 from governance.exceptions import ActionError
-from governance.models import ConsultationComment
 from localoffer.feedback import safeguarding
 from localoffer.lib import antispam
 from localoffer.models import SafeguardingAlert
 from signpost.dates import format_date
-from signpost.errors import error_codes
 from tests.errors import raises_code
 from tests.form_messages import ALARM, POSSIBLE, TO_READ_TODAY
 from tests.governance.support import officers
@@ -120,27 +117,6 @@ def test_danger_in_an_invalid_form_shows_urgent_contacts(client, consultation):
     assert select(post(client, consultation, text=DANGER, section=""), ".urgent")
 
 
-@pytest.mark.slow
-def test_only_a_moderator_reads_and_releases_a_referred_comment(lead, cast, consultation):
-    comment = consultation.comments.create(token="t", section=0, text=TEXT)
-    comments.approve_comment(comment=comment, public_text=TEXT, by=cast.lead)
-    lead.post(f"/admin/consultations/comments/{comment.pk}/refer/")
-    release_url = f"/admin/consultations/held/{comment.pk}/release/"
-    lead.post(release_url)
-
-    assert ConsultationComment.objects.held().get().public_text == ""
-    assert SafeguardingAlert.objects.exists()
-    for path in (f"{consultation.pk}/", f"comments/{comment.pk}/", "held/"):
-        assert TEXT not in lead.get(f"/admin/consultations/{path}").text
-    assert lead.get(reverse("governance_admin:record", args=["consultationcomment", comment.pk])).status_code == 404
-
-    moderator = officers.of_role("Moderator")
-    assert TEXT in moderator.get("/admin/consultations/held/").text
-    moderator.post(release_url)
-    assert ConsultationComment.objects.pending().get() == comment
-    assert not SafeguardingAlert.objects.exists()
-
-
 def test_a_legal_hold_postpones_deleting_a_withdrawn_comment(consultation, protection):
     comment = consultation.comments.create(token="t", section=0, text=TEXT)
     hold = dispose.place_hold(subject=consultation, reason="An inquiry.", by=protection)
@@ -150,14 +126,6 @@ def test_a_legal_hold_postpones_deleting_a_withdrawn_comment(consultation, prote
 
     dispose.lift_hold(placed=hold, why="It has ended.", by=protection)
     assert consultation.comments.get().text == ""
-
-
-def test_a_comment_held_for_safeguarding_cannot_be_read_or_erased_as_a_record(consultation, protection):
-    comment = consultation.comments.create(token="t", section=0, text=DANGER, status="held")
-    url = reverse("governance_admin:record", args=["consultationcomment", comment.pk])
-
-    assert officers.signed_in(protection, role="Governance officer").get(url).status_code == 404
-    assert "comment_held" in error_codes(erase.validate_erasure_request(subject=comment, by=protection))
 
 
 def test_writer_can_withdraw_an_approved_comment(client, cast, consultation):

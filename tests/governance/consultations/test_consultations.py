@@ -1,13 +1,10 @@
 """Running a consultation: its fixed version, dates, moderation, export and results. All text is model-written."""
 
-import csv
-import io
 from datetime import timedelta
 
 import pytest
 from django.utils import timezone
 
-from governance.admin.consultations.forms import ModerationForm
 from governance.approvals.actions import submit as submit_actions
 from governance.audit import integrity, timeline
 from governance.consultations.actions import comments, consultations
@@ -16,7 +13,7 @@ from governance.coproduction import actions as coproduction
 from governance.documents import draft_diff
 from governance.exceptions import ActionError
 from governance.ledger import chain
-from governance.models import Access, Consultation, ConsultationComment, Edition, LedgerPayload, Pin, Submission
+from governance.models import Access, Consultation, Edition, LedgerPayload, Pin, Submission
 from governance.rules.types import Privacy
 from governance.states import EditionState
 from tests.errors import raises_code
@@ -182,47 +179,6 @@ def test_results_show_only_approved_text_and_answered_themes(client, cast, editi
         assert shown in text
     for hidden in ("Sam", "Rude words", "Held words", "Unanswered theme"):
         assert hidden not in text
-
-
-def test_export_escapes_formulas_and_omits_held_comments(lead, consultation):
-    add_comment(consultation, "=1+1")
-    add_comment(consultation, "Held words", status="held")
-
-    response = lead.get(f"/admin/consultations/{consultation.pk}/comments.csv")
-
-    rows = csv.DictReader(io.StringIO(response.content.decode("utf-8-sig")))
-    assert [(row["Section"], row["Text"]) for row in rows] == [("What we will do", "'=1+1")]
-
-
-@pytest.mark.slow
-def test_lead_creates_moderates_tags_and_publishes_in_the_admin(lead, cast, edition, days_later):
-    theme = coproduction.save_theme(edition=edition, title="Clubs", you_said="More", engagements=[], by=cast.lead)
-    invalid = lead.post("/admin/consultations/new/", details(9, 8) | {"edition": edition.pk})
-    assert list(invalid.context["form"].errors) == ["closes_on"]
-    assert "Tell us more." in invalid.text
-
-    lead.post("/admin/consultations/new/", details(8, 9) | {"edition": edition.pk})
-    consultation = Consultation.objects.get(title="Second round")
-    comment = add_comment(consultation)
-    assert [row.pending for row in lead.get("/admin/consultations/").context["object_list"] if row.received] == [1]
-    assert comment.text in lead.get(f"/admin/consultations/comments/{comment.pk}/").text
-    moderation = {"status": "approved", "public_text": "More clubs.", "themes": [theme.pk]}
-    assert "Themes: Clubs" in lead.post(f"/admin/consultations/comments/{comment.pk}/", moderation, follow=True).text
-    assert ConsultationComment.objects.approved().get().public_text == "More clubs."
-
-    days_later(10)
-    lead.force_login(cast.lead.user)
-    lead.post(f"/admin/consultations/{consultation.pk}/results/", {"results": "People want clubs."})
-    consultation.refresh_from_db()
-    assert consultation.status == Consultation.Status.RESULTS
-
-
-def test_moderation_asks_for_themes_only_when_there_are_some(cast, edition, consultation):
-    comment = add_comment(consultation)
-    assert ModerationForm(about=comment)["themes"].is_hidden
-
-    coproduction.save_theme(edition=edition, title="Clubs", you_said="More", engagements=[], by=cast.lead)
-    assert not ModerationForm(about=comment)["themes"].is_hidden
 
 
 def test_an_invented_draft_is_marked_once(client, edition, consultation):

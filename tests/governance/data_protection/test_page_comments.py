@@ -18,7 +18,7 @@ from governance.rules.types import Privacy
 from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.governance.data_protection.test_erase import erase_row
-from tests.governance.support import approval_rounds, governed_page, officers
+from tests.governance.support import approval_rounds, governed_page
 from tests.governance.support.database_dump import rows_containing
 
 pytestmark = pytest.mark.django_db
@@ -132,22 +132,6 @@ def test_erasing_a_name_reaches_every_copy_and_keeps_the_comments(
     assert rows_containing("Nia Nurse") == rows_containing("nn@example.org") == []
     assert {each.text for each in Comment.objects.filter(page=page)} == {"Ask [erased] about this.", "Too long."}
     assert integrity.verify().is_whole
-
-
-def test_only_an_information_officer_erases_chosen_comments(cast, clerk, standard_page, protection):
-    add_thread(standard_page, cast.lead)
-    add_thread(standard_page, cast.lead, "Too long.")
-    url = reverse("governance_admin:page-comments", args=[standard_page.pk])
-    data = {"keys": [each.key for each in page_comments.find_comments() if TEXT in each.text]}
-    officer = officers.signed_in(protection, role="Data protection officer")
-
-    assert TEXT not in clerk.get(url).text
-    assert clerk.post(url, data).status_code == 422
-    assert url in officer.get(reverse("governance_admin:disclosure"), {"name": "Nia Nurse"}).text
-    officer.post(url, data)
-
-    assert rows_containing("Nia Nurse") == []
-    assert Comment.objects.filter(text="Too long.").exists()
 
 
 def test_legal_hold_protects_comments(cast, edition, page, monitoring, protection):

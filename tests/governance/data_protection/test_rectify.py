@@ -73,14 +73,3 @@ def test_note_on_private_decision_is_not_exported(send_board, protection, decisi
         chain.save_with_entry(item, action="item.closed", by=send_board.clerk)
 
     assert visibility.grounds()[f"rectification:{note.pk}"] == "Exempt (Schedule 12A)"
-
-
-def test_note_can_be_added_in_admin(protection, decision):
-    browser = officers.signed_in(protection, role="Data protection officer")
-    url = reverse("governance_admin:act", args=["decision", decision.pk, "note"])
-    page = officers.text(browser.get(reverse("governance_admin:record", args=["decision", decision.pk])))
-    assert "Add rectification note" in page
-
-    browser.post(url, {"note": NOTE, "asked_on": timezone.localdate().isoformat()})
-
-    assert decision.rectifications.get().note == NOTE

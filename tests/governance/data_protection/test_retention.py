@@ -104,13 +104,3 @@ def test_permanent_records_are_never_due(send_board):
     assert "minutes" not in {
         line.rule.record_class for line in retention.due_for_disposal(timezone.localdate() + timedelta(days=40_000))
     }
-
-
-def test_admin_lists_rules_and_due_records():
-    dispose.create_default_rules(by=making.BY)
-
-    shown = officers.text(officers.of_role("Data protection officer").get(reverse("governance_admin:disposal")))
-
-    assert "Confirmed minutes" in shown
-    assert "To be confirmed by the council" in shown
-    assert "No records are due for disposal." in shown

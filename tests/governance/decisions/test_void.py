@@ -502,31 +502,3 @@ def test_imported_decision_cannot_be_void(send_board):
         source="Minutes",
         by=BY,
     )
-
-
-def test_void_in_admin(send_board):
-    decision = decided(send_board)
-    clerk = officers.signed_in(send_board.clerk, role="Governance officer")
-    url = reverse("governance_admin:act", args=["decision", decision.pk, "void"])
-    inspect_url = reverse("governance_decisions_modeladmin_inspect", args=[decision.pk])
-    assert url in officers.text(clerk.get(inspect_url))
-
-    assert "This field is required" in officers.text(clerk.post(url, {"reason": " "}))
-    clerk.post(url, {"reason": WHY})
-
-    assert Decision.objects.get(replaces=decision).reasons == WHY
-    after = officers.text(clerk.get(inspect_url))
-    assert url not in after
-    assert ">entered in error</a>. The later entry replaces it." in after
-
-
-@pytest.mark.slow
-def test_void_outcome_is_offered_only_after_delegated_decision(send_board):
-    clerk = officers.signed_in(send_board.clerk, role="Governance officer")
-    listed = item(send_board)
-    url = reverse("governance_admin:meeting", args=[listed.meeting_id])
-    assert "entered_by_mistake" not in officers.text(clerk.get(url))
-
-    settle(send_board, decided(send_board))
-
-    assert "entered_by_mistake" in officers.text(clerk.get(url))

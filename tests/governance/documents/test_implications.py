@@ -111,28 +111,6 @@ def test_only_clerk_adds_implication_types_and_names_are_unique(cast, edition):
         implications.add_implication_type(body=cast.board, name="equality", by=cast.clerk)
 
 
-def test_implications_appear_in_admin_public_and_printed_papers(cast, clerk, lead, edition, meeting):
-    assert "Required before the agenda can be published." in officers.text(lead.get(page(edition)))
-    sent = {
-        "kind": ImplicationType.objects.get().pk,
-        "text": "Girls wait longer.",
-        "signed_off_by_post": "Head of Equality",
-        "signed_off_on": TODAY().isoformat(),
-    }
-    lead.post(reverse("governance_admin:act", args=["edition", edition.pk, "implication"]), sent)
-    papers.publish_papers(meeting=meeting, by=cast.clerk)
-
-    everywhere = (
-        page(edition),
-        reverse("governance:paper", args=[meeting.pk, 1]),
-        reverse("governance:printed", args=[meeting.pk, "agenda"]),
-    )
-    for url in everywhere:
-        text = officers.text(clerk.get(url))
-        assert "Girls wait longer." in text, url
-        assert "Signed off by the Head of Equality" in text, url
-
-
 def test_implications_in_papers_are_frozen_once_meeting_starts(client, cast, edition, equality, meeting):
     record_implication(cast, edition, equality)
     papers.publish_papers(meeting=meeting, by=cast.clerk)
@@ -146,19 +124,6 @@ def test_implications_in_papers_are_frozen_once_meeting_starts(client, cast, edi
             assert "Girls wait longer." in text
             assert "Nobody waits longer." not in text
             assert "Climate" not in text
-
-
-def test_clerk_adds_implication_type_in_admin(cast, clerk):
-    url = reverse("governance_admin:act", args=["body", cast.board.pk, "implication"])
-
-    clerk.post(url, {"name": "Finance", "document_kind": "", "required": "on"})
-
-    kind = ImplicationType.objects.get(name="Finance")
-    assert (kind.name, kind.code, kind.body, kind.required) == ("Finance", "finance", cast.board, True)
-
-
-def page(edition) -> str:
-    return reverse("governance_admin:edition", args=[edition.pk])
 
 
 def test_implication_type_is_written_to_ledger(cast, edition, equality):

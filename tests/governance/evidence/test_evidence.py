@@ -1,19 +1,17 @@
 from datetime import date
 
 import pytest
-from django.urls import reverse
 
 from governance.documents.actions import editions
 from governance.evidence import actions, selectors
 from governance.exceptions import ActionError
 from governance.imports.actions import historic
-from governance.models import Document, Indicator, InspectionCriterion, Judgement, Withholding
+from governance.models import Document, InspectionCriterion, Withholding
 from governance.plan.actions import content, years
 from governance.redaction import actions as redaction_actions
 from governance.states import EditionState
 from tests.errors import raises_code
 from tests.factories import governance as making
-from tests.governance.support import officers
 
 BY = making.BY
 
@@ -61,11 +59,6 @@ def finding(jsna, priority):
     return saved
 
 
-@pytest.fixture
-def lead(send_board):
-    return officers.signed_in(send_board.lead, role="Lead officer")
-
-
 def test_default_criteria_do_not_overwrite_a_sites_list(initial_data):
     before = list(InspectionCriterion.objects.all())
     actions.create_default_criteria(by=BY)
@@ -79,60 +72,6 @@ def test_only_the_lead_officer_adds_findings_and_only_to_a_jsna(send_board, jsna
         actions.save_finding(edition=initial_data["sef"], title="Demand is rising", by=send_board.lead)
 
 
-@pytest.mark.slow
-def test_a_finding_is_published_with_its_public_indicators(lead, client, jsna):
-    shown, hidden, dropped = (
-        making.save_without_ledger(Indicator(slug=slug, title=slug, is_public=slug != "private-series"))
-        for slug in ("public-series", "private-series", "dropped-series")
-    )
-    data = {"title": "Demand <is> rising", "indicators": [shown.pk, hidden.pk, dropped.pk]}
-    lead.post(reverse("findings_admin:add", args=[jsna.pk]), data)
-    edit_url = reverse("findings_admin:edit", args=[jsna.pk, jsna.findings.get().pk])
-    assert (
-        "Demand &lt;is&gt; rising"
-        in lead.post(edit_url, data | {"indicators": [shown.pk, hidden.pk]}, follow=True).text
-    )
-
-    page = client.get(jsna.get_absolute_url()).text
-    assert "Demand &lt;is&gt; rising" in page
-    assert shown.get_absolute_url() in page
-    assert "private-series" not in page
-    assert "dropped-series" not in page
-
-
-@pytest.mark.slow
-def test_a_second_judgement_replaces_the_first(lead, client, initial_data):
-    sef = initial_data["sef"]
-    url = reverse("judgements_admin:record", args=[sef.pk, initial_data["criterion"].pk])
-    lead.post(url, {"rating": Judgement.Rating.STRENGTH, "reasons": "Waits are short."})
-    assert lead.post(
-        url, {"rating": Judgement.Rating.IMPROVE, "reasons": "Waits are long."}, follow=True
-    ).redirect_chain
-
-    page = client.get(sef.get_absolute_url()).text
-    assert "Area for improvement" in page
-    assert "Waits are short." not in page
-    assert sef.judgements.get().history.count() == 2
-
-
-@pytest.mark.slow
-def test_an_officer_links_evidence_and_the_priority_page_says_what_is_superseded(
-    lead, client, initial_data, priority, finding
-):
-    old = actions.save_finding(edition=initial_data["old_jsna"], title="Demand is flat", by=BY)
-    actions.set_citations(priority=priority, evidence=[old], by=BY)
-    url = reverse("evidence_admin:citations", args=[priority.pk])
-
-    assert "Cites superseded evidence" in lead.post(url, {"finding": [old.pk, finding.pk]}, follow=True).text
-    assert "2,Cites superseded evidence" in lead.get(reverse("evidence_admin:index"), {"export": "csv"}).text
-    page = client.get(priority.get_absolute_url()).text
-    assert finding.get_absolute_url() in page
-    assert page.count("This evidence has been replaced by") == 1
-
-    lead.post(url, {})
-    assert selectors.get_priority_evidence(priority) == []
-
-
 def test_evidence_is_superseded_only_from_the_day_of_the_next_edition(initial_data, jsna, priority):
     old = actions.save_finding(edition=initial_data["old_jsna"], title="Demand is flat", by=BY)
     actions.set_citations(priority=priority, evidence=[old], by=BY)
@@ -140,20 +79,6 @@ def test_evidence_is_superseded_only_from_the_day_of_the_next_edition(initial_da
     [before] = selectors.get_priority_evidence(priority, date(2024, 5, 31))
     [after] = selectors.get_priority_evidence(priority, date(2024, 6, 1))
     assert (before.is_superseded, after.is_superseded, after.replacement_title) == (False, True, jsna.title)
-
-
-@pytest.mark.slow
-def test_a_national_document_can_be_superseded_by_a_later_one(lead, priority):
-    details = {"publisher": "Department for Education", "by": BY}
-    review = actions.save_national_document(title="Review", published_year=2022, **details)
-    plan = actions.save_national_document(title="Plan", published_year=2023, **details)
-    actions.set_citations(priority=priority, evidence=[review], by=BY)
-    url = reverse("national_documents_admin:edit", args=[review.pk])
-    data = {"title": "Review", "publisher": "DfE", "published_year": 2022, "superseded_by": plan.pk}
-
-    assert lead.post(url, data | {"published_year": 2024}).status_code == 422
-    lead.post(url, data)
-    assert selectors.get_priority_evidence(priority)[0].replacement_title == "Plan"
 
 
 def test_evidence_from_a_draft_is_not_public(send_board, jsna, priority):
@@ -169,18 +94,6 @@ def test_withholding_an_edition_hides_its_findings(client, monitoring, jsna, pri
     assert finding.title not in client.get(jsna.get_absolute_url()).text
 
 
-def test_removing_a_finding_removes_its_citations(lead, jsna, priority, finding):
-    lead.post(reverse("findings_admin:remove", args=[finding.pk]))
-    assert not selectors.list_findings(jsna)
-    assert selectors.get_priority_evidence(priority) == []
-
-
 def test_a_new_year_keeps_the_evidence(send_board, priority, finding):
     year = years.start_year(document=priority.year.edition.document, start_year=2025, by=send_board.lead)
     assert year.priorities.get().citations.get().finding == finding
-
-
-@pytest.mark.slow
-def test_a_criterion_number_is_used_once(lead):
-    response = lead.post(reverse("criteria_admin:add"), {"number": 99, "title": "Another"})
-    assert response.context["form"].has_error("number", "duplicate")

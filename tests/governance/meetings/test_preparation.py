@@ -3,13 +3,9 @@
 from datetime import timedelta
 
 import pytest
-from django.http import QueryDict
-from django.urls import reverse
 from django.utils import timezone
 from icalendar import Calendar
 
-from governance.admin.meetings.attendance.forms import ApologiesForm, attendance_forms
-from governance.audit import integrity
 from governance.bodies.actions import registers
 from governance.exceptions import ActionError
 from governance.files.actions import store_file
@@ -19,7 +15,6 @@ from governance.rules.agenda import is_standing_title
 from governance.rules.attendance import members_with_apologies
 from tests.errors import raises_code
 from tests.factories import governance as making
-from tests.governance.support import officers
 
 pytestmark = pytest.mark.django_db
 
@@ -66,10 +61,6 @@ def attach_appendix(meeting, by):
     return papers.attach_paper(agenda_item=meeting.agenda.get(), file=file, by=by)
 
 
-def list_titles(meeting):
-    return dict(meeting.agenda.values_list("number", "title"))
-
-
 def test_member_without_account_gets_pack_link_and_calendar_entry(meeting, email_from):
     mail = email_from(papers.publish_papers)
 
@@ -104,64 +95,6 @@ def test_late_paper_is_emailed_without_another_invitation(cast, meeting, email_f
     assert mail.attachments == []
 
 
-def test_clerk_is_told_who_cannot_be_emailed(clerk, meeting, settings):
-    url = reverse("governance_admin:act", args=["meeting", meeting.pk, "publish"])
-
-    assert "no email address: Bola Head, Cal Parent." in officers.words(clerk.get(url))
-    assert "no email address: Bola Head ; Cal Parent ." in officers.words(clerk.post(url, follow=True))
-    settings.CAN_SEND_EMAIL = False
-    assert "Email is not set up" in officers.words(clerk.get(reverse("governance_admin:meeting", args=[meeting.pk])))
-
-
-def test_home_page_shows_members_next_meeting_and_published_pack(cast, meeting, members, lead):
-    person = members[1].person
-    person.user = officers.account("bola")
-    client = officers.signed_in(registers.save_record(row=person, by=making.BY), role="Board member")
-    schedule.schedule_meeting(body=cast.board, starts_at=meeting.starts_at + timedelta(days=30), by=cast.clerk)
-
-    before = officers.text(client.get("/admin/"))
-    papers.publish_papers(meeting=meeting, by=cast.clerk)
-
-    assert "Café; Room 1" in before
-    assert "pack.pdf" not in before
-    assert f"/meetings/{meeting.pk}/pack.pdf" in officers.text(client.get("/admin/"))
-    assert "Your next meeting" not in officers.text(lead.get("/admin/"))
-    schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=cast.clerk)
-    assert "Café; Room 1" not in officers.text(client.get("/admin/"))
-
-
-def test_unpublished_papers_open_only_for_the_bodys_people(cast, clerk, meeting):
-    attach_appendix(meeting, cast.clerk)
-    draft_url, file_url = (reverse("governance_admin:paper", args=[paper.pk]) for paper in meeting.papers.all())
-    page_url = reverse("governance_admin:meeting", args=[meeting.pk])
-    outsider = officers.of_role("Governance officer")
-
-    assert file_url in officers.text(clerk.get(page_url))
-    assert "Every child is heard." in officers.text(clerk.get(draft_url))
-    assert clerk.get(file_url).getvalue() == b"The figures"
-    assert file_url not in officers.text(outsider.get(page_url))
-    assert outsider.get(file_url, follow=True).status_code == 404
-
-
-def test_apologies_can_be_withdrawn_and_prefill_attendance(cast, clerk, meeting, members):
-    apologies.record_apologies(meeting=meeting, members=members[:2], by=cast.clerk)
-    url = reverse("governance_admin:act", args=["meeting", meeting.pk, "apologies"])
-
-    page = clerk.post(url, {"members": [members[1].pk]}, follow=True)
-
-    assert "Apologies: Bola Head" in officers.words(page)
-    assert [row["state"].value() for row in attendance_forms(meeting)] == ["", "apologies", ""]
-    assert not meeting.attendance.exists()
-    assert integrity.verify().is_whole
-
-
-def test_concurrent_apologies_keep_every_tick(meeting, members):
-    form = ApologiesForm(QueryDict(f"seen=stale&members={members[0].pk}&members={members[1].pk}"), about=meeting)
-
-    assert form.has_error("__all__", "concurrent_edit")
-    assert len(form["members"].value()) == 2
-
-
 def test_apologies_lapse_when_the_day_changes(cast, meeting, members):
     apologies.record_apologies(meeting=meeting, members=members, by=cast.clerk)
 
@@ -178,19 +111,6 @@ def test_apologies_need_the_clerk_a_member_and_an_upcoming_meeting(cast, meeting
         )
     with making.clock(meeting.starts_at + timedelta(minutes=1)), raises_code(ActionError, "meeting_not_upcoming"):
         apologies.record_apologies(meeting=meeting, members=members, by=cast.clerk)
-
-
-def test_standing_items_go_first_until_the_agenda_is_published(cast, clerk, meeting):
-    clerk.post(reverse("governance_admin:meeting-items", args=[meeting.pk]), {"title": "Apologies", "access": "open"})
-    news = agenda.list_item(meeting=meeting, title="News", by=cast.clerk)
-    agenda.amend_item(agenda_item=news, title="News", purpose=AgendaItem.Purpose.STANDING, number=3, by=cast.clerk)
-    papers.publish_papers(meeting=meeting, by=cast.clerk)
-    agenda.list_item(meeting=meeting, title="Minutes", by=cast.clerk)
-
-    assert list_titles(meeting) == {1: "Apologies", 2: "News", 3: "Strategy 2026", 4: "Minutes"}
-    assert [item.purpose for item in meeting.agenda] == ["standing", "standing", "decide", "standing"]
-    page = clerk.get(reverse("governance_admin:meeting", args=[meeting.pk]))
-    assert [line.item.number for line in page.context["items"] if line.panel] == [3]
 
 
 def test_a_report_to_scrutiny_is_for_discussion_by_default():

@@ -6,6 +6,6 @@ from signpost.exports.formats import FORMATS
 
 
 @pytest.fixture(autouse=True)
-def _needs_pango():
+def needs_pango():
     if not FORMATS["pdf"].is_available() and not os.environ.get("CI"):
         pytest.skip("Pango is not installed.")

@@ -14,11 +14,10 @@ from django.utils import timezone
 from pypdf import PdfReader, PdfWriter
 from pypdf.generic import RectangleObject
 
-from governance.admin.meetings.papers.forms import PublishForm
 from governance.data_protection.actions import erase
 from governance.files.actions import store_file
 from governance.meetings.actions import agenda, papers, private_session, schedule
-from governance.models import Access, ErasureRequest, PackLayout, Post, Withholding
+from governance.models import Access, ErasureRequest, Post, Withholding
 from governance.packs import storage
 from governance.redaction.actions import withhold
 from signpost.exports.formats import FORMATS
@@ -131,35 +130,6 @@ def test_pack_holds_every_paper_with_contents_bookmarks_and_page_numbers(client,
     assert f"{title} {number}" in pages["1"]
     bookmark = next(each for each in reader.outline if getattr(each, "title", "") == title)
     assert bookmark.page == reader.pages[0]["/Annots"][1]["/Dest"][0] == reader.pages[number - 1].indirect_reference
-
-
-def test_clerk_checks_the_draft_and_is_warned_before_publishing(client, meeting, by, attach, caplog):
-    attach("waits.docx", word())
-    attach("data.csv", b"a,b")
-    clerk = officers.signed_in(by, role=officers.GROUPS["clerk"])
-
-    check = clerk.get(reverse("governance_admin:printed", args=[meeting.pk, "pack"]))
-    publish_url = reverse("governance_admin:act", args=["meeting", meeting.pk, "publish"])
-    publish = clerk.post(publish_url, {"short_notice_reason": ""})
-
-    for page in map(officers.words, (check, publish)):
-        assert "contains comments and hidden text" in page
-        assert "A .csv file cannot be printed" in page
-    assert "base64" not in caplog.text
-    assert "Comments were left out" in officers.words(check)
-    assert all("DRAFT" in page for page in read(clerk.get(admin_url(meeting, "pack"))).values())
-    assert download(client, meeting).status_code == 404
-    assert not PackLayout.objects.exists()
-    clerk.post(publish_url, {"publish_originals": "on"})
-    assert client.get(f"/meetings/{meeting.pk}/pack/").status_code == 200
-
-
-def test_word_file_too_large_to_check_needs_the_clerks_tick(meeting, attach, monkeypatch):
-    docx.Document().save(file := BytesIO())
-    attach("report.docx", file.getvalue())
-    monkeypatch.setattr("signpost.inputs.limits.MAX_WORD_ELEMENTS", 1)
-
-    assert PublishForm({}, about=meeting).has_error("publish_originals", "required")
 
 
 def test_corrected_paper_makes_a_supplement_once_published_and_moves_no_page(client, meeting, by, attach):
@@ -279,14 +249,6 @@ def test_pack_stored_by_release_3_is_replaced(client, meeting, by, attach, folde
 
     assert download(client, meeting).getvalue().startswith(b"%PDF")
     assert not old.exists()
-
-
-def test_clerk_is_told_of_a_character_missing_from_the_agenda(meeting, by, submission):
-    agenda.list_item(meeting=meeting, submission=submission, by=by)
-    agenda.list_item(meeting=meeting, title="Travel \U0003fff0", by=by)
-    clerk = officers.signed_in(by, role=officers.GROUPS["clerk"])
-
-    assert "U+3FFF0" in clerk.get(reverse("governance_admin:meeting-packs", args=[meeting.pk])).text
 
 
 def test_link_leads_to_the_papers_if_the_build_fails(client, meeting, by, attach, monkeypatch, folder):

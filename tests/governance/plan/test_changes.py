@@ -15,7 +15,7 @@ from governance.indicators.actions import save_indicator
 from governance.meetings import papers
 from governance.meetings.actions import agenda, schedule
 from governance.meetings.actions.papers import publish_papers
-from governance.models import Decision, Indicator, PlanAmendment, Post
+from governance.models import Indicator, Post
 from governance.models.submissions import Access
 from governance.plan import measures, selectors
 from governance.plan.actions import amendments, content, progress, revisions
@@ -99,22 +99,6 @@ def test_a_withdrawn_action_leaves_its_owners_list_until_it_is_reinstated(plan, 
     amendments.reinstate_action(action=plan.action, **why)
 
     assert len(selectors.actions_owned_by(plan.owner)) == 1
-
-
-def test_the_lead_amends_the_plan_from_its_pages(lead, plan):
-    url, decision = reverse("plan_amendments_admin:add", args=[plan.priority.pk]), Decision.objects.first()
-    assert url in lead.get(reverse("plan_admin:year", args=[plan.year.pk])).text
-
-    page = lead.post(
-        url, {"title": "Buses", "due_on": "Ongoing", "reason": "Asked", "decision": decision.pk}, follow=True
-    )
-    for verb in ("reschedule", "withdraw", "reinstate"):
-        url = reverse(f"plan_amendments_admin:{verb}", args=[page.context["action"].pk])
-        assert url in page.text
-        page = lead.post(url, {"reason": "Funding", "due_on": f"Dec {plan.year.start_year}"}, follow=True)
-
-    assert f"Rescheduled from Ongoing to December {plan.year.start_year}" in page.text
-    assert [each.decision for each in PlanAmendment.objects.all()] == [decision, None, None, None]
 
 
 def test_a_revised_edition_takes_over_on_approval_and_keeps_progress_and_links(cast, client, plan, why):

@@ -3,16 +3,14 @@
 from datetime import timedelta
 
 import pytest
-from django.urls import reverse
 from django.utils import timezone
 
 from governance.approvals.actions import submit
-from governance.documents import approval_status
 from governance.exceptions import ActionError
 from governance.plan import selectors
 from governance.plan.actions import content, years
 from tests.errors import raises_code
-from tests.governance.support import approval_rounds, officers, plans
+from tests.governance.support import approval_rounds
 
 
 @pytest.fixture(scope="module")
@@ -27,33 +25,6 @@ def start(cast, **values):
     year = years.start_plan(overseen_by=cast.board, by=cast.lead, **values)
     content.add_priority(year=year, title="Inclusion", by=cast.lead)
     return year
-
-
-def test_the_first_year_creates_its_document(cast, lead):
-    approval_rounds.strategies_page()
-    url = reverse("plan_admin:add")
-    values = lead.get(url).context["form"].initial | {"overseen_by": cast.board.pk}
-
-    year = lead.post(url, values, follow=True).context["year"]
-
-    assert (year.is_annual, year.edition.document.overseen_by) == (True, cast.board)
-
-
-def test_a_longer_plan_runs_beside_the_annual_one(cast, client, lead):
-    annual, reform = plans.draft_plan(cast).year, start(cast)
-    term = f"Spring term {reform.starts_on.year + 2}"
-    url = reverse("plan_admin:add-item", args=["action", reform.priorities.get().pk])
-    lead.post(url, {"title": "Open a hub", "due_on": term, "organisation": "The NHS trust"})
-
-    approval_rounds.adopt(cast, annual.edition)
-    pin = approval_status.adopted_pin(approval_rounds.adopt(cast, reform.edition))
-
-    assert [year.edition.state for year in selectors.approved_years()] == ["in_force"] * 2
-    assert selectors.current_year() == annual
-    assert all(text in pin.html for text in (f"Due {term}", "The NHS trust"))
-    assert "Open a hub" in client.get("/plan/send-reform-plan/1/").text
-    tracker = officers.text(lead.get("/admin/tracker/"))
-    assert all(text in tracker for text in ("Priority 1: Inclusion", "Priority 1: Adulthood"))
 
 
 @pytest.mark.parametrize(

@@ -6,9 +6,7 @@ from decimal import Decimal
 import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
-from django.urls import reverse
 
-from governance.admin.plan.measure_forms import MeasureForm
 from governance.audit import integrity
 from governance.data_protection.actions import erase
 from governance.exceptions import ActionError
@@ -17,13 +15,13 @@ from governance.indicators.periods import list_periods
 from governance.ledger import chain
 from governance.models import LedgerPayload, Measure, Post, ReportingRound
 from governance.models.redaction.reader import as_the_public
-from governance.plan import measures, snapshot
+from governance.plan import measures
 from governance.plan.actions import content, figures, revisions, years
 from governance.redaction.actions import withhold
 from tests.errors import raises_code
 from tests.factories.governance import council_officer
 from tests.governance.indicators.tables import BY, load, row
-from tests.governance.support import approval_rounds, officers, plans
+from tests.governance.support import approval_rounds, plans
 
 
 @pytest.fixture(scope="module")
@@ -54,16 +52,6 @@ def year(measure):
     return measure.priority.year
 
 
-def form_data(measure, targets):
-    return {
-        "indicator": measure.indicator_id,
-        "direction": "lower",
-        "baseline": 20,
-        "target": 60,
-        "interim_targets": targets,
-    }
-
-
 def report(measure, value):
     day = measure.priority.year.starts_on
     actions.save_figure(
@@ -80,26 +68,6 @@ def freeze(year):
         chain.save_with_entry(round, action="reportinground.created", by=BY)
     figures.freeze_figures(round=round, by=BY)
     return round
-
-
-def test_targets_and_direction_go_from_the_form_to_the_snapshot(cast, measure, year):
-    first, second = year.start_year, year.start_year + 1
-    data = form_data(measure, f"Spring term {second}\t1,050\n\nNov {first}: 3")
-
-    officers.signed_in(cast.lead).post(reverse("plan_admin:edit-item", args=["measure", measure.pk]), data)
-
-    [stored] = snapshot.plan_content(year.edition.page_id)["priorities"][0]["measures"]
-    assert (stored["direction"], stored["interim_targets"][0]) == ("lower", {"due_on": f"{first}-11-30", "value": 3})
-    assert (
-        f"Suppressed by 30 November {first}, then 1,050 by 31 March {second}, then 60 by 31 August {second}. Lower is"
-    ) in snapshot.plan_html(year.edition.page_id)
-
-
-@pytest.mark.parametrize("text", ["March 2001: 5", "Dec {0}: 5\n31/12/{0}: 6", "Dec {0}: 5.5", "Dec {0}", "Soon: 5"])
-def test_a_bad_target_is_refused_beside_its_field(measure, year, text):
-    assert set(MeasureForm(form_data(measure, text.format(year.start_year)), about=measure).errors) == {
-        "interim_targets"
-    }
 
 
 def test_a_target_after_the_plan_is_refused(measure, year):

@@ -2,8 +2,6 @@ from datetime import date
 from io import BytesIO
 
 import pytest
-from django.urls import reverse
-from openpyxl import Workbook
 
 from governance.documents.actions import editions
 from governance.exceptions import ActionError
@@ -14,8 +12,7 @@ from signpost.inputs.exceptions import UnreadableInputError
 from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.factories.workbooks import workbook as build_workbook
-from tests.governance.support import officers
-from tests.governance.support.trackers import preview_upload, read_actions
+from tests.governance.support.trackers import read_actions
 
 HEADINGS = "Priority,Action,Due date,Owner,Description\n"
 
@@ -122,26 +119,6 @@ def test_matches_an_accented_name_however_it_is_encoded(year):
 def test_only_the_lead_officer_imports(send_board, year):
     with raises_code(ActionError, "not_lead_officer"):
         tracker.import_actions(year=year, file=csv_file("1,Open a hub,01/02/2027"), by=send_board.clerk)
-
-
-@pytest.mark.slow
-def test_a_workbook_with_the_templates_headings_is_previewed_and_then_imported(send_board, year):
-    lead = officers.signed_in(send_board.lead, role="Lead officer")
-    workbook, file = Workbook(), BytesIO()
-    workbook.active.append(lead.get(reverse("plan_import_admin:template")).content.decode("utf-8-sig").split(","))
-    workbook.active.append([2, "Train staff", "", send_board.chair.name, "Head of SEND", date(2027, 2, 1)])
-    workbook.active.append([None, "Publish a calendar", "", send_board.chair.name, "", date(2027, 3, 1)])
-    workbook.active.merge_cells("A2:A3")
-    workbook.save(file)
-
-    preview = preview_upload(lead, year, file)
-    assert "1 February 2027" in preview.text
-    assert not PlanAction.objects.exists()
-
-    officers.confirm_import(lead, preview)
-    action, under_the_merged_priority = PlanAction.objects.order_by("pk")
-    assert (action.reference, action.owner, action.owner_title) == ("2.1", send_board.chair, "Head of SEND")
-    assert under_the_merged_priority.reference == "2.2"
 
 
 def test_hidden_action_is_not_missing_and_hidden_column_is_not_read(year, send_board):

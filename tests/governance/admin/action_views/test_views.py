@@ -1,0 +1,77 @@
+"""The view that runs an action through its form, or shows its blocking errors instead."""
+
+import inspect
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from governance.admin.action_views import registry as action_registry
+from governance.states import EditionState, Outcome
+from tests.factories import governance as making
+from tests.governance.admin.support.action_forms import action_url, signed_in, today
+from tests.governance.support import officers
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture(scope="module")
+def module_data(submitted_edition_data):
+    return submitted_edition_data
+
+
+@pytest.fixture
+def clerk(send_board):
+    return signed_in(send_board.clerk, "Governance officer")
+
+
+@pytest.mark.slow
+def test_blocking_errors_also_reject_a_direct_post(send_board, wellbeing, edition, clerk):
+    making.decide(send_board, edition)
+    making.decide(wellbeing, edition, effective_on=timezone.localdate() + timedelta(days=1))
+
+    with making.clock(timezone.now() + timedelta(days=2)):
+        sent = clerk.post(action_url("edition", edition, "into-force"))
+
+    assert "Only the lead officer of the SEND Board" in officers.text(sent)
+    edition.refresh_from_db()
+    assert edition.state == EditionState.ADOPTED
+
+
+def test_blocking_errors_replace_the_form(send_board, wellbeing):
+    decision = making.record(send_board, making.item(send_board))
+    stranger = signed_in(wellbeing.clerk, "Governance officer")
+
+    page = officers.text(stranger.get(action_url("decision", decision, "publish")))
+
+    assert "Only the clerk of the SEND Board can do this" in page
+
+
+def test_input_is_preserved_on_error(send_board, clerk):
+    sent = clerk.post(
+        action_url("body", send_board.body, "decide"),
+        {
+            "title": "The lease",
+            "basis": "chairs_action",
+            "outcome": Outcome.APPROVED,
+            "wording": "Approved as it was put.",
+            "decided_by": send_board.chair.pk,
+            "decided_on": today(),
+            "access": "open",
+        },
+    )
+
+    assert sent.status_code == 422
+    assert "Approved as it was put." in officers.text(sent)
+    assert "Give the authority for this decision" in officers.text(sent)
+
+
+def test_action_subject_matches_function_signatures():
+    for each in (act for kind in action_registry.ACTIONS.values() for act in kind.values()):
+        assert each.subject in inspect.signature(each.run).parameters
+        assert each.subject in inspect.signature(each.validator).parameters
+
+
+def test_unknown_action_returns_404(clerk, send_board):
+    assert clerk.get(reverse("governance_admin:act", args=["body", send_board.body.pk, "delete"])).status_code == 404

@@ -1,0 +1,45 @@
+"""The screens for a circulated draft's comments. All text is model-written."""
+
+import pytest
+from django.urls import reverse
+
+from governance.consultations.actions import comments
+from governance.exceptions import ActionError
+from tests.errors import raises_code
+from tests.governance.consultations.test_circulations import DRAFT_TEXT, module_data
+from tests.governance.consultations.test_comments import TEXT, select
+
+__all__ = ["module_data"]  # imported fixtures
+
+
+@pytest.fixture
+def reviewer(consultation):
+    return consultation.reviewers.first()
+
+
+@pytest.fixture
+def comment(reviewer):
+    return comments.submit_review(reviewer=reviewer, texts={1: TEXT}, form_id="")[0]
+
+
+def test_other_officers_cannot_read_or_mark_comments(clerk, cast, consultation, reviewer, comment):
+    for url in (
+        f"/admin/circulations/{consultation.pk}/",
+        f"/admin/consultations/{consultation.pk}/comments.csv",
+        f"/admin/consultations/comments/{comment.pk}/",
+        reverse("governance_admin:record", args=["reviewer", reviewer.pk]),
+    ):
+        assert clerk.get(url).status_code == 404
+    with raises_code(ActionError, "not_lead_officer"):
+        comments.mark_comment(comment=comment, is_dealt_with=True, by=cast.clerk)
+
+
+def test_lead_deals_with_a_comment_beside_its_text_and_can_log_the_round(lead, comment):
+    url = f"/admin/circulations/comments/{comment.pk}/mark/"
+
+    page = lead.post(url, follow=True)
+
+    assert all(each in select(page, ".circulation-section[open]").text for each in (DRAFT_TEXT, TEXT, "Dealt with"))
+    assert lead.post(url, {"reopen": ""}, follow=True).context["counts"].pending == 1
+    form = lead.get(select(page, "a[href*='engagements/new']")["href"]).context["form"]
+    assert (form["method"].value(), form["number_reached"].value()) == ("written", "1")

@@ -1,0 +1,123 @@
+"""The governance dashboard and task list."""
+
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from governance.admin.dashboard import todo
+from governance.bodies.actions import appointments
+from governance.meetings.actions import agenda, schedule
+from governance.states import Outcome
+from tests.governance.admin.support.dashboard import cast
+from tests.governance.support import approval_rounds, officers
+
+__all__ = ["cast"]  # imported fixtures
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture(scope="module")
+def module_data(module_db):
+    return {"cast": approval_rounds.boards()}
+
+
+@pytest.fixture
+def submission(cast):
+    return approval_rounds.submit(cast, approval_rounds.draft(cast))
+
+
+def task_sentences(person) -> list[str]:
+    return [each.sentence for each in todo.get_tasks(person)]
+
+
+def test_the_lead_officer_has_a_draft_to_finish(cast):
+    approval_rounds.draft(cast)
+
+    assert task_sentences(cast.lead) == ["Finish Strategy 2026 and submit it"]
+    assert task_sentences(cast.clerk) == task_sentences(cast.chair) == []
+
+
+def test_the_lead_officers_task_says_that_a_draft_was_referred_back(cast, submission):
+    approval_rounds.decide(cast, submission.passage.edition, Outcome.REFERRED_BACK)
+
+    assert task_sentences(cast.lead) == ["Revise Strategy 2026 and resubmit it: the SEND Board referred it back"]
+
+
+def test_clerk_has_task_to_add_submission_to_agenda(cast, submission):
+    assert task_sentences(cast.clerk) == ["Add Strategy 2026 to an agenda of the SEND Board"]
+    assert task_sentences(cast.lead) == task_sentences(cast.chair) == []
+
+
+@pytest.mark.slow
+def test_meeting_tasks_follow_its_status(cast, submission):
+    soon = timezone.now() + timedelta(days=2)
+    schedule.schedule_meeting(body=cast.board, starts_at=soon, by=cast.clerk)
+    over = schedule.schedule_meeting(
+        body=cast.board, starts_at=timezone.now() - timedelta(days=3), in_the_past=True, by=cast.clerk
+    )
+    agenda.list_item(meeting=over, submission=submission, by=cast.clerk)
+
+    assert [sentence.partition(":")[0] for sentence in task_sentences(cast.clerk)] == [
+        "Record whether this meeting was held",
+        "Upcoming meeting",
+    ]
+
+    schedule.hold_meeting(meeting=over, by=cast.clerk)
+    assert task_sentences(cast.clerk)[0].startswith("Record the outcome of item 1, Strategy 2026: SEND Board")
+
+
+def test_a_decision_is_due_from_the_chair_until_confirmed(cast, submission):
+    approval_rounds.decide(cast, submission.passage.edition, confirmed=False)
+
+    assert task_sentences(cast.chair) == ["Confirm the decision on Strategy 2026: approved"]
+    assert task_sentences(cast.clerk) == []
+
+
+@pytest.mark.slow
+def test_ended_appointment_has_no_tasks(cast, submission):
+    today = timezone.localdate()
+    for clerked in cast.clerk.appointments.all():
+        appointments.end(dated=clerked, on=today - timedelta(days=1), by=approval_rounds.BY)
+
+    assert task_sentences(cast.clerk) == []
+
+
+def test_admin_home_and_dashboard_link_to_tasks(cast, submission):
+    clerk = officers.signed_in(cast.clerk)
+    url = f"{reverse('governance_admin:meeting-new')}?submission={submission.pk}"
+
+    for screen in ("wagtailadmin_home", "governance_admin:desk"):
+        assert url in officers.text(clerk.get(reverse(screen)))
+    assert "My tasks" not in officers.text(officers.of_role("Editor").get(reverse("wagtailadmin_home")))
+
+
+def test_dashboard_shows_edition_status(cast, submission):
+    shown = officers.text(officers.of_role("Auditor").get(reverse("governance_admin:desk")))
+
+    assert 'aria-current="step"' in shown
+    assert "Meeting date to be confirmed" in shown
+    assert "read-only access and no tasks" in shown
+
+
+@pytest.mark.slow
+def test_dashboard_shows_page_differences_after_integrity_check(cast):
+    edition = approval_rounds.adopt(cast, approval_rounds.draft(cast))
+    type(edition.page.specific).objects.filter(pk=edition.page_id).update(summary="Slipped in.")
+    clerk = officers.signed_in(cast.clerk)
+    assert "Pages that differ" not in officers.text(clerk.get(reverse("governance_admin:desk")))
+
+    clerk.post(reverse("governance_admin:ledger-verify"))
+
+    shown = officers.text(clerk.get(reverse("governance_admin:desk")))
+    assert "differs from the adopted version of Strategy 2026" in shown
+    assert "Integrity check failed" not in shown
+
+
+@pytest.mark.slow
+def test_dashboard_heading_appears_once(cast):
+    shown = officers.signed_in(cast.clerk).get(reverse("governance_admin:desk"))
+
+    assert shown.context["breadcrumbs_items"] == [{"label": "Governance", "url": ""}]
+    assert officers.text(shown).partition("<main")[2].count(">Dashboard<") == 1

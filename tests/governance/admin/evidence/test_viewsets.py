@@ -1,0 +1,107 @@
+"""The screens for findings, judgements, criteria and national documents."""
+
+import pytest
+from django.urls import reverse
+
+from governance.evidence import actions, selectors
+from governance.models import Indicator, Judgement
+from tests.factories import governance as making
+from tests.governance.evidence.test_evidence import BY, finding, module_data
+from tests.governance.support import officers
+
+__all__ = ["finding", "module_data"]  # imported fixtures
+
+
+@pytest.fixture
+def jsna(initial_data):
+    return initial_data["jsna"]
+
+
+@pytest.fixture
+def priority(initial_data):
+    return initial_data["priority"]
+
+
+@pytest.fixture
+def lead(send_board):
+    return officers.signed_in(send_board.lead, role="Lead officer")
+
+
+@pytest.mark.slow
+def test_a_finding_is_published_with_its_public_indicators(lead, client, jsna):
+    shown, hidden, dropped = (
+        making.save_without_ledger(Indicator(slug=slug, title=slug, is_public=slug != "private-series"))
+        for slug in ("public-series", "private-series", "dropped-series")
+    )
+    data = {"title": "Demand <is> rising", "indicators": [shown.pk, hidden.pk, dropped.pk]}
+    lead.post(reverse("findings_admin:add", args=[jsna.pk]), data)
+    edit_url = reverse("findings_admin:edit", args=[jsna.pk, jsna.findings.get().pk])
+    assert (
+        "Demand &lt;is&gt; rising"
+        in lead.post(edit_url, data | {"indicators": [shown.pk, hidden.pk]}, follow=True).text
+    )
+
+    page = client.get(jsna.get_absolute_url()).text
+    assert "Demand &lt;is&gt; rising" in page
+    assert shown.get_absolute_url() in page
+    assert "private-series" not in page
+    assert "dropped-series" not in page
+
+
+@pytest.mark.slow
+def test_a_second_judgement_replaces_the_first(lead, client, initial_data):
+    sef = initial_data["sef"]
+    url = reverse("judgements_admin:record", args=[sef.pk, initial_data["criterion"].pk])
+    lead.post(url, {"rating": Judgement.Rating.STRENGTH, "reasons": "Waits are short."})
+    assert lead.post(
+        url, {"rating": Judgement.Rating.IMPROVE, "reasons": "Waits are long."}, follow=True
+    ).redirect_chain
+
+    page = client.get(sef.get_absolute_url()).text
+    assert "Area for improvement" in page
+    assert "Waits are short." not in page
+    assert sef.judgements.get().history.count() == 2
+
+
+@pytest.mark.slow
+def test_an_officer_links_evidence_and_the_priority_page_says_what_is_superseded(
+    lead, client, initial_data, priority, finding
+):
+    old = actions.save_finding(edition=initial_data["old_jsna"], title="Demand is flat", by=BY)
+    actions.set_citations(priority=priority, evidence=[old], by=BY)
+    url = reverse("evidence_admin:citations", args=[priority.pk])
+
+    assert "Cites superseded evidence" in lead.post(url, {"finding": [old.pk, finding.pk]}, follow=True).text
+    assert "2,Cites superseded evidence" in lead.get(reverse("evidence_admin:index"), {"export": "csv"}).text
+    page = client.get(priority.get_absolute_url()).text
+    assert finding.get_absolute_url() in page
+    assert page.count("This evidence has been replaced by") == 1
+
+    lead.post(url, {})
+    assert selectors.get_priority_evidence(priority) == []
+
+
+@pytest.mark.slow
+def test_a_national_document_can_be_superseded_by_a_later_one(lead, priority):
+    details = {"publisher": "Department for Education", "by": BY}
+    review = actions.save_national_document(title="Review", published_year=2022, **details)
+    plan = actions.save_national_document(title="Plan", published_year=2023, **details)
+    actions.set_citations(priority=priority, evidence=[review], by=BY)
+    url = reverse("national_documents_admin:edit", args=[review.pk])
+    data = {"title": "Review", "publisher": "DfE", "published_year": 2022, "superseded_by": plan.pk}
+
+    assert lead.post(url, data | {"published_year": 2024}).status_code == 422
+    lead.post(url, data)
+    assert selectors.get_priority_evidence(priority)[0].replacement_title == "Plan"
+
+
+def test_removing_a_finding_removes_its_citations(lead, jsna, priority, finding):
+    lead.post(reverse("findings_admin:remove", args=[finding.pk]))
+    assert not selectors.list_findings(jsna)
+    assert selectors.get_priority_evidence(priority) == []
+
+
+@pytest.mark.slow
+def test_a_criterion_number_is_used_once(lead):
+    response = lead.post(reverse("criteria_admin:add"), {"number": 99, "title": "Another"})
+    assert response.context["form"].has_error("number", "duplicate")

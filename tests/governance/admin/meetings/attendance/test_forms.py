@@ -1,0 +1,39 @@
+"""The form for apologies."""
+
+import pytest
+from django.http import QueryDict
+from django.urls import reverse
+
+from governance.admin.meetings.attendance.forms import ApologiesForm, attendance_forms
+from governance.audit import integrity
+from governance.meetings.actions import apologies
+from tests.governance.meetings.test_preparation import module_data
+from tests.governance.support import officers
+
+__all__ = ["module_data"]  # imported fixtures
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def meeting(initial_data):
+    return initial_data["meeting"]
+
+
+def test_apologies_can_be_withdrawn_and_prefill_attendance(cast, clerk, meeting, members):
+    apologies.record_apologies(meeting=meeting, members=members[:2], by=cast.clerk)
+    url = reverse("governance_admin:act", args=["meeting", meeting.pk, "apologies"])
+
+    page = clerk.post(url, {"members": [members[1].pk]}, follow=True)
+
+    assert "Apologies: Bola Head" in officers.words(page)
+    assert [row["state"].value() for row in attendance_forms(meeting)] == ["", "apologies", ""]
+    assert not meeting.attendance.exists()
+    assert integrity.verify().is_whole
+
+
+def test_concurrent_apologies_keep_every_tick(meeting, members):
+    form = ApologiesForm(QueryDict(f"seen=stale&members={members[0].pk}&members={members[1].pk}"), about=meeting)
+
+    assert form.has_error("__all__", "concurrent_edit")
+    assert len(form["members"].value()) == 2

@@ -1,0 +1,138 @@
+"""Scheduling a meeting, and its admin page."""
+
+import re
+from datetime import timedelta
+
+import pytest
+from django.test import Client
+from django.urls import reverse
+from django.utils import timezone
+
+from governance.meetings.actions import minutes as minutes_actions
+from governance.meetings.actions import schedule
+from governance.models import Decision, Meeting
+from governance.states import MeetingState
+from tests.governance.admin.support.meeting_page import decision_data, item, meeting, page
+from tests.governance.support import officers
+
+__all__ = ["item", "meeting"]  # imported fixtures
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture(scope="module")
+def module_data(quorate_board_data):
+    return quorate_board_data
+
+
+@pytest.fixture
+def submission(initial_data):
+    return initial_data["submission"]
+
+
+def test_a_clerk_schedules_a_meeting_and_puts_an_item_on_its_agenda(cast, clerk):
+    sent = {"body": cast.board.pk, "day": "2030-01-15", "begins": "18:00", "place": "Room 2"}
+    response = clerk.post(reverse("governance_admin:meeting-new"), sent, follow=True)
+    meeting = Meeting.objects.get()
+
+    clerk.post(
+        reverse("governance_admin:meeting-items", args=[meeting.pk]), {"title": "Any other business", "access": "open"}
+    )
+
+    assert "Meeting scheduled" in officers.text(response)
+    assert timezone.localtime(meeting.starts_at).hour == 18
+    assert meeting.agenda.get().title == "Any other business"
+
+
+def test_non_clerk_sees_error_instead_of_form(cast):
+    response = officers.signed_in(cast.chair).get(reverse("governance_admin:meeting-new"))
+
+    assert "Only the clerk of a committee or board" in officers.text(response)
+    assert 'name="place"' not in officers.text(response)
+
+
+def test_bad_input_is_named_and_kept(cast, clerk):
+    sent = {"body": cast.board.pk, "day": "2030-02-31", "begins": "late", "place": "The old library"}
+    response = clerk.post(reverse("governance_admin:meeting-new"), sent)
+
+    assert "There is a problem" in officers.text(response)
+    assert "The old library" in officers.text(response)
+    assert not Meeting.objects.exists()
+
+
+@pytest.mark.slow
+def test_a_meeting_that_has_not_begun_cannot_be_held(cast, clerk):
+    meeting = schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(days=3), by=cast.clerk)
+
+    assert "The meeting has not started yet." in officers.text(clerk.get(page(meeting)))
+    response = clerk.post(reverse("governance_admin:meeting-hold", args=[meeting.pk]), follow=True)
+
+    assert "The meeting has not started yet." in officers.text(response)
+    assert Meeting.objects.get().state == MeetingState.SCHEDULED
+
+
+def test_a_meeting_is_cancelled_with_a_reason_only(clerk, meeting):
+    url = reverse("governance_admin:act", args=["meeting", meeting.pk, "inquorate"])
+
+    rejected = clerk.post(url, {"reason": ""})
+    assert rejected.status_code == 422
+    assert Meeting.objects.get().state == MeetingState.SCHEDULED
+
+    assert f"Recorded as inquorate: {meeting}." in officers.text(clerk.post(url, {"reason": "Snow"}, follow=True))
+    assert Meeting.objects.get().state == MeetingState.INQUORATE
+
+
+@pytest.mark.slow
+def test_past_meeting_shows_no_papers_deadline(clerk, meeting):
+    assert "The papers were due" not in officers.text(clerk.get(page(meeting)))
+
+
+@pytest.mark.slow
+def test_later_decision_prompts_minutes_update(cast, clerk, item):
+    minutes_actions.write_minutes(meeting=item.meeting, text="It was not agreed.", by=cast.clerk)
+    told = "Update the minutes, which were written before the decision on item 1 was recorded."
+    assert told not in officers.text(clerk.get(page(item.meeting)))
+
+    clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_data(item))
+
+    assert told in officers.text(clerk.get(page(item.meeting)))
+
+
+def test_auditor_sees_no_buttons(item):
+    auditor = officers.of_role("Auditor")
+
+    shown = officers.text(auditor.get(page(item.meeting)))
+
+    assert "3 of 3 members were present for this item." in shown
+    assert "<main" in shown
+    assert 'type="submit"' not in shown.partition("<main")[2]
+
+
+@pytest.mark.slow
+def test_what_is_sent_after_the_session_ended_can_be_sent_again(cast, item):
+    url = reverse("governance_admin:item", args=[item.pk])
+    sent = decision_data(item, wording="Resolved: that it be approved as amended.")
+
+    signed_out = Client().post(url, sent)
+    assert signed_out.status_code == 403
+    assert "Resolved: that it be approved as amended." in officers.text(signed_out)
+    assert not Decision.objects.exists()
+
+    again = dict(re.findall(r'<input type="hidden" name="([^"]+)" value="([^"]*)">', signed_out.content.decode()))
+    officers.signed_in(cast.clerk).post(url, again)
+    assert Decision.objects.get().wording == "Resolved: that it be approved as amended."
+
+
+@pytest.mark.parametrize(("origin", "is_kept"), [("http://testserver", True), ("https://elsewhere.example", False)])
+def test_stale_csrf_token_preserves_input_for_same_origin(cast, item, origin, is_kept):
+    """Signing in rotates the CSRF token. Input from another origin must not be echoed."""
+    clerk = officers.signed_in(cast.clerk, enforce_csrf_checks=True)
+
+    response = clerk.post(
+        reverse("governance_admin:item", args=[item.pk]),
+        decision_data(item, wording="As I heard it."),
+        HTTP_ORIGIN=origin,
+    )
+
+    assert response.status_code == 403
+    assert ("As I heard it." in officers.text(response)) == is_kept

@@ -1,0 +1,106 @@
+"""Listing, filtering and exporting the registers."""
+
+import csv
+from datetime import date
+from io import BytesIO, StringIO
+
+import pytest
+from bs4 import BeautifulSoup
+from django.urls import reverse
+from openpyxl import load_workbook
+
+from governance.admin.registers.views import REGISTERS
+from governance.documents.actions import editions
+from governance.imports.actions import historic
+from governance.ledger import chain
+from governance.meetings.actions import action_items, work_programme
+from governance.models import Document
+from governance.states import EditionState
+from tests.governance.admin.support.registers import module_data, register_url
+from tests.governance.support import approval_rounds, officers
+
+__all__ = ["module_data"]  # imported fixtures
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("register", REGISTERS, ids=lambda each: each.word)
+def test_every_register_lists_filters_and_exports(cast, decision, register):
+    auditor = officers.of_role("Auditor")
+
+    listed = auditor.get(register_url(register.word))
+    filtered = auditor.get(register_url(register.word), dict.fromkeys(register.filters, "x"))
+    table = b"".join(auditor.get(register_url(register.word), {"export": "csv"}).streaming_content).decode()
+    sheet = load_workbook(
+        BytesIO(b"".join(auditor.get(register_url(register.word), {"export": "xlsx"}).streaming_content))
+    )
+
+    assert listed.status_code == filtered.status_code == 200
+    assert next(csv.reader(StringIO(table))) == list(register.columns.values())
+    assert [cell.value for cell in next(sheet.active.iter_rows())] == list(register.columns.values())
+    assert register_url(register.word) in officers.text(auditor.get(reverse("governance_admin:registers")))
+
+
+def test_excel_export_strips_control_characters(cast):
+    work_programme.plan_item(body=cast.board, title="School\x0bmeals", by=cast.clerk)
+
+    answer = officers.of_role("Auditor").get(register_url("work-programme"), {"export": "xlsx"})
+
+    sheet = load_workbook(BytesIO(b"".join(answer.streaming_content)))
+    assert "School meals" in [cell.value for cell in sheet.active["A"]]
+
+
+def test_review_register_shows_status_in_due_order(cast):
+    for name, review_by in (("evaluation", date(2030, 1, 1)), ("plan", None), ("strategy", date(2020, 1, 1))):
+        document = editions.create_document(
+            title=name, slug=name, kind=Document.Kind.STRATEGY, overseen_by=cast.board, by=approval_rounds.BY
+        )
+        edition = historic.import_edition(
+            document=document,
+            slug="2019",
+            title=f"The {name} of 2019",
+            state=EditionState.IN_FORCE,
+            period_ends=date(2022, 12, 31),
+            source="A paper",
+            by=approval_rounds.BY,
+        )
+        edition.review_by = review_by
+        chain.save_with_entry(edition, action="edition.review_set", by=approval_rounds.BY)
+
+    read = officers.text(officers.of_role("Auditor").get(register_url("reviews")))
+
+    assert "In force, its end date passed in 2022, its review was due on 1 January 2020." in read
+    titles = [f"The {name} of 2019" for name in ("strategy", "plan", "evaluation")]
+    assert sorted(titles, key=read.index) == titles
+
+
+def test_a_register_is_filtered_without_any_script(cast):
+    page = BeautifulSoup(officers.of_role("Auditor").get(register_url("actions")).content, "html.parser")
+
+    form = page.select_one('form[aria-label="Filter the register"]')
+    assert form["method"] == "get"
+    assert {field["name"] for field in form.select("select, input")} == {"body", "state", "owner"}
+    assert form.select_one('button[type="submit"]').text == "Filter"
+    assert not page.select('[data-controller="w-drilldown"]')
+
+
+def test_a_register_is_filtered_by_its_body(cast):
+    for body in (cast.board, cast.wellbeing):
+        action_items.assign_action(body=body, text=f"Write to {body}", owner=cast.lead, by=cast.clerk)
+    auditor = officers.of_role("Auditor")
+
+    found = officers.text(auditor.get(register_url("actions"), {"body": cast.board.pk}))
+
+    assert "Write to SEND Board" in found
+    assert "Write to Health and Wellbeing Board" not in found
+
+
+def test_csv_export_escapes_formulas(cast):
+    action_items.assign_action(body=cast.board, text="=HYPERLINK(0)", owner=cast.lead, by=cast.clerk)
+
+    table = b"".join(
+        officers.of_role("Auditor").get(register_url("actions"), {"export": "csv"}).streaming_content
+    ).decode()
+
+    assert list(csv.reader(StringIO(table)))[1][0] == "'=HYPERLINK(0)"

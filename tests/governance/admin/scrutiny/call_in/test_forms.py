@@ -1,0 +1,59 @@
+"""The clerk's screens for call-in."""
+
+import pytest
+from django.utils import timezone
+
+from governance.admin.record_urls import get_detail_url, get_record_url
+from governance.admin.scrutiny.call_in.forms import CallInForm, CallInOutcomeForm
+from governance.decisions.actions import publish
+from governance.scrutiny.actions.call_in import receive_call_in
+from governance.states import CallInState
+from tests.factories import governance as making
+from tests.governance.admin.support.action_forms import WHY, action_url, signed_in
+from tests.governance.support.officers import text
+
+
+@pytest.fixture
+def executive(db):
+    return making.cabinet()
+
+
+@pytest.fixture
+def clerk(executive):
+    return signed_in(executive.clerk, "Governance officer")
+
+
+@pytest.fixture
+def call_in(executive):
+    """A request with one of the two signatures that it needs."""
+    decision = making.settle(executive, making.record(executive, making.item(executive), **WHY))
+    publish.publish_notice(decision=decision, by=executive.clerk)
+    signed = making.councillors("Ada Moss")
+    return receive_call_in(
+        decision=decision, received_at=timezone.now(), grounds="No costs.", signatories=signed, by=executive.clerk
+    )
+
+
+def test_clerk_learns_why_a_call_in_cannot_be_accepted(clerk, call_in):
+    url = action_url("call-in", call_in, "accept")
+
+    assert url in text(clerk.get(get_detail_url(call_in)))
+    assert "This one has 1." in text(clerk.get(url))
+    assert clerk.post(url).status_code == 422
+    call_in.refresh_from_db()
+    assert call_in.state == CallInState.RECEIVED
+
+
+def test_call_in_names_its_signatories(clerk, call_in):
+    assert "Ada Moss" in text(clerk.get(get_record_url(call_in)))
+
+
+def test_decision_makers_are_not_offered_as_signatories(executive, call_in):
+    offered = CallInForm(about=call_in.decision).fields["signatories"].queryset
+
+    assert offered.filter(pk__in=call_in.signatories).exists()
+    assert not offered.filter(memberships__body=executive.body).exists()
+
+
+def test_hearing_has_no_default_outcome(call_in):
+    assert CallInOutcomeForm(about=call_in).fields["state"].choices[0][0] == ""
