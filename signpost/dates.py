@@ -1,9 +1,10 @@
 """Academic years, and dates and times in GOV.UK style. Convert a datetime to local time before passing it in."""
 
 import re
-from calendar import monthrange
 from dataclasses import dataclass
 from datetime import date, time
+
+from dateutil.relativedelta import relativedelta
 
 _FIRST_MONTH = 9
 _YEAR_SLUG = re.compile(r"(20\d\d)-(\d\d)")
@@ -77,6 +78,9 @@ def format_time(value: time) -> str:
 
 def months_after(day: date, months: int) -> date:
     """Add months to a date, using the last day of the month if it is shorter."""
-    ahead = day.month - 1 + months
-    year, month = day.year + ahead // 12, ahead % 12 + 1
-    return date(year, month, min(day.day, monthrange(year, month)[1]))
+    return day + relativedelta(months=months)
+
+
+def first_of_month(today: date, months: int) -> date:
+    """Return the first day of the month that is `months` ahead."""
+    return months_after(today.replace(day=1), months)

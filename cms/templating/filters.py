@@ -5,6 +5,7 @@ from collections.abc import Callable
 from datetime import date, datetime, time
 from typing import Any, TypeVar
 
+from django.template.defaultfilters import pluralize
 from django.utils import timezone
 
 from localoffer.lib.formatting import format_price
@@ -66,7 +67,7 @@ def ago(value: date | datetime | None, today: date) -> str:
         # Below two of a unit, the next smaller unit is more informative: 10 days, 6 weeks.
         if days >= length * (2 if length > 1 else 1):
             count = days // length
-            return f"{count} {name}{'s' if count > 1 else ''} ago"
+            return f"{count} {name}{pluralize(count)} ago"
     return ""
 
 

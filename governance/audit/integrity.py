@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from django.db.models import Max, Model
+from django.template.defaultfilters import pluralize
 from wagtail.models import Page
 
 from governance.documents import approval_status, snapshot_format
@@ -87,7 +88,7 @@ def _check_triggers() -> Iterator[str]:
     for table in triggers.failing_statuses():
         yield (
             f"{table.table} is not protected against changes that bypass the audit trail: {', '.join(table.missing)} "
-            f"{'is' if len(table.missing) == 1 else 'are'} missing or changed. Run `signpost migrate` to restore "
+            f"{pluralize(table.missing, 'is,are')} missing or changed. Run `signpost migrate` to restore "
             "the database triggers, and find out who removed them."
         )
 

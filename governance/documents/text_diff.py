@@ -11,6 +11,7 @@ from enum import Enum
 
 from bs4 import BeautifulSoup
 from django.db.models import Q
+from django.template.defaultfilters import pluralize
 
 from governance.documents import approval_status, snapshot_format
 from governance.models import Body, Decision, Pin, PlanYear
@@ -90,8 +91,7 @@ class Difference:
             return "Nothing changed."
         if not self.changed:
             return "The wording is the same, but a file or the layout changed."
-        paragraphs = "1 paragraph" if len(self.changed) == 1 else f"{len(self.changed)} paragraphs"
-        return f"{paragraphs} changed."
+        return f"{len(self.changed)} paragraph{pluralize(self.changed)} changed."
 
 
 def between(before: Pin, after: Pin, *, since: Decision | None = None) -> Difference:

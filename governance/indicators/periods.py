@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from functools import lru_cache
 
-from signpost.dates import AcademicYear, months_after
+from signpost.dates import AcademicYear, first_of_month, months_after
 
 MONTHS = "january february march april may june july august september october november december".split()  # noqa: SIM905
 CALENDAR_YEARS = ("calendar year", "reporting year")
@@ -62,7 +62,7 @@ class Period:
         if " week " in label:
             return self.start + timedelta(days=6)
         months = next((length for pattern, length in LENGTHS.items() if re.search(pattern, label)), 12)
-        return months_after(self.start.replace(day=1), months) - timedelta(days=1)
+        return first_of_month(self.start, months) - timedelta(days=1)
 
     @property
     def length(self) -> timedelta:
@@ -106,7 +106,7 @@ def parse_period(time_period: str, time_identifier: str) -> Period:
         if not is_split:
             example = _label_year(year, is_split=True)
             raise ValueError(f"“{time_period}” is one year, but “{time_identifier}” needs two, such as {example}.")
-        start = date(year + months // 12, months % 12 + 1, 1)
+        start = months_after(date(year, 1, 1), months)
         return Period(start, label if identifier in SPLIT_YEARS else f"{label} {time_identifier}")
     week = re.fullmatch(r"week ([0-9]{1,2})", identifier)
     return Period(date(year, 1, 1) + timedelta(weeks=int(week[1]) - 1 if week else 0), f"{label} {time_identifier}")
@@ -124,7 +124,7 @@ def _label_period(cycle: str, start: date) -> str:
         case "monthly":
             return f"{start:%B %Y}"
         case "quarterly":
-            return f"{start:%B} to {start.replace(month=start.month + 2):%B %Y}"
+            return f"{start:%B} to {months_after(start, 2):%B %Y}"
         case "termly":
             return f"{AcademicYear.containing(start)} {TERMS[start.month]}"
     return _label_year(start.year, is_split=start.month > 1)

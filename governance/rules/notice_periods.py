@@ -2,13 +2,12 @@
 
 Notice is counted in clear days: neither the day of publication nor the day of the meeting counts."""
 
-from calendar import monthrange
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
 from governance.lib.dates import ENGLAND, EVERY_DAY, Days
-from signpost.dates import format_date
+from signpost.dates import format_date, months_after
 from signpost.errors import ErrorDetail
 
 LONDON = ZoneInfo("Europe/London")
@@ -158,9 +157,7 @@ def response_due(received_on: date, *, months: int = MONTHS_TO_RESPOND) -> date:
     Section 9FE of the Local Government Act 2000 allows two months *beginning with* the day of receipt. The period
     ends the day before the corresponding date, or on the last day of a month that has no such date.
     """
-    ahead = received_on.month - 1 + months
-    year, month = received_on.year + ahead // 12, ahead % 12 + 1
-    days_in_month = monthrange(year, month)[1]
-    if received_on.day > days_in_month:
-        return date(year, month, days_in_month)
-    return date(year, month, received_on.day) - timedelta(days=1)
+    corresponding = months_after(received_on, months)
+    if corresponding.day < received_on.day:
+        return corresponding
+    return corresponding - timedelta(days=1)

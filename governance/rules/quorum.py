@@ -9,6 +9,7 @@ from dataclasses import asdict, dataclass, replace
 from datetime import date, time
 from typing import Any
 
+from django.template.defaultfilters import pluralize
 from django.utils import timezone
 
 from governance.models import AgendaItem, Body, Decision, Meeting, Membership, Seat, Terms
@@ -205,7 +206,7 @@ def _explain_exclusions(assessed: Sequence[tuple[Presence, Eligibility]], counte
     if barred := people(Eligibility.BARRED):
         sentences.append(
             f"{_members(barred).capitalize()} stayed with a disclosable pecuniary interest and no dispensation, "
-            f"and {'does' if barred == 1 else 'do'} not count."
+            f"and {pluralize(barred, 'does,do')} not count."
         )
     if surplus := people(Eligibility.MEMBER_IS_THERE):
         does = "One substitute does" if surplus == 1 else f"{surplus} substitutes do"
@@ -247,7 +248,7 @@ def _members(count: int) -> str:
 
 
 def _was(count: int) -> str:
-    return "was" if count == 1 else "were"
+    return pluralize(count, "was,were")
 
 
 WHO_DECIDED = "Who decided"

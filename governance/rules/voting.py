@@ -2,6 +2,8 @@
 
 from datetime import date
 
+from django.template.defaultfilters import pluralize
+
 from governance.models import AgendaItem, Body, Decision, Terms
 from governance.rules import attendance, terms_of_reference
 from governance.rules.types import Votes
@@ -17,7 +19,7 @@ def validate_votes(*, item: AgendaItem, votes: Votes, outcome: Outcome | None = 
         return errors  # attendance is in the signed minutes
     entitled = attendance.entitled_members(item)
     if _total_votes(votes) > len(entitled):
-        members_were = "1 member was" if len(entitled) == 1 else f"{len(entitled)} members were"
+        members_were = f"{len(entitled)} {pluralize(entitled, 'member was,members were')}"
         errors.append(
             ErrorDetail(
                 f"{_total_votes(votes)} votes are recorded, but only {members_were} present and entitled to vote on "

@@ -9,6 +9,7 @@ from django import forms
 from django.contrib.auth.base_user import AbstractBaseUser
 from django.contrib.auth.models import AnonymousUser
 from django.http import Http404
+from django.template.defaultfilters import pluralize
 from django.urls import reverse
 from wagtail.admin.views.bulk_action import BulkAction
 from wagtail.admin.widgets.button import ListingButton
@@ -93,7 +94,7 @@ class ListingBulkAction(BulkAction):
         raise NotImplementedError
 
     def get_success_message(self, num_parent_objects: int, num_child_objects: int) -> str:
-        count = "1 listing" if num_parent_objects == 1 else f"{num_parent_objects} listings"
+        count = f"{num_parent_objects} listing{pluralize(num_parent_objects)}"
         return f"{self.display_name}: {count}."
 
 

@@ -11,6 +11,7 @@ from typing import Any
 
 from django.db.models import Count, Q, RowRange, TextField, Window
 from django.db.models.functions import Cast, RowNumber
+from django.template.defaultfilters import pluralize
 from django.urls import reverse
 
 from localoffer.listings.link_lists import Link, build_links
@@ -74,7 +75,7 @@ class RowCoverage:
             (self.row.listings_needed - self.listing_count, "listing"),
             (self.row.guides_needed - len(self.guides), "guide"),
         )
-        return " and ".join(f"{count} more {noun}{'' if count == 1 else 's'}" for count, noun in short if count > 0)
+        return " and ".join(f"{count} more {noun}{pluralize(count)}" for count, noun in short if count > 0)
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,6 +10,7 @@ from django.core.paginator import Paginator
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
+from django.template.defaultfilters import pluralize
 from django.urls import URLPattern, path, reverse
 from django.utils.functional import cached_property
 from django.utils.http import urlencode
@@ -260,7 +261,7 @@ class ApplyView(PlanActionView):
             (of_kind[RowKind.GONE, Choice.TAKE], gone),
             (of_kind[RowKind.GONE, Choice.HIDE], "will be hidden from families"),
         ]
-        lines = [f"{count} {'listing' if count == 1 else 'listings'} {text}." for count, text in effects if count]
+        lines = [f"{count} listing{pluralize(count)} {text}." for count, text in effects if count]
         return lines or ["No listings will change."]
 
     def perform_action(self) -> HttpResponse:

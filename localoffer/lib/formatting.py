@@ -3,6 +3,8 @@
 from datetime import date
 from decimal import Decimal
 
+from django.template.defaultfilters import pluralize
+
 from signpost.dates import format_date
 
 
@@ -43,7 +45,7 @@ def _format_age(age: float) -> str:
 
 
 def _count(number: int, unit: str) -> str:
-    return f"{number} {unit}{'' if number == 1 else 's'}"
+    return f"{number} {unit}{pluralize(number)}"
 
 
 def format_waiting(is_open: bool | None, weeks: int | None, as_of: date | None) -> str:

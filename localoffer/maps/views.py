@@ -107,7 +107,7 @@ def map_response(
     if not markers:
         summary = [f"There are no {noun}s to show on a map."]
     elif missing := considered - shown:
-        summary.append(f"{missing} {'result has' if missing == 1 else 'results have'} no address that we can show.")
+        summary.append(f"{missing} {pluralize(missing, 'result has,results have')} no address that we can show.")
     if is_limited:
         summary.append(f"Only the first {MAX_LISTINGS} results are included. Use the filters to see others.")
     return JsonResponse(

@@ -6,6 +6,8 @@ Clients that ignore the extension could otherwise send a family to a locked door
 from collections.abc import Iterable
 from datetime import date
 
+from django.template.defaultfilters import pluralize
+
 from localoffer.models import Answer, Season
 from localoffer.schedules.descriptions import join_with_and
 from signpost.dates import format_date
@@ -31,7 +33,7 @@ def describe_release_1_waiting(is_open: bool | None, weeks: int | None, as_of: d
     known = f" (as of {format_date(as_of)})" if as_of else ""
     if weeks:
         start = {None: "Waiting", True: "List open: waiting", False: "Full: waiting"}[is_open]
-        return f"{start} about {weeks} week{'' if weeks == 1 else 's'}{known}"
+        return f"{start} about {weeks} week{pluralize(weeks)}{known}"
     return "" if is_open is None else f"{'Places now' if is_open else 'Full now'}{known}"
 
 

@@ -2,6 +2,8 @@
 
 from dataclasses import dataclass, replace
 
+from django.template.defaultfilters import pluralize
+
 from localoffer.models import AnnualReport, Comment
 from localoffer.privacy.masking import masked_comment
 from localoffer.reports.annual_report import YOU_SAID
@@ -37,10 +39,10 @@ class PublicReport:
         if self.report.is_withheld:
             sentences.append("This version is no longer available.")
         if self.left_out:
-            several = self.left_out > 1
+            count = self.left_out
             sentences.append(
-                f"{self.left_out} comment{'s' if several else ''} in this report {'are' if several else 'is'} no longer public, "
-                f"or {'have' if several else 'has'} since been changed."
+                f"{count} comment{pluralize(count)} in this report {pluralize(count, 'is,are')} no longer public, "
+                f"or {pluralize(count, 'has,have')} since been changed."
             )
         if self.standing:
             sentences.append(self.standing.words)

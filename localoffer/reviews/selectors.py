@@ -7,6 +7,7 @@ from datetime import date, timedelta
 
 from localoffer.listings.freshness import Freshness, Rules
 from localoffer.models import Confirmation, Kind, Service, ServiceTerm, Way
+from signpost.dates import first_of_month
 
 LOOKBACK_DAYS = 90
 MONTHS_AHEAD = 3
@@ -41,12 +42,6 @@ def overdue_by(overdue_on: Iterable[date], *, a_day: float, today: date, by: dat
     """Count the listings overdue by a date, less those expected to be confirmed by then."""
     coming = sum(day <= by for day in overdue_on)
     return max(0, coming - int(a_day * (by - today).days))
-
-
-def first_of_month(today: date, months: int) -> date:
-    """Return the first day of the month that is `months` ahead."""
-    year, month = divmod(today.year * 12 + today.month - 1 + months, 12)
-    return date(year, month + 1, 1)
 
 
 NO_TOPIC = "No topic"

@@ -6,6 +6,8 @@ A child's age, needs and access needs are not choices, so typed ones are never o
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
+from django.template.defaultfilters import pluralize
+
 from localoffer.search.query_string import QueryString, SearchLink
 from search.backends import engine
 from search.pipeline.pages import iter_hits
@@ -95,4 +97,4 @@ def find_wider_radius(asked: SearchParameters, answer: SearchResponse) -> WiderR
 
 
 def within(miles: float) -> str:
-    return f"within {miles:g} mile{'' if miles == 1 else 's'}"
+    return f"within {miles:g} mile{pluralize(miles)}"

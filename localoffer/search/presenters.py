@@ -334,7 +334,7 @@ def _active_filters(query_string: QueryString, asked: SearchParameters, terms: T
     if request.age is not None:
         links.append(SearchLink(age_label(request.age), query_string.without("age").href))
     if request.near and request.miles is not None:
-        text = f"Within {request.miles:g} mile{'' if request.miles == 1 else 's'} of {request.near.label}"
+        text = f"Within {request.miles:g} mile{pluralize(request.miles)} of {request.near.label}"
         links.append(SearchLink(text, query_string.without("miles").href))
     for hard_filter in asked.demanded:
         links.append(SearchLink(hard_filter.name, query_string.without(hard_filter.filter, hard_filter.value).href))

@@ -5,6 +5,8 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 from itertools import islice
 
+from django.template.defaultfilters import pluralize
+
 from localoffer.listings.sessions import (
     Day,
     ListingSession,
@@ -97,7 +99,7 @@ def build_whats_on_page(
         miles=asked.miles,
         age=asked.age,
         distances=tuple(
-            Option(str(miles), f"within {miles} mile{'s' if miles > 1 else ''}", str(miles) == asked.miles)
+            Option(str(miles), f"within {miles} mile{pluralize(miles)}", str(miles) == asked.miles)
             for miles in DISTANCES
         ),
         choices={facet: tuple(_options(terms[facet], parsed.narrowed.filters.get(facet, ()))) for facet in FILTERS},
@@ -125,7 +127,7 @@ def _active_filters(parsed: ParsedSelection, terms: Terms) -> Iterator[tuple[str
     """Yield each active filter's label, with the selection and session filters that result from removing it."""
     narrowed, selection = parsed.narrowed, parsed.selection
     if narrowed.near and narrowed.miles is not None:
-        text = f"Within {narrowed.miles:g} mile{'' if narrowed.miles == 1 else 's'} of {narrowed.near.label}"
+        text = f"Within {narrowed.miles:g} mile{pluralize(narrowed.miles)} of {narrowed.near.label}"
         yield text, _selection(selection.without("miles")), replace(narrowed, miles=None)
     if narrowed.age is not None:
         yield f"Age {narrowed.age:g}", _selection(selection.without("age")), replace(narrowed, age=None)

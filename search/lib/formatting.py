@@ -4,6 +4,8 @@ import re
 from collections.abc import Sequence
 from datetime import date, timedelta
 
+from django.template.defaultfilters import pluralize
+
 from search.documents import DAYS
 from signpost.dates import format_day_month
 
@@ -38,7 +40,7 @@ def age_label(age: float) -> str:
     if age >= 2 or not age % 1:
         return f"Age {age:g}"
     number, unit = (round(52 * age), "week") if age < 0.25 else (round(12 * age), "month")
-    return f"{number} {unit}{'' if number == 1 else 's'}"
+    return f"{number} {unit}{pluralize(number)}"
 
 
 def miles(value: float | None) -> str:
@@ -48,7 +50,7 @@ def miles(value: float | None) -> str:
     if value < 0.1:
         return "less than 0.1 miles"
     number = f"{value:.0f}" if value >= 9.95 else f"{value:.1f}".removesuffix(".0")
-    return f"{number} mile{'' if number == '1' else 's'}"
+    return f"{number} mile{pluralize(number)}"
 
 
 def label_with_dates(name: str, code: str, dates: Sequence[tuple[date, date]]) -> str:

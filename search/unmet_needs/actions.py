@@ -8,6 +8,7 @@ from django.db.models import F
 from search.lib import dates
 from search.models import CountedForm, UnmetNeed
 from search.unmet_needs.summary import SECONDS_VALID, SearchSummary
+from signpost.dates import first_of_month
 from signpost.errors import ErrorDetail
 
 # A rate limit that real use does not reach, but a bot does.
@@ -47,5 +48,4 @@ def count_unmet_need(*, asking: SearchSummary, month: date, times: int = 1) -> N
 
 def months_before(day: date, months: int) -> date:
     """Return the first day of the month that is `months` before `day`."""
-    whole = day.year * 12 + day.month - 1 - months
-    return date(whole // 12, whole % 12 + 1, 1)
+    return first_of_month(day, -months)

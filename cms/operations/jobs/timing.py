@@ -5,6 +5,8 @@ from datetime import datetime, time, timedelta
 
 from django.utils import timezone
 
+from signpost.dates import months_after
+
 
 @dataclass(frozen=True, slots=True)
 class Every:
@@ -41,7 +43,7 @@ class Monthly:
         this_month = timezone.make_aware(datetime.combine(first, self.at))
         if this_month > moment:
             return this_month
-        return timezone.make_aware(datetime.combine((first + timedelta(days=31)).replace(day=1), self.at))
+        return timezone.make_aware(datetime.combine(months_after(first, 1), self.at))
 
     def __str__(self) -> str:
         return f"Monthly on the 1st at {self.at:%H:%M}"

@@ -8,6 +8,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from django.db import transaction
+from django.template.defaultfilters import pluralize
 from django.utils import timezone
 
 from governance import permissions
@@ -56,7 +57,7 @@ class ImportedMeeting:
 
     def __str__(self) -> str:
         counts = {"item": self.items, "decision": self.decisions, "attendance": self.attendance}
-        return ", ".join(f"{count} {word}{'' if count == 1 else 's'}" for word, count in counts.items())
+        return ", ".join(f"{count} {word}{pluralize(count)}" for word, count in counts.items())
 
 
 def import_meeting(

@@ -9,6 +9,7 @@ from django.core.exceptions import ImproperlyConfigured
 from django.core.mail import EmailMessage
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 from django.db import DatabaseError
+from django.template.defaultfilters import pluralize
 from tqdm import tqdm
 
 from governance import verify
@@ -66,7 +67,7 @@ class Command(BaseCommand):
         for sentence in (*report.erased, *report.problems, *report.differences):
             self.stdout.write(sentence)
         findings = len(report.problems)
-        status = f"broken, {findings} finding{'' if findings == 1 else 's'}" if findings else "whole"
+        status = f"broken, {findings} finding{pluralize(findings)}" if findings else "whole"
         differing = f", pages that differ: {len(report.differences)}" if report.differences else ""
         self.stdout.write(f"{report.entries} entries, {status}{differing}. Head {report.head}")
         return 0 if report.is_whole else 1
@@ -95,7 +96,7 @@ class Command(BaseCommand):
             self._mail(checkpoint, address)
         self.stdout.write(checkpoint.text)
         done = "written to" if is_new else "already exists in"
-        mailed = f", mailed to {len(mail_to)} partner{'' if len(mail_to) == 1 else 's'}" if mail_to else ""
+        mailed = f", mailed to {len(mail_to)} partner{pluralize(len(mail_to))}" if mail_to else ""
         self.stdout.write(f"The checkpoint over {checkpoint.size} entries {done} {checkpoint.file}{mailed}")
         return 0
 

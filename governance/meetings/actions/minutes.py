@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterable, Iterator
 
 from django.db.models import Exists, OuterRef, Q
+from django.template.defaultfilters import pluralize
 from django.utils import timezone
 
 from governance import permissions
@@ -268,7 +269,7 @@ def describe_newly_private(minutes: Minutes) -> str:
     """Name the items made private after the minutes were written ("item 4 was taken in private"), or return ""."""
     affected = visibility.minutes_revealing_private_items().filter(id=minutes.pk, written_at=minutes.written_at)
     numbers = sorted(set(affected.values_list("meeting__items__number", flat=True)))
-    return f"{_format_numbers(numbers)} {'were' if len(numbers) > 1 else 'was'} taken in private" if numbers else ""
+    return f"{_format_numbers(numbers)} {pluralize(numbers, 'was,were')} taken in private" if numbers else ""
 
 
 def _validate_no_newly_private(minutes: Minutes) -> list[str]:
@@ -345,7 +346,7 @@ def _format_items(decisions: Iterable[Decision]) -> str:
 
 
 def _format_numbers(numbers: list[int]) -> str:
-    return f"item{'s' if len(numbers) > 1 else ''} {', '.join(map(str, numbers))}"
+    return f"item{pluralize(len(numbers))} {', '.join(map(str, numbers))}"
 
 
 def _contains_resolution(text: str, decision: Decision) -> bool:

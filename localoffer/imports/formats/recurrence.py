@@ -9,6 +9,8 @@ from itertools import islice
 from types import SimpleNamespace
 from typing import cast
 
+from django.template.defaultfilters import pluralize
+
 from localoffer.imports.formats.row import Row
 from localoffer.imports.types import Values
 from localoffer.lib.parsers import parse_days
@@ -72,7 +74,7 @@ def as_text(schedule: Values, *, others: dict[str, str] | None = None, count: in
         *(OTHER_PARTS[name].format(text) for name, text in (others or {}).items()),
         describe_hours(schedule["opens_at"], schedule["closes_at"]),
         describe_period(first, last),
-        f"{count} {'session' if count == 1 else 'sessions'} in all" if count else "",
+        f"{count} session{pluralize(count)} in all" if count else "",
     )
     text = ", ".join(filter(None, parts))
     return schedule | {

@@ -7,6 +7,7 @@ from django.core.exceptions import PermissionDenied
 from django.db.models import QuerySet
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
+from django.template.defaultfilters import pluralize
 from django.template.loader import render_to_string
 from django.urls import URLPattern, path, reverse
 from django.utils.functional import cached_property
@@ -54,7 +55,7 @@ class AddressForm(forms.Form):
 
 def _confirm_by_phone(request: ReviewRequest, by: Any, role: str, listings: QuerySet[Service]) -> str:
     count = call.record_phone_confirmation(request=request, role=role, by=by, listings=listings)
-    return f"{count} listing{'' if count == 1 else 's'} confirmed by phone."
+    return f"{count} listing{pluralize(count)} confirmed by phone."
 
 
 def _record_no_answer(request: ReviewRequest, by: Any) -> str:

@@ -4,6 +4,7 @@ import sys
 from argparse import ArgumentParser
 from pathlib import Path
 
+from django.template.defaultfilters import pluralize
 from tqdm import tqdm
 
 from search import evaluation
@@ -99,4 +100,4 @@ class Command(QuickStartCommand):
 
 
 def _documents(number: int) -> str:
-    return "1 document" if number == 1 else f"{number} documents"
+    return f"{number} document{pluralize(number)}"

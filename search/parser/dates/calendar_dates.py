@@ -11,6 +11,7 @@ from search.parser.dates.school_holidays import NAMED_DAYS, bank_holidays, named
 from search.parser.tokens import MONTHS, Span, TokenStream
 from search.parser.weekdays import ONE, UNTIL
 from search.query import Dates, days_of
+from signpost.dates import first_of_month
 
 DateMatches = Iterator[tuple[Span, Dates]]
 
@@ -138,7 +139,7 @@ def _by_name(stream: TokenStream, today: date) -> DateMatches:
 def _by_counting(stream: TokenStream, today: date) -> DateMatches:
     """Match dates such as "the last Friday of the month" and "a week on Saturday"."""
     for match, span in stream.find(_MONTHLY):
-        months = (_month_after(today, step) for step in range(MONTHS_AHEAD + 1))
+        months = (first_of_month(today, step) for step in range(MONTHS_AHEAD + 1))
         days = (nth_weekday(on.year, on.month, weekdays.number(match["day"]), _NTHS[match["nth"]]) for on in months)
         yield span, _single_days(*[day for day in days if day >= today][:MONTHS_AHEAD])
     for match, span in stream.find(_WEEK_ON):
@@ -181,7 +182,7 @@ def _day_of_month(stream: TokenStream, today: date) -> DateMatches:
     """Match "Saturday the 9th" as the next ninth that is a Saturday."""
     for match, span in stream.find(_DAY_OF_MONTH):
         named = weekdays.named(match["weekday"] or "") or DAYS
-        coming = days_of(((today, _month_after(today, MONTHS_AHEAD + 1) - DAY),))
+        coming = days_of(((today, first_of_month(today, MONTHS_AHEAD + 1) - DAY),))
         if matching := [day for day in coming if day.day == int(match["day"]) and DAYS[day.weekday()] in named]:
             yield span, _single_days(matching[0])
 
@@ -208,7 +209,7 @@ def _relative(stream: TokenStream, today: date) -> DateMatches:
     for match, span in stream.find(_RELATIVE):
         if match["unit"] == "month":
             step = int(match["which"] == "next")
-            first, last = _month_after(today, step), _month_after(today, step + 1) - DAY
+            first, last = first_of_month(today, step), first_of_month(today, step + 1) - DAY
         elif "week" in match[0] or "fortnight" in match[0]:
             weeks = int(match["which"] == "next") if match["which"] else _COUNTS.get(match["weeks"], 2)
             first = _monday(today) + weeks * WEEK
@@ -221,8 +222,8 @@ def _relative(stream: TokenStream, today: date) -> DateMatches:
 
 def _in_a_month(stream: TokenStream, today: date) -> DateMatches:
     for match, span in stream.find(_IN_A_MONTH):
-        firsts = [_month_after(today, (_month_number(name) - today.month) % 12) for name in match.groups() if name]
-        (first, last), *other = [(first, _month_after(first, 1) - DAY) for first in firsts]
+        firsts = [first_of_month(today, (_month_number(name) - today.month) % 12) for name in match.groups() if name]
+        (first, last), *other = [(first, first_of_month(first, 1) - DAY) for first in firsts]
         span, picked = part_of(stream, span, first, last, today)
         yield span, tuple((max(first, today), last) for first, last in (*picked, *other))
 
@@ -238,12 +239,6 @@ def _monday(day: date) -> date:
 def _next_weekday(weekday: int, since: date) -> date:
     """Return the first such weekday on or after `since`."""
     return since + (weekday - since.weekday()) % 7 * DAY
-
-
-def _month_after(day: date, months: int) -> date:
-    """Return the first day of the month that is `months` after `day`."""
-    years, month = divmod(day.month - 1 + months, 12)
-    return date(day.year + years, month + 1, 1)
 
 
 def _month_number(text: str) -> int:

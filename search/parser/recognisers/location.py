@@ -4,6 +4,8 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 
+from django.template.defaultfilters import pluralize
+
 from search.lib.analysis import common_stems, stem
 from search.parser.negation import with_not
 from search.parser.state import ParserState
@@ -138,7 +140,7 @@ def _read_radius(state: ParserState, places: list[Span]) -> list[Span]:
         state.stream.take(radius.span)
         state.asks_where = True
         if state.is_wanted("miles", value := f"{radius.miles:g}"):
-            name = f"Within {value} mile{'' if radius.miles == 1 else 's'}"
+            name = f"Within {value} mile{pluralize(radius.miles)}"
             state.add("miles", value, radius.span, name, preference=Preference("miles", within=radius.miles))
     return measured_from
 

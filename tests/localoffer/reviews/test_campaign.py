@@ -31,8 +31,9 @@ from localoffer.reviews.actions.request import (
     send_review_requests,
     sending_days,
 )
-from localoffer.reviews.selectors import first_of_month, forecast, overdue_by
+from localoffer.reviews.selectors import forecast, overdue_by
 from signpost.background import mail_errors
+from signpost.dates import first_of_month
 
 MONDAY = date(2026, 11, 9)  # in term, with no bank holiday near
 REPORT = """From: postmaster@council.example
