@@ -2,14 +2,12 @@
 
 import csv
 from collections.abc import Iterator
-from datetime import date
 
 from django.db import transaction
 from wagtail.models import Page, Site
 
 from localoffer.models import (
     AgePage,
-    BankHoliday,
     ChangeRule,
     ConsultedGroup,
     CoverageRow,
@@ -81,9 +79,7 @@ def _rename_default_term(term: Term, name: str) -> None:
 
 
 def set_up_calendar() -> None:
-    """Load bank holidays, and school terms if there are none yet."""
-    for row in _read_csv("bank_holidays.csv"):
-        BankHoliday.objects.get_or_create(on=date.fromisoformat(row["on"]), defaults={"name": row["name"]})
+    """Load school terms if there are none yet."""
     if not SchoolTerm.objects.exists():
         terms = (SchoolTerm(**row, note=TO_CONFIRM) for row in _read_csv("school_terms.csv"))
         SchoolTerm.objects.bulk_create(terms)

@@ -1,8 +1,10 @@
-"""Academic years, and dates and times in GOV.UK style. Convert a datetime to local time before passing it in."""
+"""Academic years, bank holidays, month arithmetic, and dates and times in GOV.UK style."""
 
 import re
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date, time
+from functools import cache
 
 from dateutil.relativedelta import relativedelta
 
@@ -84,3 +86,11 @@ def months_after(day: date, months: int) -> date:
 def first_of_month(today: date, months: int) -> date:
     """Return the first day of the month that is `months` ahead."""
     return months_after(today.replace(day=1), months)
+
+
+@cache
+def national_holidays(year: int) -> Mapping[date, str]:
+    """Return England's bank holidays and their names. One at a weekend is listed as well as its substitute day."""
+    from holidays.countries.united_kingdom import UnitedKingdom  # noqa: PLC0415 (slow to import)
+
+    return dict(UnitedKingdom(subdiv="ENG", years=year, language="en_GB"))

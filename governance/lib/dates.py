@@ -7,11 +7,10 @@ and repeated when they go back (Summer Time Act 1972)."""
 from abc import ABC, abstractmethod
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, timedelta
-from functools import cache
 
 from django.utils import timezone
 
-from signpost.dates import format_date
+from signpost.dates import format_date, national_holidays
 
 
 def is_skipped(moment: datetime) -> bool:
@@ -89,14 +88,7 @@ EVERY_DAY = EveryDay()
 
 def is_bank_holiday(day: date) -> bool:
     """Return whether `day` is a bank holiday in England."""
-    return day in _bank_holidays(day.year)
-
-
-@cache
-def _bank_holidays(year: int) -> frozenset[date]:
-    from holidays.countries.united_kingdom import UnitedKingdom  # noqa: PLC0415 (slow to import)
-
-    return frozenset(UnitedKingdom(subdiv="ENG", years=year))
+    return day in national_holidays(day.year)
 
 
 def format_moment(at: datetime) -> str:

@@ -153,5 +153,6 @@ class BankHolidayViewSet(ModelViewSet):
     model = BankHoliday
     icon = "calendar"
     menu_label = "Bank holidays"
-    list_display = ["name", "on"]
-    form_fields = ["name", "on"]
+    list_display = ["name", "on", "instead_of"]
+    form_fields = ["name", "on", "instead_of"]
+    index_template_name = "localoffer/admin/sessions/bank_holidays.html"

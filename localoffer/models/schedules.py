@@ -336,10 +336,15 @@ class SchoolTerm(models.Model):
 
 
 class BankHoliday(models.Model):
-    """A bank holiday in England."""
+    """An extra or moved bank holiday. England's usual ones need no row."""
 
     on = models.DateField("date", unique=True)
     name = models.CharField(max_length=100)
+    instead_of = models.DateField(
+        null=True,
+        blank=True,
+        help_text="If a national bank holiday has moved, enter its usual date. Leave blank for an extra day.",
+    )
 
     class Meta:
         ordering = ["on"]

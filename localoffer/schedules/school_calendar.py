@@ -1,6 +1,6 @@
 """Load the school calendar from the database."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 from itertools import pairwise
 
 from localoffer.models import BankHoliday, SchoolTerm
@@ -8,6 +8,9 @@ from localoffer.models.schedules import TO_CONFIRM
 from localoffer.schedules.occurrences import SchoolCalendar
 from search.registry import SchoolBreak
 from signpost.caching.lookups import cache_until_changed
+from signpost.dates import national_holidays
+
+_YEARS = range(2020, 2101)  # the `holidays` library stops at 2100
 
 
 @cache_until_changed
@@ -21,8 +24,19 @@ def load_school_calendar() -> SchoolCalendar:
     return SchoolCalendar(
         terms=tuple((starts, ends) for starts, ends, _ in terms),
         is_confirmed=all(note != TO_CONFIRM for _, _, note in terms),
-        bank_holidays=frozenset(BankHoliday.objects.values_list("on", flat=True)),
+        bank_holidays=load_bank_holidays(),
     )
+
+
+def load_bank_holidays() -> frozenset[date]:
+    """Return England's bank holidays, with the days that editors have added or moved."""
+    days: set[date] = set()
+    for year in _YEARS:
+        days.update(national_holidays(year))
+    own = BankHoliday.objects.all()
+    days.difference_update(holiday.instead_of for holiday in own)
+    days.update(holiday.on for holiday in own)
+    return frozenset(days)
 
 
 def school_breaks() -> tuple[SchoolBreak, ...]:

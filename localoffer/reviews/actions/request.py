@@ -19,10 +19,10 @@ from django.template.loader import render_to_string
 from django.urls import reverse
 
 from localoffer.listings.freshness import Rules, load_rules
-from localoffer.models import BankHoliday, CallReason, Organization, ReviewLink, ReviewRequest, ReviewSettings, Service
+from localoffer.models import CallReason, Organization, ReviewLink, ReviewRequest, ReviewSettings, Service
 from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.reviews.tokens import make_token, new_link
-from localoffer.schedules.school_calendar import school_breaks
+from localoffer.schedules.school_calendar import load_bank_holidays, school_breaks
 from search.areas.current import area
 from signpost.background import mail_errors
 from signpost.background.mail import get_delivery_connection
@@ -56,7 +56,7 @@ def sending_days(settings: ReviewSettings) -> SendingDays:
     """Build the calendar from the settings. No school holidays are known after the last stored term."""
     breaks = [(holiday.first, holiday.last) for holiday in school_breaks()] if settings.pauses_in_holidays else []
     return SendingDays(
-        bank_holidays=frozenset(BankHoliday.objects.values_list("on", flat=True)),
+        bank_holidays=load_bank_holidays(),
         breaks=breaks,
         paused_until=settings.paused_until,
     )

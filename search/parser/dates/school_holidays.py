@@ -1,6 +1,6 @@
 """Resolve named school holidays from term dates, and named days in the English calendar."""
 
-from calendar import MONDAY, SATURDAY, SUNDAY, Calendar
+from calendar import SATURDAY, SUNDAY, Calendar
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
@@ -8,6 +8,7 @@ from datetime import date, timedelta
 from dateutil.easter import easter
 
 from search.registry import SchoolBreak
+from signpost.dates import national_holidays
 
 # The months in which each holiday's midpoint can fall. A half term is a break of about a week within a term.
 _MONTHS = {
@@ -17,6 +18,21 @@ _MONTHS = {
 # The longest half term, in days.
 HALF_TERM = 12
 BANK_HOLIDAYS_A_YEAR = 8
+# Common names for the bank holidays that the government can move, and the `holidays` library's name for each.
+_MOVABLE_HOLIDAYS = {
+    "may day": "May Day",
+    "may day bank holiday": "May Day",
+    "may bank holiday": "May Day",
+    "early may bank holiday": "May Day",
+    "first may bank holiday": "May Day",
+    "spring bank holiday": "Spring Bank Holiday",
+    "whitsun bank holiday": "Spring Bank Holiday",
+    "late may bank holiday": "Spring Bank Holiday",
+    "second may bank holiday": "Spring Bank Holiday",
+    "end of may bank holiday": "Spring Bank Holiday",
+    "august bank holiday": "Late Summer Bank Holiday",
+    "summer bank holiday": "Late Summer Bank Holiday",
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,17 +56,21 @@ def named_break(name: str, breaks: Sequence[SchoolBreak], today: date) -> Days |
 
 def named_day(name: str, today: date) -> date:
     """Return the next date, from today, of one of NAMED_DAYS. Raises KeyError for any other name."""
-    this_year, next_year = (_named_days(year)[name] for year in (today.year, today.year + 1))
+    this_year, next_year = (_date_in_year(name, year) for year in (today.year, today.year + 1))
     return this_year if this_year >= today else next_year
 
 
 def bank_holidays(today: date) -> list[date]:
     """Return England's next eight bank holidays from `today`, in order, including substitute and one-off days."""
-    from holidays.countries.united_kingdom import UnitedKingdom  # noqa: PLC0415 (slow to import)
-
-    holidays = UnitedKingdom(subdiv="ENG", years=(today.year, today.year + 1))
-    # The library lists both a holiday that falls on a weekend and its substitute day.
+    holidays = [*national_holidays(today.year), *national_holidays(today.year + 1)]
     return sorted(day for day in holidays if day >= today and day.weekday() < SATURDAY)[:BANK_HOLIDAYS_A_YEAR]
+
+
+def _date_in_year(name: str, year: int) -> date:
+    if name in _MOVABLE_HOLIDAYS:
+        dates = {title: day for day, title in national_holidays(year).items()}
+        return dates[_MOVABLE_HOLIDAYS[name]]
+    return _named_days(year)[name]
 
 
 def _named_days(year: int) -> dict[str, date]:
@@ -65,10 +85,7 @@ def _named_days(year: int) -> dict[str, date]:
         "easter saturday": sunday - timedelta(1),
         "easter sunday": sunday,
         "easter monday, easter bank holiday": sunday + timedelta(1),
-        "may day, may day bank holiday, may bank holiday, early may bank holiday, first may bank holiday": nth_weekday(year, 5, MONDAY, 1),
-        "spring bank holiday, whitsun bank holiday, late may bank holiday, second may bank holiday, end of may bank holiday": nth_weekday(year, 5, MONDAY, -1),
         "fathers day": nth_weekday(year, 6, SUNDAY, 3),
-        "august bank holiday, summer bank holiday": nth_weekday(year, 8, MONDAY, -1),
         "halloween": date(year, 10, 31),
         "bonfire night": date(year, 11, 5),
         "christmas eve, xmas eve": date(year, 12, 24),
@@ -94,4 +111,4 @@ def nth_weekday(year: int, month: int, weekday: int, nth: int) -> date:
     return date(year, month, days[nth - 1 if nth > 0 else nth])
 
 
-NAMED_DAYS = tuple(_named_days(2000))
+NAMED_DAYS = (*_named_days(2000), *_MOVABLE_HOLIDAYS)

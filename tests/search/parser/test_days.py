@@ -226,3 +226,8 @@ def test_narrative_this_morning_is_not_a_filter(typed):
 
 def test_this_morning_can_be_followed_by_an_audience():
     assert read("soft play this morning for toddlers") == [("day", ("tuesday",)), ("time", ("morning",))]
+
+
+def test_a_named_bank_holiday_follows_a_move():
+    jubilee = date(2022, 6, 2)
+    assert dates("spring bank holiday", date(2022, 5, 10)) == [((jubilee, jubilee),)]
