@@ -148,7 +148,7 @@ TEMPLATES = [
     {  # the admin and accounts, which extend Wagtail's and allauth's own
         "BACKEND": "django.template.backends.django.DjangoTemplates",
         "APP_DIRS": True,
-        "OPTIONS": {"context_processors": _context_processors},
+        "OPTIONS": {"context_processors": _context_processors, "builtins": ["cms.templatetags.times"]},
     },
 ]
 
@@ -238,6 +238,7 @@ WAGTAIL_CONTENT_LANGUAGES = LANGUAGES
 WAGTAIL_I18N_ENABLED = True
 TIME_ZONE = "Europe/London"
 USE_TZ = True
+FORMAT_MODULE_PATH = "cms.locale"
 
 # Files
 

@@ -1,12 +1,16 @@
-"""Academic years, bank holidays, month arithmetic, and dates and times in GOV.UK style."""
+"""Academic years, bank holidays, month arithmetic, and dates and times in GOV.UK style.
+
+Convert a datetime to local time before passing it to a function that takes a date.
+"""
 
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass
-from datetime import date, time
+from datetime import date, datetime, time
 from functools import cache
 
 from dateutil.relativedelta import relativedelta
+from django.utils import timezone
 
 _FIRST_MONTH = 9
 _YEAR_SLUG = re.compile(r"(20\d\d)-(\d\d)")
@@ -70,8 +74,15 @@ def format_weekday_day_month(value: date) -> str:
     return f"{value:%A} {format_day_month(value)}"
 
 
-def format_time(value: time) -> str:
-    """Return "10am", "2:30pm", "midday" or "midnight"."""
+def format_date_time(value: datetime) -> str:
+    """Return "4 October 2026 at 2:30pm" for an aware datetime, in local time."""
+    return f"{format_date(timezone.localdate(value))} at {format_time(value)}"
+
+
+def format_time(value: time | datetime) -> str:
+    """Return "10am", "2:30pm", "midday" or "midnight", in local time."""
+    if isinstance(value, datetime) and timezone.is_aware(value):
+        value = timezone.localtime(value)
     if (value.hour, value.minute) in ((0, 0), (12, 0)):
         return "midday" if value.hour else "midnight"
     minutes = f":{value.minute:02}" if value.minute else ""

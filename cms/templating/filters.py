@@ -41,7 +41,7 @@ def clock(value: time | datetime | None) -> str:
     """Format in local time as `10am`, `2:30pm`, `midday` or `midnight`."""
     if value is None:
         return ""
-    return format_time(_local(value).time() if isinstance(value, datetime) else value)
+    return format_time(value)
 
 
 def when(value: datetime | None) -> str:

@@ -3,14 +3,13 @@
 from dataclasses import dataclass
 from itertools import groupby
 
-from django.utils import timezone
-from django.utils.formats import date_format
 from django.utils.text import get_text_list
 from wagtail.models import PageLogEntry
 
 from governance.audit.field_changes import Line
 from governance.audit.record_history import UNKNOWN_USER
 from governance.models import Edition
+from signpost.dates import format_date_time
 
 # The ledger records these events itself.
 _LEFT_OUT = ("wagtail.publish", "wagtail.workflow")
@@ -39,7 +38,7 @@ def fold_saves(history: list[Line]) -> list[Line]:
             folded += run
             continue
         names = get_text_list(list(dict.fromkeys(authors)), "and")
-        since = date_format(timezone.localtime(run[0].at), "j F Y, H:i")
+        since = format_date_time(run[0].at)
         folded.append(Line(0, run[-1].at, f"{names} saved the draft {len(run)} times since {since}."))
     return folded
 

@@ -3,16 +3,15 @@
 from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, time
 from typing import Any
 
-from django.db.models import DateTimeField, Field, ForeignKey, Model
-from django.utils import timezone
-from django.utils.formats import date_format
+from django.db.models import DateTimeField, Field, ForeignKey, Model, TimeField
 
 from governance.documents.text_diff import Words, words_between
 from governance.ledger.canonical_json import canonical
 from governance.models.base import Ledgered
+from signpost.dates import format_date_time, format_time
 
 # Texts longer than this are shown as a word diff.
 WORD_DIFF_THRESHOLD = 60
@@ -101,7 +100,9 @@ def display_value(field: Field, value: Any, names: RelatedNames) -> str:
     if isinstance(value, bool):
         return "yes" if value else "no"
     if isinstance(field, DateTimeField):
-        return date_format(timezone.localtime(datetime.fromisoformat(str(value))), "j F Y, H:i")
+        return format_date_time(datetime.fromisoformat(str(value)))
+    if isinstance(field, TimeField):
+        return format_time(time.fromisoformat(str(value)))
     if field.choices:
         return str(dict(field.flatchoices).get(value, value))
     if isinstance(value, dict) and set(value) == {"sha256"}:

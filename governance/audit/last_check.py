@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from governance.audit import integrity
 from governance.ledger import checkpoints
-from signpost.dates import format_date
+from signpost.dates import format_date, format_time
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,7 +22,7 @@ class Check:
     @property
     def sentence(self) -> str:
         local = timezone.localtime(self.at)
-        when = f"Checked on {format_date(local)} at {local:%H:%M}"
+        when = f"Checked on {format_date(local)} at {format_time(local)}"
         if self.report.is_whole:
             return f"{when}: no problems found in {self.report.entries} entries, the records or the stored files."
         return f"{when}: the integrity check failed. Do not make any changes. Contact your site administrator."

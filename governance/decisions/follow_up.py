@@ -14,7 +14,7 @@ from governance.rules import effective_dates, exempt_information
 from governance.rules.notice_periods import CallInWindow
 from governance.states import GRANTING, CallInState, Outcome
 from signpost.caching.expiry import has_passed
-from signpost.dates import format_date
+from signpost.dates import format_date, format_time
 
 # A decision recorded later than this after its meeting is flagged as late.
 LATE_AFTER = timedelta(days=7)
@@ -169,8 +169,8 @@ def _describe_call_ins(status: FollowUp) -> list[str]:
         messages.append("This decision is not yet in effect. The call-in period starts when the clerk publishes it.")
     still_to_come = all(request.state == CallInState.REFUSED for request in status.call_ins)
     if status.window and still_to_come and not has_passed(status.window.closes, timezone.now()):
-        closes = timezone.localtime(status.window.closes)
-        messages.append(f"It can be called in until {closes:%H:%M} on {format_date(closes.date())}.")
+        closes = status.window.stated_deadline
+        messages.append(f"It can be called in until {format_time(closes)} on {format_date(closes.date())}.")
     for call_in in status.call_ins:
         match call_in.state:
             case CallInState.REFUSED:

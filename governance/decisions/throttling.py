@@ -8,6 +8,7 @@ from datetime import datetime, timedelta
 from django.core.cache import caches
 from django.utils import timezone
 
+from signpost.dates import format_time
 from signpost.errors import ErrorDetail
 from signpost.throttling import cache_key, increment, network_of
 
@@ -22,7 +23,7 @@ def validate_not_locked_out(address: str) -> list[str]:
     return [
         ErrorDetail(
             "Too many incorrect codes have been entered from your connection. Wait until "
-            f"{timezone.localtime(until):%H:%M}, then copy and paste the code from the email. You can also open "
+            f"{format_time(until)}, then copy and paste the code from the email. You can also open "
             "the link on another connection, such as mobile data.",
             code="too_many_attempts",
         )

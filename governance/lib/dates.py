@@ -10,7 +10,7 @@ from datetime import UTC, date, datetime, timedelta
 
 from django.utils import timezone
 
-from signpost.dates import format_date, national_holidays
+from signpost.dates import format_date, format_time, national_holidays
 
 
 def is_skipped(moment: datetime) -> bool:
@@ -27,7 +27,7 @@ def ambiguous_time_warning(moment: datetime) -> str:
     """Return a warning if the time is ambiguous, or ""."""
     if not is_ambiguous(moment):
         return ""
-    return f" The clocks go back that night, so {moment:%H:%M} occurs twice. The earlier time has been used."
+    return f" The clocks go back that night, so {format_time(moment)} occurs twice. The earlier time has been used."
 
 
 _DAY = timedelta(days=1)
@@ -94,5 +94,5 @@ def is_bank_holiday(day: date) -> bool:
 def format_moment(at: datetime) -> str:
     """Format a time for a message, with the date unless it is today."""
     local = timezone.localtime(at)
-    clock = f"at {local:%H:%M}"
+    clock = f"at {format_time(local)}"
     return clock if local.date() == timezone.localdate() else f"on {format_date(local.date())} {clock}"

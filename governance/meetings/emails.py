@@ -3,7 +3,6 @@
 from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils import timezone
-from django.utils.formats import date_format
 
 from governance import permissions
 from governance.emails import absolute_url
@@ -11,6 +10,7 @@ from governance.meetings import ical
 from governance.models import CLOSED, Meeting, Person, Post
 from governance.rules import attendance
 from governance.states import MeetingState
+from signpost.dates import format_date_time
 from signpost.mail import send_notification
 
 
@@ -82,7 +82,7 @@ def _describe(meeting: Meeting) -> str:
 
 
 def _format_start(meeting: Meeting) -> str:
-    return date_format(timezone.localtime(meeting.starts_at), r"l j F Y \a\t H:i")
+    return f"{timezone.localdate(meeting.starts_at):%A} {format_date_time(meeting.starts_at)}"
 
 
 def _format_venue(meeting: Meeting) -> str:

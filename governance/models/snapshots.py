@@ -1,12 +1,11 @@
 """Immutable snapshots of exactly what was submitted to a body."""
 
 from django.db import models
-from django.utils import timezone
 
 from governance.models.base import AppendOnly
 from governance.models.bodies import Person
 from governance.models.documents import Edition
-from signpost.dates import format_date
+from signpost.dates import format_date_time
 
 
 class Pin(AppendOnly):
@@ -34,8 +33,7 @@ class Pin(AppendOnly):
         ordering = ["-pinned_at"]
 
     def __str__(self) -> str:
-        pinned = timezone.localtime(self.pinned_at)
-        return f"{self.title}, version of {format_date(pinned)} at {pinned:%H:%M}"
+        return f"{self.title}, version of {format_date_time(self.pinned_at)}"
 
 
 class PinAuthor(AppendOnly):

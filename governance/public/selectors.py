@@ -43,7 +43,7 @@ from governance.states import (
     Outcome,
     SubmissionState,
 )
-from signpost.dates import format_date
+from signpost.dates import format_date, format_date_time
 
 # The title of the step that follows the last board.
 IN_FORCE = "In force"
@@ -446,9 +446,8 @@ def describe_source(decision: Decision) -> list[str]:
     if decision.basis == Basis.IMPORTED:
         notices.append(f"This comes from an earlier record: {decision.source}")
     if decision.pin and attendance.is_after(decision.pin.pinned_at, decision):
-        pinned = timezone.localtime(decision.pin.pinned_at)
         notices.append(
-            f"The text was entered here on {format_date(pinned.date())} at {pinned:%H:%M}, after it was decided on."
+            f"The text was entered here on {format_date_time(decision.pin.pinned_at)}, after it was decided on."
         )
     if decision.body.official_record == decision.body.OfficialRecord.ELSEWHERE:
         notices.append("The signed minutes are the official record.")

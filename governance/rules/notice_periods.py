@@ -131,6 +131,14 @@ class CallInWindow:
     opens: datetime
     closes: datetime
 
+    @property
+    def stated_deadline(self) -> datetime:
+        """The local closing time to show. The end of a day is 11:59pm, because midnight could mean either end."""
+        closes = self.closes.astimezone(LONDON)
+        if closes.time() == time.min:
+            return closes - timedelta(minutes=1)
+        return closes
+
     def is_open(self, at: datetime) -> bool:
         return self.opens <= at < self.closes
 

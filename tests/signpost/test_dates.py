@@ -1,7 +1,8 @@
 import re
-from datetime import time
+from datetime import UTC, datetime, time
 
 import pytest
+from django.template import engines
 
 from signpost.dates import format_time
 from tests.architecture.test_folder_sizes import PACKAGES
@@ -38,3 +39,25 @@ def test_strftime_codes_work_on_every_platform():
     ]
 
     assert found == []
+
+
+@pytest.mark.parametrize(
+    ("source", "text"),
+    [
+        ("{{ at|clock }}", "12:30am"),
+        ("{{ at|date_time }}", "2 July 2026 at 12:30am"),
+        ("{{ '14:30'|clock }}", "2:30pm"),
+        ("{{ missing|clock }}{{ None|date_time }}", ""),
+        ("{{ at }}", "2 Jul 2026, 12:30am"),
+        ("{{ opens }}", "2:30pm"),
+    ],
+)
+def test_admin_templates_show_local_twelve_hour_times(source, text):
+    context = {"at": datetime(2026, 7, 1, 23, 30, tzinfo=UTC), "opens": time(14, 30)}
+    assert engines["django"].from_string(source).render(context) == text
+
+
+def test_no_template_shows_a_24_hour_time():
+    for package in PACKAGES:
+        for path in (ROOT / package / "templates").rglob("*.*"):
+            assert b"H:i" not in path.read_bytes(), path

@@ -85,7 +85,9 @@ def test_two_officers_decide_the_same_item(race, send, submissions, rng):
         assert "already_recorded" in loser_codes(results)
         message = "".join(result.message for result in results)
         assert re.search(
-            r"already recorded a decision on this item at \d\d:\d\d: " + decision.get_outcome_display().lower(), message
+            r"already recorded a decision on this item at (\d+(:\d\d)?[ap]m|midday|midnight): "
+            + decision.get_outcome_display().lower(),
+            message,
         )
         assert (decision.outcome == first) == bool(results[1].codes)
         assert Submission.objects.get(pk=submission.pk).state == SubmissionState.DECIDED

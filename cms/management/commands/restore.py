@@ -6,12 +6,11 @@ from typing import Any
 
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 from django.db import DatabaseError
-from django.utils import timezone
 
 from cms.operations.backup.exceptions import BackupError
 from cms.operations.backup.restore import restore
 from signpost.cli.progress import show_steps
-from signpost.dates import format_date
+from signpost.dates import format_date_time
 
 
 class Command(BaseCommand):
@@ -27,8 +26,7 @@ class Command(BaseCommand):
                 result = restore(file, report)
         except (BackupError, DatabaseError, sqlite3.Error, OSError) as error:
             raise CommandError(f"Nothing was restored. {error}", returncode=2) from error
-        made = timezone.localtime(result.manifest.created_at)
-        self.stdout.write(f"Restored the backup of {format_date(made)} at {made:%H:%M}.")
+        self.stdout.write(f"Restored the backup of {format_date_time(result.manifest.created_at)}.")
         for message in (*result.warnings, *result.ledger.problems):
             self.stderr.write(message)
         if not result.ledger.is_whole:

@@ -5,7 +5,7 @@ from datetime import datetime, time, timedelta
 
 from django.utils import timezone
 
-from signpost.dates import months_after
+from signpost.dates import format_time, months_after
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,7 +29,7 @@ class Daily:
         return today if today > moment else timezone.make_aware(datetime.combine(day + timedelta(days=1), self.at))
 
     def __str__(self) -> str:
-        return f"Daily at {self.at:%H:%M}"
+        return f"Daily at {format_time(self.at)}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,4 +46,4 @@ class Monthly:
         return timezone.make_aware(datetime.combine(months_after(first, 1), self.at))
 
     def __str__(self) -> str:
-        return f"Monthly on the 1st at {self.at:%H:%M}"
+        return f"Monthly on the 1st at {format_time(self.at)}"

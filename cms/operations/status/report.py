@@ -26,6 +26,7 @@ from search.models import Note
 from signpost.background import mail_errors
 from signpost.background.mail import describe_missing_server
 from signpost.background.tasks import is_queue_enabled
+from signpost.dates import format_date_time
 from signpost.inputs.limits import MB
 from signpost.version import get_version
 
@@ -127,9 +128,9 @@ def _describe_queue() -> Status:
     text = f"{waiting.count()} waiting, {tasks.running().count()} running, {failed} failed."
     warnings = []
     if oldest:
-        text += f" The oldest has waited since {_format(oldest)}."
+        text += f" The oldest has waited since {format_date_time(oldest)}."
         if timezone.now() - oldest > MAX_WAIT:
-            warnings.append(f"A task has been waiting since {_format(oldest)}.")
+            warnings.append(f"A task has been waiting since {format_date_time(oldest)}.")
     if failed:
         names = ", ".join(sorted(set(tasks.failed().values_list("queue_name", flat=True))))
         warnings.append(f"{failed} task{pluralize(failed)} failed in the last {FAILED_RETENTION.days} days ({names}).")
@@ -145,7 +146,7 @@ def _describe_email() -> Status:
         return Status("Email", f"No mail server faults in the last {mail_errors.FAULT_RETENTION.days} days.")
     return Status(
         "Email",
-        f"Last fault: {fault.code}, on {_format(fault.at)}.",
+        f"Last fault: {fault.code}, on {format_date_time(fault.at)}.",
         f"An email could not be sent because of a mail server fault ({fault.code}).",
         "Give this code to whoever runs the mail server. Notifications and review requests are tried again.",
     )
@@ -160,7 +161,9 @@ def _describe_backup() -> Status:
         warning = "No backup has been recorded."
     elif timezone.now() - run.succeeded_at > MAX_AGE:
         warning = f"The last backup is more than {MAX_AGE.days} days old."
-    return Status("Last backup", _format(run.succeeded_at) if run.succeeded_at else "None", warning, run.summary)
+    return Status(
+        "Last backup", format_date_time(run.succeeded_at) if run.succeeded_at else "None", warning, run.summary
+    )
 
 
 def _describe_ledger_check() -> Status:
@@ -169,25 +172,21 @@ def _describe_ledger_check() -> Status:
     if check is None:
         return Status(label, "None", "The ledger has not been checked yet.")
     if not check.report.is_whole:
-        return Status(label, _format(check.at), "The last ledger check found problems.")
+        return Status(label, format_date_time(check.at), "The last ledger check found problems.")
     is_old = timezone.now() - check.at > MAX_AGE
     warning = f"The last ledger check is more than {MAX_AGE.days} days old." if is_old else ""
-    return Status(label, _format(check.at), warning, f"No problems found in {check.report.entries} entries.")
+    return Status(label, format_date_time(check.at), warning, f"No problems found in {check.report.entries} entries.")
 
 
 def _describe_job(job: Job, run: JobRun) -> Status:
     now = timezone.now()
     is_running = bool(run.locked_until and run.locked_until > now)
-    text = f"Last run {_format(run.finished_at)}." if run.finished_at else "Not run yet."
+    text = f"Last run {format_date_time(run.finished_at)}." if run.finished_at else "Not run yet."
     if is_running:
         text += " Running now."
     warning = ""
     if run.failures:
         warning = f"The job “{job.label}” failed. It will be tried again."
     elif run.due_at and not is_running and now - run.due_at > MAX_WAIT:
-        warning = f"The job “{job.label}” is overdue. It was due on {_format(run.due_at)}."
+        warning = f"The job “{job.label}” is overdue. It was due on {format_date_time(run.due_at)}."
     return Status(job.label, f"{job.when}. {text}", warning, run.summary)
-
-
-def _format(moment: datetime) -> str:
-    return dateformat.format(timezone.localtime(moment), r"j F Y \a\t H:i")

@@ -9,7 +9,7 @@ from governance.ledger import chain
 from governance.models import Decision, DecisionNotice, Person, Post
 from governance.rules import exempt_information
 from governance.signals import record_changed
-from signpost.dates import format_date
+from signpost.dates import format_date_time
 from signpost.errors import ErrorDetail
 
 
@@ -29,10 +29,9 @@ def publish_notice(*, decision: Decision, by: Person) -> DecisionNotice:
 def validate_publication(*, decision: Decision, by: Person) -> list[str]:
     errors = permissions.validate_post(by, post=Post.CLERK, body=decision.body, on=timezone.localdate())
     if notice := DecisionNotice.objects.filter(decision=decision).first():
-        published = timezone.localtime(notice.published_at)
         errors.append(
             ErrorDetail(
-                f"This decision was published on {format_date(published)} at {published:%H:%M}.",
+                f"This decision was published on {format_date_time(notice.published_at)}.",
                 code="already_published",
             )
         )

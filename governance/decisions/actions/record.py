@@ -47,7 +47,7 @@ from governance.states import (
     MeetingState,
     SubmissionState,
 )
-from signpost.dates import format_date
+from signpost.dates import format_date_time
 from signpost.errors import ErrorDetail
 
 
@@ -149,10 +149,9 @@ def find_warnings(*, agenda_item: AgendaItem) -> list[str]:
             )
         )
     if attendance.is_after_item(pin.pinned_at, agenda_item):
-        pinned = timezone.localtime(pin.pinned_at)
         warnings.append(
             ErrorDetail(
-                f"This version was submitted on {format_date(pinned.date())} at {pinned:%H:%M}, after the item was "
+                f"This version was submitted on {format_date_time(pin.pinned_at)}, after the item was "
                 "taken. The public page will say so. If members considered a different version, ask for that "
                 "version to be submitted.",
                 code="snapshot_after_item",

@@ -18,6 +18,7 @@ from governance.rules import agenda, terms_of_reference
 from governance.rules import attendance as attendance_rules
 from governance.rules.attendance import AttendancePeriod
 from governance.states import MeetingState
+from signpost.dates import format_time
 from signpost.errors import ErrorDetail
 
 DID_NOT_MEET = frozenset({MeetingState.CANCELLED, MeetingState.POSTPONED, MeetingState.REPORTED})
@@ -124,8 +125,8 @@ def validate_item_time(*, agenda_item: AgendaItem, by: Person, taken_at: time | 
     if taken_at is not None and attendance_rules.since_start(taken_at, begins) < timedelta():
         errors.append(
             ErrorDetail(
-                f"The meeting started at {begins:%H:%M}, so the item cannot have been taken at {taken_at:%H:%M}. "
-                "Check the time. If a meeting starts at noon or later, a time before 06:00 is treated as the next "
+                f"The meeting started at {format_time(begins)}, so the item cannot have been taken at {format_time(taken_at)}. "
+                "Check the time. If a meeting starts at noon or later, a time before 6am is treated as the next "
                 "day.",
                 code="taken_before_start",
             )
@@ -374,7 +375,7 @@ def _validate_not_in_future(meeting: Meeting, *times: time | None) -> list[str]:
         return []
     return [
         ErrorDetail(
-            f"{future_time:%H:%M} is in the future (it is now {timezone.localtime():%H:%M}). Check the time.",
+            f"{format_time(future_time).capitalize()} is in the future (it is now {format_time(timezone.localtime())}). Check the time.",
             code="time_in_future",
         )
     ]
@@ -389,7 +390,8 @@ def _validate_time_order(stretches: Sequence[AttendancePeriod], begins: time) ->
     if any(left is not None and left <= timedelta() for _, left in times):
         return [
             ErrorDetail(
-                f"The leaving time must be after the meeting started at {begins:%H:%M}.", code="left_before_start"
+                f"The leaving time must be after the meeting started at {format_time(begins)}.",
+                code="left_before_start",
             )
         ]
     if any(arrived is not None and left is not None and left <= arrived for arrived, left in times):

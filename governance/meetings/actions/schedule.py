@@ -35,7 +35,7 @@ from governance.states import (
     MeetingState,
     SubmissionState,
 )
-from signpost.dates import format_date
+from signpost.dates import format_date, format_time
 from signpost.errors import ErrorDetail
 
 # Dates outside this range are typos, and a meeting can never be deleted.
@@ -454,8 +454,8 @@ def _validate_start_time(body: Body, starts_at: datetime) -> list[str]:
     if dates.is_skipped(starts_at):
         return [
             ErrorDetail(
-                f"The clocks go forward on {format_date(day)}, so there is no {starts_at:%H:%M}. Choose a time "
-                "before 01:00, or 02:00 or later.",
+                f"The clocks go forward on {format_date(day)}, so there is no {format_time(starts_at)}. Choose a time "
+                "before 1am, or 2am or later.",
                 code="time_does_not_exist",
             )
         ]

@@ -17,7 +17,7 @@ from governance.models import CallIn, Decision, LegalKind, Meeting, Membership, 
 from governance.rules import effective_dates, terms_of_reference
 from governance.signals import record_changed
 from governance.states import CALL_IN_TRANSITIONS, HAS_MET, CallInState, EditionState
-from signpost.dates import format_date
+from signpost.dates import format_date_time
 from signpost.errors import ErrorDetail
 
 # The kind of body that hears a call-in in each state. Full Council only hears those that scrutiny refers to it.
@@ -252,10 +252,9 @@ def _validate_in_time(call_in: CallIn) -> list[str]:
     if call_in.received_at < window.opens:
         return [ErrorDetail("The request was received before the decision was published.", code="before_publication")]
     if not window.is_open(call_in.received_at):
-        closed = timezone.localtime(window.closes)
         return [
             ErrorDetail(
-                f"The request is too late. The call-in period ended on {format_date(closed.date())} at {closed:%H:%M}.",
+                f"The request is too late. The call-in period ended on {format_date_time(window.stated_deadline)}.",
                 code="call_in_late",
             )
         ]

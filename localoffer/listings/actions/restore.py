@@ -36,7 +36,7 @@ from localoffer.models import (
 )
 from localoffer.privacy.actions import redact_former_contacts, would_reveal_address
 from localoffer.taxonomy.actions import resolve_merged_links, resolve_merged_points
-from signpost.dates import format_date
+from signpost.dates import format_date, format_time
 
 UNVERSIONED_FIELDS = {
     "id", "slug", "status", "is_about_danger", "checked_on", "checked_by", "checked_role", "flagged_on", "hidden_on", "suspended_on",
@@ -144,7 +144,7 @@ def restore(*, service: Service, at: datetime, by: AbstractBaseUser) -> None:
     _check_related_records_exist(version)
     _preserve_cancellations(version)
     local = timezone.localtime(at)
-    reason = f"{RESTORED}{format_date(local)}, {local:%H:%M}"
+    reason = f"{RESTORED}{format_date(local)}, {format_time(local)}"
     current_places = ServiceAtLocation.objects.filter(service=locked)
     if would_reveal_address(
         now=[at.location_id for at in current_places], then=[at.location_id for at in version.places]

@@ -14,7 +14,7 @@ from localoffer.providers.form_fields import ClockField, DayField
 from localoffer.schedules.descriptions import DAY_NAMES, describe_pattern, join_with_and
 from localoffer.schedules.occurrences import DAYS
 from search.lib import dates
-from signpost.dates import format_weekday_date
+from signpost.dates import format_time, format_weekday_date
 
 # Week-of-month prefixes in Open Referral UK's `byday`.
 WEEKS = {"1": "first", "2": "second", "3": "third", "4": "fourth", "-1": "last"}
@@ -35,8 +35,8 @@ class SchedulesField(RelatedField):
         else:
             value["words"] = describe_pattern(part) or part.description  # for display only
         return value | {
-            "opens": _format_time(part.opens_at),
-            "closes": _format_time(part.closes_at),
+            "opens": _serialize_time(part.opens_at),
+            "closes": _serialize_time(part.closes_at),
             "season": part.season,
         }
 
@@ -95,7 +95,7 @@ class SchedulesField(RelatedField):
             value |= {"week": cleaned["week"]} if cleaned.get("week") else {}
         if not value:
             value["words"] = old.get("words", "")
-        value |= {"opens": _format_time(cleaned.get("opens")), "closes": _format_time(cleaned.get("closes"))}
+        value |= {"opens": _serialize_time(cleaned.get("opens")), "closes": _serialize_time(cleaned.get("closes"))}
         if _is_overnight(value) and not cleaned.get("overnight"):
             message = (
                 "The session must end later than it starts. For an overnight stay, tick that it ends the next morning."
@@ -129,7 +129,8 @@ class SchedulesField(RelatedField):
         )
         if value.get("week"):
             days = f"the {WEEKS[value['week']]} {days} of the month"
-        hours = " to ".join(filter(None, (value["opens"], value["closes"])))
+        times = [time.fromisoformat(at) for at in (value["opens"], value["closes"]) if at]
+        hours = " to ".join(map(format_time, times))
         season = dict(Season.choices).get(value["season"], "") if value["season"] != Season.ALL_YEAR else ""
         return ", ".join(filter(None, (day or days or value.get("words", ""), hours, str(season).lower())))
 
@@ -173,7 +174,7 @@ class CancelledDatesField(Field):
         return ", ".join(format_weekday_date(date.fromisoformat(day)) for day in value or [])
 
 
-def _format_time(at: time | None) -> str | None:
+def _serialize_time(at: time | None) -> str | None:
     return None if at is None else f"{at:%H:%M}"
 
 

@@ -32,7 +32,7 @@ from governance.models import (
 from governance.public import selectors as public_selectors
 from governance.rules.types import Votes
 from governance.states import Outcome
-from signpost.dates import format_date
+from signpost.dates import format_date, format_time
 from tests.errors import raises_code
 from tests.factories.files import pdf
 from tests.factories.governance import (
@@ -187,7 +187,7 @@ class TestByLink:
 
         assert locked_out.status_code == 429
         until = timezone.localtime(now + throttling.LOCKOUT_DURATION)
-        assert f"Wait until {until:%H:%M}, then copy and paste the code" in officers.text(locked_out)
+        assert f"Wait until {format_time(until)}, then copy and paste the code" in officers.text(locked_out)
         assert not Confirmation.objects.filter(decision=decision).exists()
         assert elsewhere.status_code == 200
         with clock(now + throttling.LOCKOUT_DURATION):

@@ -229,4 +229,4 @@ def test_ungoverned_page_is_rejected(edition, send_board):
 def test_snapshot_name_uses_local_time():
     pin = Pin(title="The plan", pinned_at=datetime(2026, 7, 1, 15, 2, tzinfo=UTC))
 
-    assert str(pin) == "The plan, version of 1 July 2026 at 16:02"
+    assert str(pin) == "The plan, version of 1 July 2026 at 4:02pm"

@@ -447,7 +447,7 @@ def test_skipped_dst_hour_is_rejected_and_repeated_hour_uses_first(send_board):
 
     meeting.refresh_from_db()
     assert meeting.starts_at == datetime(2027, 10, 31, 0, 30, tzinfo=UTC)
-    assert "01:30 occurs twice" in dates.ambiguous_time_warning(twice)
+    assert "1:30am occurs twice" in dates.ambiguous_time_warning(twice)
     assert not dates.ambiguous_time_warning(skipped)
 
 

@@ -117,3 +117,8 @@ def test_response_deadline_follows_calendar_months(received, months):
 
     assert due <= received + relativedelta(months=months) <= due + timedelta(days=1)
     assert due <= response_due(received + timedelta(days=1), months=months)
+
+
+def test_a_call_in_period_with_no_cut_off_is_stated_as_ending_on_its_last_day():
+    window = call_in_window(datetime(2026, 6, 1, 10, tzinfo=LONDON))
+    assert window.stated_deadline == datetime(2026, 6, 8, 23, 59, tzinfo=LONDON)

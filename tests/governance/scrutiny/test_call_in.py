@@ -226,7 +226,7 @@ class TestRequest:
         late = called_in(executive, published, may(8, 16, minute))
 
         assert edition_of(published).effective_on == may(9).date()
-        assert "8 May 2026 at 16:00" in assert_rejected(
+        assert "8 May 2026 at 4pm" in assert_rejected(
             "call_in_late", call_in_actions.accept_call_in, call_in=late, by=executive.clerk
         )
         refusal = call_in_actions.refuse_call_in(call_in=late, reason="It came half an hour late.", by=executive.clerk)
@@ -247,7 +247,7 @@ class TestRequest:
         with clock(may(7)):
             sentences = follow_up.describe(follow_up.for_decision(published))
         assert "A call-in request was ruled invalid: One signature." in sentences
-        assert "It can be called in until 16:00 on 8 May 2026." in sentences
+        assert "It can be called in until 4pm on 8 May 2026." in sentences
 
     def test_signatories_must_be_non_executive_councillors(self, executive, published):
         with clock(may(6, 10)):

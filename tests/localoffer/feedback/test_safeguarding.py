@@ -15,6 +15,7 @@ from localoffer.feedback.actions import respond, submit
 from localoffer.feedback.safeguarding import alert_if_flagged, send_safeguarding_reminders
 from localoffer.lib.screening import messages as screening
 from localoffer.models import Claim, Comment, CommentState, Ground, OfferSettings, SafeguardingAlert
+from signpost.dates import format_time
 from tests.errors import raises_code
 from tests.form_messages import ALARM, EMERGENCY, POSSIBLE, ROMANIAN, TO_READ_TODAY
 from tests.localoffer.feedback.test_comments import (
@@ -352,4 +353,4 @@ def test_an_unread_referral_shows_when_its_hours_began(moderator):
     page = parse_html(signed_in(moderator).get(f"/admin/comment/{comment.pk}/"))
 
     shown = page.find("dt", string="Referred").find_next("dd").text
-    assert shown.endswith(f"{timezone.localtime(comment.referred_on):%H:%M}")
+    assert shown.endswith(format_time(comment.referred_on))

@@ -777,7 +777,7 @@ def test_labels_name_the_venue_when_there_are_several(signed_in: Client, swimmin
     form = text(page(signed_in, url_for("provider-change-page", swimming.slug, "times")).main)
 
     for name in ("Quill Pool", "Fern Hall"):
-        assert f"Time: Monday, 16:00 to 17:00, at {name}" in form
+        assert f"Time: Monday, 4pm to 5pm, at {name}" in form
     hoist = f"access-{hall.location_id.hex}-hoist"
     patch = submit_changes(swimming, provider, **{hoist: {"answer": "yes", "words": ""}})
     assert patch.rows.get().label == "Fern Hall: Hoist"
@@ -793,7 +793,7 @@ def test_removing_a_venue_lists_its_times_and_prices(signed_in: Client, swimming
     submit_form_page(signed_in, swimming, "where", **{f"place-{at.pk}-gone": "on"})
 
     check = text(page(signed_in, url_for("provider-check", swimming.slug)).main)
-    assert "Place: Quill Pool, with Thursday, 16:00 to 17:00; Locker, £1.00" in check
+    assert "Place: Quill Pool, with Thursday, 4pm to 5pm; Locker, £1.00" in check
 
 
 def test_renaming_a_shared_venue_copies_it(swimming: Service, provider: Provider, moderator: User) -> None:
@@ -960,7 +960,7 @@ def test_draft_does_not_overwrite_a_newer_value(
     time.opens_at = "09:30"
     time.save()
 
-    assert "It now says: Saturday, 09:30 to 12:00" in text(
+    assert "It now says: Saturday, 9:30am to midday" in text(
         page(signed_in, url_for("provider-check", swimming.slug)).main
     )
     send(signed_in, url_for("provider-check", swimming.slug))
@@ -1709,7 +1709,7 @@ def test_provider_sees_that_their_change_was_superseded(
     content = text(page(signed_in, own).main)
 
     assert "Changed again since" in content
-    assert "Now: Saturday, 09:00 to 12:00" in content
+    assert "Now: Saturday, 9am to midday" in content
     assert "No approval needed Before" not in content
 
 
