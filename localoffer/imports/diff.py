@@ -53,7 +53,7 @@ def format_value(value: Any, field: models.Field | None = None) -> str:
         case date():
             text = date_format(value, "j F Y")
         case time():
-            text = value.strftime("%H:%M")
+            text = value.strftime("%H:%M")  # compared with the text in stored plans
         case float() | Decimal():
             text = f"{value:g}" if isinstance(value, float) else str(value)
         case list():

@@ -129,13 +129,19 @@ class SchedulesField(RelatedField):
         )
         if value.get("week"):
             days = f"the {WEEKS[value['week']]} {days} of the month"
-        times = [time.fromisoformat(at) for at in (value["opens"], value["closes"]) if at]
-        hours = " to ".join(map(format_time, times))
+        hours = _format_hours(value)
         season = dict(Season.choices).get(value["season"], "") if value["season"] != Season.ALL_YEAR else ""
         return ", ".join(filter(None, (day or days or value.get("words", ""), hours, str(season).lower())))
 
     def get_label(self, key: str, value: Value) -> str:
         return f"Time: {self.format(value)}" if value else "A new time"
+
+    def strip_value(self, label: str, key: str, value: Value) -> str:
+        if value and self.get_label(key, value) not in label:
+            # Releases 1 to 3 stored labels with 24-hour times.
+            stored_hours = " to ".join(filter(None, (value["opens"], value["closes"])))
+            label = label.replace(stored_hours, _format_hours(value), 1)
+        return super().strip_value(label, key, value)
 
 
 TIMES = SchedulesField("schedule", "times", "Days and times", at_once=True)
@@ -172,6 +178,11 @@ class CancelledDatesField(Field):
 
     def format(self, value: Value) -> str:
         return ", ".join(format_weekday_date(date.fromisoformat(day)) for day in value or [])
+
+
+def _format_hours(value: dict[str, Any]) -> str:
+    times = [time.fromisoformat(at) for at in (value["opens"], value["closes"]) if at]
+    return " to ".join(map(format_time, times))
 
 
 def _serialize_time(at: time | None) -> str | None:

@@ -21,6 +21,7 @@ from governance.models import Attendance, LedgerEntry, Person, Seat
 from governance.models.redaction.columns import ERASED
 from governance.redaction import actions as redaction_actions
 from governance.states import EditionState, MeetingState
+from signpost.dates import format_time
 from tests.databases import ROOT
 from tests.factories import governance as making
 
@@ -112,7 +113,7 @@ def test_attendance_change_shows_the_headcount_and_seat(send_board):
 
     line = timeline.of_meeting(meeting)[-1]
     assert line.sentence.endswith("Attendance changed from 2 to 1: the NHS representative left.")
-    assert [each.sentence for each in line.changes] == [f"left: from “blank” to “{soon.isoformat()}”"]
+    assert [each.sentence for each in line.changes] == [f"left: from “blank” to “{format_time(soon)}”"]
 
 
 def test_meeting_timeline_includes_actions_and_rectification_notes(send_board, protection):
