@@ -5,7 +5,6 @@ from typing import Any, cast
 
 from django import forms
 from django.db.models import QuerySet
-from django.utils import timezone
 from django.utils.formats import date_format
 
 from governance.files.actions import ACCEPTED
@@ -13,6 +12,7 @@ from governance.models import Decision, Meeting, Person, PlanAction
 from governance.models.redaction.columns import ERASED
 from governance.rules import exempt_information
 from governance.states import RESOLVABLE
+from signpost.dates import format_date_time
 from signpost.inputs import limits
 from signpost.inputs.uploads import FileSizeValidator
 
@@ -62,7 +62,7 @@ class MeetingChoiceField(forms.ModelChoiceField):
     """Labels meetings by date and time only, since they all belong to one body."""
 
     def label_from_instance(self, meeting: Meeting) -> str:
-        return meeting.date_stated or date_format(timezone.localtime(meeting.starts_at), "j F Y, H:i")
+        return meeting.date_stated or format_date_time(meeting.starts_at)
 
 
 class DecisionChoiceField(forms.ModelChoiceField):

@@ -17,6 +17,7 @@ from governance.audit import timeline
 from governance.bodies.actions import appointments as appointment_actions
 from governance.models import Appointment, Body, Membership, Person, Post, Terms
 from governance.rules import quorum
+from signpost.dates import format_time
 
 
 def _describe_terms(terms: Terms) -> Iterator[str]:
@@ -30,7 +31,7 @@ def _describe_terms(terms: Terms) -> Iterator[str]:
     yield f"{terms.get_confirming_display()}."
     yield f"Papers are due {terms.papers_days} clear days before a meeting."
     if terms.call_in_days:
-        until = f", until {terms.call_in_until:%H:%M}" if terms.call_in_until else ""
+        until = f", until {format_time(terms.call_in_until)}" if terms.call_in_until else ""
         signed = f"signed by {terms.call_in_members} members"
         yield f"Decisions can be called in for {terms.call_in_days} working days{until}, {signed}."
 

@@ -3,6 +3,7 @@
 from django.db.models import Exists, OuterRef, Q
 from django.db.models.functions import TruncDate
 from django.http import HttpRequest
+from django.template.defaultfilters import pluralize
 from django.utils import timezone
 from wagtail.admin.ui.components import Component
 
@@ -19,7 +20,7 @@ class NextMeetingPanel(Component):
         self.meetings = meetings
 
     def get_context_data(self, parent_context: dict | None) -> dict:
-        heading = "Your next meeting" if len(self.meetings) == 1 else "Your next meetings"
+        heading = f"Your next meeting{pluralize(self.meetings)}"
         return {"meetings": self.meetings, "heading": heading}
 
 

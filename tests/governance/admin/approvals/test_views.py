@@ -78,7 +78,7 @@ def test_the_clerk_puts_it_on_an_agenda(cast, edition):
     response = clerk.post(url, chosen, follow=True)
     again = clerk.post(url, chosen, follow=True)
 
-    assert ">15 January 2030, 18:00</option>" in offered  # the time distinguishes meetings on one day
+    assert ">15 January 2030 at 6pm</option>" in offered  # the time distinguishes meetings on one day
 
     assert Meeting.objects.get().agenda.get().submission.passage.edition == edition
     assert "This submission cannot be added to an agenda" in officers.text(again)

@@ -88,9 +88,9 @@ def test_postponing_handles_clock_changes(clerk, upcoming_meeting):
     )
     done = post_action(clerk, upcoming_meeting, "postpone", day=f"{autumn}", begins="01:30", reason="Snow")
 
-    assert f"on {spring.day} March {year}, so there is no 01:30" in rejected
+    assert f"on {spring.day} March {year}, so there is no 1:30am" in rejected
     assert f'value="{spring}"' in rejected
-    assert "01:30 occurs twice. The earlier time" in officers.text(done)
+    assert "1:30am occurs twice. The earlier time" in officers.text(done)
 
 
 def test_postponed_meeting_keeps_its_agenda(clerk, upcoming_meeting):

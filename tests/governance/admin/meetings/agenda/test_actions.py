@@ -1,6 +1,6 @@
 """The actions and forms in an agenda item's panel."""
 
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 import pytest
 from django.core import mail
@@ -11,8 +11,20 @@ from django.utils import timezone
 from governance.bodies.actions import appointments, registers
 from governance.ledger.actors import declare_actor
 from governance.meetings.actions import agenda, schedule
-from governance.models import Attendance, Body, Condition, Confirmation, Decision, DecisionNotice, Person, Post, Terms
+from governance.models import (
+    Attendance,
+    Body,
+    Condition,
+    Confirmation,
+    Decision,
+    DecisionNotice,
+    LedgerEntry,
+    Person,
+    Post,
+    Terms,
+)
 from governance.states import Outcome
+from signpost.dates import format_time
 from tests.factories.governance import recent_start_time, record_decision
 from tests.governance.admin.support.meeting_actions import (
     elsewhere,
@@ -187,7 +199,8 @@ def test_page_shows_last_save_and_minutes_preview(clerk, item):
     assert "Saved at" in before
     assert "Resolution (approved):</strong> Resolved: that it be approved." not in before
     assert "Resolution (approved):</strong> Resolved: that it be approved." in shown
-    assert f"Saved at {timezone.localtime():%H:}" in shown
+    saved_at = datetime.fromisoformat(LedgerEntry.objects.latest("seq").at)
+    assert f"Saved at {format_time(saved_at)}" in shown
     assert "recorded a decision" in shown
 
 

@@ -10,6 +10,7 @@ from governance.meetings.actions import agenda, papers, schedule
 from governance.meetings.actions import attendance as attendance_actions
 from governance.models import Attendance, Decision, Meeting
 from governance.states import MeetingState, Outcome
+from signpost.dates import format_time
 from tests import databases
 from tests.factories.governance import record_decision
 from tests.governance.admin.support.meeting_page import decision_data, item, meeting, page
@@ -123,7 +124,7 @@ def test_concurrent_decision_is_reported_and_input_preserved(cast, clerk, item):
     )
 
     shown = officers.text(response)
-    assert f"already recorded a decision on this item at {clock:%H:%M}: approved" in shown
+    assert f"already recorded a decision on this item at {format_time(clock)}: approved" in shown
     assert "As I heard it." in shown
     assert Decision.objects.count() == 1
 
