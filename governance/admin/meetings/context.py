@@ -15,7 +15,7 @@ from governance import permissions
 from governance.admin.action_views import registry as action_registry
 from governance.admin.base import AvailableAction, get_blocking_errors, get_current_person, render_admin
 from governance.admin.meetings import next_step
-from governance.admin.meetings.action_items import actions
+from governance.admin.meetings.action_items.actions import ACTION
 from governance.admin.meetings.agenda import panel as agenda_item_panel
 from governance.admin.meetings.agenda.decision_forms import ItemForms
 from governance.admin.meetings.agenda.forms import AgendaItemForm
@@ -276,9 +276,7 @@ def _relist_actions(meeting: Meeting, by: Person | None) -> Sequence[AvailableAc
 def _open_actions(meeting: Meeting, by: Person | None) -> list[tuple[MeetingAction, Sequence[AvailableAction]]]:
     """Return the open actions from earlier meetings (matters arising), each with its admin actions."""
     open_actions = work_programme.open_actions(meeting.body).select_related("body", "owner", "agenda_item__meeting")
-    return [
-        (action, action_registry.get_available("action", action, by, names=actions.ACTION)) for action in open_actions
-    ]
+    return [(action, action_registry.get_available("action", action, by, names=ACTION)) for action in open_actions]
 
 
 def _minutes_actions(meeting: Meeting, by: Person | None) -> Iterator[AvailableAction]:
