@@ -5,6 +5,7 @@ from importlib import import_module
 
 import pytest
 from bs4 import BeautifulSoup
+from django.template import engines
 
 from localoffer.models import GuidePage
 
@@ -68,3 +69,14 @@ def test_a_table_keeps_its_caption_and_the_spaces_in_its_headings(convert):
     body = convert("<table><caption>Times</caption><tr><th>Term<br>time</th></tr><tr><td>10am</td></tr></table>")
 
     assert GuidePage(body=body).plain_text == "Times\n\nTerm time\n\n10am"
+
+
+@pytest.mark.parametrize("engine", ["django", "jinja2"])
+@pytest.mark.parametrize(
+    "source", ["{{ page.body }}", "{{ page.body|safe }}", "{% for each in page.body %}{{ each.value }}{% endfor %}"]
+)
+def test_a_template_prints_html_and_str_gives_markdown(engine, source):
+    page = GuidePage(body="**Free** entry")
+
+    assert "<strong>Free</strong> entry" in engines[engine].from_string(source).render({"page": page})
+    assert str(page.body) == "**Free** entry"

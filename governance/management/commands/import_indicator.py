@@ -81,18 +81,21 @@ class Command(QuickStartCommand):
         indicator = Indicator.objects.filter(slug=slug).first()
         if indicator is None:
             title = title or slug.replace("-", " ").replace("_", " ").capitalize()
-            if not (unit := unit or units.guess_unit(extract)):
-                raise UnreadableInputError(
-                    f"It is not clear whether “{extract.column}” holds counts, percentages or other numbers. "
-                    "Give --unit count, --unit percent or --unit number.",
-                    code="unclear_unit",
+            unit = unit or units.guess_unit(extract)
+            if not unit:
+                unit = Indicator.Unit.NUMBER
+                self.stderr.write(
+                    f"The unit of “{extract.column}” is unclear, so it is read as plain numbers and small counts are "
+                    "not suppressed. For counts or percentages, change the unit in the admin, or give --unit when "
+                    "you create an indicator."
                 )
             return Indicator(slug=slug, title=title, unit=unit, source=actions.DFE)
         if unit != indicator.unit and (doubt := units.describe_unit_doubt(extract, indicator)):
-            raise UnreadableInputError(
-                f"{doubt} Change the unit in the admin, or give --unit {indicator.unit} if it is right.",
-                code="unclear_unit",
-            )
+            advice = f"{doubt} Change the unit in the admin, or give --unit {indicator.unit} if it is right."
+            is_clear_mismatch = bool(units.guess_unit(extract))
+            if is_clear_mismatch:
+                raise UnreadableInputError(advice, code="unclear_unit")
+            self.stderr.write(advice)
         if title not in ("", indicator.title) or unit not in (None, indicator.unit):
             self.stderr.write(f"{slug} already exists, so it keeps its title and unit. Change them in the admin.")
         return indicator

@@ -16,6 +16,12 @@ class GuideBody(StreamValue):
     def __str__(self) -> str:
         return "\n\n".join(filter(None, map(_write_block, self)))
 
+    def __call__(self) -> StreamValue:
+        """Return the plain stream, which prints as HTML. A Django template calls a variable before it uses `str()`."""
+        stream = StreamValue(self.stream_block, [])
+        stream.__dict__.update(vars(self))
+        return stream
+
     def __getattr__(self, name: str) -> Any:
         if name.startswith("_") or not hasattr(str, name):
             raise AttributeError(f"{type(self).__name__!r} object has no attribute {name!r}")

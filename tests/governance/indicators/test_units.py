@@ -41,11 +41,24 @@ def test_small_percentage_is_not_suppressed(import_column):
     assert selectors.get_series(Indicator.objects.get()).council.points[0].text == "4%"
 
 
-def test_command_asks_for_an_unclear_unit(import_column, capsys):
-    with pytest.raises(SystemExit, match="2"):
-        import_column("rwm")
-    assert "--unit" in capsys.readouterr().err
+def test_command_imports_an_unclear_unit_as_plain_numbers_and_warns(import_column, capsys):
+    import_column("rwm")
 
+    assert "--unit" in capsys.readouterr().err
+    assert Indicator.objects.get().unit == "number"
+    assert Reading.objects.get().value == 4
+
+
+def test_command_warns_of_an_unclear_column_for_an_existing_count(import_column, capsys):
+    import_column("plans")
+    import_column("rwm")
+
+    assert "--unit" in capsys.readouterr().err
+    assert Indicator.objects.get().unit == "count"
+    assert Reading.objects.get().value == 4
+
+
+def test_command_remembers_a_given_unit(import_column):
     import_column("rwm", unit="count")
     import_column("rwm")
     assert Indicator.objects.get().unit == "count"
