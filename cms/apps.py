@@ -6,9 +6,9 @@ class CmsConfig(AppConfig):
     verbose_name = "Site"
 
     def ready(self) -> None:
-        from cms import compat
         from cms.accounts import signal_handlers as account_signal_handlers
         from cms.admin import csp_choosers, spreadsheet_exports
+        from cms.compat.members import add_renamed_members
         from cms.integrations import (
             consultation_comments,
             council_area,
@@ -27,7 +27,7 @@ class CmsConfig(AppConfig):
         spreadsheet_exports.install()
         sqlite_lookups.install()
         table_versions.install()
-        compat.add_renamed_members()
+        add_renamed_members()
         council_area.register()
         consultation_comments.register()
         decision_search.register()

@@ -128,7 +128,7 @@ def environment(**options: Any) -> Environment:
         "my_list": _context_my_list,
         "result_card": render_card,
         "filter_choices": render_choices,
-        "browse_links": browse.get_browse_links,
+        "browse_links": browse.get_links_by_facet,
         "age_links": browse.get_age_links,
         "category_links": topic_selectors.get_category_links,
         "latest_change": get_latest_change,

@@ -74,7 +74,7 @@ class Trace:
     # Positions along the time axis, with their values.
     values: tuple[tuple[int, float], ...]
     # The positions of missing or suppressed values, where the line breaks.
-    gaps: tuple[int, ...]
+    gaps: tuple[int, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,6 +86,8 @@ class Panel:
     traces: tuple[Trace, ...]
     starts_at_zero: bool = True
     note: str = ""
+    # The period at each position. Empty if the positions are days.
+    periods: tuple[Period, ...] = ()
 
 
 def render_chart(series: Series, image_format: Format = "svg", *, wide: bool = False) -> bytes:
@@ -145,7 +147,8 @@ def _build_panel(
     traces = (
         _make_trace(line.label, style, list(enumerate(map(line.known.get, periods)))) for style, line in lines.items()
     )
-    return Panel(title, unit, tuple(enumerate(map(_abbreviate, periods))), tuple(traces), starts_at_zero)
+    ticks = tuple(enumerate(map(_abbreviate, periods)))
+    return Panel(title, unit, ticks, tuple(traces), starts_at_zero, periods=tuple(periods))
 
 
 def _abbreviate(period: Period) -> str:

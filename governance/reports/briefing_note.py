@@ -50,7 +50,7 @@ def _parts(report: BoardReport, paragraphs: Sequence[GeneratedParagraph], as_at:
     subject = documents.get_noun(report.document) if report.document else "strategy"
     content: dict[str, list[Part]] = {
         "Purpose of the note": prose(report.purpose),
-        "Recommendations": sections.recommendations(body, report.recommendations),
+        "Recommendations": sections.build_recommendations(body, report.recommendations),
         "National context": [*prose(report.national_context), *generated["national"]],
         "Local context": [*prose(report.local_context), *generated["local"], *prose(report.progress)],
         f"Review of the {subject}": [*generated["review"], *prose(report.strategy_review)],

@@ -49,7 +49,7 @@ def _parts(report: BoardReport, current: ReportingRound | None, as_at: date) -> 
     yield from paragraphs(report.author_post, label="Author")
     narrative = {
         "Summary": sections.prose(report.purpose),
-        "Recommendations": sections.recommendations(body, report.recommendations),
+        "Recommendations": sections.build_recommendations(body, report.recommendations),
     }
     for heading in filter(narrative.get, narrative):
         yield from (Heading(heading), *narrative[heading])

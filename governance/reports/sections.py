@@ -57,7 +57,7 @@ def prose(text: str, links: Mapping[str, str] | None = None, *, is_typed: bool =
     return [map_text(part, partial(linkify, titles=links or {}, is_typed=is_typed)) for part in parse_text(text)]
 
 
-def recommendations(body: str, text: str) -> list[Part]:
+def build_recommendations(body: str, text: str) -> list[Part]:
     lines = filter(None, (line.strip().removeprefix("- ") for line in text.splitlines()))
     items = tuple(linkify(line, {}, is_typed=True) for line in lines)
     return [Paragraph(f"The {body} is recommended to:"), Bullets(items, is_numbered=True)] if items else []

@@ -33,6 +33,7 @@ class Recurrence(IntEnum):
     ONE_OFF = auto()
     REGULAR = auto()
     DAILY = auto()
+    UNKNOWN = auto()  # the slot was not made from a schedule
 
 
 class Slot(NamedTuple):
@@ -47,7 +48,7 @@ class Slot(NamedTuple):
     reach: str
     is_certain: bool  # false if it depends on unconfirmed school dates
     is_cancelled: bool
-    recurrence: Recurrence
+    recurrence: Recurrence = Recurrence.UNKNOWN
     miles: float | None = None
 
 

@@ -74,26 +74,36 @@ def _list_changes(
 
 def find_wider_radius(asked: SearchParameters, answer: SearchResponse) -> WiderRadius | None:
     """Return the first of `DISTANCES` with a result, if the search's own radius has none at a venue."""
-    request, radius = answer.request, answer.request.radius
+    radius = answer.request.radius
+    found = find_distances_beyond_radius(answer, max(DISTANCES))
+    if radius is None or not found:
+        return None
+    miles = next(miles for miles in DISTANCES if miles >= min(found))
+    text = f"{sum(distance <= miles for distance in found)} {within(miles)}"
+    link = SearchLink(text, QueryString.of(asked).changed("miles", str(miles)).href)
+    return WiderRadius(f"Nothing {within(radius)}", link)
+
+
+def find_distances_beyond_radius(answer: SearchResponse, max_miles: int) -> list[float]:
+    """Return the distance of each result within `max_miles`, if the search's own radius has none at a venue."""
+    request = answer.request
+    radius = request.radius
     if radius is None or answer.is_emergency or answer.result.page > 1:
-        return None
+        return []
     if any(hit.distance_miles is not None and not hit.only_fills for hit in answer.result.hits):
-        return None
+        return []
     anywhere = replace(
         request,
-        miles=max(DISTANCES),
+        miles=max_miles,
         preferences=tuple(item for item in request.preferences if item.within is None),
         excluded=frozenset(),
         sort="near",
     )
     hits = iter_hits(require_access_at_venue(anywhere))
     found = [hit.distance_miles for hit in hits if hit.distance_miles is not None]
-    if not found or not radius < min(found) <= max(DISTANCES):
-        return None
-    miles = next(miles for miles in DISTANCES if miles >= min(found))
-    text = f"{sum(distance <= miles for distance in found)} {within(miles)}"
-    link = SearchLink(text, QueryString.of(asked).changed("miles", str(miles)).href)
-    return WiderRadius(f"Nothing {within(radius)}", link)
+    if not found or not radius < min(found) <= max_miles:
+        return []
+    return found
 
 
 def within(miles: float) -> str:

@@ -18,6 +18,8 @@ from localoffer.schedules.timetable import Cancellation, get_cancellations
 from localoffer.shortlist.cookie import MyList
 from localoffer.shortlist.guides import SavedGuide, load_guides
 
+_NO_WORDING = Wording("", "", has_sessions=False, looks_after_children=False, has_disclaimer=False)
+
 
 @dataclass(frozen=True, slots=True)
 class SavedListing:
@@ -29,17 +31,17 @@ class SavedListing:
     href: str
     kind: str
     kind_name: str
-    school: SchoolFacts | None
     is_about_danger: bool
     is_closed: bool
     notice: str
     facts: Mapping[str, str]
-    wording: Wording
     cancelled: tuple[Cancellation, ...]
     places: tuple[str, ...]
     ways: tuple[ContactMethod, ...]
     freshness: Freshness
     confirmed: Confirmed | None
+    school: SchoolFacts | None = None
+    wording: Wording = _NO_WORDING
 
 
 @dataclass(frozen=True, slots=True)

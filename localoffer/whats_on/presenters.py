@@ -50,10 +50,7 @@ class WhatsOnPage:
     total: int
     page: int
     pages: int
-    events: tuple[ListingSession, ...]
     days: tuple[Day, ...]
-    daily: tuple[ListingSession, ...]
-    daily_page: int | None  # the page on which the daily places start
     spans: tuple[SearchLink, ...]
     chosen: tuple[SearchLink, ...]
     problems: tuple[str, ...]
@@ -67,6 +64,9 @@ class WhatsOnPage:
     choices: dict[str, tuple[Option, ...]]
     wider: tuple[SearchLink, ...]
     selection: Selection
+    events: tuple[ListingSession, ...] = ()
+    daily: tuple[ListingSession, ...] = ()
+    daily_page: int | None = None  # the page on which the daily places start
 
 
 def build_whats_on_page(

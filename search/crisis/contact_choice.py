@@ -29,7 +29,7 @@ def filter_by_theme(contacts: Sequence[Contact], theme: str) -> list[Contact]:
     return sorted(found, key=lambda contact: not contact.is_local)
 
 
-def choose_helplines(contacts: Sequence[Contact], themes: Sequence[str]) -> list[Contact]:
+def select_helplines(contacts: Sequence[Contact], themes: Sequence[str]) -> list[Contact]:
     """Return the first theme's local contacts and first national ones, then one contact for each other theme."""
     lead, *others = themes
     found = filter_by_theme(contacts, lead)
@@ -44,4 +44,4 @@ def choose_helplines(contacts: Sequence[Contact], themes: Sequence[str]) -> list
 def choose_family_support(contacts: Sequence[Contact]) -> list[Contact]:
     """Return the council's social care numbers or, if it has entered none, one general helpline."""
     social_care = [contact for contact in filter_by_theme(contacts, CrisisTheme.CHILD_ABUSE) if contact.is_local]
-    return social_care or choose_helplines(contacts, (CrisisTheme.UNKNOWN,))[:1]
+    return social_care or select_helplines(contacts, (CrisisTheme.UNKNOWN,))[:1]

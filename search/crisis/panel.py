@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from search.crisis.contact_choice import EMERGENCY_NUMBER, Contact, choose_family_support, choose_helplines
+from search.crisis.contact_choice import EMERGENCY_NUMBER, Contact, choose_family_support, select_helplines
 from search.crisis.levels import Level
 from search.crisis.rules.phrases import TERMINAL_ILLNESS
 from search.crisis.site_contacts import contacts, default_contacts
@@ -46,7 +46,7 @@ class Urgent:
             return (emergency, *choose_family_support(self.contacts))
         # Samaritans suit the parent of a dying child, and Childline does not.
         fallback = CrisisTheme.MENTAL_HEALTH if TERMINAL_ILLNESS in self.themes else CrisisTheme.UNKNOWN
-        return (emergency, *choose_helplines(self.contacts, self.dangers or (fallback,)))
+        return (emergency, *select_helplines(self.contacts, self.dangers or (fallback,)))
 
     @property
     def calm_contact(self) -> Contact:
@@ -57,7 +57,7 @@ class Urgent:
         theme = self.theme if self.dangers else CrisisTheme.MEDICAL
         if theme not in {CrisisTheme.MEDICAL, CrisisTheme.MENTAL_HEALTH}:
             return emergency
-        for contact in choose_helplines(self.contacts, (theme,)):
+        for contact in select_helplines(self.contacts, (theme,)):
             if contact.phone:
                 return contact
         return emergency

@@ -20,6 +20,22 @@ def read_rows(path):
 
 
 DELETED = {row["name"] for row in read_rows("deleted.csv")}
+LOST_IN_RELEASE_3 = [row["name"] for row in read_rows("release_2/broken-in-release-3.csv")]
+# Release 2's form of these calls cannot be honoured, so the upgrade guide gives a replacement.
+REPLACED = {
+    "governance.indicators.charts:Panel",
+    "governance.plan.measures:MeasureProgress",
+    "localoffer.listings.presenters.listing:PublicListing",
+    "localoffer.schedules.slots:Slot",
+    "localoffer.search.presenters:Results",
+}
+# These work out which release's positional arguments they were given. The `test_release_2` modules call them.
+OVERLOADED = {
+    "governance.reports.sections:recommendations",
+    "localoffer.providers.forms.change:PageForm.__init__",
+    "localoffer.topics.selectors:TopicContent",
+    "search.crisis.contact_choice:choose_helplines",
+}
 
 
 def resolves(name):
@@ -44,20 +60,24 @@ def check_calls(function, old_parameters):
     signature.bind(*unnamed, **{each.arg: None for each in old.args}, **keywords)
     received = signature.bind(*positional, **keywords).arguments
     for name in positional:
-        if received.get(name, name) != name:
+        if name in signature.parameters and received.get(name) != name:
             raise TypeError(f"{name!r} has changed position")
 
 
 def test_every_name_imports():
-    missing = [name for name in listed("importable.txt") if name not in DELETED and not resolves(name)]
+    names = listed("importable.txt") + LOST_IN_RELEASE_3
+    missing = [name for name in names if name not in DELETED and not resolves(name)]
 
     assert not missing, "Add these to signpost/renamed.csv:\n" + "\n".join(missing)
 
 
-def test_every_name_takes_its_old_arguments():
+@pytest.mark.parametrize("path", sorted(HERE.glob("*/signatures.txt")), ids=lambda path: path.parent.name)
+def test_every_name_takes_its_old_arguments(path):
     failures = []
-    for line in listed("signatures.txt"):
+    for line in path.read_text().splitlines():
         name = line.partition("(")[0]
+        if path.parent.name == "release_2" and name in REPLACED | OVERLOADED:
+            continue
         if resolves(name):
             try:
                 check_calls(resolve_name(name), line.removeprefix(name))
@@ -65,6 +85,13 @@ def test_every_name_takes_its_old_arguments():
                 failures.append(f"{line}: {error}")
 
     assert not failures, "\n".join(failures)
+
+
+def test_the_upgrade_guide_names_what_release_2_scripts_must_change():
+    guide = (HERE.parents[1] / "docs/operations/upgrade.md").read_text()
+
+    for name in REPLACED | DELETED.intersection(LOST_IN_RELEASE_3):
+        assert name.replace(":", ".") in guide
 
 
 def test_a_deleted_name_is_gone_and_on_no_other_list():

@@ -52,10 +52,10 @@ class MeetingPage:
     items: tuple[PublicItem, ...]
     attendance: tuple[tuple[str, str], ...]
     printed: tuple[tuple[str, str], ...]
-    packs: tuple[Volume, ...]
     notes: tuple[Rectification, ...]
     removed_attendance: str
     call_ins: tuple[CallIn, ...] = ()
+    packs: tuple[Volume, ...] = ()
 
     @property
     def is_to_come(self) -> bool:

@@ -34,11 +34,13 @@ MAX_DATES = 30
 
 @dataclass(frozen=True, slots=True)
 class Waiting:
-    """Waiting list details. `is_open` is None if unknown."""
+    """Waiting list details. `is_open` and `has_wait` are None if unknown."""
 
     is_open: bool | None
-    has_wait: bool
     summary: str
+    words: tuple[str, ...] = ()
+    meanwhile: tuple[str, ...] = ()
+    has_wait: bool | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -185,6 +187,8 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
             is_open=service.waiting_open,
             has_wait=service.waiting_open is False or bool(service.waiting_weeks),
             summary=format_availability(service),
+            words=paragraphs(service.wait_time),
+            meanwhile=paragraphs(service.waiting_meanwhile),
         ),
         next_dates=sessions[:DATES_SHOWN_FIRST],
         more_dates=sessions[DATES_SHOWN_FIRST:MAX_DATES],

@@ -30,7 +30,10 @@ class Column(Field):
 
     is_many = False
 
-    def __init__(self, code: str, page: str, label: str, *, only_of: Kind | None = None, **more: Any) -> None:
+    def __init__(
+        self, code: str, page: str, label: str, kind: str = "", *, only_of: Kind | None = None, **more: Any
+    ) -> None:
+        """`kind` is accepted for release 2's callers. The model field decides the input."""
         super().__init__(code, page, label, **more)
         self.field, self.only_of = BY_NAME[code], only_of
 

@@ -1,0 +1,61 @@
+"""Adapters for release 2's outlines and reports."""
+
+from collections.abc import Collection
+from dataclasses import replace
+from datetime import date
+from typing import Any
+
+from django.http import HttpRequest
+from docx.document import Document as WordFile
+
+from cms.compat.members import OldConstructor
+from governance.reports import pack_pages, sections, selectors
+from localoffer.reports.exports import PDF
+from signpost.exports import outline
+from signpost.exports.letterhead import get_letterhead
+from signpost.exports.outline import Outline, Paragraph, Part
+from signpost.exports.word.styles import Styles
+
+
+class Bullets(outline.Bullets, metaclass=OldConstructor):
+    def __new__(cls, items: tuple[str, ...], is_numbered: bool = False) -> Any:
+        return outline.Bullets(items, is_numbered)
+
+
+class Report(Outline, metaclass=OldConstructor):
+    def __new__(cls, title: str, subtitle: str, summary: str, parts: tuple[Part, ...] = ()) -> Any:
+        return Outline(title, subtitle, parts, summary=summary)
+
+
+def add_missing_styles(template: WordFile) -> WordFile:
+    Styles(template)  # adds them to the template
+    return template
+
+
+def without(paper: Outline, gone: Collection[Part]) -> Outline:
+    return replace(paper, parts=tuple(part for part in paper.parts if part not in gone))
+
+
+def recommendations(body: str | None = None, text: str | None = None) -> Part | list[Part]:
+    """Release 3 passed a body and text, for a whole section. Release 2 passed only text, for the numbered list."""
+    if body is not None and text is not None:
+        return sections.build_recommendations(body, text)
+    section = sections.build_recommendations("", body or text or "")
+    return section[-1] if section else outline.Bullets((), is_numbered=True)
+
+
+def plan(as_at: date) -> Outline:
+    year = selectors.plan_year(as_at)
+    if year is None:
+        return pack_pages._outline("Action plan", as_at, [Paragraph(sections.NO_PLAN)])
+    return pack_pages._outline(f"Action plan {year.label}", as_at, pack_pages._plan(year, as_at))
+
+
+class BoardsMembers:
+    def can_print(self) -> bool:
+        return PDF.is_available()
+
+    def pdf(self, paper: Outline, standing: str, request: HttpRequest) -> bytes | None:
+        if not PDF.is_available():
+            return None
+        return PDF.render(replace(paper, standing=standing), get_letterhead(request))
