@@ -246,13 +246,13 @@ CALL_IN_OWNERS: dict[CallInState, str] = {
 
 
 @dataclass(frozen=True, slots=True)
-class Transition:
-    """An event, with its actor (`owner`), action function (`writes`), validator (`asks`) and what it records.
+class Event:
+    """A transition, with its actor (`owner`), action function (`writes`), validator (`asks`) and what it records.
 
     Function paths are relative to `governance.`. An event with no validator follows automatically from another one.
     """
 
-    number: str
+    step: str
     happens: str
     owner: str
     writes: str
@@ -261,288 +261,288 @@ class Transition:
 
 
 TRANSITIONS = (
-    Transition(
-        "T1",
+    Event(
+        "Drafting",
         "an edition is created",
         "lead officer",
         "documents.actions.editions.begin_edition",
         "documents.actions.editions.validate_begin_edition",
         "the previous edition, the period and the draft page",
     ),
-    Transition(
-        "T5",
+    Event(
+        "Submission",
         "an edition is submitted for approval",
         "lead officer",
         "approvals.actions.submit.submit_edition",
         "approvals.actions.submit.validate_submission",
         "a snapshot with its files and authors, and a copy of the route",
     ),
-    Transition(
-        "T6",
+    Event(
+        "Agenda",
         "an item is added to an agenda",
         "clerk",
         "meetings.actions.agenda.list_item",
         "meetings.actions.agenda.validate_new_item",
         "the item, its number and access",
     ),
-    Transition(
-        "T6",
+    Event(
+        "Agenda",
         "an item is removed before the papers are published",
         "clerk",
         "meetings.actions.agenda.remove_item",
         "meetings.actions.agenda.validate_item_removal",
         "the reason; any submission waits for another agenda",
     ),
-    Transition(
-        "T7",
+    Event(
+        "Agenda",
         "the papers are published",
         "clerk",
         "meetings.actions.papers.publish_papers",
         "meetings.actions.papers.validate_publication",
         "the time, the notice given and any reason for short notice",
     ),
-    Transition(
-        "T8",
+    Event(
+        "Decision",
         "a body decides",
         "clerk",
         "decisions.actions.record.record_decision",
         "decisions.actions.record.validate_decision",
         "the wording, reasons, votes, quorum and snapshot",
     ),
-    Transition(
-        "T8",
+    Event(
+        "Decision",
         "a decision is taken between meetings",
         "clerk",
         "decisions.actions.delegated.decide_outside_a_meeting",
         "decisions.actions.delegated.validate_delegated_decision",
         "the decision-maker and authority; an item for the next meeting",
     ),
-    Transition(
-        "T8",
+    Event(
+        "Decision",
         "a decision between meetings is voided as entered by mistake",
         "clerk who recorded it",
         "decisions.actions.delegated.void_decision",
         "decisions.actions.delegated.validate_void",
         "the reason and both entries; once confirmed, the submission reopens",
     ),
-    Transition(
-        "T8",
+    Event(
+        "Decision",
         "the decision is confirmed",
         "chair or decision-maker",
         "decisions.actions.confirm.confirm_decision",
         "decisions.actions.confirm.validate_confirmation",
         "who confirmed, when and how",
     ),
-    Transition(
-        "T8",
+    Event(
+        "Decision",
         "the decision is confirmed from the signed sheet",
         "another officer",
         "decisions.actions.confirm.confirm_against_sheet",
         "decisions.actions.confirm.validate_sheet_confirmation",
         "the sheet itself",
     ),
-    Transition(
-        "T8",
+    Event(
+        "Decision",
         "the decision is confirmed by a one-time link",
         "chair",
         "decisions.actions.confirm.confirm_by_link",
         "decisions.actions.confirm.validate_link_confirmation",
         "when the link was sent and used",
     ),
-    Transition(
-        "T8",
+    Event(
+        "Decision",
         "the decision is published",
         "clerk",
         "decisions.actions.publish.publish_notice",
         "decisions.actions.publish.validate_publication",
         "the start of the call-in period",
     ),
-    Transition(
-        "T8",
+    Event(
+        "Decision",
         "the body amends the text",
         "lead officer",
         "decisions.actions.amend.amend_in_meeting",
         "decisions.actions.amend.validate_meeting_amendment",
         "an amended snapshot",
     ),
-    Transition(
-        "T9",
+    Event(
+        "Resubmission",
         "an edition is resubmitted with minor changes",
         "lead officer",
         "decisions.actions.amend.resubmit_as_minor",
         "decisions.actions.amend.validate_resubmission",
         "the reason and an amended snapshot",
     ),
-    Transition(
-        "T9",
+    Event(
+        "Resubmission",
         "the change is accepted as minor",
         "clerk of the body that referred it back",
         "decisions.actions.amend.agree_minor",
         "decisions.actions.amend.validate_change_assessment",
         "who agreed",
     ),
-    Transition(
-        "T9",
+    Event(
+        "Resubmission",
         "the change is ruled material",
         "clerk of the body that referred it back",
         "decisions.actions.amend.mark_as_material",
         "decisions.actions.amend.validate_change_assessment",
         "the reason; a new approval round from the first body",
     ),
-    Transition(
-        "T11",
+    Event(
+        "Sign-off",
         "changes are sent for sign-off",
         "lead officer",
         "decisions.actions.send_changes.send_for_sign_off",
         "decisions.actions.send_changes.validate_send",
         "an amended snapshot",
     ),
-    Transition(
-        "T11",
+    Event(
+        "Sign-off",
         "a condition is met",
         "its discharging authority",
         "decisions.actions.conditions.discharge_condition",
         "decisions.actions.conditions.validate_discharge",
         "a separate decision and the evidence",
     ),
-    Transition(
-        "T11",
+    Event(
+        "Sign-off",
         "a clerical error is corrected",
         "officer or chair, under authority",
         "decisions.actions.amend.correct_text",
         "decisions.actions.amend.validate_correction",
         "a separate decision and the corrected text",
     ),
-    Transition(
-        "T12",
+    Event(
+        "Meeting",
         "a meeting is cancelled",
         "clerk",
         "meetings.actions.schedule.cancel_meeting",
         "meetings.actions.schedule.validate_call_off",
         "the reason; its items wait",
     ),
-    Transition(
-        "T12",
+    Event(
+        "Meeting",
         "a meeting is inquorate",
         "clerk",
         "meetings.actions.schedule.mark_inquorate",
         "meetings.actions.schedule.validate_call_off",
         "the reason; its items wait",
     ),
-    Transition(
-        "T12",
+    Event(
+        "Meeting",
         "a meeting was marked as held by mistake",
         "clerk",
         "meetings.actions.schedule.undo_hold",
         "meetings.actions.schedule.validate_undo_hold",
         "the reason; it can be called off",
     ),
-    Transition(
-        "T13",
+    Event(
+        "Withdrawal",
         "an edition is withdrawn",
         "lead officer",
         "approvals.actions.submit.withdraw_edition",
         "approvals.actions.submit.validate_withdrawal",
         "the reason",
     ),
-    Transition(
-        "T13",
+    Event(
+        "Withdrawal",
         "an edition that is not on an agenda is returned to draft",
         "lead officer",
         "approvals.actions.submit.return_to_draft",
         "approvals.actions.submit.validate_return_to_draft",
         "the reason; the approval round ends",
     ),
-    Transition(
-        "T14",
+    Event(
+        "Adoption",
         "an edition advances to the next stage",
         "the previous decision",
         "approvals.actions.advance.apply_decision",
         "",
         "a submission of the text that was accepted",
     ),
-    Transition(
-        "T15",
+    Event(
+        "Adoption",
         "an edition is adopted",
         "the last decision",
         "approvals.actions.adopt.adopt_edition",
         "approvals.actions.adopt.validate_adoption",
         "the effective date",
     ),
-    Transition(
-        "T16",
+    Event(
+        "Adoption",
         "an edition comes into force and supersedes the previous one",
         "its effective date",
         "approvals.actions.adopt.bring_into_force",
         "approvals.actions.adopt.validate_bring_into_force",
         "both changes in one transaction; the review date",
     ),
-    Transition(
-        "T17",
+    Event(
+        "Call-in",
         "a call-in is received",
         "clerk",
         "scrutiny.actions.call_in.receive_call_in",
         "scrutiny.actions.call_in.validate_request",
         "the time received, grounds and signatories",
     ),
-    Transition(
-        "T17",
+    Event(
+        "Call-in",
         "a call-in is ruled valid",
         "clerk",
         "scrutiny.actions.call_in.accept_call_in",
         "scrutiny.actions.call_in.validate_acceptance",
         "the decision is suspended",
     ),
-    Transition(
-        "T17",
+    Event(
+        "Call-in",
         "an edition already in force is suspended by a call-in",
         "the call-in",
         "approvals.actions.adopt.suspend_edition",
         "",
         "the previous edition is restored in the same transaction",
     ),
-    Transition(
-        "T17",
+    Event(
+        "Call-in",
         "a call-in is ruled invalid",
         "clerk",
         "scrutiny.actions.call_in.refuse_call_in",
         "scrutiny.actions.call_in.validate_refusal",
         "the reason",
     ),
-    Transition(
-        "T18",
+    Event(
+        "Call-in",
         "a call-in is heard",
         "clerk of the meeting that heard it",
         "scrutiny.actions.call_in.answer_call_in",
         "scrutiny.actions.call_in.validate_hearing",
         "the outcome; if referred back, a new approval round for the same text",
     ),
-    Transition(
-        "T18",
+    Event(
+        "Call-in",
         "a call-in ends without a hearing",
         "clerk",
         "scrutiny.actions.call_in.end_call_in",
         "scrutiny.actions.call_in.validate_end",
         "the reason; the decision stands",
     ),
-    Transition(
-        "T19",
+    Event(
+        "Review",
         "a review begins",
         "its review date, or the lead officer",
         "documents.actions.reviews.begin_review",
         "documents.actions.reviews.validate_begin_review",
         "the start date",
     ),
-    Transition(
-        "T19",
+    Event(
+        "Review",
         "a review ends with no changes",
         "lead officer",
         "documents.actions.reviews.end_review",
         "documents.actions.reviews.validate_end_review",
         "the findings and the next review date",
     ),
-    Transition(
-        "T21",
+    Event(
+        "Correction",
         "a decision is rescinded, or the minutes corrected",
         "clerk and chair, at a meeting",
         "decisions.actions.record.record_decision",

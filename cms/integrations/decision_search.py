@@ -29,7 +29,7 @@ def register() -> None:
     registry.register_source(
         registry.DocumentSource(
             SOURCE,
-            documents=lambda: build_documents(decision_list.public_decisions().made()),
+            documents=lambda: build_documents(decision_list.public_decisions().exclude_voided()),
             document=lambda id: next(documents_of([id]), None),
             documents_of=documents_of,
         )
@@ -51,7 +51,7 @@ def on_record_changed(sender: type[Model], pk: int, **kwargs: Any) -> None:
 def documents_of(ids: Collection[str]) -> Iterator[SearchDocument]:
     """Return the search documents for these IDs, skipping any that are not public decisions that were made."""
     numbers = [id.removeprefix(PREFIX) for id in ids]
-    decisions = decision_list.public_decisions().made()
+    decisions = decision_list.public_decisions().exclude_voided()
     return build_documents(decisions.filter(pk__in=[number for number in numbers if number.isdigit()]))
 
 

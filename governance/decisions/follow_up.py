@@ -211,12 +211,16 @@ def _awaits_notice(status: FollowUp) -> bool:
 
 def _later_decisions(decision: Decision) -> list[Decision]:
     """Return the confirmed decisions about this one, newest first."""
-    return list(Decision.objects.settled().filter(concerns=decision).order_by("-pk"))
+    return list(Decision.objects.confirmed_or_imported().filter(concerns=decision).order_by("-pk"))
 
 
 def _decided_again_by(decision: Decision) -> Decision | None:
     """Return the resolution that replaced this one, on the same snapshot (or on none)."""
-    again = Decision.objects.settled().made().filter(concerns=decision, kind=Decision.Kind.RESOLUTION)
+    again = (
+        Decision.objects.confirmed_or_imported()
+        .exclude_voided()
+        .filter(concerns=decision, kind=Decision.Kind.RESOLUTION)
+    )
     return again.filter(pin=decision.pin_id).order_by("-pk").first()
 
 

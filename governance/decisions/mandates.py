@@ -241,8 +241,10 @@ def _was_in_effect(resolution: Decision, day: date) -> bool:
     """Return whether the delegation applied on `day`. Rescinding it does not affect earlier decisions."""
     if Decision.objects.still_valid().filter(pk=resolution.pk).exists():
         return True
-    rescinded = resolution.later.settled().filter(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING).first()
-    return resolution.fate == LaterStatus.RESCINDED and bool(
+    rescinded = (
+        resolution.later.confirmed_or_imported().filter(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING).first()
+    )
+    return resolution.later_status == LaterStatus.RESCINDED and bool(
         rescinded and rescinded.decided_on and day < rescinded.decided_on
     )
 

@@ -54,7 +54,7 @@ def open_conditions() -> QuerySet[Condition]:
 def conditions(*, body: Body | None = None, on: date | None = None) -> list[OpenCondition]:
     """Return the open conditions of confirmed decisions, earliest due first."""
     on = on or timezone.localdate()
-    queryset = open_conditions().filter(decision__in=Decision.objects.settled().values("pk"))
+    queryset = open_conditions().filter(decision__in=Decision.objects.confirmed_or_imported().values("pk"))
     if body:
         queryset = queryset.filter(decision__body=body)
     related = "decision__body", "decision__submission__passage__edition", "owner", "discharger", "discharge"

@@ -28,10 +28,10 @@ def get_decisions_effective_at_start() -> DecisionQuerySet:
     """Bulk version of `get_effective_decisions` for ended editions, each as at its own effective date."""
     start_field = "submission__passage__edition__effective_on"
     undone = Q(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING) | Q(kind=Decision.Kind.CORRECTION)
-    before = Decision.objects.settled().filter(
+    before = Decision.objects.confirmed_or_imported().filter(
         undone, concerns=OuterRef("pk"), confirmation__confirmed_at__date__lt=OuterRef(start_field)
     )
-    decisions = Decision.objects.settled().carried_out()
+    decisions = Decision.objects.confirmed_or_imported().exclude_sent_back_on_call_in()
     corrected_since = Q(kind=Decision.Kind.CORRECTION, confirmation__confirmed_at__date__gte=F(start_field))
     return decisions.exclude(corrected_since).exclude(Exists(before))
 
@@ -123,7 +123,7 @@ def _is_among(effective: DecisionQuerySet, decision: Decision) -> bool:
     Correcting the minutes does not cancel an amendment that the decision authorised.
     """
     versions = [decision]
-    while corrected := versions[-1].later.settled().filter(kind=Decision.Kind.CORRECTION).first():
+    while corrected := versions[-1].later.confirmed_or_imported().filter(kind=Decision.Kind.CORRECTION).first():
         versions.append(corrected)
     return effective.filter(pk__in=[version.pk for version in versions]).exists()
 

@@ -278,7 +278,11 @@ def is_public(edition: Edition, on: date | None = None) -> bool:
 
 def is_readable(pin: Pin) -> bool:
     """Return whether a snapshot is public: as an edition's text, through a public decision, or as a published paper."""
-    return pin.decisions.open().current().exists() or pin.papers.public().exists() or public_pin(pin.edition) == pin
+    return (
+        pin.decisions.open().exclude_replaced().exists()
+        or pin.papers.public().exists()
+        or public_pin(pin.edition) == pin
+    )
 
 
 def validate_publish(revision: Revision, on: date | None = None) -> list[str]:

@@ -165,7 +165,9 @@ def public_edition(edition: Edition, on: date | None = None) -> PublicEdition | 
     on = on or timezone.localdate()
     if not approval_status.is_public(edition, on):
         return None
-    decisions = Decision.objects.open().current().with_fate().filter(submission__passage__edition=edition)
+    decisions = (
+        Decision.objects.open().exclude_replaced().with_later_status().filter(submission__passage__edition=edition)
+    )
     overview = get_document_overview(edition.document, on)
     start_dates = [
         other.effective_on for other in (overview.in_force, *overview.before) if other and other.effective_on

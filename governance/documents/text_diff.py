@@ -102,7 +102,7 @@ def between(before: Pin, after: Pin, *, since: Decision | None = None) -> Differ
 
 def since_own_decision(body: Body, pin: Pin) -> Difference | None:
     """Return the diff since the body's last settled decision on this edition, or None if there is none."""
-    return since_last(Decision.objects.settled().filter(body=body), pin)
+    return since_last(Decision.objects.confirmed_or_imported().filter(body=body), pin)
 
 
 def since_last(decisions: DecisionQuerySet, pin: Pin) -> Difference | None:
@@ -118,7 +118,7 @@ def since_last(decisions: DecisionQuerySet, pin: Pin) -> Difference | None:
         edition__state__in=approval_status.BEGUN,
     )
     on_text = Q(pin__edition=pin.edition_id) | Q(pin__edition__in=earlier.values("edition"))
-    made = decisions.made().filter(on_text).select_related("pin").order_by("-pin__edition_id", "-pk")
+    made = decisions.exclude_voided().filter(on_text).select_related("pin").order_by("-pin__edition_id", "-pk")
     last = made.exclude(outcome=Outcome.DEFERRED).first() or made.first()
     return between(last.pin, pin, since=last) if last and last.pin else None
 

@@ -12,7 +12,9 @@ from signpost.exports.outline import Heading, Outline, Paragraph, Part, paragrap
 
 def notice(meeting: Meeting) -> Outline:
     """Return the outline of a meeting's decisions, in agenda order."""
-    decisions = Decision.objects.current().with_fate().filter(agenda_item__meeting=meeting).for_the_public()
+    decisions = (
+        Decision.objects.exclude_replaced().with_later_status().filter(agenda_item__meeting=meeting).for_the_public()
+    )
     related = "agenda_item__meeting__body", "confirmation", "mover__person", "seconder__person", "concerns__agenda_item"
     ordered = decisions.select_related(*related).prefetch_related("conditions").order_by("agenda_item__number", "pk")
     parts = [part for decision in ordered for part in _decision(decision)]

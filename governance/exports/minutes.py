@@ -78,7 +78,7 @@ def _agenda(meeting: Meeting) -> QuerySet[AgendaItem]:
     """Return the agenda items with their related rows, in a constant number of queries."""
     seats = "mover__person", "seconder__person"
     conditions = Prefetch("conditions", Condition.objects.for_the_public())
-    decisions = Decision.objects.current().select_related("confirmation", "concerns__agenda_item", *seats)
+    decisions = Decision.objects.exclude_replaced().select_related("confirmation", "concerns__agenda_item", *seats)
     return (
         meeting.agenda.order_by("number")
         .for_the_public()

@@ -172,7 +172,7 @@ def _private_texts() -> Iterator[tuple[QuerySet, str]]:
 def _amended_in_private(model: type[Model], pin: str) -> QuerySet:
     """Return the amended texts of editions considered in private, unless the amended text was decided on in public."""
     filters = {f"{pin}submissions": None, f"{pin}edition__passages__submissions__access__in": CLOSED}
-    in_public = {f"{pin}decisions__in": Decision.objects.open().current()}
+    in_public = {f"{pin}decisions__in": Decision.objects.open().exclude_replaced()}
     return model._default_manager.filter(**filters).exclude(**in_public)
 
 
@@ -181,7 +181,7 @@ def _submitted_only_in_private(model: type[Model]) -> QuerySet:
     access_of = f"{submissions}__access"
     closed = model._default_manager.filter(**{f"{access_of}__in": CLOSED}).exclude(**{access_of: Access.OPEN})
     if decisions:
-        closed = closed.exclude(**{f"{decisions}__in": Decision.objects.open().current()})
+        closed = closed.exclude(**{f"{decisions}__in": Decision.objects.open().exclude_replaced()})
     return closed.exclude(editions__in=_public_editions()) if model is Document else closed
 
 
@@ -191,7 +191,12 @@ def _public_editions() -> QuerySet[Edition]:
     An edition that a body decided on in public stays known when it returns to draft. A draft that was withdrawn
     without being submitted stays unknown.
     """
-    decided = Decision.objects.open().current().filter(submission__isnull=False).values("submission__passage__edition")
+    decided = (
+        Decision.objects.open()
+        .exclude_replaced()
+        .filter(submission__isnull=False)
+        .values("submission__passage__edition")
+    )
     is_known = ~Q(state=EditionState.DRAFTING) | Q(pk__in=decided)
     is_abandoned = Q(state=EditionState.WITHDRAWN) & ~Q(pk__in=Passage.objects.values("edition"))
     return Edition.objects.filter(is_known).exclude(is_abandoned).exclude(pk__in=private_editions())

@@ -35,13 +35,12 @@ def render_diagrams() -> dict[str, str]:
 
 def render_table() -> str:
     """Return the transitions as a Markdown table."""
-    head = ["| Event | Actor | Function | Validator | Recorded |", "|---|---|---|---|---|"]
-    rows = [
-        f"| {transition.happens} | {transition.owner} | `{transition.writes}` | {f'`{transition.asks}`' if transition.asks else '-'} "
-        f"| {transition.evidence} |"
-        for transition in states.TRANSITIONS
-    ]
-    return "\n".join([*head, *rows])
+    rows = ["| Step | Event | Actor | Function | Validator | Recorded |", "|---|---|---|---|---|---|"]
+    for event in states.TRANSITIONS:
+        validator = f"`{event.asks}`" if event.asks else "-"
+        cells = [event.step, event.happens, event.owner, f"`{event.writes}`", validator, event.evidence]
+        rows.append(f"| {' | '.join(cells)} |")
+    return "\n".join(rows)
 
 
 def render_diagram(

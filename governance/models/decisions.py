@@ -60,25 +60,30 @@ def taken_in_private(way: str = "") -> Q:
 
 
 class DecisionQuerySet(GovernedQuerySet):
-    def current(self) -> "DecisionQuerySet":
+    """Rows are never changed or deleted, so the table also holds entries that no longer count.
+
+    Use `still_valid()` for the decisions that apply today, and `open().exclude_replaced()` for the public register.
+    """
+
+    def exclude_replaced(self) -> "DecisionQuerySet":
         """Exclude decisions that were re-recorded before confirmation."""
         return self.filter(replaced_by__isnull=True)
 
-    def settled(self) -> "DecisionQuerySet":
+    def confirmed_or_imported(self) -> "DecisionQuerySet":
         """Return the decisions that count: those confirmed here or imported from an official record."""
-        return self.current().filter(Q(confirmation__isnull=False) | Q(basis=Basis.IMPORTED))
+        return self.exclude_replaced().filter(Q(confirmation__isnull=False) | Q(basis=Basis.IMPORTED))
 
-    def made(self) -> "DecisionQuerySet":
+    def exclude_voided(self) -> "DecisionQuerySet":
         """Exclude decisions that were voided as entered by mistake, and the entries that void them."""
         mistaken = Q(concerns=OuterRef("pk"))
         # Follow a second correction, but not a voided dependent decision such as a discharge.
         mistaken |= Q(concerns__concerns=OuterRef("pk"), concerns__kind=Decision.Kind.CORRECTION)
-        voiding = Decision.objects.settled().filter(mistaken, outcome=Outcome.ENTERED_BY_MISTAKE)
+        voiding = Decision.objects.confirmed_or_imported().filter(mistaken, outcome=Outcome.ENTERED_BY_MISTAKE)
         return self.exclude(outcome=Outcome.ENTERED_BY_MISTAKE).exclude(Exists(voiding))
 
     def unconfirmed(self) -> "DecisionQuerySet":
         """Return decisions awaiting confirmation, excluding re-recorded and moot ones."""
-        drafts = self.current().filter(confirmation__isnull=True).exclude(basis=Basis.IMPORTED)
+        drafts = self.exclude_replaced().filter(confirmation__isnull=True).exclude(basis=Basis.IMPORTED)
         return drafts.exclude(pk__in=Decision.objects.moot().values("pk"))
 
     def made_private(self, redacted_titles: Collection[str] = ()) -> dict[int, dict[str, str]]:
@@ -87,7 +92,7 @@ class DecisionQuerySet(GovernedQuerySet):
         The notices also replace repeats in other rows. They never use the public wording, which would read as what
         those rows decided. `redacted_titles` lists the subjects whose public title must not be used either.
         """
-        now = self.current().filter(kept_private(), replaces__isnull=False)
+        now = self.exclude_replaced().filter(kept_private(), replaces__isnull=False)
         notices: dict[int, dict[str, str]] = {}
         before = {}
         for pk, replaced, title in now.values_list("pk", "replaces", "public_title"):
@@ -99,7 +104,7 @@ class DecisionQuerySet(GovernedQuerySet):
             before = {earlier: before[pk] for pk, _, earlier in entries if earlier is not None}
         return notices
 
-    def carried_out(self) -> "DecisionQuerySet":
+    def exclude_sent_back_on_call_in(self) -> "DecisionQuerySet":
         """Exclude decisions referred back on a call-in, and their corrections."""
         sent_back = CallInState.REFERRED_BACK
         correction = {"kind": Decision.Kind.CORRECTION}
@@ -113,8 +118,8 @@ class DecisionQuerySet(GovernedQuerySet):
         With `in_force_from`, ignore rescissions and corrections confirmed on or after that date.
         """
         undone = Q(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING) | Q(kind=Decision.Kind.CORRECTION)
-        later = Decision.objects.settled().filter(undone, concerns__isnull=False)
-        queryset = self.settled().carried_out()
+        later = Decision.objects.confirmed_or_imported().filter(undone, concerns__isnull=False)
+        queryset = self.confirmed_or_imported().exclude_sent_back_on_call_in()
         if in_force_from:
             later = later.filter(confirmation__confirmed_at__date__lt=in_force_from)
             queryset = queryset.exclude(
@@ -138,23 +143,23 @@ class DecisionQuerySet(GovernedQuerySet):
         correction.
         """
         corrections = Decision.objects.still_valid().filter(kind=Decision.Kind.CORRECTION)
-        drafts = self.current().filter(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING, confirmation=None)
+        drafts = self.exclude_replaced().filter(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING, confirmation=None)
         return drafts.filter(concerns__in=corrections.values("concerns"))
 
-    def with_fate(self) -> "DecisionQuerySet":
-        """Annotate each decision with `fate`, so that lists avoid a query per row."""
-        later = Decision.objects.settled().filter(concerns=OuterRef("pk"))
-        fates = {
+    def with_later_status(self) -> "DecisionQuerySet":
+        """Annotate each decision with `later_status`, so that lists avoid a query per row."""
+        later = Decision.objects.confirmed_or_imported().filter(concerns=OuterRef("pk"))
+        statuses = {
             LaterStatus.CORRECTED: Exists(later.filter(kind=Decision.Kind.CORRECTION)),
             LaterStatus.RESCINDED: Exists(later.filter(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING)),
             LaterStatus.SENT_BACK: Exists(
                 Decision.objects.filter(pk=OuterRef("pk"), call_ins__state=CallInState.REFERRED_BACK)
             ),
         }
-        cases = [When(happened, then=Value(fate.value)) for fate, happened in fates.items()]
-        return self.annotate(fate=Case(*cases, default=Value("")))
+        cases = [When(happened, then=Value(status.value)) for status, happened in statuses.items()]
+        return self.annotate(later_status=Case(*cases, default=Value("")))
 
-    def entered(self) -> "DecisionQuerySet":
+    def in_ledger(self) -> "DecisionQuerySet":
         """Return the decisions that have a ledger entry. A row alone is not proof."""
         subject = Concat(Value("decision:"), Cast(OuterRef("pk"), models.CharField()))
         return self.filter(Exists(LedgerEntry.objects.filter(subject=subject, action__in=RECORDING_ACTIONS)))
@@ -165,14 +170,20 @@ class DecisionQuerySet(GovernedQuerySet):
         A correction or rescission of a private decision is private, as is the discharge of such a correction's
         condition. A public decision stays public if its text is later considered in private.
         """
-        queryset = self.entered()
+        queryset = self.in_ledger()
         for prefix in CONCERNS_PREFIXES:
             queryset = queryset.exclude(taken_in_private(prefix))
         return queryset.for_the_public()
 
     def open_in_part(self) -> "DecisionQuerySet":
         """Return the private decisions that have a public title, ground and summary to show."""
-        queryset = self.entered().current().with_fate().filter(taken_in_private()).exclude(public_wording="")
+        queryset = (
+            self.in_ledger()
+            .exclude_replaced()
+            .with_later_status()
+            .filter(taken_in_private())
+            .exclude(public_wording="")
+        )
         return queryset.select_related("body", "agenda_item__meeting__body", "confirmation").for_the_public()
 
 
@@ -304,7 +315,7 @@ class Decision(AppendOnly):
     @property
     def has_public_page(self) -> bool:
         """Whether the decision's URL shows anything to the public."""
-        shown = Decision.objects.open().current(), Decision.objects.open_in_part()
+        shown = Decision.objects.open().exclude_replaced(), Decision.objects.open_in_part()
         return any(queryset.filter(pk=self.pk).exists() for queryset in shown)
 
     @property
@@ -370,14 +381,14 @@ class Decision(AppendOnly):
         return "What was noted" if self.is_for_information else "What was decided"
 
     @cached_property
-    def fate(self) -> str:
-        """A `LaterStatus` value, or "" while the decision holds. `with_fate()` preloads it."""
-        return Decision.objects.with_fate().values_list("fate", flat=True).get(pk=self.pk)
+    def later_status(self) -> str:
+        """A `LaterStatus` value, or "" while the decision holds. `with_later_status()` preloads it."""
+        return Decision.objects.with_later_status().values_list("later_status", flat=True).get(pk=self.pk)
 
     @property
     def taken_back(self) -> str:
-        """The label of `fate`, or "" while the decision holds."""
-        return LaterStatus(self.fate).label if self.fate else ""
+        """The label of `later_status`, or "" while the decision holds."""
+        return LaterStatus(self.later_status).label if self.later_status else ""
 
 
 class Confirmation(AppendOnly):

@@ -238,7 +238,7 @@ class AgendaItem(Ledgered):
             return False
         if submission.state == SubmissionState.WITHDRAWN:
             return True
-        settled = submission.decisions.settled()
+        settled = submission.decisions.confirmed_or_imported()
         if settled.filter(outcome=Outcome.WITHDRAWN).exists():
             return True
         decided_later = submission.agenda_items.filter(pk__gt=self.pk, decisions__isnull=False)

@@ -92,7 +92,7 @@ def edition_in_force(document: Document, on: date) -> InForce | None:
 def decisions_register() -> DecisionQuerySet:
     """Return every public decision, latest first."""
     related = ("body", "pin", "submission__passage__edition__document", "confirmation")
-    return Decision.objects.open().current().with_fate().select_related(*related)
+    return Decision.objects.open().exclude_replaced().with_later_status().select_related(*related)
 
 
 def get_route_steps(
@@ -137,7 +137,13 @@ def load_route_outline(edition: Edition) -> RouteOutline:
 @cache
 def _get_route_decisions() -> DecisionQuerySet:
     """Return a queryset to filter. It is built once, because building it takes longer than running it."""
-    return Decision.objects.entered().current().with_fate().select_related("confirmation", "agenda_item").order_by("pk")
+    return (
+        Decision.objects.in_ledger()
+        .exclude_replaced()
+        .with_later_status()
+        .select_related("confirmation", "agenda_item")
+        .order_by("pk")
+    )
 
 
 def _workshop_step(workshop: Workshop) -> Step:
@@ -423,8 +429,8 @@ def _later_events(decision: Decision, reading: PublicAccess | None) -> list[str]
         return events
     later = (
         Decision.objects.open()
-        .current()
-        .made()
+        .exclude_replaced()
+        .exclude_voided()
         .filter(submission__passage=decision.submission.passage_id, submission__stage__gt=decision.submission.stage)
     )
     events.extend(

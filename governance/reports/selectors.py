@@ -151,7 +151,7 @@ def decisions_on(edition: Edition, as_at: date, *, is_frozen: bool = False) -> l
     With `is_frozen`, ignore rescissions and corrections from that date on.
     """
     valid = Decision.objects.open().still_valid(in_force_from=as_at if is_frozen else None)
-    queryset = valid.made().filter(submission__passage__edition=edition)
+    queryset = valid.exclude_voided().filter(submission__passage__edition=edition)
     queryset = queryset.filter(kind__in=(Decision.Kind.RESOLUTION, Decision.Kind.CORRECTION))
     ordered = queryset.select_related("body", "submission").order_by("submission__stage", "pk")
     by_stage = {each.submission.stage: each for each in ordered if each.submission and was_decided_by(each, as_at)}
@@ -168,7 +168,7 @@ def next_body(edition: Edition, as_at: date) -> Body | None:
 def public_decisions(as_at: date) -> list[Decision]:
     """Return the decisions of which the public may read all or part, oldest first."""
     readable = Q(pk__in=Decision.objects.open().values("pk")) | Q(pk__in=Decision.objects.open_in_part().values("pk"))
-    queryset = Decision.objects.current().with_fate().filter(readable).for_the_public()
+    queryset = Decision.objects.exclude_replaced().with_later_status().filter(readable).for_the_public()
     related = ("body", "agenda_item", "confirmation", "opening", "mover__person", "seconder__person", "concerns")
     decisions = queryset.select_related(*related).prefetch_related("conditions")
     return sorted(

@@ -159,7 +159,7 @@ def blocking_errors(decision: Decision) -> list[str]:
 def publication_candidates(bodies: Collection[Body]) -> QuerySet[Decision]:
     """Return the decisions with no published notice that `unpublished_decisions()` chooses from."""
     return (
-        Decision.objects.current()
+        Decision.objects.exclude_replaced()
         .filter(
             body__in=Terms.objects.filter(body__in=bodies, call_in_days__gt=0).values("body"),
             published_notice=None,
@@ -203,10 +203,14 @@ def awaiting_reconsideration(body: Body | None, *, replaces: Decision | None = N
     Decisions on editions are excluded, because those return through their route. Each can be reconsidered only once,
     or a second decision citing it would escape call-in. A reconsideration passed as `replaces` is ignored.
     """
-    reconsidered = Decision.objects.current().made().filter(kind=Decision.Kind.RESOLUTION, concerns=OuterRef("pk"))
+    reconsidered = (
+        Decision.objects.exclude_replaced()
+        .exclude_voided()
+        .filter(kind=Decision.Kind.RESOLUTION, concerns=OuterRef("pk"))
+    )
     if replaces:
         reconsidered = reconsidered.exclude(pk=replaces.pk)
-    decisions = body.decisions.settled() if body else Decision.objects.settled()
+    decisions = body.decisions.confirmed_or_imported() if body else Decision.objects.confirmed_or_imported()
     referred = decisions.filter(call_ins__state=CallInState.REFERRED_BACK, submission__isnull=True)
     return referred.exclude(Exists(reconsidered.exclude(outcome__in=OUTCOMES_WITHOUT_QUORUM)))
 

@@ -44,7 +44,7 @@ def test_an_old_member_warns_the_caller_and_gives_the_new_one():
         assert body.former_names_said == {"old board"}
 
     assert caught[0].filename == __file__
-    assert str(Decision.objects.standing().query) == str(Decision.objects.current().query)
+    assert str(Decision.objects.standing().query) == str(Decision.objects.exclude_replaced().query)
     assert resolve_name("localoffer.models.vocabularies:CurrentTerms").tops
     assert str(Term.everything.tops().query) == str(Term.everything.roots().query)
 

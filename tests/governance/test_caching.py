@@ -61,7 +61,7 @@ def test_decision_page_shows_its_confirmation(client, send_board, item, is_stand
 
 
 def test_cached_record_changes_with_a_decision_on_a_document(send_board, item):
-    count_settled = cache_as_public(lambda: Decision.objects.settled().count())
+    count_settled = cache_as_public(lambda: Decision.objects.confirmed_or_imported().count())
     decision = making.record(send_board, item)
     before = count_settled()
 

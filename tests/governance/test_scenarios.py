@@ -265,7 +265,7 @@ def test_scenario_12_reversal_after_call_in_keeps_both_decisions(db):
         )
         second = decide(executive, edition, Outcome.REJECTED, **why)
 
-    assert list(Decision.objects.current().order_by("pk")) == [first, second]
+    assert list(Decision.objects.exclude_replaced().order_by("pk")) == [first, second]
     assert second.concerns == first
     assert follow_up.for_decision(first).is_struck_through
     assert CallIn.objects.get().state == CallInState.REFERRED_BACK

@@ -87,7 +87,7 @@ class ApprovalRun:
             return lambda: self._list(submission, board)
         item = submission.agenda_items.latest("pk")
         if submission.state == SubmissionState.DECIDED:
-            decision = Decision.objects.current().get(agenda_item=item)
+            decision = Decision.objects.exclude_replaced().get(agenda_item=item)
             return lambda: confirm.confirm_decision(decision=decision, by=board.chair)
         if item.meeting.state == MeetingState.SCHEDULED:
             return lambda: schedule.hold_meeting(meeting=item.meeting, by=board.clerk)

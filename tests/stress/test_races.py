@@ -168,7 +168,7 @@ def test_clerk_rerecords_while_chair_confirms(race, send, submissions):
         )
 
         assert loser_codes(results) & {"decision_confirmed", "decision_re_recorded"}
-        standing = Decision.objects.current().get(agenda_item=agenda_item)
+        standing = Decision.objects.exclude_replaced().get(agenda_item=agenda_item)
         assert standing.is_settled == (standing == decision)
     assert integrity.verify().is_whole
 

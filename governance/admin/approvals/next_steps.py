@@ -163,7 +163,7 @@ def _record(submission: Submission, by: Person | None) -> Iterator[AvailableActi
 
 
 def _confirm(submission: Submission, by: Person | None) -> Iterator[AvailableAction]:
-    decision = Decision.objects.current().filter(submission=submission).order_by("pk").last()
+    decision = Decision.objects.exclude_replaced().filter(submission=submission).order_by("pk").last()
     if decision and decision.is_settled:
         yield from _meet_conditions(decision, submission.passage.edition, by)
     elif decision and decision.agenda_item:

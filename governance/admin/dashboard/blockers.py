@@ -41,7 +41,7 @@ def _stage_blockers(submission: Submission) -> Iterator[str]:
             if item and item.meeting.starts_at <= timezone.now():
                 yield f"The decision of the {submission.body} has not been recorded."
         case SubmissionState.DECIDED:
-            recorded = Decision.objects.current().filter(submission=submission).order_by("pk").last()
+            recorded = Decision.objects.exclude_replaced().filter(submission=submission).order_by("pk").last()
             if recorded and not recorded.is_settled:
                 yield f"The decision of the {submission.body} is awaiting sign-off."
 
@@ -50,7 +50,7 @@ def _condition_blockers(edition: Edition, on: date) -> Iterator[str]:
     open_conditions = decision_selectors.open_conditions().filter(
         suspensive=True, decision__submission__passage__edition=edition
     )
-    for condition in open_conditions.filter(decision__in=Decision.objects.settled().values("pk")):
+    for condition in open_conditions.filter(decision__in=Decision.objects.confirmed_or_imported().values("pk")):
         owner = condition.owner_title or condition.owner or "no owner"
         due = f", due {date_format(condition.due_on, 'j F Y')}" if condition.due_on else ""
         late = " and overdue" if condition.due_on and condition.due_on < on else ""

@@ -303,7 +303,7 @@ class BetweenMeetingsForm(BaseActionForm):
             for name in WRITTEN_VOTE_FIELDS:
                 del self.fields[name]
         # A rescinded delegation was still valid until it was rescinded.
-        resolved = Decision.objects.settled().with_fate().filter(body=about, outcome__in=GRANTING)
+        resolved = Decision.objects.confirmed_or_imported().with_later_status().filter(body=about, outcome__in=GRANTING)
         delegations = resolved.exclude(delegates="").filter(fate__in=["", LaterStatus.RESCINDED])
         set_queryset(self, "authorised_by", delegations.select_related("agenda_item"))
 

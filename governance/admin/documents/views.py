@@ -206,7 +206,7 @@ def _difference(edition: Edition) -> Difference | None:
 
 def _conditions(edition: Edition) -> QuerySet[Condition]:
     """Return the conditions of the edition's current decisions, by due date."""
-    current = Decision.objects.current().filter(submission__passage__edition=edition)
+    current = Decision.objects.exclude_replaced().filter(submission__passage__edition=edition)
     return (
         Condition.objects.filter(decision__in=current)
         .select_related("decision__body", "owner")
@@ -224,5 +224,5 @@ def get_crumb() -> tuple[str, str]:
 
 def _decisions(edition: Edition) -> QuerySet[Decision]:
     """Return all the edition's decisions, including replaced ones, in the order recorded."""
-    of_edition = Decision.objects.with_fate().filter(submission__passage__edition=edition)
+    of_edition = Decision.objects.with_later_status().filter(submission__passage__edition=edition)
     return of_edition.select_related("body", "recorded_by", "confirmation", "replaced_by").order_by("recorded_at", "pk")

@@ -75,7 +75,7 @@ def resubmit_after_call_in(*, decision: Decision, by: Actor, why: str) -> None:
 def _current_snapshot(passage: Passage) -> Pin | None:
     """Return the latest text that the last body approved or, failing that, the text submitted to it."""
     last = passage.submissions.order_by("-stage")[0]
-    decided = last.decisions.current().made().order_by("pk").last()
+    decided = last.decisions.exclude_replaced().exclude_voided().order_by("pk").last()
     return amendments.get_latest_decided_version(decided) if decided and decided.outcome in GRANTING else last.pin
 
 
@@ -393,7 +393,9 @@ def _dependent_passage(decision: Decision) -> Passage | None:
     resubmitted = Submission.objects.filter(
         passage__edition=latest.edition_id, passage__number__gt=submission.passage.number, stage=submission.stage
     )
-    later_decisions = submission.decisions.current().filter(kind=Decision.Kind.RESOLUTION, pk__gt=decision.original.pk)
+    later_decisions = submission.decisions.exclude_replaced().filter(
+        kind=Decision.Kind.RESOLUTION, pk__gt=decision.original.pk
+    )
     if later_decisions.exists() or resubmitted.exclude(state=SubmissionState.WITHDRAWN).exists():
         return None
     return latest

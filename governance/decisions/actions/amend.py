@@ -71,7 +71,7 @@ def validate_meeting_amendment(*, agenda_item: AgendaItem, by: Person) -> list[s
                 code="amendment_not_allowed",
             )
         )
-    if Decision.objects.settled().filter(agenda_item=agenda_item).exists():
+    if Decision.objects.confirmed_or_imported().filter(agenda_item=agenda_item).exists():
         errors.append(
             ErrorDetail(
                 "The text cannot be amended because the decision on this item has been confirmed.",

@@ -291,7 +291,7 @@ def _title(title: str, submission: Submission | None, resolution: Resolution) ->
 
 def _validate_not_duplicate(body: Body, title: str, resolution: Resolution, mandate: Mandate | None) -> list[str]:
     """Reject a repeated submission. The snapshot is compared because two corrections can share their wording."""
-    same = Decision.objects.current().filter(
+    same = Decision.objects.exclude_replaced().filter(
         body=body,
         basis__in=OUTSIDE_A_MEETING,
         kind=resolution.kind,
@@ -380,7 +380,7 @@ def _validate_submission_open(
             )
         )
     elif submission.state not in waiting:
-        last = submission.decisions.current().order_by("-pk").first()
+        last = submission.decisions.exclude_replaced().order_by("-pk").first()
         outcome_then = (
             f": {last.get_outcome_display().lower()}, recorded {format_moment(last.recorded_at)}" if last else ""
         )

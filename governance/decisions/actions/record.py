@@ -261,7 +261,7 @@ def _validate_meeting_held(item: AgendaItem) -> list[str]:
 
 def _validate_not_recorded(item: AgendaItem, *, by: Person, replaces: Decision | None) -> list[str]:
     """Allow one decision per item. The recorder can replace it until it is confirmed."""
-    last = Decision.objects.current().filter(agenda_item=item).first()
+    last = Decision.objects.exclude_replaced().filter(agenda_item=item).first()
     if last is None:
         return (
             []

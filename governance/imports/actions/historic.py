@@ -192,7 +192,7 @@ def validate_correct_imported_decision(*, decision: Decision, by: Person) -> lis
                 "This record has already been corrected. Open the record that replaced it.", code="already_corrected"
             )
         )
-    if Decision.objects.settled().filter(concerns=decision).exists():
+    if Decision.objects.confirmed_or_imported().filter(concerns=decision).exists():
         reasons.append(
             ErrorDetail("A later decision refers to this one, so it cannot be changed.", code="later_decision")
         )

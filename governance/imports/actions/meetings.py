@@ -287,7 +287,7 @@ def validate_enter_outcome(*, agenda_item: AgendaItem, by: Person, wording: str 
             ErrorDetail("This meeting was not imported. Record the decision on its agenda item.", code="not_imported")
         ]
     errors = permissions.validate_post(by, post=Post.CLERK, body=meeting.body, on=timezone.localdate())
-    if existing := Decision.objects.current().filter(agenda_item=agenda_item).first():
+    if existing := Decision.objects.exclude_replaced().filter(agenda_item=agenda_item).first():
         errors.append(
             ErrorDetail(
                 f"A decision on this item was already recorded {format_moment(existing.recorded_at)}: {existing.resolved}.",

@@ -258,7 +258,7 @@ def later_change_exists() -> Q:
     """Return an expression that is true of the minutes for which `describe_stale_draft()` has a change to name."""
     meeting, written_at = OuterRef("meeting"), OuterRef("written_at")
     return Q(
-        Exists(Decision.objects.current().filter(agenda_item__meeting=meeting, recorded_at__gt=written_at))
+        Exists(Decision.objects.exclude_replaced().filter(agenda_item__meeting=meeting, recorded_at__gt=written_at))
         | Exists(visibility.minutes_revealing_private_items().filter(id=OuterRef("pk"), written_at=written_at))
         | Exists(Attendance.history.filter(meeting=meeting, history_date__gt=written_at))
         | Exists(Interest.history.filter(agenda_item__meeting=meeting, history_date__gt=written_at))
@@ -295,7 +295,9 @@ def _validate_no_disclosure(meeting: Meeting, text: str) -> list[str]:
         # A title that is part of the public title discloses nothing.
         private = [] if _normalise(item.title) in _normalise(item.public_title) else [f"{item.number}{item.title}"]
         private += [
-            decision.wording for decision in item.decisions.current() if not is_boilerplate(decision.wording.casefold())
+            decision.wording
+            for decision in item.decisions.exclude_replaced()
+            if not is_boilerplate(decision.wording.casefold())
         ]
         if any(
             phrase and phrase in normalised and not _is_already_public(meeting, phrase)
@@ -319,7 +321,7 @@ def _is_already_public(meeting: Meeting, phrase: str) -> bool:
 def _public_texts(item: AgendaItem) -> Iterator[str]:
     if exempt_information.is_private(item):
         yield from (item.exclusion_resolution, item.public_summary)
-    for decision in item.decisions.current():
+    for decision in item.decisions.exclude_replaced():
         yield decision.public_wording if exempt_information.is_private_decision(decision) else decision.wording
 
 
@@ -335,7 +337,7 @@ def describe_missing_resolutions(minutes: Minutes) -> str:
 
 def _decided_since(minutes: Minutes) -> DecisionQuerySet:
     """Return the meeting's decisions that were recorded after the minutes were written."""
-    since = Decision.objects.current().filter(recorded_at__gt=minutes.written_at)
+    since = Decision.objects.exclude_replaced().filter(recorded_at__gt=minutes.written_at)
     return since.filter(agenda_item__meeting=minutes.meeting_id).select_related("agenda_item")
 
 

@@ -118,10 +118,12 @@ def validate_not_already_public(*, agenda_item: AgendaItem) -> list[str]:
     relevant = Q(agenda_item=agenda_item)
     if agenda_item.submission and agenda_item.submission.state == SubmissionState.DECIDED:
         # If this meeting was called off, it may have been decided at another.
-        decisions = Decision.objects.current().filter(submission=agenda_item.submission).order_by("-pk")
+        decisions = Decision.objects.exclude_replaced().filter(submission=agenda_item.submission).order_by("-pk")
         relevant |= Q(pk__in=decisions.values("pk")[:1])
-    decided = Decision.objects.current().filter(relevant).exclude(taken_in_private())
-    public_decisions = decided.filter(Q(published_notice__isnull=False) | Q(pk__in=Decision.objects.settled()))
+    decided = Decision.objects.exclude_replaced().filter(relevant).exclude(taken_in_private())
+    public_decisions = decided.filter(
+        Q(published_notice__isnull=False) | Q(pk__in=Decision.objects.confirmed_or_imported())
+    )
     if not (public_decisions.exists() or _has_confirmed_minutes(agenda_item)):
         return []
     cause = (
@@ -147,7 +149,7 @@ def describe_remaining_public(*, agenda_item: AgendaItem) -> list[str]:
     descriptions = []
     if agenda_item.submission:
         edition = agenda_item.submission.passage.edition_id
-        decided = Decision.objects.open().current().filter(submission__passage__edition=edition)
+        decided = Decision.objects.open().exclude_replaced().filter(submission__passage__edition=edition)
         if decided.exclude(agenda_item=agenda_item).exists():
             descriptions.append("earlier public decisions on this document, and the version they considered")
     if any(map(_has_confirmed_minutes, _copies_on_other_agendas(agenda_item))):
@@ -207,7 +209,7 @@ def titles_made_public_with(edition: Edition) -> list[str]:
     titles = []
     for submission in _private_submissions(edition):
         items = submission.agenda_items.filter(access__in=CLOSED)
-        decisions = Decision.objects.current().filter(agenda_item__in=items).order_by("pk")
+        decisions = Decision.objects.exclude_replaced().filter(agenda_item__in=items).order_by("pk")
         titles += [
             record.title for record in (*items.order_by("pk"), *decisions, *_private_delegated_decisions(submission))
         ]
@@ -215,7 +217,7 @@ def titles_made_public_with(edition: Edition) -> list[str]:
 
 
 def _private_delegated_decisions(submission: Submission) -> QuerySet[Decision]:
-    return submission.decisions.current().made().filter(kept_private()).order_by("pk")
+    return submission.decisions.exclude_replaced().exclude_voided().filter(kept_private()).order_by("pk")
 
 
 def validate_make_text_public(*, edition: Edition, by: Person, reason: str | None = None) -> list[str]:
@@ -297,7 +299,7 @@ def validate_make_decision_public(*, decision: Decision, by: Person, reason: str
                 code="not_private_decision",
             )
         ]
-    if not Decision.objects.current().made().filter(pk=decision.pk).exists():
+    if not Decision.objects.exclude_replaced().exclude_voided().filter(pk=decision.pk).exists():
         return [ErrorDetail("This record was replaced or voided, so it stays private.", code="decision_superseded")]
     if decision.submission and decision.submission.access in CLOSED:
         return validate_make_text_public(edition=decision.submission.passage.edition, by=by, reason=reason)

@@ -165,7 +165,7 @@ def _get_page_queryset() -> DecisionQuerySet:
     related = ("body", "pin", "submission__passage__edition__document", "confirmation", "agenda_item__meeting")
     return (
         Decision.objects.open()
-        .current()
+        .exclude_replaced()
         .select_related(*related)
         .annotate(
             record_hash=Subquery(entries.values("hash")[:1]),
@@ -324,7 +324,7 @@ def _next_on_later_version(decision: Decision) -> Decision | None:
 
 
 def _decisions_on_other_versions(decision: Decision) -> DecisionQuerySet:
-    return Decision.objects.open().settled().filter(body=decision.body).exclude(pin=decision.pin)
+    return Decision.objects.open().confirmed_or_imported().filter(body=decision.body).exclude(pin=decision.pin)
 
 
 def build_verifiable_record(

@@ -104,11 +104,11 @@ def filter_partly_public(params: Mapping[str, str]) -> DecisionQuerySet:
 
 @cache_as_public
 def _find_matches(**chosen: str) -> _Matches:
-    public = _apply_filters(Decision.objects.open().current(), chosen)
+    public = _apply_filters(Decision.objects.open().exclude_replaced(), chosen)
     return _Matches(
         public=tuple(public.values_list("pk", flat=True)),
         in_part=tuple(filter_partly_public(chosen).values_list("pk", flat=True)),
-        made=public.made().count(),
+        made=public.exclude_voided().count(),
     )
 
 
@@ -129,7 +129,8 @@ def _are_known(chosen: Mapping[str, str], choices: Choices) -> bool:
 @cache_as_public
 def _choices() -> Choices:
     whole, in_part = (
-        each.order_by().values("pk") for each in (Decision.objects.open().current(), Decision.objects.open_in_part())
+        each.order_by().values("pk")
+        for each in (Decision.objects.open().exclude_replaced(), Decision.objects.open_in_part())
     )
     everything = Decision.objects.filter(Q(pk__in=whole) | Q(pk__in=in_part)).annotate(has_override=_has_override())
     columns = ("body", "outcome", "decided_on", "date_stated", "has_override")

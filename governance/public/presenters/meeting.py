@@ -103,7 +103,9 @@ def _call_ins_heard(meeting: Meeting) -> tuple[CallIn, ...]:
 
 def _items(meeting: Meeting) -> list[PublicItem]:
     readable, current_papers = list(papers.public(meeting)), list(papers.current_papers(meeting))
-    public_decisions = Decision.objects.open().current().with_fate().filter(agenda_item__meeting=meeting)
+    public_decisions = (
+        Decision.objects.open().exclude_replaced().with_later_status().filter(agenda_item__meeting=meeting)
+    )
     decided = list(public_decisions.select_related("body", "confirmation"))
     agenda = list(
         meeting.agenda.order_by("number").select_related("submission", "work_item__decision").for_the_public()

@@ -51,7 +51,7 @@ def test_an_edition_goes_from_the_lead_officer_to_the_chair(officer):
     minutes = download(chair, "Minutes as Word")
 
     edition = Edition.objects.get(title="Strategy for the browser")
-    decision = Decision.objects.settled().get(submission__passage__edition=edition)
+    decision = Decision.objects.confirmed_or_imported().get(submission__passage__edition=edition)
     assert decision.body.name == BOARD
     assert decision.conditions.get().text == "The Head of Finance signs the costs off."
     assert "Condition 1: The Head of Finance signs the costs off." in docx_text(minutes)

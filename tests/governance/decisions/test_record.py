@@ -272,7 +272,7 @@ def test_rerecording_keeps_both_records(send_board, item):
 
     second = record(send_board, item, Outcome.APPROVED, replaces=first)
 
-    assert list(Decision.objects.current()) == [second]
+    assert list(Decision.objects.exclude_replaced()) == [second]
     assert Decision.objects.count() == 2
     assert_rejected("decision_re_recorded", confirm.confirm_decision, decision=first, by=send_board.chair)
     confirm.confirm_decision(decision=second, by=send_board.chair)

@@ -191,7 +191,10 @@ class TestRescission:
 
         second = revisit(send_board, first, RESCISSION)
 
-        assert list(Decision.objects.current().filter(pk__in=[first.pk, second.pk]).order_by("pk")) == [first, second]
+        assert list(Decision.objects.exclude_replaced().filter(pk__in=[first.pk, second.pk]).order_by("pk")) == [
+            first,
+            second,
+        ]
         status = follow_up.for_decision(first)
         assert (status.rescinded_by, status.is_struck_through) == (second, True)
         assert any("SEND Board rescinded this decision on" in sentence for sentence in follow_up.describe(status))
@@ -771,7 +774,7 @@ def test_listing_later_status_takes_one_query(send_board, django_assert_num_quer
     revisit(send_board, first, RESCISSION)
 
     with django_assert_num_queries(1):
-        statuses = {each.pk: each.taken_back for each in Decision.objects.with_fate()}
+        statuses = {each.pk: each.taken_back for each in Decision.objects.with_later_status()}
 
     assert (statuses[first.pk], Decision.objects.get(pk=first.pk).taken_back) == ("rescinded since", "rescinded since")
 

@@ -422,8 +422,8 @@ class TestAfterConfirmation:
 
         assert pending_submission(edition).body == send_board.body
         assert "the minutes corrected: entered by mistake" in officers.text(client.get("/decisions/"))
-        assert correction not in Decision.objects.made()
-        assert decision not in Decision.objects.made()
+        assert correction not in Decision.objects.exclude_voided()
+        assert decision not in Decision.objects.exclude_voided()
 
     @pytest.mark.slow
     def test_later_decision_is_unaffected(self, send_board, wellbeing, edition, submission):
@@ -467,7 +467,7 @@ class TestAfterConfirmation:
 
         void_by_correction(send_board, settle(send_board, discharge))
 
-        assert set(Decision.objects.made()) == {approval}
+        assert set(Decision.objects.exclude_voided()) == {approval}
 
     @pytest.mark.slow
     @pytest.mark.parametrize("kind", [Decision.Kind.CORRECTION, Decision.Kind.RESCISSION])

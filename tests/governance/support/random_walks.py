@@ -262,7 +262,7 @@ class RandomWalk(RuleBasedStateMachine):
     )
     def decide(self, which, lately, who, outcome, suspensive, wording, days, replaces) -> None:
         item = self._pick(AgendaItem, which, lately)
-        standing = Decision.objects.current().filter(agenda_item=item).first()
+        standing = Decision.objects.exclude_replaced().filter(agenda_item=item).first()
         decided_on = timezone.localdate(item.meeting.starts_at) + timedelta(days=days)
         self._try(
             lambda: making.record(
@@ -356,7 +356,9 @@ class RandomWalk(RuleBasedStateMachine):
                 return self._next_of_submission(Submission.objects.filter(passage__edition=edition).latest("pk"))
             case EditionState.ADOPTED:
                 self.now += timedelta(days=2)
-                decided = Decision.objects.settled().filter(published_notice=None, body=self.wellbeing.body)
+                decided = Decision.objects.confirmed_or_imported().filter(
+                    published_notice=None, body=self.wellbeing.body
+                )
                 if edition.effective_on is None and (unpublished := decided.order_by("-pk").first()):
                     return lambda: publish_actions.publish_notice(decision=unpublished, by=self.wellbeing.clerk)
                 return lambda: adopt.bring_into_force(edition=edition, by=making.BY)
@@ -373,7 +375,7 @@ class RandomWalk(RuleBasedStateMachine):
                 return self._discharge(owed, by=board.clerk)
             return lambda: confirm_actions.confirm_decision(decision=owed.discharge, by=board.chair)
         if submission.state == SubmissionState.DECIDED:
-            decision = Decision.objects.current().get(agenda_item=item)
+            decision = Decision.objects.exclude_replaced().get(agenda_item=item)
             return lambda: confirm_actions.confirm_decision(decision=decision, by=board.chair)
         if item.meeting.state in schedule_actions.TO_COME:
             self.now = max(self.now, item.meeting.starts_at)
@@ -400,7 +402,7 @@ class RandomWalk(RuleBasedStateMachine):
         assert Edition.objects.filter(state=EditionState.IN_FORCE).count() <= 1
         with self._clock():
             for edition in Edition.objects.all():
-                decided = Decision.objects.settled().filter(
+                decided = Decision.objects.confirmed_or_imported().filter(
                     submission__passage__edition=edition, outcome=Outcome.APPROVED
                 )
                 if approval_status.public_pin(edition):

@@ -127,7 +127,11 @@ class ItemPanel:
     def difference(self) -> text_diff.Difference | None:
         """The changes to the text since the body's previous decision on it."""
         pin = self.item.submission.pin if self.item.submission else None
-        own = Decision.objects.settled().filter(body=self.item.meeting.body_id).exclude(agenda_item=self.item)
+        own = (
+            Decision.objects.confirmed_or_imported()
+            .filter(body=self.item.meeting.body_id)
+            .exclude(agenda_item=self.item)
+        )
         return text_diff.since_last(own, pin) if pin else None
 
     @property
@@ -177,7 +181,7 @@ def build_forms(item: AgendaItem, by: Person | None, data: Any = None, *, presen
 
 def _get_replaceable_decision(item: AgendaItem, by: Person | None) -> Decision | None:
     """Return the item's current decision if `by` recorded it and may still re-record it."""
-    last = Decision.objects.current().filter(agenda_item=item).first()
+    last = Decision.objects.exclude_replaced().filter(agenda_item=item).first()
     if by is None or last is None or record_actions.validate_decision(agenda_item=item, by=by, replaces=last):
         return None
     return last
@@ -232,7 +236,7 @@ def record(item_forms: ItemForms, by: Person, *, replaces: str) -> Decision:
 
 def get_current_decisions(meeting: Meeting) -> dict[int, Decision]:
     """Return the latest decision on each of the meeting's items, keyed by item ID."""
-    decisions = Decision.objects.current().with_fate().filter(agenda_item__meeting=meeting)
+    decisions = Decision.objects.exclude_replaced().with_later_status().filter(agenda_item__meeting=meeting)
     related = decisions.select_related("body", "recorded_by", "confirmation__confirmed_by").reverse()
     return {decision.agenda_item_id: decision for decision in related if decision.agenda_item_id}
 

@@ -137,9 +137,9 @@ def test_the_chairs_task_opens_a_page_that_confirms_only_when_posted(cast, editi
 
     assert address in chair.get(url("desk")).text
     assert decision.wording in chair.get(address).text
-    assert not Decision.objects.settled().exists()
+    assert not Decision.objects.confirmed_or_imported().exists()
     chair.post(address)
-    assert Decision.objects.settled().get() == decision
+    assert Decision.objects.confirmed_or_imported().get() == decision
 
 
 def test_a_draft_warns_when_another_edition_is_awaiting_approval(cast, lead, edition):

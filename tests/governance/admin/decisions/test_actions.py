@@ -195,7 +195,7 @@ def test_individual_executive_decision_is_recorded_corrected_and_confirmed():
     assert "That the rent stays as it is." in offered
     submit_action(clerk, "decision", first, "re-record", **data | {"planned": planned.pk})
 
-    decision = Decision.objects.current().get()
+    decision = Decision.objects.exclude_replaced().get()
     assert (decision.replaces, decision.is_key, decision.planned) == (first, True, planned)
     assert decision.conditions.get().owner_title == "Head of Property"
     named_first.refresh_from_db()

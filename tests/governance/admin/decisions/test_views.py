@@ -45,7 +45,7 @@ def test_the_clerk_records_and_the_chair_confirms(cast, clerk, item):
 
     assert "Review and confirm decision" in officers.text(chair.get(page(item.meeting)))
     chair.post(reverse("governance_admin:decision-confirm", args=[decision.pk]))
-    assert Decision.objects.settled().get() == decision
+    assert Decision.objects.confirmed_or_imported().get() == decision
 
 
 @pytest.mark.slow
@@ -71,4 +71,4 @@ def test_the_clerk_is_told_that_the_chair_confirms(cast, clerk, item):
 
     assert "must be confirmed by someone other than the person who recorded it" in shown
     assert "Only the chair" in officers.text(rejected)
-    assert not Decision.objects.settled().exists()
+    assert not Decision.objects.confirmed_or_imported().exists()

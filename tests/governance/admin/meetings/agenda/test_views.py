@@ -139,7 +139,7 @@ def test_unconfirmed_decision_can_be_rerecorded(clerk, item):
     clerk.post(url, decision_data(item, outcome="noted", wording="That it be noted.") | {"replaces": str(first.pk)})
 
     assert f'name="replaces" value="{first.pk}"' in shown
-    assert Decision.objects.current().get().outcome == "noted"
+    assert Decision.objects.exclude_replaced().get().outcome == "noted"
     assert Decision.objects.count() == 2
 
 
