@@ -48,6 +48,7 @@ from governance.admin.plan import viewsets as plan
 from governance.admin.plan.amendments import AmendmentViewSet
 from governance.admin.redaction import actions as redaction_actions
 from governance.admin.reports import viewsets as reports
+from governance.admin.scrutiny import actions as scrutiny_actions
 from governance.admin.scrutiny import viewsets as scrutiny
 from governance.admin.scrutiny.call_in import actions as call_in_actions
 from governance.consultations.actions.comments import RELEASE_LOG_ACTION
@@ -67,16 +68,17 @@ for register in (BodyAdmin, PersonAdmin, DecisionAdmin, RouteAdmin, RouteStageAd
 action_registry.register(decision_actions.ACTIONS)
 action_registry.register(condition_actions.ACTIONS)
 action_registry.register(call_in_actions.ACTIONS)
-action_registry.register(approval_actions.ACTIONS)
-action_registry.register(document_actions.ACTIONS)
 action_registry.register(meeting_actions.ACTIONS)
 action_registry.register(agenda_actions.ACTIONS)
 action_registry.register(attendance_actions.ACTIONS)
 action_registry.register(paper_actions.ACTIONS)
 action_registry.register(minutes_actions.ACTIONS)
-action_registry.register(action_item_actions.ACTIONS)
-action_registry.register(work_programme_actions.ACTIONS)
 action_registry.register(forward_plan_actions.ACTIONS)
+action_registry.register(work_programme_actions.ACTIONS)
+action_registry.register(scrutiny_actions.ACTIONS)
+action_registry.register(action_item_actions.ACTIONS)
+action_registry.register(document_actions.ACTIONS)
+action_registry.register(approval_actions.ACTIONS)
 action_registry.register(body_actions.ACTIONS)
 action_registry.register(redaction_actions.ACTIONS)
 action_registry.register(data_protection_actions.ACTIONS)

@@ -1,15 +1,29 @@
 """Admin actions for approval routes and for taking an edition through one."""
 
+from typing import Any
+
 from django.utils import timezone
 
 from governance import permissions
 from governance.admin.action_views.base import GovernanceAction
-from governance.admin.approvals.forms import AgreeMinorForm, FindMaterialForm, ResubmitForm
+from governance.admin.approvals.forms import (
+    AgreeMinorForm,
+    FindMaterialForm,
+    ResubmitForm,
+    SubmitPrivatelyForm,
+    WithdrawForm,
+)
 from governance.admin.base_forms import ReasonForm
-from governance.approvals.actions import adopt
+from governance.approvals.actions import adopt, submit
 from governance.bodies.actions import registers
 from governance.decisions.actions import amend
 from governance.models import Edition, Person, Post
+from governance.rules.types import Privacy
+
+
+def _private_submission_kwargs(data: dict[str, Any], by: Person) -> dict[str, Any]:
+    privacy = Privacy(**{name: data.pop(name) for name in ("access", "exempt_paragraph", "closed_reason")})
+    return {"privacy": privacy, **data}
 
 
 def _validate_bring_into_force(*, edition: Edition, by: Person) -> list[str]:
@@ -54,6 +68,31 @@ EDITION = {
         adopt.bring_into_force,
         "edition",
         _validate_bring_into_force,
+    ),
+    "submit-privately": GovernanceAction(
+        "Submit as exempt or confidential",
+        "Submitted in private: {about}. This version is now locked.",
+        submit.submit_edition,
+        "edition",
+        submit.validate_submission,
+        form=SubmitPrivatelyForm,
+        to_kwargs=_private_submission_kwargs,
+    ),
+    "return-to-draft": GovernanceAction(
+        "Return to draft",
+        "Returned to draft: {about}.",
+        submit.return_to_draft,
+        "edition",
+        submit.validate_return_to_draft,
+        form=ReasonForm,
+    ),
+    "withdraw": GovernanceAction(
+        "Withdraw edition",
+        "Withdrawn: {about}.",
+        submit.withdraw_edition,
+        "edition",
+        submit.validate_withdrawal,
+        form=WithdrawForm,
     ),
 }
 ROUTE_STAGE = {

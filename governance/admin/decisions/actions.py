@@ -20,13 +20,11 @@ from governance.admin.decisions.forms import (
     VoidDecisionForm,
 )
 from governance.admin.meetings.agenda.decision_forms import FormalitiesForm
-from governance.admin.scrutiny.call_in.forms import CallInForm
 from governance.decisions.actions import amend, confirm, delegated, duty_overrides, publish
 from governance.imports.actions import historic
 from governance.meetings.actions import private_session
 from governance.models import Person
 from governance.rules.types import Formalities, Mandate, Privacy, Resolution, Votes
-from governance.scrutiny.actions import call_in
 
 
 def _between_meetings_kwargs(data: dict[str, Any], by: Person) -> dict[str, Any]:
@@ -93,14 +91,6 @@ DECISION = {
         confirm.validate_sheet_confirmation,
         form=SheetForm,
         to_kwargs=store_uploads,
-    ),
-    "call-in": GovernanceAction(
-        "Record call-in",
-        "Call-in recorded: {about}.",
-        call_in.receive_call_in,
-        "decision",
-        call_in.validate_request,
-        form=CallInForm,
     ),
     "amend": GovernanceAction(
         "Lock version amended under delegation",

@@ -304,7 +304,7 @@ class BetweenMeetingsForm(BaseActionForm):
                 del self.fields[name]
         # A rescinded delegation was still valid until it was rescinded.
         resolved = Decision.objects.confirmed_or_imported().with_later_status().filter(body=about, outcome__in=GRANTING)
-        delegations = resolved.exclude(delegates="").filter(fate__in=["", LaterStatus.RESCINDED])
+        delegations = resolved.exclude(delegates="").filter(later_status__in=["", LaterStatus.RESCINDED])
         set_queryset(self, "authorised_by", delegations.select_related("agenda_item"))
 
     def clean_basis(self) -> Basis:

@@ -1,24 +1,11 @@
 """Admin actions for documents and their editions."""
 
-from typing import Any
-
 from governance.admin.action_views.base import GovernanceAction
-from governance.admin.approvals.forms import SubmitPrivatelyForm, WithdrawForm
-from governance.admin.base_forms import ReasonForm
 from governance.admin.decisions.forms import MakePublicForm
 from governance.admin.documents.forms import AmendDocumentForm, AmendEditionForm, EndReviewForm, ReviewForm
-from governance.admin.documents.implication_forms import ImplicationForm, ReviewImplicationsForm
-from governance.approvals.actions import submit
+from governance.admin.documents.implication_forms import ImplicationForm, RequireImplicationForm, ReviewImplicationsForm
 from governance.documents.actions import editions, implications, reviews
 from governance.meetings.actions import private_session
-from governance.models import Person
-from governance.rules.types import Privacy
-
-
-def _private_submission_kwargs(data: dict[str, Any], by: Person) -> dict[str, Any]:
-    privacy = Privacy(**{name: data.pop(name) for name in ("access", "exempt_paragraph", "closed_reason")})
-    return {"privacy": privacy, **data}
-
 
 DOCUMENT = {
     "edit": GovernanceAction(
@@ -59,15 +46,6 @@ EDITION = {
         editions.validate_amend_edition,
         form=AmendEditionForm,
     ),
-    "submit-privately": GovernanceAction(
-        "Submit as exempt or confidential",
-        "Submitted in private: {about}. This version is now locked.",
-        submit.submit_edition,
-        "edition",
-        submit.validate_submission,
-        form=SubmitPrivatelyForm,
-        to_kwargs=_private_submission_kwargs,
-    ),
     "make-public": GovernanceAction(
         "Make public",
         "Made public: {about}.",
@@ -75,22 +53,6 @@ EDITION = {
         "edition",
         private_session.validate_make_text_public,
         form=MakePublicForm,
-    ),
-    "return-to-draft": GovernanceAction(
-        "Return to draft",
-        "Returned to draft: {about}.",
-        submit.return_to_draft,
-        "edition",
-        submit.validate_return_to_draft,
-        form=ReasonForm,
-    ),
-    "withdraw": GovernanceAction(
-        "Withdraw edition",
-        "Withdrawn: {about}.",
-        submit.withdraw_edition,
-        "edition",
-        submit.validate_withdrawal,
-        form=WithdrawForm,
     ),
     "implication": GovernanceAction(
         "Add implications",
@@ -110,4 +72,15 @@ EDITION = {
     ),
 }
 
-ACTIONS = {"document": DOCUMENT, "edition": EDITION}
+BODY = {
+    "implication": GovernanceAction(
+        "Set required implications",
+        "Required implications saved for the {about}.",
+        implications.add_implication_type,
+        "body",
+        implications.validate_add_implication_type,
+        form=RequireImplicationForm,
+    ),
+}
+
+ACTIONS = {"document": DOCUMENT, "edition": EDITION, "body": BODY}

@@ -3,16 +3,11 @@
 from functools import partial
 from typing import Any
 
-from governance.admin.action_views.base import GovernanceAction, store_uploads
+from governance.admin.action_views.base import GovernanceAction
 from governance.admin.base_forms import ReasonForm
-from governance.admin.meetings.attendance.forms import ApologiesForm
 from governance.admin.meetings.forms import AmendMeetingForm, MeetingDateForm, RelistForm, RescheduleForm
-from governance.admin.meetings.minutes.forms import MinutesForm, OfficialRecordForm
-from governance.admin.meetings.papers.forms import PublishForm
-from governance.admin.meetings.work_programme.forms import DraftAgendaForm, RecurringItemsForm
 from governance.lib import dates
-from governance.meetings.actions import apologies, papers, schedule, work_programme
-from governance.meetings.actions import minutes as minutes_actions
+from governance.meetings.actions import schedule
 from governance.states import MeetingState
 
 
@@ -25,23 +20,6 @@ def _start_time_warning(data: dict[str, Any]) -> str:
 
 
 MEETING = {
-    "publish": GovernanceAction(
-        "Publish agenda and papers",
-        "Papers published: {about}.",
-        papers.publish_papers,
-        "meeting",
-        papers.validate_publication,
-        form=PublishForm,
-    ),
-    "apologies": GovernanceAction(
-        "Record apologies",
-        "Apologies saved.",
-        apologies.record_apologies,
-        "meeting",
-        apologies.validate_apologies,
-        form=ApologiesForm,
-        button="Save apologies",
-    ),
     "edit": GovernanceAction(
         "Edit date and venue",
         "Date and venue updated.",
@@ -109,40 +87,6 @@ MEETING = {
         schedule.validate_carry_forward_to_new_meeting,
         form=MeetingDateForm,
         get_warning=_start_time_warning,
-    ),
-    "draft-agenda": GovernanceAction(
-        "Add planned items",
-        "Planned items added to {about}.",
-        work_programme.draft_agenda,
-        "meeting",
-        work_programme.validate_draft_agenda,
-        form=DraftAgendaForm,
-    ),
-    "add-recurring": GovernanceAction(
-        "Add recurring items",
-        "Recurring items added to {about}.",
-        work_programme.copy_items,
-        "meeting",
-        work_programme.validate_copy_items,
-        form=RecurringItemsForm,
-    ),
-    "minutes": GovernanceAction(
-        "Write minutes",
-        "Minutes saved: {about}.",
-        minutes_actions.write_minutes,
-        "meeting",
-        minutes_actions.validate_draft,
-        form=MinutesForm,
-        button="Save minutes",
-    ),
-    "record": GovernanceAction(
-        "Save official record",
-        "Official record saved: {about}.",
-        minutes_actions.file_official_record,
-        "meeting",
-        minutes_actions.validate_official_record,
-        form=OfficialRecordForm,
-        to_kwargs=store_uploads,
     ),
 }
 

@@ -15,7 +15,6 @@ from governance import permissions
 from governance.admin.action_views import registry as action_registry
 from governance.admin.base import AvailableAction, get_blocking_errors, get_current_person, render_admin
 from governance.admin.meetings import next_step
-from governance.admin.meetings.action_items.actions import ACTION
 from governance.admin.meetings.agenda import panel as agenda_item_panel
 from governance.admin.meetings.agenda.decision_forms import ItemForms
 from governance.admin.meetings.agenda.forms import AgendaItemForm
@@ -54,6 +53,7 @@ from signpost.exports.outline import Outline, Part
 MEETING_ACTIONS = ("publish", "edit", "postpone", "cancel", "inquorate", "adjourn", "not-held")
 # Item actions whose forms are shown inline.
 INLINE_ITEM_ACTIONS = ("paper", "action")
+ACTION_ITEM_ACTIONS = ("progress", "answer", "close")
 # Offered only while they are waiting to be done, so they are shown outside "More actions".
 OUTSTANDING_ITEM_ACTIONS = ("outcome", "summarise", "approve-override")
 OTHER_ITEM_ACTIONS = (
@@ -276,7 +276,10 @@ def _relist_actions(meeting: Meeting, by: Person | None) -> Sequence[AvailableAc
 def _open_actions(meeting: Meeting, by: Person | None) -> list[tuple[MeetingAction, Sequence[AvailableAction]]]:
     """Return the open actions from earlier meetings (matters arising), each with its admin actions."""
     open_actions = work_programme.open_actions(meeting.body).select_related("body", "owner", "agenda_item__meeting")
-    return [(action, action_registry.get_available("action", action, by, names=ACTION)) for action in open_actions]
+    return [
+        (action, action_registry.get_available("action", action, by, names=ACTION_ITEM_ACTIONS))
+        for action in open_actions
+    ]
 
 
 def _minutes_actions(meeting: Meeting, by: Person | None) -> Iterator[AvailableAction]:

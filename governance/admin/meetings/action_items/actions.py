@@ -1,10 +1,14 @@
 """Admin actions for the action log."""
 
 from governance.admin.action_views.base import GovernanceAction
-from governance.admin.meetings.action_items.forms import CloseActionForm, ProgressForm
-from governance.admin.scrutiny.forms import AnswerRecommendationForm
+from governance.admin.meetings.action_items.forms import ActionForm, CloseActionForm, HandOverForm, ProgressForm
 from governance.meetings.actions import action_items
-from governance.scrutiny.actions import recommendations
+from governance.models import AgendaItem, Person
+
+
+def _validate_assign(*, agenda_item: AgendaItem, by: Person) -> list[str]:
+    return action_items.validate_action(body=agenda_item.meeting.body, agenda_item=agenda_item, by=by)
+
 
 ACTION = {
     "progress": GovernanceAction(
@@ -14,14 +18,6 @@ ACTION = {
         "action",
         action_items.validate_progress,
         form=ProgressForm,
-    ),
-    "answer": GovernanceAction(
-        "Record response",
-        "Response recorded: {about}.",
-        recommendations.answer,
-        "action",
-        recommendations.validate_response,
-        form=AnswerRecommendationForm,
     ),
     "close": GovernanceAction(
         "Close action",
@@ -33,4 +29,34 @@ ACTION = {
     ),
 }
 
-ACTIONS = {"action": ACTION}
+ITEM = {
+    "action": GovernanceAction(
+        "Add action",
+        "Action added: {about}.",
+        action_items.assign_action,
+        "agenda_item",
+        _validate_assign,
+        form=ActionForm,
+    ),
+}
+
+BODY = {
+    "assign": GovernanceAction(
+        "Add action",
+        "Action added for the {about}.",
+        action_items.assign_action,
+        "body",
+        action_items.validate_action,
+        form=ActionForm,
+    ),
+    "reassign": GovernanceAction(
+        "Reassign actions",
+        "Actions reassigned for the {about}.",
+        action_items.reassign_actions,
+        "body",
+        action_items.validate_reassignment,
+        form=HandOverForm,
+    ),
+}
+
+ACTIONS = {"action": ACTION, "item": ITEM, "body": BODY}

@@ -2,7 +2,8 @@
 
 from governance.admin.action_views.base import GovernanceAction
 from governance.admin.base_forms import ReasonForm
-from governance.meetings.actions import attendance
+from governance.admin.meetings.attendance.forms import ApologiesForm
+from governance.meetings.actions import apologies, attendance
 
 INTEREST = {
     "void": GovernanceAction(
@@ -15,4 +16,16 @@ INTEREST = {
     ),
 }
 
-ACTIONS = {"interest": INTEREST}
+MEETING = {
+    "apologies": GovernanceAction(
+        "Record apologies",
+        "Apologies saved.",
+        apologies.record_apologies,
+        "meeting",
+        apologies.validate_apologies,
+        form=ApologiesForm,
+        button="Save apologies",
+    ),
+}
+
+ACTIONS = {"interest": INTEREST, "meeting": MEETING}

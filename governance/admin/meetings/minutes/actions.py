@@ -4,6 +4,8 @@ from governance.admin.action_views.base import GovernanceAction, store_uploads
 from governance.admin.meetings.minutes.forms import (
     ConfirmMinutesForm,
     CorrectMinutesForm,
+    MinutesForm,
+    OfficialRecordForm,
     PublishMinutesForm,
     SignedForm,
 )
@@ -47,4 +49,25 @@ MINUTES = {
     ),
 }
 
-ACTIONS = {"minutes": MINUTES}
+MEETING = {
+    "minutes": GovernanceAction(
+        "Write minutes",
+        "Minutes saved: {about}.",
+        minutes_actions.write_minutes,
+        "meeting",
+        minutes_actions.validate_draft,
+        form=MinutesForm,
+        button="Save minutes",
+    ),
+    "record": GovernanceAction(
+        "Save official record",
+        "Official record saved: {about}.",
+        minutes_actions.file_official_record,
+        "meeting",
+        minutes_actions.validate_official_record,
+        form=OfficialRecordForm,
+        to_kwargs=store_uploads,
+    ),
+}
+
+ACTIONS = {"minutes": MINUTES, "meeting": MEETING}

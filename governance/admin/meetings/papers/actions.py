@@ -5,13 +5,18 @@ from typing import Any
 from governance.admin.action_views.base import GovernanceAction, store_uploads
 from governance.admin.meetings.papers.forms import (
     CorrectPaperForm,
+    PaperForm,
+    PublishForm,
     RemovePaperForm,
     RestorePaperForm,
     SupplyForm,
     TakeDownForm,
     describe_oversight,
 )
-from governance.meetings.actions import papers, takedowns
+from governance.meetings.actions import (
+    papers,
+    takedowns,
+)
 
 
 def _describe_old_version(data: dict[str, Any]) -> str:
@@ -69,4 +74,27 @@ PAPER = {
     ),
 }
 
-ACTIONS = {"paper": PAPER}
+ITEM = {
+    "paper": GovernanceAction(
+        "Attach a paper",
+        "Paper attached: {about}.",
+        papers.attach_paper,
+        "agenda_item",
+        papers.validate_paper,
+        form=PaperForm,
+        to_kwargs=store_uploads,
+    ),
+}
+
+MEETING = {
+    "publish": GovernanceAction(
+        "Publish agenda and papers",
+        "Papers published: {about}.",
+        papers.publish_papers,
+        "meeting",
+        papers.validate_publication,
+        form=PublishForm,
+    ),
+}
+
+ACTIONS = {"paper": PAPER, "item": ITEM, "meeting": MEETING}

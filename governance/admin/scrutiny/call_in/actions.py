@@ -2,7 +2,7 @@
 
 from governance.admin.action_views.base import GovernanceAction
 from governance.admin.base_forms import ReasonForm
-from governance.admin.scrutiny.call_in.forms import AcceptCallInForm, CallInOutcomeForm
+from governance.admin.scrutiny.call_in.forms import AcceptCallInForm, CallInForm, CallInOutcomeForm
 from governance.scrutiny.actions import call_in
 
 CALL_IN = {
@@ -40,4 +40,15 @@ CALL_IN = {
     ),
 }
 
-ACTIONS = {"call-in": CALL_IN}
+DECISION = {
+    "call-in": GovernanceAction(
+        "Record call-in",
+        "Call-in recorded: {about}.",
+        call_in.receive_call_in,
+        "decision",
+        call_in.validate_request,
+        form=CallInForm,
+    ),
+}
+
+ACTIONS = {"call-in": CALL_IN, "decision": DECISION}

@@ -1,0 +1,29 @@
+"""Admin actions for scrutiny's recommendations."""
+
+from governance.admin.action_views.base import GovernanceAction
+from governance.admin.scrutiny.forms import AnswerRecommendationForm, RecommendForm
+from governance.scrutiny.actions import recommendations
+
+ITEM = {
+    "recommend": GovernanceAction(
+        "Make recommendation to executive",
+        "Recommended to an executive: {about}.",
+        recommendations.recommend,
+        "agenda_item",
+        recommendations.validate_recommendation,
+        form=RecommendForm,
+    ),
+}
+
+ACTION = {
+    "answer": GovernanceAction(
+        "Record response",
+        "Response recorded: {about}.",
+        recommendations.answer,
+        "action",
+        recommendations.validate_response,
+        form=AnswerRecommendationForm,
+    ),
+}
+
+ACTIONS = {"item": ITEM, "action": ACTION}
