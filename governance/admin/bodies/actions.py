@@ -4,7 +4,6 @@ from governance.admin.action_views.base import GovernanceAction
 from governance.admin.bodies.forms import AmendMemberForm, AmendTermsForm, AmendVoteForm, CorrectHolderForm
 from governance.bodies.actions import appointments
 
-BODY = {}
 CORRECT_HOLDER = {
     "correct-person": GovernanceAction(
         "Correct the person named",
@@ -45,4 +44,4 @@ TERMS = {
     ),
 }
 
-ACTIONS = {"body": BODY, "appointment": CORRECT_HOLDER, "membership": MEMBERSHIP, "terms": TERMS}
+ACTIONS = {"appointment": CORRECT_HOLDER, "membership": MEMBERSHIP, "terms": TERMS}
