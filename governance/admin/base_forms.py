@@ -8,6 +8,7 @@ from django import forms
 from django.db import models
 
 from governance.admin.fields import DayInput, textarea
+from governance.ledger.corrections import NOTHING_CHANGED
 
 
 class BaseActionForm(forms.Form):
@@ -15,6 +16,8 @@ class BaseActionForm(forms.Form):
 
     # Introductory text shown above the form.
     intro = ""
+    # The text of the submit button, if the action does not set it.
+    button = ""
 
     def __init__(self, *args: Any, about: Any, request: Any = None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -90,3 +93,37 @@ class ActionModelForm(OptimisticLockForm, forms.ModelForm):
 
 class ReasonForm(BaseActionForm):
     reason = forms.CharField(widget=textarea(3))
+
+
+def correction_reason_field() -> forms.CharField:
+    return forms.CharField(
+        label="Reason for correction",
+        widget=textarea(2),
+        help_text="This is kept in the audit trail.",
+        error_messages={"required": "Enter a reason for the correction."},
+    )
+
+
+class BaseCorrectionForm(PrefilledForm):
+    """The form behind a Correct button. It adds `reason` after the subclass's fields, and requires a change."""
+
+    button = "Save correction"
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields["reason"] = correction_reason_field()
+
+    def clean(self) -> dict[str, Any]:
+        super().clean()
+        names = set(self.changed_data) - {"reason", "seen"}
+        if not any(self._is_corrected(name) for name in names):
+            self.add_error(None, forms.ValidationError(NOTHING_CHANGED, code=NOTHING_CHANGED.code))
+        return self.cleaned_data
+
+    def _is_corrected(self, name: str) -> bool:
+        """Ignore the line endings that a browser changes."""
+        before = self[name].initial
+        after = self.cleaned_data.get(name)
+        if isinstance(before, str) and isinstance(after, str):
+            return before.strip().splitlines() != after.splitlines()
+        return True

@@ -295,6 +295,8 @@ _INFORMATION_GOVERNANCE = {
     "withholding.made": "redacted part of a record",
     "withholding.lifted": "lifted a redaction",
     "rectification.noted": "added a note: {what}",
+    "record.corrected": "corrected a record: {what}",
+    "record.corrected_in_public": "corrected a published record: {what}",
     "erasure.asked": "requested an erasure",
     "erasure.agreed": "approved an erasure request",
     "erasure.refused": "refused an erasure request",

@@ -30,7 +30,8 @@ def perform_action(request: HttpRequest, by: Person | None, kind: str, pk: int, 
     status = HTTPStatus.UNPROCESSABLE_ENTITY if is_post else HTTPStatus.OK
     errors = [] if is_post else get_blocking_errors(action.validator, by=by, **{action.subject: about})
     crumb = (str(about), get_detail_url(about))
-    context = {"form": action_form, "blocking_errors": errors, "button": action.button or action.label, "about": crumb}
+    button = action.button or action_form.button or action.label
+    context = {"form": action_form, "blocking_errors": errors, "button": button, "about": crumb}
     return render_admin(request, "form", action.label, crumb, status=status, **context)
 
 

@@ -1,0 +1,55 @@
+"""Correct a mistake in a row, and find the corrections that the public is told about.
+
+The entry's action says whether the wrong value was public, so the note outlasts the erasure of a payload.
+"""
+
+from collections.abc import Iterable
+from datetime import date, datetime
+
+from django.db.models import Model
+from django.utils import timezone
+
+from governance.exceptions import raise_if_errors
+from governance.ledger import chain
+from governance.ledger.actors import Actor
+from governance.models import LedgerEntry
+from signpost.dates import format_date
+from signpost.errors import ErrorDetail
+
+CORRECTED = "record.corrected"
+CORRECTED_IN_PUBLIC = "record.corrected_in_public"
+NOTHING_CHANGED = ErrorDetail("You have not changed anything. Enter the correct details.", code="nothing_changed")
+
+
+def save_correction(row: chain.Row, *, reason: str, was_public: bool, by: Actor) -> chain.Row:
+    """Save a changed row inside the caller's transaction. Raise `ActionError` if there is no reason."""
+    raise_if_errors(validate_reason(reason))
+    action = CORRECTED_IN_PUBLIC if was_public else CORRECTED
+    return chain.save_with_entry(row, action=action, by=by, why=reason.strip())
+
+
+def validate_reason(reason: str) -> list[str]:
+    if reason.strip():
+        return []
+    return [ErrorDetail("Enter a reason for the correction.", code="reason_required")]
+
+
+def get_public_corrections(rows: Iterable[chain.Row]) -> dict[chain.Row, date]:
+    """Map each row to the date on which a public value was last corrected, in one query. Omit uncorrected rows."""
+    by_subject = {chain.subject_of(row): row for row in rows}
+    entries = LedgerEntry.objects.filter(subject__in=by_subject, action=CORRECTED_IN_PUBLIC).order_by("seq")
+    return {
+        by_subject[subject]: timezone.localdate(datetime.fromisoformat(at))
+        for subject, at in entries.values_list("subject", "at")
+    }
+
+
+def get_corrected_on(row: Model) -> date | None:
+    return get_public_corrections([row]).get(row)
+
+
+def format_note(corrected_on: date | None) -> str:
+    """Return the note for a document, or an empty string if there was no correction."""
+    if corrected_on is None:
+        return ""
+    return f"Corrected on {format_date(corrected_on)}"
