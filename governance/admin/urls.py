@@ -3,6 +3,7 @@
 from django.urls import path, re_path
 
 from governance.admin.action_views import views as action_views
+from governance.admin.approvals import papers as submission_papers
 from governance.admin.approvals import views as approval_views
 from governance.admin.audit import record_views
 from governance.admin.audit import views as audit_views
@@ -33,6 +34,9 @@ urlpatterns = [
     path("editions/<int:pk>/download.<slug:form>", document_views.download, name="edition-download"),
     path("editions/<int:pk>/submit/", approval_views.submit, name="edition-submit"),
     path("editions/<int:pk>/agenda/", approval_views.put_on_agenda, name="edition-list"),
+    path("submissions/<int:pk>/papers/", submission_papers.index, name="submission-papers"),
+    path("submissions/<int:pk>/cover.<slug:form>", submission_papers.download_cover_report, name="submission-cover"),
+    path("submissions/<int:pk>/draft.<slug:form>", submission_papers.download_draft, name="submission-draft"),
     path("meetings/", meeting_views.meetings, name="meetings"),
     path("meetings/new/", meeting_views.schedule, name="meeting-new"),
     path("meetings/<int:pk>/", meeting_views.meeting, name="meeting"),

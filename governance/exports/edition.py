@@ -12,8 +12,9 @@ from django.utils.html import format_html, linebreaks
 
 from governance.documents import approval_status, draft_diff
 from governance.documents import selectors as document_selectors
+from governance.exports import formatting
 from governance.files import snapshot_html
-from governance.models import Edition, Pin
+from governance.models import CLOSED, Edition, Pin, Submission
 from governance.models.redaction.reader import stored_value
 from governance.redaction import permissions as redaction_permissions
 from governance.states import EditionState
@@ -50,6 +51,16 @@ def for_officer(edition: Edition) -> Outline | None:
     else:
         status = f"Submitted version. {status}"
     return replace(_build_outline(pin, status), marking=get_marking(edition.page_id))
+
+
+def for_submission(submission: Submission) -> Outline:
+    """Return the text that was submitted to a board, with the fingerprint that its cover report gives."""
+    pin = submission.pin
+    assert pin is not None
+    outline = _build_outline(pin, f"Draft submitted to the {submission.body}.")
+    parts = (*outline.parts, formatting.fingerprint(pin))
+    marking = formatting.NOT_FOR_PUBLICATION if submission.access in CLOSED else ""
+    return replace(outline, parts=parts, marking=marking)
 
 
 def _describe_public(public: document_selectors.PublicEdition) -> str:

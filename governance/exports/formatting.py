@@ -1,15 +1,20 @@
 """Format dates, times, conditions and papers for printed documents."""
 
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
 from datetime import datetime
+from itertools import count
 
 from django.utils import timezone
 from django.utils.html import format_html
 
 from governance.emails import absolute_url
 from governance.meetings.papers import is_to_follow
-from governance.models import Condition, Meeting, Paper
+from governance.models import Condition, Engagement, Meeting, Paper, Pin
 from signpost.dates import format_date, format_time, format_weekday_date
-from signpost.exports.outline import PinnedText
+from signpost.exports.outline import Heading, Paragraph, Part, PinnedText, Table
+
+NOT_FOR_PUBLICATION = "Not for publication"
 
 
 def format_datetime(at: datetime) -> str:
@@ -53,3 +58,34 @@ def link(text: str, path: str, *, label: str) -> PinnedText:
     """Return a paragraph with a link to this site that also works from a downloaded file."""
     url = absolute_url(path)
     return PinnedText(format_html('<p><strong>{}:</strong> <a href="{}">{}</a></p>', label, url, text))
+
+
+def fingerprint(pin: Pin) -> Paragraph:
+    return Paragraph(pin.fingerprint, "Version fingerprint (SHA-256)")
+
+
+def tabulate_engagements(engagements: Iterable[Engagement]) -> Table:
+    rows = tuple(
+        (format_date(each.held_on), each.group.name, each.get_method_display(), f"{each.number_reached:,}")
+        for each in engagements
+    )
+    return Table("Engagement", ("Date", "Group", "Method", "Number reached"), rows)
+
+
+def number_sections(sections: Mapping[str, list[Part]]) -> Iterator[Part]:
+    """Yield each section that has content, with its heading and paragraphs numbered as in a committee report."""
+    for number, heading in enumerate(filter(sections.get, sections), start=1):
+        yield from _section(number, heading, sections[heading])
+
+
+def _section(number: int, heading: str, parts: Iterable[Part]) -> Iterator[Part]:
+    yield Heading(f"{number} {heading}")
+    paragraph_numbers = count(1)
+    for part in parts:
+        match part:
+            case Paragraph():
+                yield replace(part, number=f"{number}.{next(paragraph_numbers)}")
+            case Heading():
+                yield replace(part, level=3)
+            case _:
+                yield part

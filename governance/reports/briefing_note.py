@@ -1,11 +1,10 @@
 """The scrutiny briefing note: officers' narrative and generated paragraphs, in numbered sections."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
+from collections.abc import Iterator, Sequence
 from datetime import date
-from itertools import count
 
+from governance.exports import formatting
 from governance.models import BoardReport
 from governance.models.redaction.reader import as_the_public, redacted
 from governance.reports import sections, selectors
@@ -58,23 +57,9 @@ def _parts(report: BoardReport, paragraphs: Sequence[GeneratedParagraph], as_at:
     }
     yield Paragraph(body, "To")
     yield Paragraph(format_weekday_date(as_at), "Date")
-    for number, heading in enumerate(filter(content.get, content), start=1):
-        yield from _section(number, heading, content[heading])
+    yield from formatting.number_sections(content)
     if report.author_post:
         yield Paragraph(report.author_post, "Author")
     if generated["appendix"]:
         yield Heading("Appendix")
         yield from generated["appendix"]
-
-
-def _section(number: int, heading: str, parts: Iterable[Part]) -> Iterator[Part]:
-    yield Heading(f"{number} {heading}")
-    paragraph_numbers = count(1)
-    for part in parts:
-        match part:
-            case Paragraph():
-                yield replace(part, number=f"{number}.{next(paragraph_numbers)}")
-            case Heading():
-                yield replace(part, level=3)
-            case _:
-                yield part

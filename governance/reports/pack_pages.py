@@ -10,7 +10,7 @@ from governance.approvals.selectors import public_workshops
 from governance.coproduction import selectors as coproduction_selectors
 from governance.documents import selectors as document_selectors
 from governance.documents.selectors import DocumentOverview
-from governance.exports import decision_notice
+from governance.exports import decision_notice, formatting
 from governance.files import snapshot_html
 from governance.indicators.selectors import load_series
 from governance.models import Consultation, Decision, Edition, PlanYear, Workshop
@@ -166,11 +166,7 @@ def _consultations(edition: Edition, as_at: date) -> Iterator[Part]:
 def _engagement(edition: Edition, as_at: date) -> Iterator[Part]:
     record = coproduction_selectors.get_record(edition, as_at=as_at)
     if record.engagements:
-        rows = tuple(
-            (format_date(each.held_on), each.group.name, each.get_method_display(), f"{each.number_reached:,}")
-            for each in record.engagements
-        )
-        yield Table("Engagement", ("Date", "Group", "Method", "Number reached"), rows)
+        yield formatting.tabulate_engagements(record.engagements)
     if record.gap:
         yield Paragraph(f"{'; '.join(record.gap.group_names)}. {record.gap.reason}", "Groups not engaged")
     for theme in record.answered_themes:

@@ -1,0 +1,264 @@
+"""The committee report that introduces a submitted draft to a board.
+
+It is passed on to other people, so build it inside `as_the_public()`, whoever asks for it.
+"""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import date
+
+from django.db.models import Q
+from django.template.defaultfilters import pluralize
+from django.utils import timezone
+
+from governance.coproduction import selectors as coproduction_selectors
+from governance.documents import implications, text_diff
+from governance.documents.text_diff import Difference
+from governance.exports import formatting
+from governance.files import snapshot_html
+from governance.ledger import corrections
+from governance.meetings import papers
+from governance.models import Condition, Decision, Edition, Paper, Pin, PinnedFile, RouteStage, Submission, Workshop
+from governance.models.decisions import DecisionQuerySet, LaterStatus
+from governance.redaction import report_files
+from governance.rules import exempt_information
+from governance.states import ConditionState, Outcome, SubmissionState
+from signpost.dates import format_date, format_weekday_date
+from signpost.exports.outline import Bullets, Outline, Paragraph, Part, Table, paragraphs, parse_text
+
+_PURPOSES: dict[str, str] = {RouteStage.Purpose.ENDORSE: "for endorsement", RouteStage.Purpose.NOTE: "to note"}
+
+
+@dataclass(frozen=True, slots=True)
+class _Report:
+    """The facts that come from the agenda paper if there is one, and otherwise from the submission."""
+
+    submission: Submission
+    pin: Pin
+    title: str
+    meeting_on: date | None
+    # Engagement and sign-offs after this date are left out.
+    as_at: date
+    recommendation: str
+    statements: list[implications.Line]
+    difference: Difference | None
+    # Why the report is private. Empty if it is public.
+    ground: str
+    presented_by: str = ""
+
+    @property
+    def edition(self) -> Edition:
+        return self.submission.passage.edition
+
+
+def for_submission(submission: Submission) -> Outline:
+    """Return the report on a submission that has a snapshot, whether or not it is on an agenda in Signpost."""
+    if (paper := _find_paper(submission)) and (outline := for_paper(paper)):
+        return outline
+    pin = submission.pin
+    assert pin is not None
+    meeting_on = None
+    today = timezone.localdate()
+    own_decisions = _get_earlier_decisions(submission, meeting_on).open().filter(body=submission.body_id)
+    report = _Report(
+        submission=submission,
+        pin=pin,
+        title=pin.title,
+        meeting_on=meeting_on,
+        as_at=min(meeting_on or today, today),
+        recommendation=submission.recommendation,
+        statements=implications.of_edition(submission.passage.edition, body=submission.body),
+        difference=text_diff.since_last(own_decisions, pin),
+        ground=exempt_information.describe_ground(submission),
+    )
+    return _build(report)
+
+
+def for_paper(paper: Paper) -> Outline | None:
+    """Return the report for an agenda pack, or None unless the paper is a submitted draft that may be printed."""
+    item = paper.agenda_item
+    if paper.pin is None or item.submission is None or papers.is_taken_down(paper):
+        return None
+    meeting_on = timezone.localdate(paper.meeting.starts_at)
+    ground = ""
+    if exempt_information.is_private_paper(paper):
+        ground = exempt_information.describe_ground(item) or "Not open to the public."
+    report = _Report(
+        submission=item.submission,
+        pin=paper.pin,
+        title=paper.title,
+        meeting_on=meeting_on,
+        as_at=min(meeting_on, timezone.localdate(paper.published_at)),
+        recommendation="This item has been withdrawn." if item.is_withdrawn else item.recommendation,
+        statements=implications.before_meeting(paper.meeting, item.submission.passage.edition),
+        difference=papers.difference(paper),
+        ground=ground,
+        presented_by=item.presented_by,
+    )
+    return _build(report)
+
+
+def get_attachment_name(file: PinnedFile) -> str:
+    return "Withheld" if report_files.is_withheld(file) else file.name
+
+
+def _find_paper(submission: Submission) -> Paper | None:
+    if submission.state == SubmissionState.PROPOSED:  # any earlier meeting was cancelled, or deferred it
+        return None
+    listed = Paper.objects.filter(agenda_item__submission=submission, pin=submission.pin, is_removed=False)
+    return listed.order_by("pk").last()
+
+
+def _build(report: _Report) -> Outline:
+    body = report.submission.body.name_on(report.meeting_on or report.as_at)
+    overseer = report.edition.document.overseen_by.name_on(report.as_at)
+    day = format_weekday_date(report.meeting_on) if report.meeting_on else "To be confirmed"
+    sections: dict[str, list[Part]] = {
+        "Purpose of the report": [*_purpose(report, body)],
+        "Recommendation": [*parse_text(report.recommendation)],
+        "Earlier decisions": [*_earlier_decisions(report)],
+        f"Changes since the {body} last considered it": [*_changes(report.difference)],
+        "Consultation and co-production": [*_coproduction(report)] or [Paragraph("None has been recorded.")],
+        "Implications": [*_implications(report.statements)] or [Paragraph("None have been recorded.")],
+        "Appendices": [*_appendices(report)],
+    }
+    parts = (
+        Paragraph(body, "To"),
+        Paragraph(day, "Date"),
+        Paragraph(report.presented_by or f"Lead officer, {overseer}", "From"),
+        *formatting.number_sections(sections),
+        formatting.fingerprint(report.pin),
+    )
+    marking = formatting.NOT_FOR_PUBLICATION if report.ground else ""
+    return Outline("Cover report", report.title, parts, report.ground, marking=marking)
+
+
+def _purpose(report: _Report, body: str) -> Iterator[Part]:
+    submission = report.submission
+    stages = {each["number"]: each for each in submission.passage.stages}
+    purpose = stages.get(submission.stage, {}).get("purpose", "")
+    yield Paragraph(f"This report presents “{report.title}” to the {body} {_PURPOSES.get(purpose, 'for decision')}.")
+    later = [each["body_name"] for number, each in stages.items() if number > submission.stage]
+    if later:
+        yield Paragraph(f"It is then due to go to the {', then the '.join(later)}.")
+
+
+def _get_earlier_decisions(submission: Submission, meeting_on: date | None) -> DecisionQuerySet:
+    """Return the decisions at earlier stages and in earlier rounds, and this board's earlier deferrals."""
+    deferred = Q(submission=submission, outcome=Outcome.DEFERRED, decided_on__lt=meeting_on or date.max)
+    earlier = Q(submission__passage__edition=submission.passage.edition_id, submission__lt=submission.pk)
+    return Decision.objects.filter(deferred | earlier).confirmed_or_imported()
+
+
+def _earlier_decisions(report: _Report) -> Iterator[Part]:
+    earlier = _get_earlier_decisions(report.submission, report.meeting_on)
+    if not earlier.exists():  # far quicker than the full query
+        return
+    decisions = (
+        earlier.exclude_voided()
+        .with_later_status()
+        .filter(kind__in=(Decision.Kind.RESOLUTION, Decision.Kind.CORRECTION))
+        .select_related("body", "agenda_item")
+        .prefetch_related("conditions__discharge")
+    )
+    for decision in sorted(decisions, key=lambda each: each.original.pk):
+        if decision.later_status != LaterStatus.CORRECTED:
+            yield from _decision(decision, report.as_at)
+
+
+def _decision(decision: Decision, as_at: date) -> Iterator[Part]:
+    """Yield a decision. A private one gets only its public summary, because this report has other readers."""
+    original = decision.original
+    label = ", ".join(filter(None, (original.body_name, original.date_text)))
+    sentences = [f"{decision.get_outcome_display()}.", decision.taken_back]
+    if decision != original:
+        sentences.append(f"{corrections.format_note(timezone.localdate(decision.recorded_at))}.")
+    if exempt_information.is_private_decision(decision):
+        sentences.append("This decision was taken in private.")
+        lines = [decision.public_wording]
+    else:
+        lines = [f"{decision.wording_heading}: {decision.wording}"] if decision.wording else []
+        if decision.reasons:
+            lines.append(f"Reasons: {decision.reasons}")
+        lines += [_condition(each, as_at) for each in decision.conditions.all()]
+    yield Paragraph(" ".join(filter(None, sentences)), label)
+    if any(lines):
+        yield Bullets(tuple(" ".join(line.split()) for line in lines))
+
+
+def _condition(condition: Condition, as_at: date) -> str:
+    name = f"Condition {condition.number}"
+    if condition.state == ConditionState.LAPSED:
+        return f"{name} (lapsed): {condition.text}"
+    if condition.state == ConditionState.MET and condition.discharge:
+        met_on = condition.discharge.decided_on
+        if met_on and met_on <= as_at:
+            return f"{name} (met on {format_date(met_on)}): {condition.text}"
+    return f"{name} (not signed off): {formatting.format_condition(condition)}"
+
+
+def _changes(difference: Difference | None) -> Iterator[Part]:
+    """Yield the changes to the text. The table is omitted if over half of it changed."""
+    if difference is None:
+        return
+    yield Paragraph(difference.sentence)
+    if 0 < 2 * len(difference.changed) <= len(difference.paragraphs):
+        rows = tuple((each.before or "(new)", each.after or "(deleted)") for each in difference.changed)
+        yield Table("Changes", ("Previous wording", "New wording"), rows)
+
+
+def _coproduction(report: _Report) -> Iterator[Part]:
+    if report.ground or coproduction_selectors.public_editions().contains(report.edition):
+        yield from _workshop(report.edition, report.as_at)
+        yield from _consultations(report.edition, report.as_at)
+        yield from _engagement(report.edition, report.as_at)
+    else:
+        yield Paragraph("The co-production record is not public, because a board takes this draft in private.")
+    if gap := coproduction_selectors.get_gap(report.submission):
+        yield Paragraph(f"{gap.summary} Reason: {gap.reason}", "Stakeholder groups")
+
+
+def _workshop(edition: Edition, as_at: date) -> Iterator[Part]:
+    for workshop in edition.workshops.filter(state=Workshop.State.COMPLETED, held_on__lte=as_at):
+        yield Paragraph(f"A partnership workshop on {format_date(workshop.held_on)} agreed these shared priorities:")
+        yield Bullets(tuple(workshop.priority_list))
+        yield from paragraphs("; ".join(workshop.organisation_list), label="Organisations that attended")
+
+
+def _consultations(edition: Edition, as_at: date) -> Iterator[Part]:
+    opened = edition.consultations.filter(is_private=False, cancelled_on=None, opens_on__lte=as_at)
+    for each in opened.order_by("opens_on"):
+        verb = "ran" if each.closes_on < as_at else "runs"
+        text = f"A public consultation {verb} from {format_date(each.opens_on)} to {format_date(each.closes_on)}."
+        if each.results_published_on and each.results_published_on <= as_at:
+            count = each.comments.counted().count()
+            yield Paragraph(f"{text} It received {count:,} comment{pluralize(count)}.")
+            yield from paragraphs(each.results, label="Results")
+        else:
+            yield Paragraph(text)
+
+
+def _engagement(edition: Edition, as_at: date) -> Iterator[Part]:
+    record = coproduction_selectors.get_record(edition, as_at=as_at)
+    if record.engagements:
+        yield formatting.tabulate_engagements(record.engagements)
+    if record.answered_themes:
+        rows = tuple(
+            (each.you_said or each.title, f"{each.get_response_type_display()}: {each.response}")
+            for each in record.answered_themes
+        )
+        yield Table("Feedback and responses", ("What people said", "Response"), rows)
+
+
+def _implications(statements: list[implications.Line]) -> Iterator[Part]:
+    for each in statements:
+        sign_off = f"({each.signed_off})" if each.signed_off else ""
+        yield from paragraphs(f"{each.text.strip()} {sign_off}", label=each.name)
+
+
+def _appendices(report: _Report) -> Iterator[Part]:
+    locked_on = format_date(timezone.localdate(report.pin.pinned_at))
+    lines = [f"The draft: {report.title} (text of {locked_on})"]
+    for number, file in enumerate(snapshot_html.list_attachments(report.pin), start=1):
+        lines.append(f"Attachment {number}: {get_attachment_name(file)}")
+    yield Bullets(tuple(lines))
