@@ -73,6 +73,18 @@ class DecisionQuerySet(GovernedQuerySet):
         """Return the decisions that count: those confirmed here or imported from an official record."""
         return self.exclude_replaced().filter(Q(confirmation__isnull=False) | Q(basis=Basis.IMPORTED))
 
+    def exclude_unconfirmed_corrections(self) -> "DecisionQuerySet":
+        return self.exclude(kind=Decision.Kind.CORRECTION, confirmation=None)
+
+    def latest_versions(self) -> "DecisionQuerySet":
+        """Return one row for each decision: its last confirmed correction among these rows, or else itself.
+
+        Filter by outcome or date afterwards.
+        """
+        rows = self.exclude_replaced().exclude_unconfirmed_corrections()
+        corrections = rows.filter(kind=Decision.Kind.CORRECTION, concerns__isnull=False)
+        return rows.exclude(pk__in=corrections.values("concerns"))
+
     def exclude_voided(self) -> "DecisionQuerySet":
         """Exclude decisions that were voided as entered by mistake, and the entries that void them."""
         mistaken = Q(concerns=OuterRef("pk"))
@@ -282,7 +294,9 @@ class Decision(AppendOnly):
         ordering = [F("decided_on").desc(nulls_last=True), "-pk"]
         constraints = [
             models.UniqueConstraint(
-                fields=["agenda_item"], condition=Q(replaces__isnull=True), name="one_first_decision_an_item"
+                fields=["agenda_item"],
+                condition=Q(replaces__isnull=True) & ~Q(kind="correction"),
+                name="one_first_decision_an_item",
             ),
             models.CheckConstraint(
                 condition=~Q(basis=Basis.MEETING) | Q(agenda_item__isnull=False),
@@ -358,6 +372,25 @@ class Decision(AppendOnly):
         while versions[-1].kind == self.Kind.CORRECTION and versions[-1].concerns is not None:
             versions.append(versions[-1].concerns)
         return versions
+
+    @property
+    def is_direct_correction(self) -> bool:
+        """Whether an officer corrected the record without a later meeting. It keeps the agenda item and the date."""
+        if self.kind != self.Kind.CORRECTION or self.concerns is None:
+            return False
+        return self.agenda_item_id == self.concerns.agenda_item_id
+
+    @property
+    def corrected_on(self) -> date | None:
+        """The date on which this entry took the place of an earlier one, or None if it has not."""
+        if self.kind != self.Kind.CORRECTION:
+            is_re_recorded = self.replaces_id is not None and not self.is_mistake
+            return timezone.localdate(self.recorded_at) if is_re_recorded else None
+        if not hasattr(self, "confirmation"):
+            return None
+        if self.is_direct_correction:
+            return timezone.localdate(self.confirmation.confirmed_at)
+        return self.decided_on
 
     @property
     def quorum_of_outcome(self) -> dict[str, Any]:
