@@ -18,7 +18,11 @@ from signpost.mail import send_notification
 
 
 def notify_submitted(submission: Submission) -> None:
-    """Email the clerks of the body that a draft has reached. The title is left out, because it may be exempt."""
+    """Email whoever gets a draft to the body that it has reached. The title is left out, because it may be exempt."""
+    if submission.body.is_recorded_elsewhere:
+        message = "Enter the date of its meeting, and download the papers to send to its clerk:"
+        _notify_leads(submission.passage.edition, f"A draft is ready to send to the {submission.body}", message)
+        return
     clerks = permissions.holders(post=Post.CLERK, body=submission.body, on=timezone.localdate())
     url = absolute_url(reverse("governance_admin:edition", args=[submission.passage.edition_id]))
     message = f"A draft is waiting for a meeting of the {submission.body}. Read it and add it to an agenda:\n\n{url}"
@@ -31,6 +35,8 @@ def notify_sign_off_needed(decision: Decision) -> None:
 
     Nothing is sent if the body confirms by link or signed sheet, which the clerk arranges.
     """
+    if decision.is_external:
+        return
     if (
         terms_of_reference.confirmation_method(decision.body, effective_dates.day_of(decision))
         != Terms.Confirming.CHAIR
@@ -62,6 +68,8 @@ def notify_decision_confirmed(decision: Decision) -> None:
     to_change = original.conditions.filter(changes_text=True, state=ConditionState.OPEN, sent_version=None)
     if is_discharge:
         subject = f"A condition set by the {body} is {'met' if decision.outcome in GRANTING else 'not met'}"
+    elif decision.is_external:
+        subject = f"A decision of the {body} has been recorded"
     else:
         subject = f"A decision of the {body} is confirmed"
     if to_change.exists() and original.submission.passage.ended_at is None:

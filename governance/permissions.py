@@ -5,11 +5,11 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from datetime import date
 
-from django.db.models import Q, QuerySet
+from django.db.models import Exists, Q, QuerySet
 from django.utils import timezone
 
 from governance.ledger.actors import Actor
-from governance.models import COUNCIL_WIDE, Appointment, Body, Person, Post, Terms
+from governance.models import COUNCIL_WIDE, Appointment, Body, LegalKind, Person, Post, Terms
 from signpost.errors import ErrorDetail
 
 # The Django permission that the governance admin views require.
@@ -87,14 +87,17 @@ def has_clerk(body: Body, on: date) -> bool:
 def bodies_without_clerk(on: date) -> QuerySet[Body]:
     """Return the active bodies that have had a clerk but now have none who can sign in."""
     had_clerk = Body.objects.filter(appointments__post=Post.CLERK, terms__in=Terms.objects.on(on))
-    clerks = Appointment.objects.on(on).filter(post=Post.CLERK, person__user__is_active=True)
-    return had_clerk.exclude(appointments__in=clerks).distinct().order_by("name")
+    needs_clerk = had_clerk.exclude(official_record=Body.OfficialRecord.EXTERNAL)
+    return needs_clerk.exclude(appointments__in=_active_clerks(on)).distinct().order_by("name")
 
 
 def validate_post(person: Person, *, post: Post, body: Body, on: date) -> list[str]:
     """Return an error unless `person` holds `post` at `body` on the date."""
     if holds(person, post=post, body=body, on=on):
         return []
+    if post == Post.CLERK and body.is_recorded_elsewhere:
+        message = f"Only the clerk who enters the decisions of the {body} in Signpost can do this."
+        return [ErrorDetail(message, code="not_clerk")]
     return [
         ErrorDetail(
             f"Only the {post.label.lower()} of the {body} can do this. You do not currently hold that appointment.",
@@ -115,7 +118,33 @@ def validate_partnership_officer(by: Actor) -> list[str]:
 
 
 def _appointments(*, post: Post, body: Body | None, on: date) -> QuerySet[Appointment]:
-    return Appointment.objects.on(on).filter(_at_body_or_council_wide(body), post=post)
+    applies = _at_body_or_council_wide(body)
+    if post == Post.CLERK and body is not None and body.is_recorded_elsewhere:
+        applies |= Q(Exists(_bodies_left_to_partnership(on).filter(pk=body.pk)), body__in=_partnerships(on))
+    return Appointment.objects.on(on).filter(applies, post=post)
+
+
+def get_clerked_bodies(by: Person | None, on: date | None = None) -> QuerySet[Body]:
+    """Return the bodies for which `by` acts as clerk, by default today."""
+    on = on or timezone.localdate()
+    held = Appointment.objects.on(on).filter(person=by, post=Post.CLERK)
+    covered = Q(Exists(held.filter(body__in=_partnerships(on))), pk__in=_bodies_left_to_partnership(on))
+    return Body.objects.filter(Q(pk__in=held.values("body")) | covered)
+
+
+def _bodies_left_to_partnership(on: date) -> QuerySet[Body]:
+    """Return the bodies recorded elsewhere that have no clerk who can sign in. The partnership's clerks act for them."""
+    return Body.objects.filter(official_record=Body.OfficialRecord.EXTERNAL).exclude(
+        appointments__in=_active_clerks(on)
+    )
+
+
+def _active_clerks(on: date) -> QuerySet[Appointment]:
+    return Appointment.objects.on(on).filter(post=Post.CLERK, person__user__is_active=True)
+
+
+def _partnerships(on: date) -> QuerySet[Body]:
+    return Body.objects.filter(terms__in=Terms.objects.on(on).filter(legal_kind=LegalKind.PARTNERSHIP))
 
 
 def _at_body_or_council_wide(body: Body | None) -> Q:

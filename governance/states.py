@@ -143,6 +143,7 @@ MEETING_TRANSITIONS: dict[MeetingState, frozenset[MeetingState]] = {
             MeetingState.INQUORATE,
             MeetingState.POSTPONED,
             MeetingState.CANCELLED,
+            MeetingState.REPORTED,
         }
     ),
     MeetingState.PUBLISHED: frozenset(
@@ -165,7 +166,7 @@ MEETING_OWNERS: dict[MeetingState, str] = {
     MeetingState.INQUORATE: "the clerk records it as inquorate",
     MeetingState.POSTPONED: "the clerk sets a new date",
     MeetingState.CANCELLED: "the clerk cancels it",
-    MeetingState.REPORTED: "it is imported from a historical source",
+    MeetingState.REPORTED: "it is taken from a historical source or the body's own record",
 }
 
 

@@ -10,6 +10,7 @@ from datetime import date, datetime, timedelta
 from django.utils import timezone
 
 from governance.models import Basis, CallIn, Condition, Decision, DecisionNotice, Override
+from governance.models.decisions import FROM_ANOTHER_RECORD
 from governance.rules import effective_dates, exempt_information
 from governance.rules.notice_periods import CallInWindow
 from governance.states import GRANTING, CallInState, Outcome
@@ -110,7 +111,7 @@ def for_decision(
 
 def days_late(decision: Decision) -> int | None:
     """Return how many days after it was taken the decision was recorded, or None if on time or undated."""
-    if decision.decided_on is None or decision.basis == Basis.IMPORTED or decision.is_mistake:
+    if decision.decided_on is None or decision.basis in FROM_ANOTHER_RECORD or decision.is_mistake:
         return None
     late = timezone.localdate(decision.recorded_at) - decision.decided_on
     return late.days if late > LATE_AFTER else None
@@ -165,7 +166,9 @@ def describe_recording(found: FollowUp) -> list[str]:
 
 def _describe_call_ins(status: FollowUp) -> list[str]:
     messages = []
-    if _awaits_notice(status):
+    if _awaits_notice(status) and status.decision.is_external:
+        messages.append("This decision takes effect when its call-in period ends.")
+    elif _awaits_notice(status):
         messages.append("This decision is not yet in effect. The call-in period starts when the clerk publishes it.")
     still_to_come = all(request.state == CallInState.REFUSED for request in status.call_ins)
     if status.window and still_to_come and not has_passed(status.window.closes, timezone.now()):

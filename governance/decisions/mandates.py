@@ -59,7 +59,7 @@ def validate_mandate(
             ErrorDetail(f"“{basis.label}” is not a valid basis for a decision between meetings.", code="invalid_basis")
         ]
     is_left_to_them = authority is not None and authority == concerns
-    errors = _validate_terms_started(body, on) or ([] if is_left_to_them else _validate_lawful_basis(body, basis, on))
+    errors = validate_terms_started(body, on) or ([] if is_left_to_them else _validate_lawful_basis(body, basis, on))
     errors += _validate_decision_maker(body, mandate, on, is_left_to_them=is_left_to_them)
     errors += _validate_authority(body, mandate, on, is_left_to_them=is_left_to_them)
     if text and timezone.localdate(text.pinned_at) > on:
@@ -75,7 +75,7 @@ def validate_mandate(
     return errors
 
 
-def _validate_terms_started(body: Body, day: date) -> list[str]:
+def validate_terms_started(body: Body, day: date) -> list[str]:
     first = body.terms.order_by("valid_from").first()
     if first is None or day >= first.valid_from:
         return []

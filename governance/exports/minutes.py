@@ -59,7 +59,7 @@ def _heading(meeting: Meeting) -> Iterator[Part]:
     yield Paragraph(formatting.format_datetime(meeting.starts_at), "Date and time")
     if meeting.place:
         yield Paragraph(meeting.place, "Venue")
-    if meeting.body.official_record == meeting.body.OfficialRecord.ELSEWHERE:
+    if meeting.body.has_minutes_elsewhere:
         yield Paragraph("The signed minutes are the official record; they are kept elsewhere.")
 
 

@@ -108,7 +108,8 @@ class Body(Ledgered):
 
     class OfficialRecord(models.TextChoices):
         HERE = "here", "In Signpost"
-        ELSEWHERE = "elsewhere", "In another system, such as Modern.gov"
+        EXTERNAL = "external", "Another team runs its meetings and keeps its record"
+        ELSEWHERE = "elsewhere", "Meetings are run in Signpost, but the signed minutes are in another system"
 
     name = models.CharField(max_length=200, unique=True)
     slug = models.SlugField(max_length=100, unique=True)
@@ -116,7 +117,7 @@ class Body(Ledgered):
         max_length=10,
         choices=OfficialRecord,
         default=OfficialRecord.HERE,
-        help_text="Where the signed minutes are held.",
+        help_text="If another team keeps the record, the body needs no members, quorum or chair in Signpost.",
     )
     official_record_url = models.URLField("official record URL", blank=True)
     # The committee's number (CId) in Modern.gov, when its official record is there.
@@ -139,6 +140,16 @@ class Body(Ledgered):
 
     def __str__(self) -> str:
         return self.name
+
+    @property
+    def is_recorded_elsewhere(self) -> bool:
+        """Whether another team runs its meetings. Signpost records what it decided, and never judges its procedure."""
+        return self.official_record == self.OfficialRecord.EXTERNAL
+
+    @property
+    def has_minutes_elsewhere(self) -> bool:
+        """Whether its signed minutes are in another system, wherever its meetings are run."""
+        return self.official_record != self.OfficialRecord.HERE
 
     @property
     def folded_former_names(self) -> set[str]:

@@ -62,6 +62,11 @@ class Condition(Ledgered):
             return "Open, awaiting sign-off"
         return self.get_state_display()
 
+    @property
+    def is_external(self) -> bool:
+        """Whether it is signed off outside Signpost, so that nobody confirms the clerk's record of that."""
+        return self.decision.is_external or self.decision.body.is_recorded_elsewhere
+
     def says(self, text: str) -> bool:
         """Return whether `text` matches the condition's text after normalisation."""
         return normalize_text(self.text).strip(" .") == normalize_text(text).strip(" .")

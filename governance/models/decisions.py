@@ -25,6 +25,9 @@ from signpost.dates import format_date
 # The bases of decisions made between meetings.
 OUTSIDE_A_MEETING = (Basis.DELEGATED, Basis.CHAIRS_ACTION, Basis.WRITTEN_PROCEDURE, Basis.INDIVIDUAL_EXECUTIVE)
 
+# The bases of decisions copied from an official record, which need no confirmation here.
+FROM_ANOTHER_RECORD = (Basis.IMPORTED, Basis.EXTERNAL)
+
 # The ledger actions that create a decision. Confirmation has its own entry.
 RECORDING_ACTIONS = ("decision.recorded", "decision.struck_out", "decision.imported")
 
@@ -71,7 +74,7 @@ class DecisionQuerySet(GovernedQuerySet):
 
     def confirmed_or_imported(self) -> "DecisionQuerySet":
         """Return the decisions that count: those confirmed here or imported from an official record."""
-        return self.exclude_replaced().filter(Q(confirmation__isnull=False) | Q(basis=Basis.IMPORTED))
+        return self.exclude_replaced().filter(Q(confirmation__isnull=False) | Q(basis__in=FROM_ANOTHER_RECORD))
 
     def exclude_unconfirmed_corrections(self) -> "DecisionQuerySet":
         return self.exclude(kind=Decision.Kind.CORRECTION, confirmation=None)
@@ -95,7 +98,7 @@ class DecisionQuerySet(GovernedQuerySet):
 
     def unconfirmed(self) -> "DecisionQuerySet":
         """Return decisions awaiting confirmation, excluding re-recorded and moot ones."""
-        drafts = self.exclude_replaced().filter(confirmation__isnull=True).exclude(basis=Basis.IMPORTED)
+        drafts = self.exclude_replaced().filter(confirmation__isnull=True).exclude(basis__in=FROM_ANOTHER_RECORD)
         return drafts.exclude(pk__in=Decision.objects.moot().values("pk"))
 
     def made_private(self, redacted_titles: Collection[str] = ()) -> dict[int, dict[str, str]]:
@@ -338,9 +341,14 @@ class Decision(AppendOnly):
         return self.access in CLOSED and not hasattr(self, "opening")
 
     @property
+    def is_external(self) -> bool:
+        """Whether it was taken from a body's own record. Unlike a historic import, it takes effect here."""
+        return self.basis == Basis.EXTERNAL
+
+    @property
     def is_settled(self) -> bool:
         """Whether it is confirmed or imported. Until then its recorder may replace it."""
-        return self.basis == Basis.IMPORTED or hasattr(self, "confirmation")
+        return self.basis in FROM_ANOTHER_RECORD or hasattr(self, "confirmation")
 
     @property
     def is_mistake(self) -> bool:

@@ -1,7 +1,7 @@
 """Meetings, attendance, agenda items, interests, papers and minutes."""
 
 import re
-from datetime import timedelta
+from datetime import time, timedelta
 from typing import Self
 
 from django.db import models
@@ -15,7 +15,7 @@ from governance.models.documents import Edition
 from governance.models.files import KeptFile
 from governance.models.snapshots import Pin
 from governance.models.submissions import CLOSED, Access, Submission
-from governance.states import TO_COME, ItemState, MeetingState, Outcome, SubmissionState
+from governance.states import HAS_MET, TO_COME, ItemState, MeetingState, Outcome, SubmissionState
 from signpost.caching.expiry import has_passed
 from signpost.dates import format_date
 
@@ -58,9 +58,20 @@ class Meeting(Ledgered):
         return self.items.listed()
 
     @property
+    def is_external(self) -> bool:
+        """Whether another team runs it. One that was published or held here before they took over stays as it was."""
+        return self.papers_published_at is None and self.state not in HAS_MET and self.body.is_recorded_elsewhere
+
+    @property
+    def has_start_time(self) -> bool:
+        """Whether the time is known. Another team's meeting is stored at midnight if only its date was given."""
+        return timezone.localtime(self.starts_at).time() != time.min or not self.body.has_minutes_elsewhere
+
+    @property
     def is_unrecorded(self) -> bool:
         """Whether the meeting is past and nobody has recorded whether it was held."""
-        return self.state in TO_COME and has_passed(self.starts_at + MAX_MEETING_LENGTH, timezone.now())
+        length = MAX_MEETING_LENGTH if self.has_start_time else timedelta(days=1)
+        return self.state in TO_COME and has_passed(self.starts_at + length, timezone.now())
 
     @property
     def body_name(self) -> str:

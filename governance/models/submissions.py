@@ -20,6 +20,7 @@ class Basis(models.TextChoices):
     WRITTEN_PROCEDURE = "written_procedure", "Written procedure"
     INDIVIDUAL_EXECUTIVE = "individual_executive", "Individual executive member"
     IMPORTED = "imported", "Imported from an earlier record"
+    EXTERNAL = "external", "Taken from the body’s own record"
 
 
 class Access(models.TextChoices):

@@ -455,7 +455,7 @@ def describe_source(decision: Decision) -> list[str]:
         notices.append(
             f"The text was entered here on {format_date_time(decision.pin.pinned_at)}, after it was decided on."
         )
-    if decision.body.official_record == decision.body.OfficialRecord.ELSEWHERE:
+    if decision.body.has_minutes_elsewhere:
         notices.append("The signed minutes are the official record.")
     return notices
 

@@ -139,7 +139,7 @@ def _under_terms(
         presences=presences,
         taken_at=taken_at,
         in_the_room_only=terms_of_reference.powers_of(in_force).in_the_room_only,
-        attendance_elsewhere=nothing_recorded and meeting.body.official_record == Body.OfficialRecord.ELSEWHERE,
+        attendance_elsewhere=nothing_recorded and meeting.body.has_minutes_elsewhere,
         is_to_come=nothing_recorded and meeting.starts_at > timezone.now(),
         not_said=not_said,
         when=when,

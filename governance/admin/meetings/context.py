@@ -33,7 +33,6 @@ from governance.meetings.actions import minutes as minutes_actions
 from governance.models import (
     AgendaItem,
     Attendance,
-    Body,
     Decision,
     Meeting,
     MeetingAction,
@@ -98,7 +97,7 @@ def render_meeting(request: HttpRequest, pk: int, unsaved: UnsavedInput = NO_INP
     actions_on_minutes = list(_minutes_actions(meeting, by))
     attendance_blockers = get_blocking_errors(attendance_actions.validate_attendance, meeting=meeting, by=by)
     rows, recorded = unsaved.attendance or attendance_forms(meeting), _recorded_attendance(meeting)
-    is_elsewhere = meeting.body.official_record == Body.OfficialRecord.ELSEWHERE
+    is_elsewhere = meeting.body.has_minutes_elsewhere
     has_open_form = any(line.panel and not line.decision and not line.panel.to_write_up for line in items)
     step = next_step.find(meeting, by, items=items, actions=[*meeting_actions, *actions_on_minutes]) if by else None
     is_ahead = meeting.starts_at > timezone.now()

@@ -68,7 +68,8 @@ def validate_resolution(
     errors += resolutions.validate_dates(resolution, met_on=met_on)
     errors += resolutions.validate_delegation(resolution)
     errors += resolutions.validate_conditions(resolution)
-    errors += resolutions.validate_formalities(body, resolution)
+    if not body.is_recorded_elsewhere:
+        errors += resolutions.validate_formalities(body, resolution)
     errors += _validate_plan_entry(resolution.formalities.planned, replaces)
     errors += _validate_earlier_decision(body, resolution, replaces)
     errors += resolutions.validate_kind(resolution, body=body) + resolutions.validate_voiding(resolution)

@@ -4,6 +4,7 @@ The body, its chair or the officer named in the decision signs it off, never the
 itself a decision, and the condition is met once that is confirmed.
 """
 
+from dataclasses import replace
 from datetime import date
 from typing import Any
 
@@ -11,7 +12,7 @@ from django.utils import timezone
 
 from governance import permissions
 from governance.decisions import mandates, text_changes
-from governance.decisions.actions import amend, delegated, record, send_changes
+from governance.decisions.actions import amend, delegated, external, record, send_changes
 from governance.decisions.actions import base as decision_base
 from governance.documents import amendments
 from governance.exceptions import raise_if_errors
@@ -88,6 +89,12 @@ def discharge_condition(
             shortfall_reason=shortfall_reason,
             unchanged_reason=unchanged_reason.strip() if is_unchanged else "",
         )
+        title = f"Condition {condition.number}: {original.title}"[:255]
+        if condition.is_external:
+            resolution = replace(resolution, alternatives="")
+            raise_if_errors(decision_base.validate_resolution(body=original.body, resolution=resolution))
+            sign_off = Decision(body=original.body, pin=amended, title=title, replaces=replaces)
+            return external.save_and_apply(decision=sign_off, resolution=resolution, by=by)
         if agenda_item:
             return record.record_decision(agenda_item=agenda_item, resolution=resolution, by=by, replaces=replaces)
         return delegated.decide_outside_a_meeting(
@@ -95,7 +102,7 @@ def discharge_condition(
             mandate=Mandate(basis=_basis(condition), decided_by=decided_by, authorised_by=original),
             resolution=resolution,
             by=by,
-            title=f"Condition {condition.number}: {original.title}"[:255],
+            title=title,
             replaces=replaces,
         )
 
@@ -164,7 +171,12 @@ def validate_discharge(
             )
         )
     errors += separation_of_duties.validate_not_owner(by, condition=condition, verb="record")
-    if decided_by or agenda_item:
+    if condition.is_external:
+        errors += external.validate_independent(by, amended or condition.sent_version or original.pin)
+        if amended and decided_on and decided_on < timezone.localdate(amended.pinned_at):
+            message = "The changes were sent after that date. Enter the date on which they were signed off."
+            errors.append(ErrorDetail(message, code="decided_before_submission"))
+    elif decided_by or agenda_item:
         errors += _validate_discharger(condition, agenda_item, decided_by, decided_on or timezone.localdate())
     if evidence is not None and not evidence.strip() and evidence_file is None:
         message = (

@@ -1,5 +1,7 @@
 """Publish a decision notice, which starts the call-in period set by the body's terms of reference."""
 
+from datetime import date, datetime, time
+
 from django.utils import timezone
 
 from governance import permissions
@@ -7,18 +9,25 @@ from governance.approvals.actions import adopt
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.models import Decision, DecisionNotice, Person, Post
-from governance.rules import exempt_information
+from governance.rules import effective_dates, exempt_information
 from governance.signals import record_changed
 from signpost.dates import format_date_time
 from signpost.errors import ErrorDetail
 
 
-def publish_notice(*, decision: Decision, by: Person) -> DecisionNotice:
-    """Publish a decision. An unconfirmed one is published as a draft, and its call-in period still starts."""
+def publish_notice(*, decision: Decision, by: Person, published_on: date | None = None) -> DecisionNotice:
+    """Publish a decision. An unconfirmed one is published as a draft, and its call-in period still starts.
+
+    `published_on` is the day on which a body that keeps its own record published it.
+    """
     with chain.write_transaction():
         decision = Decision.objects.select_for_update().get(pk=decision.pk)
         raise_if_errors(validate_publication(decision=decision, by=by))
-        notice = DecisionNotice(decision=decision, published_at=timezone.now(), published_by=by)
+        published_at = timezone.now()
+        if published_on and decision.is_external:
+            raise_if_errors(_validate_publication_date(decision, published_on))
+            published_at = timezone.make_aware(datetime.combine(published_on, time.min))
+        notice = DecisionNotice(decision=decision, published_at=published_at, published_by=by)
         chain.save_with_entry(notice, action="decision.published", by=by)
         if decision.submission:
             adopt.update_effective_date(edition=decision.submission.passage.edition, by=by)
@@ -39,6 +48,8 @@ def validate_publication(*, decision: Decision, by: Person) -> list[str]:
         errors.append(
             ErrorDetail("This decision has been re-recorded. Publish the new record.", code="decision_re_recorded")
         )
+    if decision.is_external:
+        return errors + effective_dates.validate_can_be_called_in(decision)
     if item := decision.agenda_item:
         errors += exempt_information.validate_outcome_publication(item)
         if exempt_information.is_private(item) and not decision.public_wording.strip():
@@ -49,3 +60,10 @@ def validate_publication(*, decision: Decision, by: Person) -> list[str]:
                 )
             )
     return errors
+
+
+def _validate_publication_date(decision: Decision, published_on: date) -> list[str]:
+    if effective_dates.first_day(decision) <= published_on <= timezone.localdate():
+        return []
+    message = "The date of publication must be between the date of the decision and today."
+    return [ErrorDetail(message, code="publication_date_invalid")]

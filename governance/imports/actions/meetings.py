@@ -181,7 +181,7 @@ def validate_import_meeting(*, published: moderngov.PublishedMeeting, body: Body
     reasons = []
     if isinstance(by, Person):
         reasons += permissions.validate_post(by, post=Post.CLERK, body=body, on=timezone.localdate())
-    if body.official_record != Body.OfficialRecord.ELSEWHERE:
+    if not body.has_minutes_elsewhere:
         reasons.append(
             ErrorDetail(
                 f"Signpost holds the official record of the {body}, so its meetings cannot be imported.",

@@ -18,7 +18,6 @@ from governance.models import (
     CLOSED,
     AgendaItem,
     Attendance,
-    Body,
     Decision,
     Interest,
     KeptFile,
@@ -213,7 +212,7 @@ def validate_official_record(
     *, meeting: Meeting, by: Person, address: str | None = None, signed: KeptFile | None = None
 ) -> list[str]:
     errors = _validate_clerk(meeting, by)
-    if meeting.body.official_record != Body.OfficialRecord.ELSEWHERE:
+    if not meeting.body.has_minutes_elsewhere:
         errors.append(
             ErrorDetail(
                 f"The official record of the {meeting.body} is held on this site.", code="official_record_held_here"

@@ -24,7 +24,6 @@ from governance.meetings import papers
 from governance.models import (
     AgendaItem,
     Basis,
-    Body,
     Decision,
     Edition,
     LedgerEntry,
@@ -142,7 +141,7 @@ class DecisionPage:
 
     @property
     def minutes_are_elsewhere(self) -> bool:
-        return self.decision.body.official_record == Body.OfficialRecord.ELSEWHERE
+        return self.decision.body.has_minutes_elsewhere
 
     @property
     def can_be_compared(self) -> bool:

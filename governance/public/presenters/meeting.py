@@ -9,7 +9,7 @@ from django.utils import timezone
 from governance.data_protection import retention
 from governance.exports import registry as export_registry
 from governance.meetings import papers
-from governance.models import CLOSED, AgendaItem, Attendance, Body, CallIn, Decision, Meeting, Paper, Rectification
+from governance.models import CLOSED, AgendaItem, Attendance, CallIn, Decision, Meeting, Paper, Rectification
 from governance.packs.volumes import Volume, list_volumes
 from governance.rules import attendance as attendance_rules
 from governance.rules import exempt_information
@@ -71,7 +71,7 @@ class MeetingPage:
 
     @property
     def minutes_are_elsewhere(self) -> bool:
-        return self.meeting.body.official_record == Body.OfficialRecord.ELSEWHERE
+        return self.meeting.body.has_minutes_elsewhere
 
     @property
     def official_record_url(self) -> str:

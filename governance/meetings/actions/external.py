@@ -1,0 +1,184 @@
+"""Send a draft to a body that keeps its own record, and keep track of that body's meetings.
+
+Such a meeting has a date and only the partnership's items, until it is imported from Modern.gov.
+"""
+
+from datetime import date, datetime, time, timedelta
+
+from django.db.models import Max
+from django.utils import timezone
+
+from governance import permissions
+from governance.documents import workflow
+from governance.exceptions import raise_if_errors
+from governance.ledger import chain, corrections
+from governance.ledger.actors import Actor
+from governance.models import OPEN_STATES, AgendaItem, Body, Decision, Edition, Meeting, Person, Post, Submission
+from governance.rules import exempt_information
+from governance.signals import record_changed
+from governance.states import ON_AN_AGENDA, ItemState, MeetingState, SubmissionState
+from signpost.dates import format_date
+from signpost.errors import ErrorDetail
+
+# A date further from today than this is assumed to have a mistyped year.
+MAX_DISTANCE = timedelta(days=2 * 365)
+NOT_WAITING = ErrorDetail("This draft is not waiting for a body that keeps its own record.", code="not_waiting")
+
+
+def send_to_board(*, edition: Edition, meeting_on: date, by: Person) -> AgendaItem:
+    """Record that the submitted version goes to the body's meeting on this date."""
+    with chain.write_transaction():
+        raise_if_errors(validate_send(edition=edition, by=by))
+        submission = Submission.objects.get(passage__edition=edition, state__in=OPEN_STATES)
+        raise_if_errors(validate_meeting_date(meeting_on, submission))
+        return list_submission(submission=submission, day=meeting_on, by=by)
+
+
+def validate_send(*, edition: Edition, by: Person) -> list[str]:
+    submission = find_waiting_submission(edition)
+    if submission is None or not submission.body.is_recorded_elsewhere:
+        return [NOT_WAITING]
+    if submission.state != SubmissionState.PROPOSED:
+        return [ErrorDetail(f"This draft has already been sent to the {submission.body}.", code="already_sent")]
+    return _validate_sender(submission, by)
+
+
+def correct_meeting_date(*, edition: Edition, meeting_on: date, reason: str, by: Person) -> AgendaItem:
+    """Change the date for which a draft was sent. Other drafts sent for the same meeting keep theirs."""
+    with chain.write_transaction():
+        raise_if_errors(validate_date_correction(edition=edition, by=by) + corrections.validate_reason(reason))
+        submission = Submission.objects.get(passage__edition=edition, state__in=OPEN_STATES)
+        raise_if_errors(validate_meeting_date(meeting_on, submission))
+        return list_submission(submission=submission, day=meeting_on, reason=reason, by=by)
+
+
+def validate_date_correction(*, edition: Edition, by: Person) -> list[str]:
+    submission = find_waiting_submission(edition)
+    if submission is None or find_sent_item(submission) is None:
+        return [NOT_WAITING]
+    return _validate_sender(submission, by)
+
+
+def _validate_sender(submission: Submission, by: Person) -> list[str]:
+    today = timezone.localdate()
+    if permissions.holds(by, post=Post.CLERK, body=submission.body, on=today):
+        return []
+    overseer = submission.passage.edition.document.overseen_by
+    return permissions.validate_post(by, post=Post.LEAD_OFFICER, body=overseer, on=today)
+
+
+def validate_meeting_date(day: date, submission: Submission | None) -> list[str]:
+    """Catch a mistyped date: one that is years away, or earlier than the last decision on the draft."""
+    if abs(day - timezone.localdate()) > MAX_DISTANCE:
+        return [ErrorDetail(f"Check the year: {format_date(day)} is more than 2 years away.", code="date_out_of_range")]
+    if submission is None:
+        return []
+    later = Decision.objects.still_valid().filter(
+        submission__passage__edition=submission.passage.edition_id, kind=Decision.Kind.RESOLUTION, decided_on__gt=day
+    )
+    if last := later.first():
+        message = f"Check the date. It cannot be before the decision of the {last.body} on {last.date_text}."
+        return [ErrorDetail(message, code="before_earlier_decision")]
+    return []
+
+
+def find_waiting_submission(edition: Edition) -> Submission | None:
+    """Return the edition's open submission, if its decision will come from the body's own record."""
+    submissions = Submission.objects.filter(passage__edition=edition, state__in=OPEN_STATES)
+    submission = submissions.select_related("body", "passage__edition").first()
+    if submission and is_waiting(submission):
+        return submission
+    return None
+
+
+def is_waiting(submission: Submission) -> bool:
+    if submission.state == SubmissionState.PROPOSED:
+        return submission.body.is_recorded_elsewhere
+    return find_sent_item(submission) is not None
+
+
+def find_sent_item(submission: Submission) -> AgendaItem | None:
+    """Return the submission's undecided item, unless that is at a meeting run in Signpost."""
+    if submission.state not in ON_AN_AGENDA or not submission.body.has_minutes_elsewhere:
+        return None
+    item = submission.agenda_items.listed().filter(decisions=None).select_related("meeting__body").order_by("pk").last()
+    if item and (item.meeting.is_external or item.meeting.state == MeetingState.REPORTED):
+        return item
+    return None
+
+
+def find_meeting(body: Body, day: date) -> Meeting | None:
+    states = (MeetingState.SCHEDULED, MeetingState.REPORTED)
+    return body.meetings.filter(starts_at__date=day, state__in=states, date_stated="").first()
+
+
+def get_or_create_meeting(*, body: Body, day: date, by: Actor) -> Meeting:
+    if meeting := find_meeting(body, day):
+        return meeting
+    return chain.save_with_entry(Meeting(body=body, starts_at=_start_of(day)), action="meeting.noted", by=by)
+
+
+def mark_reported(*, meeting: Meeting, by: Actor) -> None:
+    if meeting.state != MeetingState.REPORTED:
+        meeting.state = MeetingState.REPORTED
+        chain.save_with_entry(meeting, action="meeting.held", by=by)
+
+
+def build_item(meeting: Meeting, title: str) -> AgendaItem:
+    last = meeting.agenda.aggregate(last=Max("number"))["last"] or 0
+    return AgendaItem(meeting=meeting, number=last + 1, title=title)
+
+
+def list_submission(*, submission: Submission, day: date, by: Actor, reason: str = "") -> AgendaItem:
+    """Return the submission's item at the body's meeting on `day`. Moving it from another day needs a `reason`."""
+    sent = find_sent_item(submission)
+    if sent and timezone.localdate(sent.meeting.starts_at) == day:
+        return sent
+    if sent and _is_only_business(sent) and find_meeting(submission.body, day) is None:
+        sent.meeting.starts_at = _start_of(day)
+        corrections.save_correction(sent.meeting, reason=reason, was_public=True, by=by)
+        record_changed.send(sender=Edition, pk=submission.passage.edition_id)
+        return sent
+    meeting = get_or_create_meeting(body=submission.body, day=day, by=by)
+    item = build_item(meeting, submission.passage.edition.title)
+    return link_item(item=item, submission=submission, reason=reason, by=by)
+
+
+def link_item(*, item: AgendaItem, submission: Submission, reason: str, by: Actor) -> AgendaItem:
+    """Make `item` the one at which the submission is decided, in place of any that it was sent for."""
+    sent = find_sent_item(submission)
+    item.submission = submission
+    item.recommendation = submission.recommendation
+    for name, value in exempt_information.privacy_fields(submission).items():
+        setattr(item, name, value)
+    chain.save_with_entry(item, action="item.listed", by=by)
+    if sent:
+        unlist_item(item=sent, reason=reason, by=by)
+    submission.state = SubmissionState.SCHEDULED
+    chain.save_with_entry(submission, action="submission.sent", by=by, why=reason)
+    workflow.sync_workflow(submission.passage.edition)
+    record_changed.send(sender=Edition, pk=submission.passage.edition_id)
+    return item
+
+
+def unlist_item(*, item: AgendaItem, reason: str, by: Actor) -> None:
+    """Take a draft off a meeting. An imported item stays, because it is part of the body's own agenda."""
+    if item.modern_gov_id:
+        item.submission = None
+        item.recommendation = ""
+        chain.save_with_entry(item, action="item.amended", by=by, why=reason)
+        return
+    item.state = ItemState.TAKEN_OFF
+    chain.save_with_entry(item, action="item.taken_off", by=by, why=reason)
+
+
+def _is_only_business(item: AgendaItem) -> bool:
+    """Return whether the meeting is known here only because of this item."""
+    meeting = item.meeting
+    if meeting.modern_gov_id or meeting.state != MeetingState.SCHEDULED:
+        return False
+    return not meeting.agenda.exclude(pk=item.pk).exists()
+
+
+def _start_of(day: date) -> datetime:
+    return timezone.make_aware(datetime.combine(day, time.min))
