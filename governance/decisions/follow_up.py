@@ -166,10 +166,8 @@ def describe_recording(found: FollowUp) -> list[str]:
 
 def _describe_call_ins(status: FollowUp) -> list[str]:
     messages = []
-    if _awaits_notice(status) and status.decision.is_external:
-        messages.append("This decision takes effect when its call-in period ends.")
-    elif _awaits_notice(status):
-        messages.append("This decision is not yet in effect. The call-in period starts when the clerk publishes it.")
+    if _awaits_notice(status):
+        messages.append(_describe_wait(status.decision))
     still_to_come = all(request.state == CallInState.REFUSED for request in status.call_ins)
     if status.window and still_to_come and not has_passed(status.window.closes, timezone.now()):
         closes = status.window.stated_deadline
@@ -203,6 +201,12 @@ def _describe_call_ins(status: FollowUp) -> list[str]:
                     f"Not implemented: this decision was called in and referred back for reconsideration{then}."
                 )
     return messages
+
+
+def _describe_wait(decision: Decision) -> str:
+    if decision.is_external:
+        return "This decision takes effect when its call-in period ends."
+    return "This decision is not yet in effect. The call-in period starts when the clerk publishes it."
 
 
 def _awaits_notice(status: FollowUp) -> bool:

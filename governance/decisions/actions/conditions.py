@@ -171,12 +171,8 @@ def validate_discharge(
             )
         )
     errors += separation_of_duties.validate_not_owner(by, condition=condition, verb="record")
-    if condition.is_external:
-        errors += external.validate_independent(by, amended or condition.sent_version or original.pin)
-        if amended and decided_on and decided_on < timezone.localdate(amended.pinned_at):
-            message = "The changes were sent after that date. Enter the date on which they were signed off."
-            errors.append(ErrorDetail(message, code="decided_before_submission"))
-    elif decided_by or agenda_item:
+    errors += _validate_external_sign_off(condition, amended, decided_on, by=by)
+    if decided_by or agenda_item:
         errors += _validate_discharger(condition, agenda_item, decided_by, decided_on or timezone.localdate())
     if evidence is not None and not evidence.strip() and evidence_file is None:
         message = (
@@ -197,6 +193,18 @@ def validate_discharge(
         if version:
             errors += _validate_version_seen(condition, version, agenda_item, decided_on or timezone.localdate())
         errors += _validate_changed_text(condition, version, unchanged_reason)
+    return errors
+
+
+def _validate_external_sign_off(
+    condition: Condition, version: Pin | None, day: date | None, *, by: Person
+) -> list[str]:
+    if not condition.is_external:
+        return []
+    errors = external.validate_independent(by, version or condition.sent_version or condition.decision.pin)
+    if version and day and day < timezone.localdate(version.pinned_at):
+        message = "The changes were sent after that date. Enter the date on which they were signed off."
+        errors.append(ErrorDetail(message, code="decided_before_submission"))
     return errors
 
 

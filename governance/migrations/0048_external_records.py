@@ -8,7 +8,7 @@ from signpost.database.migration_batches import AlterState
 class Migration(migrations.Migration):
 
     dependencies = [
-        ('governance', '0046_removed_papers'),
+        ('governance', '0047_direct_corrections'),
     ]
 
     operations = [
