@@ -6,7 +6,7 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from functools import partial
 
-from django.core.mail import EmailMessage
+from django.core.mail import EmailMessage, EmailMultiAlternatives
 from django.core.mail.backends.base import BaseEmailBackend
 from django.db import transaction
 
@@ -27,11 +27,18 @@ def mute_notifications() -> Iterator[None]:
 
 
 def send_notification(
-    address: str, subject: str, body: str, *, attachments: Sequence[tuple[str, str, str]] = ()
+    address: str,
+    subject: str,
+    body: str,
+    *,
+    attachments: Sequence[tuple[str, str | bytes, str]] = (),
+    alternatives: Sequence[tuple[str, str]] = (),
 ) -> None:
     """Send one email on commit. A delivery failure is logged, not raised, because the change is already saved."""
     if not _muted.get():
-        message = EmailMessage(" ".join(subject.split()), body, to=[address], attachments=attachments)
+        message = EmailMultiAlternatives(
+            " ".join(subject.split()), body, to=[address], attachments=attachments, alternatives=list(alternatives)
+        )
         transaction.on_commit(partial(_send, message))
 
 

@@ -44,6 +44,7 @@ RUN_ON_POSTGRESQL = (
     "tests/localoffer/providers/",
     # Queries that rely on text matching, ordering, JSON or aggregation.
     "tests/governance/admin/packs/",
+    "tests/governance/decisions/test_meeting_dates.py",
     "tests/governance/packs/",
     "tests/governance/redaction/test_actions.py",
     "tests/governance/redaction/test_text_matching.py",

@@ -18,6 +18,8 @@ class BaseActionForm(forms.Form):
     intro = ""
     # The text of the submit button, if the action does not set it.
     button = ""
+    # Set during validation to show a valid form again, with its effects, instead of running the action.
+    needs_review = False
 
     def __init__(self, *args: Any, about: Any, request: Any = None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

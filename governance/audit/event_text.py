@@ -190,6 +190,8 @@ _DECISIONS = {
     "decision.imported": "imported a historic decision: {what}",
     "decision.confirmed": "confirmed a decision: {what}",
     "decision.published": "published a decision: {what}",
+    "decision.redated": "updated a decision to match its corrected meeting: {what}",
+    "datecorrection.made": "recorded a corrected date: {what}",
     "decision.opened": "made an exempt decision public: {what}",
     "condition.recorded": "recorded a condition: {what}",
     "condition.changes_sent": "sent changes to the text for sign-off: {what}",

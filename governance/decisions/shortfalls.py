@@ -11,8 +11,9 @@ from django.template.defaultfilters import pluralize
 
 from governance.documents import implications
 from governance.meetings import papers
-from governance.models import AgendaItem, Decision, Implication, Meeting, Submission
-from governance.rules import attendance
+from governance.models import AgendaItem, Basis, Decision, Implication, Meeting, Submission
+from governance.rules import attendance, notice_periods, resolutions
+from governance.rules.types import Formalities
 
 NO_REASON = "No reason was given."
 REASON_NOT_PUBLIC = "The reason is not published because this decision was taken in private."
@@ -23,6 +24,27 @@ def find_for_item(item: AgendaItem) -> list[str]:
     # Read the meeting again: the caller's copy may predate the publication of its papers.
     meeting = Meeting.objects.select_related("body").get(pk=item.meeting_id)
     return _find_late_papers(item, meeting) + find_missing_implications(item.submission, before=meeting.starts_at)
+
+
+def find_for_decision(decision: Decision) -> list[str]:
+    """Check a recorded decision again, for a correction to its meeting. Another body's own record is not judged."""
+    if decision.basis != Basis.MEETING or decision.agenda_item is None or decision.body.is_recorded_elsewhere:
+        return []
+    return find_for_item(decision.agenda_item) + _find_short_key_notice(decision)
+
+
+def _find_short_key_notice(decision: Decision) -> list[str]:
+    """Recording refuses a key decision with short notice, so only a corrected date can have this shortfall."""
+    if not decision.is_key or decision.decided_on is None or decision.outcome in resolutions.STILL_TO_DECIDE:
+        return []
+    formalities = Formalities(
+        planned=getattr(decision, "planned", None),
+        urgency=Decision.Urgency(decision.urgency),
+        urgency_agreed_by=decision.urgency_agreed_by,
+    )
+    if notice_periods.validate_key_decision_notice(resolutions.publicity(formalities), decided_on=decision.decided_on):
+        return ["The forward plan gave less notice than a key decision requires."]
+    return []
 
 
 def find_missing_implications(submission: Submission | None, *, before: datetime | None = None) -> list[str]:

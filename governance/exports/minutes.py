@@ -7,7 +7,7 @@ from django.db.models import Prefetch, QuerySet
 
 from governance.decisions import shortfalls, text_changes
 from governance.exports import attendance_list, formatting
-from governance.ledger import checkpoints
+from governance.ledger import checkpoints, corrections
 from governance.meetings.actions import minutes as minutes_actions
 from governance.models import AgendaItem, Condition, Decision, Interest, Meeting, MeetingAction, Minutes
 from governance.rules import attendance as attendance_rules
@@ -17,6 +17,8 @@ from signpost.exports.outline import Bullets, Heading, Outline, Paragraph, Part,
 from signpost.exports.outline import parse_text as as_parts
 
 _DRAFT, _CONFIRMED = "Draft, not yet confirmed", "Confirmed at the meeting of "
+_MEETING_DETAILS = "Date, time or venue"
+_SHORTFALL = "Procedural shortfall"
 _RECORD, _CHECKPOINT = "Verification", "Audit trail checkpoint"
 
 
@@ -27,7 +29,12 @@ def minutes(meeting: Meeting, *, with_checkpoint: bool = True) -> Outline:
     """
     written = meeting.minutes.order_by("-version").for_the_public().first()
     usable = None if written and minutes_actions.describe_newly_private(written) else written
-    parts = (*_heading(meeting), *_body(meeting, usable), *(_verification() if with_checkpoint else ()))
+    parts = (
+        *_heading(meeting),
+        *_meeting_correction(meeting, usable),
+        *_body(meeting, usable),
+        *(_verification() if with_checkpoint else ()),
+    )
     return Outline("Minutes", formatting.format_meeting(meeting), parts, _describe_status(written))
 
 
@@ -39,7 +46,7 @@ def of_version(written: Minutes) -> Outline:
 
 def is_generated_line(line: str) -> bool:
     """Return whether a printed line is the status or checkpoint, which can differ between prints."""
-    return line in (_DRAFT, _RECORD) or line.startswith((_CONFIRMED, f"{_CHECKPOINT}: "))
+    return line in (_DRAFT, _RECORD) or line.startswith((_CONFIRMED, f"{_MEETING_DETAILS}: ", f"{_CHECKPOINT}: "))
 
 
 def generate_draft(meeting: Meeting) -> str:
@@ -61,6 +68,25 @@ def _heading(meeting: Meeting) -> Iterator[Part]:
         yield Paragraph(meeting.place, "Venue")
     if meeting.body.has_minutes_elsewhere:
         yield Paragraph("The signed minutes are the official record; they are kept elsewhere.")
+
+
+def _meeting_correction(meeting: Meeting, written: Minutes | None) -> Iterator[Part]:
+    """Note that the meeting was corrected. The clerk's text is never rewritten, so say what it now gets wrong."""
+    note = corrections.format_note(corrections.get_corrected_on(meeting))
+    if note:
+        outdated = _describe_outdated_shortfalls(written) if written and written.text else ()
+        yield Paragraph(" ".join([f"{note}.", *outdated]), _MEETING_DETAILS)
+
+
+def _describe_outdated_shortfalls(written: Minutes) -> Iterator[str]:
+    later = minutes_actions.corrected_after(written.meeting_id, written.written_at).order_by("pk")
+    by_item = dict(later.values_list("decision__agenda_item__number", "shortfalls"))
+    for number, sentences in sorted(by_item.items()):
+        shortfall = " ".join(sentences)
+        if shortfall not in written.text:
+            yield f"As a result, item {number} has this procedural shortfall: {shortfall}"
+        elif not shortfall and _SHORTFALL in written.text:
+            yield f"As corrected, item {number} has no procedural shortfall."
 
 
 def _body(meeting: Meeting, written: Minutes | None) -> Iterator[Part]:
@@ -114,7 +140,7 @@ def _decision(decision: Decision, *, is_private: bool) -> Iterator[Part]:
     if decision.is_lost_motion:
         label = f"{label}. {decision.wording_heading}"
     yield from paragraphs(decision.public_wording if is_private else decision.wording, label=label)
-    yield from paragraphs(" ".join(shortfalls.describe(decision, is_private=is_private)), label="Procedural shortfall")
+    yield from paragraphs(" ".join(shortfalls.describe(decision, is_private=is_private)), label=_SHORTFALL)
     if is_private:
         return
     yield from paragraphs(text_changes.describe_unchanged(decision), label="Text unchanged")

@@ -41,6 +41,7 @@ from signpost.errors import ErrorDetail
 
 __all__ = [
     "append",
+    "append_row",
     "export",
     "head",
     "matches_ledger",
@@ -83,10 +84,22 @@ def save_with_entry(row: Row, *, action: str, by: Actor, why: str = "") -> Row:
     row._change_reason = action  # type: ignore[attr-defined]
     with _in_actor_transaction(actor_reference(by)):
         row.save()
-        context = decision_context(row)
-        payload = {"row": serialize_row(row)} | ({"reads": context} if context else {}) | ({"why": why} if why else {})
-        append(actor=actor_reference(by), action=action, subject=subject_of(row), payload=payload)
+        append(actor=actor_reference(by), action=action, subject=subject_of(row), payload=_build_payload(row, why))
     return row
+
+
+def append_row(row: models.Model, *, action: str, by: Actor) -> LedgerEntry:
+    """Append an entry with the values that `row` now reads from the database, without saving it."""
+    return append(actor=actor_reference(by), action=action, subject=subject_of(row), payload=_build_payload(row))
+
+
+def _build_payload(row: models.Model, why: str = "") -> dict[str, Any]:
+    payload: dict[str, Any] = {"row": serialize_row(row)}
+    if context := decision_context(row):
+        payload["reads"] = context
+    if why:
+        payload["why"] = why
+    return payload
 
 
 @contextmanager

@@ -1,5 +1,7 @@
 """Emails to a meeting's members. Most have no account, so these link only to public pages."""
 
+from datetime import datetime
+
 from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils import timezone
@@ -10,8 +12,11 @@ from governance.meetings import ical
 from governance.models import CLOSED, Meeting, Person, Post
 from governance.rules import attendance
 from governance.states import MeetingState
+from signpost.background.mail import CALENDAR_FILE_TYPE
 from signpost.dates import format_date_time
 from signpost.mail import send_notification
+
+_UPDATE_CALENDAR = "If your calendar does not update itself, open the attachment."
 
 
 def notify_papers_published(meeting: Meeting) -> None:
@@ -36,7 +41,19 @@ def notify_late_papers(meeting: Meeting) -> None:
 
 def notify_venue_changed(meeting: Meeting) -> None:
     intro = f"The venue has changed for the {_describe(meeting)}.\nNew venue: {_format_venue(meeting)}"
-    _notify_members(meeting, "Change of venue", [intro, "Open the attachment to update your calendar."])
+    _notify_members(meeting, "Change of venue", [intro, _UPDATE_CALENDAR])
+
+
+def notify_time_changed(meeting: Meeting, *, old_start: datetime, old_place: str) -> None:
+    is_same_day = timezone.localdate(old_start) == attendance.day_of(meeting)
+    venue = "Venue" if meeting.place == old_place else "New venue"
+    paragraphs = [
+        f"The {meeting.body_name} will now meet on {_format_start(meeting)}, instead of {format_date_time(old_start)}.",
+        f"{venue}: {_format_venue(meeting)}",
+        "" if is_same_day else "If you cannot attend on the new date, send your apologies to the clerk.",
+        _UPDATE_CALENDAR,
+    ]
+    _notify_members(meeting, "Change of time" if is_same_day else "Change of date", paragraphs)
 
 
 def notify_meeting_called_off(meeting: Meeting) -> None:
@@ -63,8 +80,14 @@ def _notify_members(meeting: Meeting, heading: str, paragraphs: list[str], *, wi
     url = absolute_url(reverse("governance:meeting", args=[meeting.pk]))
     body = "\n\n".join([*filter(None, paragraphs), f"Meeting details and papers:\n{url}\n"])
     for address in sorted({person.contact_email for person in _get_members(meeting)} - {""}):
-        attachments = [ical.build_attachment(meeting, url=url, recipient=address)] if with_calendar else []
-        send_notification(address, f"{heading}: {meeting}", body, attachments=attachments)
+        attachments = []
+        alternatives = []
+        if with_calendar:
+            name, content, media_type = ical.build_attachment(meeting, url=url, recipient=address)
+            # Outlook applies an entry that is an alternative to the text. Other programs need a file to open.
+            alternatives.append((content, media_type))
+            attachments.append((name, content.encode(), CALENDAR_FILE_TYPE))
+        send_notification(address, f"{heading}: {meeting}", body, attachments=attachments, alternatives=alternatives)
 
 
 def _get_members(meeting: Meeting) -> QuerySet[Person]:

@@ -25,6 +25,7 @@ from governance.models.data_protection import Erasure, ErasureRequest, LegalHold
 from governance.models.decisions import (
     Confirmation,
     ConfirmationLink,
+    DateCorrection,
     Decision,
     DecisionNotice,
     Opening,
@@ -81,6 +82,7 @@ __all__ = [
     "Consultation",
     "ConsultationComment",
     "ConsultationResponse",
+    "DateCorrection",
     "Decision",
     "DecisionNotice",
     "Document",

@@ -1,7 +1,7 @@
 """Decisions and their confirmations. Decisions are append-only, so a correction is a new decision."""
 
 from collections.abc import Collection
-from datetime import date
+from datetime import date, datetime
 from functools import cached_property
 from typing import Any
 
@@ -14,6 +14,7 @@ from simple_history.models import HistoricalRecords
 
 from governance.models.base import AppendOnly, GovernedQuerySet, Ledgered
 from governance.models.bodies import Body, Membership, Person, Terms
+from governance.models.corrected_fields import CorrectedDateField, CorrectedJSONField
 from governance.models.files import KeptFile
 from governance.models.ledger import LedgerEntry
 from governance.models.meetings import AgendaItem
@@ -28,8 +29,8 @@ OUTSIDE_A_MEETING = (Basis.DELEGATED, Basis.CHAIRS_ACTION, Basis.WRITTEN_PROCEDU
 # The bases of decisions copied from an official record, which need no confirmation here.
 FROM_ANOTHER_RECORD = (Basis.IMPORTED, Basis.EXTERNAL)
 
-# The ledger actions that create a decision. Confirmation has its own entry.
-RECORDING_ACTIONS = ("decision.recorded", "decision.struck_out", "decision.imported")
+# The ledger actions that create a decision or correct its date. The latest is its record.
+RECORDING_ACTIONS = ("decision.recorded", "decision.struck_out", "decision.imported", "decision.redated")
 
 # Replaces text that was public before the decision became private.
 NOT_PUBLIC = "Not open to the public."
@@ -250,7 +251,7 @@ class Decision(AppendOnly):
     delegates = models.CharField(max_length=25, choices=Basis, blank=True)
     delegates_until = models.DateField(null=True, blank=True)
     minute_number = models.CharField(max_length=20, blank=True)
-    decided_on = models.DateField("decision date", null=True, help_text="Blank if the source gives no exact date.")
+    decided_on = CorrectedDateField("decision date", null=True, help_text="Blank if the source gives no exact date.")
     date_stated = models.CharField(
         "approximate date", max_length=50, blank=True, help_text="Used if the source gives no exact date."
     )
@@ -282,7 +283,7 @@ class Decision(AppendOnly):
     # The memberships that counted for the item when it was recorded, or null if unknown.
     counted = models.JSONField(null=True)
     # Late or missing papers, notice or implications, as sentences from `decisions/shortfalls.py`, and the clerk's reason.
-    shortfalls = models.JSONField(default=list, blank=True)
+    shortfalls = CorrectedJSONField(default=list, blank=True)
     shortfall_reason = models.TextField(blank=True)
     # Why a condition that needed a change to the text was signed off without one.
     unchanged_reason = models.TextField("reason for signing off unchanged text", blank=True)
@@ -422,6 +423,11 @@ class Decision(AppendOnly):
         return "What was noted" if self.is_for_information else "What was decided"
 
     @cached_property
+    def redated_at(self) -> datetime | None:
+        """The time of the last correction to its meeting that changed it, if any. An annotation can preload it."""
+        return self.date_corrections.values_list("corrected_at", flat=True).last()
+
+    @cached_property
     def later_status(self) -> str:
         """A `LaterStatus` value, or "" while the decision holds. `with_later_status()` preloads it."""
         return Decision.objects.with_later_status().values_list("later_status", flat=True).get(pk=self.pk)
@@ -430,6 +436,18 @@ class Decision(AppendOnly):
     def taken_back(self) -> str:
         """The label of `later_status`, or "" while the decision holds."""
         return LaterStatus(self.later_status).label if self.later_status else ""
+
+
+class DateCorrection(AppendOnly):
+    """A decision's date and shortfalls after its meeting was corrected. The reason is in the meeting's ledger entry."""
+
+    decision = models.ForeignKey(Decision, on_delete=models.PROTECT, related_name="date_corrections")
+    decided_on = models.DateField("decision date")
+    shortfalls = models.JSONField(default=list, blank=True)
+    corrected_at = models.DateTimeField()
+
+    def __str__(self) -> str:
+        return f"Decision {self.decision_id}, {format_date(self.decided_on)}"
 
 
 class Confirmation(AppendOnly):

@@ -198,7 +198,7 @@ def public_summaries(decisions: Collection[Decision]) -> list[dict[str, Any]]:
     Raises LookupError if a decision is not in the ledger.
     """
     subjects = [f"decision:{decision.pk}" for decision in decisions]
-    entries = LedgerEntry.objects.filter(subject__in=subjects, action__in=RECORDING_ACTIONS).order_by("-seq")
+    entries = LedgerEntry.objects.filter(subject__in=subjects, action__in=RECORDING_ACTIONS).order_by("seq")
     records = dict(entries.values_list("subject", "hash"))
     editions = {edition for decision in decisions if (edition := _edition(decision))}
     readings = approval_status.get_public_access_by_edition(editions)
@@ -248,7 +248,7 @@ def public_record(
         "reasons": decision.reasons,
         "alternatives": decision.alternatives,
         "shortfalls": decision.shortfalls,
-        "shortfall_reason": decision.shortfall_reason,
+        "shortfall_reason": decision.shortfall_reason if decision.shortfalls else "",
         "unchanged_reason": decision.unchanged_reason,
         "decided_by": attendance.decision_maker_name(decision),
         "minute_number": decision.minute_number,
@@ -298,11 +298,11 @@ def get_entry_hash(decision: Decision) -> str:
 
 
 def get_entry(decision: Decision) -> LedgerEntry:
-    """Return the ledger entry that recorded the decision. Raise LookupError if it has none."""
+    """Return the latest ledger entry that records the decision. Raise LookupError if it has none."""
     entry = (
         LedgerEntry.objects.filter(subject=f"decision:{decision.pk}", action__in=RECORDING_ACTIONS)
         .order_by("seq")
-        .first()
+        .last()
     )
     if entry is None:
         raise LookupError(f"Decision {decision.pk} has no ledger entry.")

@@ -5,7 +5,7 @@ after the call-in period, which starts on publication.
 """
 
 from collections.abc import Collection
-from datetime import date, timedelta
+from datetime import date, datetime, time, timedelta
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils import timezone
@@ -84,7 +84,9 @@ def window(decision: Decision) -> CallInWindow | None:
     notice = DecisionNotice.objects.filter(decision=decision).first()
     if notice is None or (rule := _terms(decision)) is None or validate_can_be_called_in(decision):
         return None
-    return call_in_window(notice.published_at, days=rule.call_in_days or 0, cut_off=rule.call_in_until)
+    # A corrected meeting can be later than the date of publication that was copied from another body's record.
+    decided_at = timezone.make_aware(datetime.combine(first_day(decision), time.min))
+    return call_in_window(max(notice.published_at, decided_at), days=rule.call_in_days or 0, cut_off=rule.call_in_until)
 
 
 def is_suspended(decision: Decision) -> bool:

@@ -6,10 +6,14 @@ from typing import Any
 from django.conf import settings
 from django.core.mail import EmailMessage, EmailMultiAlternatives, get_connection
 from django.core.mail.backends.base import BaseEmailBackend
+from django.utils.encoding import force_str
 from django_tasks import task
 
 from signpost.background import mail_errors
 from signpost.background.tasks import BACKEND, EMAIL_QUEUE, PermanentTaskError
+
+# The type of an attached copy of an invitation, so that the email has only one text/calendar part to apply.
+CALENDAR_FILE_TYPE = "application/ics"
 
 # Backends that deliver nothing, and what becomes of an email.
 _LOCAL_BACKENDS = {
@@ -72,6 +76,8 @@ def get_delivery_connection(*, fail_silently: bool = False) -> BaseEmailBackend:
 
 @task(backend=BACKEND, queue_name=EMAIL_QUEUE)
 def send_email(*, content_subtype: str, **fields: Any) -> None:
+    # The queue holds text, but Django garbles accents in a file that is not text/* unless it is given bytes.
+    fields["attachments"] = [(name, text.encode(), kind) for name, text, kind in fields.get("attachments", ())]
     message = EmailMultiAlternatives(**fields, connection=get_delivery_connection())
     message.content_subtype = content_subtype
     try:
@@ -85,7 +91,7 @@ def send_email(*, content_subtype: str, **fields: Any) -> None:
 
 
 def _is_calendar_entry(attachment: object) -> bool:
-    return isinstance(attachment, tuple) and attachment[2].startswith("text/calendar")
+    return isinstance(attachment, tuple) and attachment[2].startswith(("text/calendar", CALENDAR_FILE_TYPE))
 
 
 def _serialize(message: EmailMessage) -> dict[str, Any]:
@@ -98,6 +104,6 @@ def _serialize(message: EmailMessage) -> dict[str, Any]:
         **{name: [str(address) for address in getattr(message, name)] for name in ("to", "cc", "bcc", "reply_to")},
         "headers": {name: str(value) for name, value in headers.items()},
         "alternatives": [[str(content), kind] for content, kind in getattr(message, "alternatives", ())],
-        "attachments": [list(attachment) for attachment in message.attachments],
+        "attachments": [[name, force_str(content), kind] for name, content, kind in message.attachments],
         "content_subtype": message.content_subtype,
     }

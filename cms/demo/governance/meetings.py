@@ -8,7 +8,7 @@ from cms.demo.governance.boards import moment
 from cms.demo.governance.documents import record_health_inequalities
 from governance.approvals.actions import submit
 from governance.bodies.actions import registers
-from governance.decisions.actions import conditions, confirm
+from governance.decisions.actions import conditions, confirm, meeting_dates
 from governance.documents.actions import editions, implications, reviews
 from governance.exports.minutes import generate_draft
 from governance.files.actions import store_file
@@ -134,7 +134,7 @@ def _add_planned_items(board: Body, cabinet: Body, clerk: Person, today: date) -
 
 
 def _prepare_next_meeting(board: Body, clerk: Person, today: date) -> None:
-    """Publish the Partnership Board's next agenda, for its members' home pages, and take one member's apologies."""
+    """Publish the Partnership Board's next agenda, for its members' home pages, correct its time and take apologies."""
     starts_at = moment(weekday(today + timedelta(weeks=5)), hour=10)
     meeting = schedule.schedule_meeting(
         body=board, starts_at=starts_at, place="Council House, Committee Room 2", source=INVENTED, by=clerk
@@ -144,6 +144,13 @@ def _prepare_next_meeting(board: Body, clerk: Person, today: date) -> None:
         meeting=meeting, title="Update from the parent carer forum", purpose=AgendaItem.Purpose.DISCUSS, by=clerk
     )
     papers.publish_papers(meeting=meeting, by=clerk)
+    meeting = meeting_dates.correct_meeting(
+        meeting=meeting,
+        starts_at=starts_at.replace(minute=30),
+        place=meeting.place,
+        reason="The room is booked from 10:30am.",
+        by=clerk,
+    )
     apologies.record_apologies(meeting=meeting, members=[board.memberships.get(person__name="Ingrid Vale")], by=clerk)
 
 

@@ -24,10 +24,12 @@ def perform_action(request: HttpRequest, by: Person | None, kind: str, pk: int, 
         raise Http404
     about = get_object_or_404(MODELS[kind], pk=pk)
     is_post = request.method == "POST"
-    action_form = action.form(*((request.POST, request.FILES) if is_post else ()), about=about)
-    if is_post and by and action_form.is_valid() and _run(request, action, about, action_form, by):
+    action_form = action.form(*((request.POST, request.FILES) if is_post else ()), about=about, request=request)
+    is_ready = action_form.is_valid() and not action_form.needs_review
+    if by and is_ready and _run(request, action, about, action_form, by):
         return redirect(get_detail_url(about))
-    status = HTTPStatus.UNPROCESSABLE_ENTITY if is_post else HTTPStatus.OK
+    is_refused = is_post and not action_form.needs_review
+    status = HTTPStatus.UNPROCESSABLE_ENTITY if is_refused else HTTPStatus.OK
     errors = [] if is_post else get_blocking_errors(action.validator, by=by, **{action.subject: about})
     crumb = (str(about), get_detail_url(about))
     button = action.button or action_form.button or action.label

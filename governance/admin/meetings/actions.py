@@ -6,6 +6,7 @@ from typing import Any
 from governance.admin.action_views.base import GovernanceAction
 from governance.admin.base_forms import ReasonForm
 from governance.admin.meetings.forms import AmendMeetingForm, MeetingDateForm, RelistForm, RescheduleForm
+from governance.decisions.actions import meeting_dates
 from governance.lib import dates
 from governance.meetings.actions import schedule
 from governance.states import MeetingState
@@ -21,11 +22,11 @@ def _start_time_warning(data: dict[str, Any]) -> str:
 
 MEETING = {
     "edit": GovernanceAction(
-        "Edit date and venue",
-        "Date and venue updated.",
-        schedule.amend_meeting,
+        "Correct",
+        "Meeting corrected.",
+        meeting_dates.correct_meeting,
         "meeting",
-        schedule.validate_meeting_amendment,
+        meeting_dates.validate_meeting_correction,
         form=AmendMeetingForm,
         get_warning=_start_time_warning,
     ),

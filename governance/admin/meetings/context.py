@@ -25,6 +25,7 @@ from governance.admin.record_urls import get_record_url
 from governance.audit import timeline
 from governance.exports import minutes as minutes_export
 from governance.exports import registry as export_registry
+from governance.ledger import corrections
 from governance.meetings import emails, papers, work_programme
 from governance.meetings.actions import agenda as agenda_actions
 from governance.meetings.actions import attendance as attendance_actions
@@ -49,7 +50,7 @@ from governance.states import CALLED_OFF, HAS_MET, ItemState, MeetingState, Subm
 from signpost.exports.outline import Outline, Part
 
 # Actions on the meeting itself, in the order in which they usually arise.
-MEETING_ACTIONS = ("publish", "edit", "postpone", "cancel", "inquorate", "adjourn", "not-held")
+MEETING_ACTIONS = ("publish", "postpone", "cancel", "inquorate", "adjourn", "not-held")
 # Item actions whose forms are shown inline.
 INLINE_ITEM_ACTIONS = ("paper", "action")
 ACTION_ITEM_ACTIONS = ("progress", "answer", "close")
@@ -119,6 +120,8 @@ def render_meeting(request: HttpRequest, pk: int, unsaved: UnsavedInput = NO_INP
         notice=_notice(meeting),
         to_hold=get_blocking_errors(schedule.validate_hold, meeting=meeting, by=by),
         available_actions=[each for each in meeting_actions if not (step and each.url == step.url)],
+        correct=action_registry.get_available("meeting", meeting, by, names=("edit",)),
+        meeting_corrected_on=corrections.get_corrected_on(meeting),
         relist=_relist_actions(meeting, by),
         official_record=action_registry.get_available("meeting", meeting, by, names=("record",), in_place=True),
         is_upcoming=is_ahead and meeting.state in schedule.TO_COME,

@@ -4,11 +4,15 @@ from datetime import datetime, time
 from typing import Any
 
 from django import forms
+from django.conf import settings
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from governance.admin.base_forms import BaseActionForm, ReasonForm
+from governance.admin.base import get_current_person
+from governance.admin.base_forms import BaseActionForm, BaseCorrectionForm, ReasonForm
 from governance.admin.fields import ClockInput, DayInput, MeetingChoiceField, set_queryset
+from governance.admin.meetings.correction_effects import find_effects
+from governance.exceptions import ActionError
 from governance.models import Body, Meeting, Minutes, Submission
 from governance.states import HAS_MET, MeetingState
 
@@ -47,14 +51,41 @@ class MeetingDateForm(BaseActionForm):
         return values
 
 
-class AmendMeetingForm(MeetingDateForm):
-    """Correct a meeting's date, time or venue."""
+class AmendMeetingForm(BaseCorrectionForm):
+    """Correct a meeting's date, time or venue. If other dates would change, they are shown before saving."""
 
+    intro_template = "governance/admin/meetings/_correction_effects.html"
+
+    day = forms.DateField(widget=DayInput(), label="Date")
+    begins = forms.TimeField(widget=ClockInput(), label="Start time")
     place = forms.CharField(max_length=200, required=False, label="Venue", help_text="A room, or how to join online.")
 
     def configure(self, about: Meeting) -> None:
-        super().configure(about)
-        self.initial = {**self.initial, "day": timezone.localdate(about.starts_at), "place": about.place}
+        start = timezone.localtime(about.starts_at)
+        self.initial.update(day=start.date(), begins=time(start.hour, start.minute), place=about.place)
+        if about.is_external:
+            # An unknown time is stored as midnight.
+            self.fields["begins"].required = False
+            if not about.has_start_time:
+                self.initial["begins"] = None
+        if about.state == MeetingState.PUBLISHED and settings.CAN_SEND_EMAIL:
+            self.intro = "If the meeting is still to come, members will get one email that updates their calendar."
+
+    def clean(self) -> dict[str, Any]:
+        values = super().clean()
+        by = get_current_person(self.request)
+        if self.errors or by is None:
+            return values
+        entered = timezone.make_aware(datetime.combine(values.pop("day"), values.pop("begins") or time.min))
+        has_moved = "day" in self.changed_data or "begins" in self.changed_data
+        values["starts_at"] = entered if has_moved else self.about.starts_at
+        if has_moved and self.data.get("reviewed") != entered.isoformat():
+            try:
+                self.effects = find_effects(self.about, by=by, **values)
+            except ActionError as error:
+                raise forms.ValidationError({"day": list(error.reasons)}) from error
+            self.needs_review = self.effects.has_changes
+        return values
 
 
 class RescheduleForm(MeetingDateForm, ReasonForm):

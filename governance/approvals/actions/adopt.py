@@ -106,15 +106,49 @@ def suspend_edition(*, edition: Edition, by: Actor) -> Edition:
         passage = edition.latest_passage
         if edition.state != EditionState.IN_FORCE or passage is None or effective_date(passage) is not None:
             return edition
-        previous = _find_superseded_edition(edition)
-        edition.state, edition.effective_on = EditionState.ADOPTED, None
-        chain.save_with_entry(edition, action="edition.suspended", by=by)
-        if previous:
-            previous.state = EditionState.IN_FORCE
-            chain.save_with_entry(previous, action="edition.restored", by=by)
-        for changed in filter(None, (edition, previous)):
-            _broadcast_change(changed)
+        edition.effective_on = None
+        _take_out_of_force(edition, action="edition.suspended", by=by)
         return edition
+
+
+def correct_effective_date(*, edition: Edition, effective_on: date, by: Actor) -> None:
+    """Move the edition's start after a meeting's date was corrected, inside the caller's transaction."""
+    if edition.state == EditionState.ADOPTED:
+        update_effective_date(edition=edition, by=by)
+        return
+    raise_if_errors(_validate_edition_order(edition, effective_on))
+    review_by = edition.review_by
+    edition.review_by = None
+    is_review_calculated = review_by == edition.review_due_on
+    edition.effective_on = effective_on
+    edition.review_by = edition.review_due_on if is_review_calculated else review_by
+    if edition.state == EditionState.IN_FORCE and effective_on > timezone.localdate():
+        _take_out_of_force(edition, action="edition.dated", by=by)
+    else:
+        chain.save_with_entry(edition, action="edition.dated", by=by)
+        record_changed.send(sender=Edition, pk=edition.pk)
+
+
+def _validate_edition_order(edition: Edition, effective_on: date) -> list[str]:
+    """Reject a date that moves the edition past another one that has been in force."""
+    earlier, later = sorted((edition.effective_on or effective_on, effective_on))
+    begun = edition.document.editions.exclude(state=EditionState.ADOPTED)
+    passed = begun.filter(effective_on__gt=earlier, effective_on__lt=later).first()
+    if passed is None:
+        return []
+    message = f"That date would change the order in which {edition} and {passed} came into force. Check both dates."
+    return [ErrorDetail(message, code="editions_out_of_order")]
+
+
+def _take_out_of_force(edition: Edition, *, action: str, by: Actor) -> None:
+    previous = _find_superseded_edition(edition)
+    edition.state = EditionState.ADOPTED
+    chain.save_with_entry(edition, action=action, by=by)
+    if previous:
+        previous.state = EditionState.IN_FORCE
+        chain.save_with_entry(previous, action="edition.restored", by=by)
+    for changed in filter(None, (edition, previous)):
+        _broadcast_change(changed)
 
 
 def _find_superseded_edition(edition: Edition) -> Edition | None:

@@ -40,7 +40,7 @@ def validate_send(*, edition: Edition, by: Person) -> list[str]:
         return [NOT_WAITING]
     if submission.state != SubmissionState.PROPOSED:
         return [ErrorDetail(f"This draft has already been sent to the {submission.body}.", code="already_sent")]
-    return _validate_sender(submission, by)
+    return validate_sender(submission, by)
 
 
 def correct_meeting_date(*, edition: Edition, meeting_on: date, reason: str, by: Person) -> AgendaItem:
@@ -56,10 +56,10 @@ def validate_date_correction(*, edition: Edition, by: Person) -> list[str]:
     submission = find_waiting_submission(edition)
     if submission is None or find_sent_item(submission) is None:
         return [NOT_WAITING]
-    return _validate_sender(submission, by)
+    return validate_sender(submission, by)
 
 
-def _validate_sender(submission: Submission, by: Person) -> list[str]:
+def validate_sender(submission: Submission, by: Person) -> list[str]:
     today = timezone.localdate()
     if permissions.holds(by, post=Post.CLERK, body=submission.body, on=today):
         return []

@@ -5,8 +5,9 @@ Minutes are confirmed at a later meeting. A correction creates a new version, an
 
 import re
 from collections.abc import Iterable, Iterator
+from datetime import datetime
 
-from django.db.models import Exists, OuterRef, Q
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.template.defaultfilters import pluralize
 from django.utils import timezone
 
@@ -18,6 +19,7 @@ from governance.models import (
     CLOSED,
     AgendaItem,
     Attendance,
+    DateCorrection,
     Decision,
     Interest,
     KeptFile,
@@ -250,6 +252,8 @@ def describe_stale_draft(minutes: Minutes) -> str:
         changes.append("attendance was last updated")
     if Interest.history.filter(agenda_item__meeting=minutes.meeting_id, history_date__gt=minutes.written_at).exists():
         changes.append("the last declaration of interest was recorded")
+    if corrected_after(minutes.meeting_id, minutes.written_at).exists():
+        changes.append("the meeting’s date or time was corrected")
     return f"Update the minutes, which were written before {' and before '.join(changes)}" if changes else ""
 
 
@@ -259,9 +263,15 @@ def later_change_exists() -> Q:
     return Q(
         Exists(Decision.objects.exclude_replaced().filter(agenda_item__meeting=meeting, recorded_at__gt=written_at))
         | Exists(visibility.minutes_revealing_private_items().filter(id=OuterRef("pk"), written_at=written_at))
+        | Exists(corrected_after(meeting, written_at))
         | Exists(Attendance.history.filter(meeting=meeting, history_date__gt=written_at))
         | Exists(Interest.history.filter(agenda_item__meeting=meeting, history_date__gt=written_at))
     )
+
+
+def corrected_after(meeting: int | OuterRef, written_at: datetime | OuterRef) -> QuerySet[DateCorrection]:
+    """Return the corrections to the dates of the meeting's decisions that came after its minutes were written."""
+    return DateCorrection.objects.filter(decision__agenda_item__meeting=meeting, corrected_at__gt=written_at)
 
 
 def describe_newly_private(minutes: Minutes) -> str:

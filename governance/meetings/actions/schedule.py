@@ -1,6 +1,8 @@
 """Schedule, hold, cancel, postpone and adjourn meetings, and carry their unfinished business forward.
 Only the body's clerk can do this."""
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from datetime import date, datetime, timedelta
 
 from django.db.models import Q, QuerySet
@@ -72,7 +74,7 @@ def validate_schedule(*, body: Body, starts_at: datetime, by: Person, in_the_pas
                 code="held_date_in_future",
             )
         )
-    return errors + _validate_start_time(body, starts_at)
+    return errors + validate_start_time(body, starts_at)
 
 
 def amend_meeting(*, meeting: Meeting, starts_at: datetime, place: str, by: Person) -> Meeting:
@@ -83,14 +85,27 @@ def amend_meeting(*, meeting: Meeting, starts_at: datetime, place: str, by: Pers
     with chain.write_transaction():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
         raise_if_errors(validate_meeting_amendment(meeting=meeting, starts_at=starts_at, by=by))
-        if timezone.localdate(starts_at) != timezone.localdate(meeting.starts_at):
+        with move_meeting(meeting=meeting, starts_at=starts_at, place=place, by=by):
+            return chain.save_with_entry(meeting, action="meeting.amended", by=by)
+
+
+@contextmanager
+def move_meeting(*, meeting: Meeting, starts_at: datetime, place: str, by: Person) -> Iterator[None]:
+    """Set the time and venue for the block to save, then send one email to the members of an upcoming meeting."""
+    old_start = meeting.starts_at
+    old_place = meeting.place
+    is_upcoming = meeting.state in TO_COME and starts_at > timezone.now()
+    if timezone.localdate(starts_at) != timezone.localdate(old_start):
+        meeting.date_stated = ""
+        if is_upcoming:
             apologies.withdraw_apologies(meeting=meeting, by=by)
-        has_moved = place != meeting.place
-        meeting.starts_at, meeting.place = starts_at, place
-        chain.save_with_entry(meeting, action="meeting.amended", by=by)
-        if has_moved:
-            emails.notify_venue_changed(meeting)
-        return meeting
+    meeting.starts_at = starts_at
+    meeting.place = place
+    yield
+    if is_upcoming and starts_at != old_start:
+        emails.notify_time_changed(meeting, old_start=old_start, old_place=old_place)
+    elif is_upcoming and place != old_place:
+        emails.notify_venue_changed(meeting)
 
 
 def validate_meeting_amendment(*, meeting: Meeting, by: Person, starts_at: datetime | None = None) -> list[str]:
@@ -108,8 +123,8 @@ def validate_meeting_amendment(*, meeting: Meeting, by: Person, starts_at: datet
     if meeting.state == MeetingState.PUBLISHED:
         errors.append(
             ErrorDetail(
-                "The date and time cannot be changed because the agenda has been published. Postpone the meeting, "
-                "or cancel it and move its items to a new one.",
+                "The date and time cannot be changed because the agenda has been published. Correct or postpone "
+                "the meeting instead.",
                 code="agenda_published",
             )
         )
@@ -127,7 +142,7 @@ def validate_meeting_amendment(*, meeting: Meeting, by: Person, starts_at: datet
                 code="date_in_past",
             )
         )
-    return errors + _validate_start_time(meeting.body, starts_at)
+    return errors + validate_start_time(meeting.body, starts_at)
 
 
 def record_historic_meeting(
@@ -148,7 +163,7 @@ def record_historic_meeting(
 
 
 def validate_historic_meeting(*, body: Body, starts_at: datetime, source: str, by: Person) -> list[str]:
-    errors = validate_clerk(body=body, by=by) + _validate_start_time(body, starts_at)
+    errors = validate_clerk(body=body, by=by) + validate_start_time(body, starts_at)
     if not source.strip():
         errors.append(ErrorDetail("Enter the source document for this meeting.", code="source_required"))
     if starts_at > timezone.now():
@@ -249,10 +264,16 @@ def validate_call_off(*, meeting: Meeting, state: MeetingState, by: Person, reas
 
 
 def postpone_meeting(*, meeting: Meeting, starts_at: datetime, reason: str, by: Person, place: str = "") -> Meeting:
-    """Postpone the meeting and return the new one, which has the same agenda."""
+    """Postpone the meeting and return the new one, which has the same agenda.
+
+    A later start on the same day is still the same meeting, so that is moved and returned.
+    """
     with chain.write_transaction():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
         raise_if_errors(validate_postponement(meeting=meeting, starts_at=starts_at, reason=reason, by=by))
+        if timezone.localdate(starts_at) == timezone.localdate(meeting.starts_at):
+            with move_meeting(meeting=meeting, starts_at=starts_at, place=place or meeting.place, by=by):
+                return chain.save_with_entry(meeting, action="meeting.amended", by=by, why=reason)
         meeting = _call_off(meeting, MeetingState.POSTPONED, reason=reason, by=by)
         continuation = _schedule_continuation(meeting, starts_at, place, by=by)
         meeting.refresh_from_db()
@@ -442,7 +463,7 @@ def _validate_transition(meeting: Meeting, state: MeetingState) -> list[str]:
     ]
 
 
-def _validate_start_time(body: Body, starts_at: datetime) -> list[str]:
+def validate_start_time(body: Body, starts_at: datetime) -> list[str]:
     day = timezone.localdate(starts_at)
     if not EARLIEST_DATE <= day <= timezone.localdate() + MAX_TIME_AHEAD:
         return [
@@ -473,7 +494,7 @@ def _validate_new_date(meeting: Meeting, starts_at: datetime | None) -> list[str
     if starts_at is None:
         return []
     if starts_at > max(meeting.starts_at, timezone.now()):
-        return _validate_start_time(meeting.body, starts_at)
+        return validate_start_time(meeting.body, starts_at)
     return [
         ErrorDetail("The new date must be in the future and after the date of this meeting.", code="new_date_too_early")
     ]

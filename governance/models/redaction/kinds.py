@@ -322,6 +322,7 @@ _DECISIONS = (
     ),
     Kind("Confirmation", _APPEND_ONLY, containers=_DECISION_MEETING, depends_on=_ON_DECISION, read_by=_DECISION_BODIES),
     Kind("ConfirmationLink", ModelPolicy(Mutability.LEDGERED, erased_whole=True), searched_by=("decision__body",)),
+    Kind("DateCorrection", _APPEND_ONLY, searched_by=("decision__body",)),
     Kind("DecisionNotice", _APPEND_ONLY, searched_by=("decision__body",)),
     Kind("Opening", _APPEND_ONLY, searched_by=("decision__body",)),
     Kind(

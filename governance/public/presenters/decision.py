@@ -24,6 +24,7 @@ from governance.meetings import papers
 from governance.models import (
     AgendaItem,
     Basis,
+    DateCorrection,
     Decision,
     Edition,
     LedgerEntry,
@@ -160,7 +161,8 @@ def find_public_decision(pk: int) -> Decision | None:
 def _get_page_queryset() -> DecisionQuerySet:
     """Return the public decisions, to filter. It is built once, because building it takes longer than running it."""
     subject = Concat(Value("decision:"), Cast(OuterRef("pk"), CharField()))
-    entries = LedgerEntry.objects.filter(subject=subject, action__in=RECORDING_ACTIONS).order_by("seq")
+    entries = LedgerEntry.objects.filter(subject=subject, action__in=RECORDING_ACTIONS).order_by("-seq")
+    date_corrections = DateCorrection.objects.filter(decision=OuterRef("pk")).order_by("-pk")
     related = ("body", "pin", "submission__passage__edition__document", "confirmation", "agenda_item__meeting")
     return (
         Decision.objects.open()
@@ -168,6 +170,7 @@ def _get_page_queryset() -> DecisionQuerySet:
         .select_related(*related)
         .annotate(
             record_hash=Subquery(entries.values("hash")[:1]),
+            redated_at=Subquery(date_corrections.values("corrected_at")[:1]),
             is_still_valid=Exists(Decision.objects.still_valid().filter(pk=OuterRef("pk"))),
         )
     )

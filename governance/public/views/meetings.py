@@ -7,6 +7,7 @@ from django.views.decorators.http import require_safe
 from governance.coproduction import selectors as coproduction_selectors
 from governance.documents import implications
 from governance.forward_plan import selectors as forward_plan_selectors
+from governance.ledger import corrections
 from governance.meetings import papers
 from governance.models import Body, Meeting, Paper
 from governance.public.presenters import body as body_presenters
@@ -38,7 +39,8 @@ def meetings(request: HttpRequest) -> HttpResponse:
 @require_safe
 def meeting(request: HttpRequest, pk: int) -> HttpResponse:
     match = get_object_or_404(Meeting.objects.select_related("body", "continued_as__body"), pk=pk)
-    return render(request, "governance/meetings/meeting.html", {"page": meeting_presenters.build_page(match)})
+    context = {"page": meeting_presenters.build_page(match), "corrected_on": corrections.get_corrected_on(match)}
+    return render(request, "governance/meetings/meeting.html", context)
 
 
 @require_safe

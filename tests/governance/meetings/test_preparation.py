@@ -4,15 +4,18 @@ from datetime import timedelta
 
 import pytest
 from django.utils import timezone
+from django_tasks_db.models import DBTaskResult
 from icalendar import Calendar
 
 from governance.bodies.actions import registers
+from governance.decisions.actions.meeting_dates import correct_meeting
 from governance.exceptions import ActionError
 from governance.files.actions import store_file
 from governance.meetings.actions import agenda, apologies, papers, schedule, work_programme
 from governance.models import AgendaItem, LedgerPayload, LegalKind, Seat
 from governance.rules.agenda import is_standing_title
 from governance.rules.attendance import members_with_apologies
+from signpost.background.mail import send_email
 from tests.errors import raises_code
 from tests.factories import governance as making
 
@@ -83,6 +86,44 @@ def test_calendar_entry_follows_venue_change_and_postponement(meeting, email_fro
     assert first["sequence"] < moved["sequence"] < postponed["sequence"]
     assert (moved["location"], postponed["status"]) == ("Library", "CANCELLED")
     assert f"{timezone.localdate(later).day} {timezone.localdate(later):%B %Y}" in mail.body
+
+
+@pytest.mark.parametrize("action", [correct_meeting, schedule.postpone_meeting])
+def test_later_start_updates_the_same_meeting_and_calendar_entry(cast, meeting, email_from, action):
+    ten = timezone.localtime(meeting.starts_at).replace(hour=10, minute=0)
+    schedule.amend_meeting(meeting=meeting, starts_at=ten, place="", by=cast.clerk)
+    first = read_event(email_from(papers.publish_papers), "REQUEST")
+
+    mail = email_from(action, starts_at=ten.replace(minute=30), place="Library", reason="Room clash.")
+
+    moved = read_event(mail, "REQUEST")
+    assert (moved["uid"], moved.start, moved["location"]) == (first["uid"], ten.replace(minute=30), "Library")
+    assert moved["sequence"] > first["sequence"]
+    assert cast.board.meetings.get().state == "published"
+
+
+def test_invitation_survives_the_mail_queue(cast, meeting, queued, mailoutbox, django_capture_on_commit_callbacks):
+    with django_capture_on_commit_callbacks(execute=True):
+        papers.publish_papers(meeting=meeting, by=cast.clerk)
+    assert not mailoutbox
+
+    send_email.call(**DBTaskResult.objects.get(task_path=send_email.module_path).args_kwargs["kwargs"])
+
+    (delivered,) = mailoutbox
+    body, file = delivered.message().get_payload()
+    event = read_event(delivered, "REQUEST")
+    assert body.get_content_type() == "multipart/alternative"
+    assert (event["attendee"], event["organizer"][:7]) == ("mailto:asha@example.org", "mailto:")
+    assert "Café" in file.get_payload(decode=True).decode()
+
+
+def test_no_invitation_for_a_past_meeting(cast, meeting, mailoutbox, django_capture_on_commit_callbacks):
+    papers.publish_papers(meeting=meeting, by=cast.clerk)
+
+    with making.clock(meeting.starts_at + timedelta(days=1)), django_capture_on_commit_callbacks(execute=True):
+        correct_meeting(meeting=meeting, starts_at=meeting.starts_at, place="Library", reason="Moved.", by=cast.clerk)
+
+    assert not mailoutbox
 
 
 def test_late_paper_is_emailed_without_another_invitation(cast, meeting, email_from):

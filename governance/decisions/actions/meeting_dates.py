@@ -1,0 +1,140 @@
+"""Correct a meeting's date, time or venue, and every date that follows from it."""
+
+from datetime import date, datetime
+
+from django.db.models import Q, QuerySet
+from django.utils import timezone
+
+from governance.approvals.actions import adopt
+from governance.decisions import shortfalls
+from governance.exceptions import raise_if_errors
+from governance.ledger import chain, corrections
+from governance.meetings.actions import external, schedule
+from governance.meetings.actions.base import validate_clerk
+from governance.models import DateCorrection, Decision, Edition, Meeting, Person
+from governance.rules import attendance, effective_dates, terms_of_reference
+from governance.signals import record_changed
+from governance.states import HAS_MET, MeetingState
+from signpost.dates import format_date
+from signpost.errors import ErrorDetail
+
+
+def correct_meeting(*, meeting: Meeting, starts_at: datetime, place: str, reason: str, by: Person) -> Meeting:
+    """Correct the meeting, its decisions' dates and shortfalls, and the dates on which their editions take effect."""
+    with chain.write_transaction():
+        meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
+        raise_if_errors(validate_meeting_correction(meeting=meeting, starts_at=starts_at, place=place, by=by))
+        old_day = attendance.day_of(meeting)
+        old_shortfalls = {decision: shortfalls.find_for_decision(decision) for decision in get_dated_decisions(meeting)}
+        old_starts = {edition: _calculate_start(edition) for edition in get_dated_editions(meeting)}
+        # Adding a venue that was left blank corrects nothing that the public was told.
+        was_public = starts_at != meeting.starts_at or bool(meeting.place)
+
+        with schedule.move_meeting(meeting=meeting, starts_at=starts_at, place=place, by=by):
+            corrections.save_correction(meeting, reason=reason, was_public=was_public, by=by)
+
+        day = attendance.day_of(meeting)
+        for decision, found in old_shortfalls.items():
+            _redate_decision(decision, day, found, by=by)
+        for edition, old_start in old_starts.items():
+            start = _calculate_start(edition)
+            if start and start != old_start:
+                adopt.correct_effective_date(edition=edition, effective_on=start, by=by)
+        if day != old_day:
+            _redate_answers(meeting, old_day, by=by)
+        return meeting
+
+
+def validate_meeting_correction(
+    *, meeting: Meeting, by: Person, starts_at: datetime | None = None, place: str | None = None
+) -> list[str]:
+    errors = _validate_officer(meeting, by)
+    if starts_at == meeting.starts_at and place == meeting.place:
+        errors.append(corrections.NOTHING_CHANGED)
+    if errors or starts_at is None or starts_at == meeting.starts_at:
+        return errors
+    if starts_at > timezone.now() and _has_taken_place(meeting):
+        message = "This meeting has already taken place, so its date and time cannot be in the future."
+        return [ErrorDetail(message, code="held_date_in_future")]
+    for decision in get_dated_decisions(meeting):
+        if errors := _validate_decision_date(decision, timezone.localdate(starts_at)):
+            return errors
+    errors = schedule.validate_start_time(meeting.body, starts_at)
+    if meeting.state == MeetingState.REPORTED:
+        # Another decision may have been entered under the right date already.
+        return [error for error in errors if getattr(error, "code", "") != "duplicate_meeting"]
+    return errors
+
+
+def get_dated_decisions(meeting: Meeting) -> QuerySet[Decision]:
+    """Return the decisions that take their date from the meeting. An imported one may have a date of its own."""
+    decisions = Decision.objects.exclude_replaced().filter(agenda_item__meeting=meeting)
+    return decisions.filter(decided_on=attendance.day_of(meeting)).order_by("pk")
+
+
+def get_dated_editions(meeting: Meeting) -> QuerySet[Edition]:
+    """Return the editions with an effective date that the meeting decided on, or heard a call-in about."""
+    decisions = Decision.objects.filter(Q(agenda_item__meeting=meeting) | Q(call_ins__heard_at=meeting))
+    return Edition.objects.filter(pk__in=decisions.values("submission__passage__edition"), effective_on__isnull=False)
+
+
+def _validate_officer(meeting: Meeting, by: Person) -> list[str]:
+    """Allow the clerk or, until another body's meeting has a decision, whoever could have sent all its drafts."""
+    errors = validate_clerk(body=meeting.body, by=by)
+    if not errors or not meeting.is_external or meeting.state != MeetingState.SCHEDULED:
+        return errors
+    submissions = [item.submission for item in meeting.agenda]
+    if submissions and all(each and not external.validate_sender(each, by) for each in submissions):
+        return []
+    return errors
+
+
+def _has_taken_place(meeting: Meeting) -> bool:
+    return meeting.state in {*HAS_MET, MeetingState.REPORTED, MeetingState.INQUORATE} or meeting.attendance.exists()
+
+
+def _validate_decision_date(decision: Decision, day: date) -> list[str]:
+    # A new entry would vouch for a row that someone had altered.
+    if not chain.matches_ledger(decision):
+        message = "A decision of this meeting does not match the audit trail. Tell the monitoring officer."
+        return [ErrorDetail(message, code="decision_not_in_ledger")]
+    recorded_on = timezone.localdate(decision.recorded_at)
+    if day > recorded_on:
+        message = f"A decision of this meeting was recorded on {format_date(recorded_on)}. Enter that date or earlier."
+        return [ErrorDetail(message, code="meeting_after_recording")]
+    terms = terms_of_reference.in_force(decision.body, day)
+    has_call_in = terms is not None and bool(terms.call_in_days)
+    if not has_call_in and not effective_dates.validate_can_be_called_in(decision):
+        message = (
+            f"A decision of this meeting is subject to call-in, but the {decision.body} has no call-in period for "
+            f"{format_date(day)}. Check the date, or add the terms of reference that applied then."
+        )
+        return [ErrorDetail(message, code="no_call_in_on_date")]
+    return []
+
+
+def _redate_decision(decision: Decision, day: date, old_shortfalls: list[str], *, by: Person) -> None:
+    """Append the decision's new date. Its shortfalls stay as recorded unless the correction itself changes them."""
+    is_same_day = decision.decided_on == day
+    decision.decided_on = day
+    found = shortfalls.find_for_decision(decision)
+    if found == old_shortfalls:
+        found = decision.shortfalls
+    if is_same_day and found == decision.shortfalls:
+        return
+    correction = DateCorrection(decision=decision, decided_on=day, shortfalls=found, corrected_at=timezone.now())
+    chain.save_with_entry(correction, action="datecorrection.made", by=by)
+    chain.append_row(decision, action="decision.redated", by=by)
+    record_changed.send(sender=Decision, pk=decision.pk)
+
+
+def _calculate_start(edition: Edition) -> date | None:
+    passage = edition.latest_passage
+    return adopt.effective_date(passage) if passage else None
+
+
+def _redate_answers(meeting: Meeting, old_day: date, *, by: Person) -> None:
+    """Move the responses to scrutiny questions that were given at the meeting."""
+    for question in meeting.actions_closed.filter(agenda_item__meeting=meeting, answered_on=old_day):
+        question.answered_on = attendance.day_of(meeting)
+        corrections.save_correction(question, reason="The meeting’s date was corrected.", was_public=False, by=by)

@@ -1,0 +1,187 @@
+"""Correcting a meeting after its decisions were recorded."""
+
+from datetime import timedelta
+
+import pytest
+from django.db import connection
+from django.urls import reverse
+from django.utils import timezone
+
+from governance import verify
+from governance.audit import integrity
+from governance.decisions.actions import publish
+from governance.decisions.actions.external import record_external_decision
+from governance.decisions.actions.meeting_dates import correct_meeting
+from governance.exceptions import ActionError
+from governance.exports import minutes as minutes_export
+from governance.ledger import chain, checkpoints
+from governance.meetings.actions import minutes, papers, schedule
+from governance.meetings.actions.external import send_to_board
+from governance.models import Body, DateCorrection, Decision, LegalKind, Meeting
+from governance.rules import effective_dates
+from governance.rules.notice_periods import call_in_window
+from governance.rules.types import Resolution
+from governance.states import EditionState, Outcome
+from signpost.dates import format_date
+from signpost.exports.outline import as_text
+from tests.errors import raises_code
+from tests.factories import governance as making
+from tests.governance.support import officers
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture(scope="module")
+def module_data(one_board):
+    edition = making.adopted(one_board["send_board"])
+    return one_board | {"edition": edition, "decision": Decision.objects.get()}
+
+
+def move(decision, by, *, days, reason="Wrong day."):
+    meeting = Meeting.objects.get(items__decisions=decision)
+    starts_at = timezone.localtime(meeting.starts_at) + timedelta(days=days)
+    return correct_meeting(meeting=meeting, starts_at=starts_at, place=meeting.place, reason=reason, by=by)
+
+
+def test_every_reader_gets_the_latest_date(client, send_board, edition, decision):
+    other = making.record(send_board, making.item(send_board, days_ago=5))
+    day = decision.decided_on - timedelta(days=400)
+
+    move(decision, send_board.clerk, days=-1)
+    meeting = move(decision, send_board.clerk, days=-399)
+
+    edition.refresh_from_db()
+    assert (edition.state, edition.effective_on) == (EditionState.IN_FORCE, day)
+    assert list(Decision.objects.all()) == [other, decision]
+    assert Meeting.objects.get(items__decisions__decided_on=day) == meeting
+    (listed,) = client.get("/decisions.json", {"year": day.year}).json()["decisions"]
+    assert listed["meeting_date"] == day.isoformat()
+    assert day.isoformat() in client.get("/decisions.csv").text
+    for url in (decision.get_absolute_url(), f"/meetings/{meeting.pk}/"):
+        page = client.get(url).text
+        assert format_date(day) in page
+        assert f"Corrected on {format_date(timezone.localdate())}" in page
+
+
+def test_old_and_new_downloads_verify_and_the_row_is_untouched(client, send_board, decision):
+    def download():
+        checkpoints.issue()
+        return client.get(f"/decisions/{decision.pk}.json").content
+
+    old = download()
+    move(decision, send_board.clerk, days=-3)
+
+    for record in (old, download()):
+        assert verify.check_record(record, None, [])[0] == []
+    assert integrity.verify().problems == ()
+    with connection.cursor() as cursor:
+        cursor.execute("SELECT decided_on FROM governance_decision")
+        assert cursor.fetchone() == (decision.decided_on,)
+
+
+def test_date_changed_outside_the_ledger_is_found_and_not_vouched_for(send_board, decision):
+    making.save_without_ledger(
+        DateCorrection(decision=decision, decided_on=decision.decided_on, shortfalls=["x"], corrected_at=timezone.now())
+    )
+
+    assert not integrity.verify().is_whole
+    with raises_code(ActionError, "decision_not_in_ledger"):
+        move(decision, send_board.clerk, days=-1)
+
+
+def test_shortfall_follows_the_date_into_written_minutes(send_board):
+    item = making.item(send_board, held=False, days_ago=1)
+    with making.clock(timezone.now() - timedelta(days=30)):
+        papers.publish_papers(meeting=item.meeting, by=send_board.clerk)
+    item.meeting = schedule.hold_meeting(meeting=item.meeting, by=send_board.clerk)
+    decision = making.record(send_board, item)
+    written = making.minutes(send_board, item.meeting, minutes_export.generate_draft(item.meeting))
+
+    meeting = move(decision, send_board.clerk, days=-28)
+
+    late = Decision.objects.get(pk=decision.pk).shortfalls[0]
+    assert "0 clear days" in late
+    assert late in as_text(minutes_export.minutes(meeting))
+    assert minutes.describe_stale_draft(written)
+    move(decision, send_board.clerk, days=28)
+    assert Decision.objects.get(pk=decision.pk).shortfalls == decision.shortfalls
+
+
+def test_later_date_takes_an_edition_out_of_force_until_it_is_due(send_board, edition, decision):
+    move(decision, send_board.clerk, days=-60)
+    newer = making.draft(send_board, slug="2027")
+    submission = making.submit(newer, making.route(send_board, effective_after_days=10, named="Slow"), send_board)
+    approval = making.settle(send_board, making.record(send_board, making.item(send_board, submission, days_ago=20)))
+    with raises_code(ActionError, "editions_out_of_order"):
+        move(approval, send_board.clerk, days=-100)
+
+    move(approval, send_board.clerk, days=15)
+
+    edition.refresh_from_db()
+    newer.refresh_from_db()
+    assert (edition.state, newer.state) == (EditionState.IN_FORCE, EditionState.ADOPTED)
+    assert newer.effective_on == timezone.localdate() + timedelta(days=5)
+
+
+def test_earlier_date_does_not_shorten_or_escape_call_in():
+    cabinet = making.cabinet()
+    decision = making.record(cabinet, making.item(cabinet), reasons="Need.", alternatives="None.")
+    publish.publish_notice(decision=making.settle(cabinet, decision), by=cabinet.clerk)
+    start = effective_dates.starts_on(decision)
+
+    move(decision, cabinet.clerk, days=-30)
+
+    assert effective_dates.starts_on(Decision.objects.get(pk=decision.pk)) == start
+    with raises_code(ActionError, "no_call_in_on_date"):
+        move(decision, cabinet.clerk, days=(making.LONG_AGO - decision.decided_on).days)
+
+
+def test_meeting_recorded_elsewhere_is_corrected_by_those_who_entered_it(send_board):
+    cabinet = making.board(
+        "Cabinet", kind=LegalKind.EXECUTIVE, official_record=Body.OfficialRecord.EXTERNAL, call_in_days=5
+    )
+    draft = making.draft(send_board, slug="2027")
+    submission = making.submit(draft, making.route(cabinet), send_board)
+    day = timezone.localdate() - timedelta(days=1)
+    meeting = send_to_board(edition=draft, meeting_on=day, by=send_board.lead).meeting
+    correct_meeting(meeting=meeting, starts_at=meeting.starts_at, place="Hall", reason="Told.", by=send_board.lead)
+    resolution = Resolution(outcome=Outcome.APPROVED, wording="Agreed.", decided_on=day)
+    decision = record_external_decision(
+        body=cabinet.body, submission=submission, resolution=resolution, published_on=day, by=cabinet.clerk
+    )
+    with raises_code(ActionError, "not_clerk"):
+        move(decision, send_board.lead, days=1)
+
+    meeting = move(decision, cabinet.clerk, days=1)
+
+    decision.refresh_from_db()
+    assert (decision.decided_on, decision.shortfalls) == (timezone.localdate(), [])
+    assert effective_dates.window(decision) == call_in_window(meeting.starts_at, days=5, cut_off=None)
+
+
+def test_refusals(send_board, decision):
+    with pytest.raises(ActionError):
+        move(decision, send_board.lead, days=-1)
+    with raises_code(ActionError, "nothing_changed"):
+        move(decision, send_board.clerk, days=0)
+    with raises_code(ActionError, "reason_required"):
+        move(decision, send_board.clerk, days=-1, reason=" ")
+    with raises_code(ActionError, "held_date_in_future"):
+        move(decision, send_board.clerk, days=2)
+    with making.clock(timezone.now() + timedelta(days=5)), raises_code(ActionError, "meeting_after_recording"):
+        move(decision, send_board.clerk, days=2)
+
+
+def test_form_shows_the_effect_before_saving(send_board, edition, decision):
+    client = officers.signed_in(send_board.clerk, role="Governance officer")
+    url = reverse("governance_admin:act", args=["meeting", decision.agenda_item.meeting_id, "edit"])
+    day = decision.decided_on - timedelta(days=3)
+    data = {"day": day, "begins": "10:00", "reason": "Wrong day."}
+    head = chain.head()
+
+    form = client.post(url, data).context["form"]
+
+    assert (f"{edition}: in force from", format_date(edition.effective_on), format_date(day)) in form.effects.rows
+    assert chain.head() == head
+    client.post(url, data | {"reviewed": form.cleaned_data["starts_at"].isoformat()})
+    assert Decision.objects.get().decided_on == day
