@@ -2,7 +2,7 @@
 
 This file uses only the standard library, so anyone can copy it and run it. It also runs as `python -m governance.verify`.
 
-    verify.py EXPORT [--checkpoint HEAD]    check a whole exported ledger
+    verify.py EXPORT [--checkpoint HEAD]    check a whole exported ledger and, in an inspection pack, every file
     verify.py --record DECISION             check one downloaded decision against the checkpoint that it includes
               [--text PAGE]                 and write the decided text to an HTML file
     verify.py --extends OLD NEW EXPORT      check that a checkpoint extends an earlier one (EXPORT may be an emailed proof)
@@ -26,12 +26,23 @@ import html
 import json
 import re
 import sys
+import zipfile
+import zlib
 from decimal import Decimal
+from pathlib import Path
 from typing import Any
 
 HASHED_FIELDS = ("version", "seq", "at", "actor", "action", "subject", "payload_digest", "previous")
 GENESIS_HASH = "0" * 64
 EXIT_OK, EXIT_INVALID, EXIT_UNREADABLE = 0, 1, 2
+
+PACK_ACTION = "inspectionpack.made"
+PACK_LEDGER = "ledger.jsonl"
+PACK_FILE_LIST = "SHA256SUMS.txt"
+# The ground for the payloads that an inspection pack leaves out.
+NOT_EXPORTED = "Not part of this export"
+# A file manager adds these when someone opens a folder.
+FILE_MANAGER_FILES = (".DS_Store", "Thumbs.db", "desktop.ini")
 
 SHA256 = re.compile(r"[0-9a-f]{64}")
 INSTANT = re.compile(r"[0-9]{4}-[01][0-9]-[0-3][0-9]T[0-2][0-9]:[0-5][0-9]:[0-5][0-9]\.[0-9]{6}Z")
@@ -49,7 +60,9 @@ def main(arguments: list[str] | None = None) -> int:
     parser = argparse.ArgumentParser(
         prog="verify", description="Verify an exported decision ledger, or a single decision."
     )
-    parser.add_argument("file", nargs="?", metavar="EXPORT", help="a file from `signpost ledger export`")
+    parser.add_argument(
+        "file", nargs="?", metavar="EXPORT", help="a file from `signpost ledger export`, or in an inspection pack"
+    )
     parser.add_argument(
         "--checkpoint",
         metavar="HEAD",
@@ -99,10 +112,13 @@ def run_checks(options: argparse.Namespace) -> tuple[list[str], str]:
         old, new = (Checkpoint(read_file(path)) for path in options.extends)
         return check_extension(old, new, read_file(options.file), keys)
     trusted = load_trusted_checkpoint(options.checkpoint)
-    report = check(read_file(options.file), trusted)
+    data = read_file(options.file)
+    report = check(data, trusted)
     if isinstance(trusted, Checkpoint):
         report.findings.extend(check_signatures(trusted, keys))
-    return report.findings, report.verdict()
+    if report.findings:
+        return report.findings, report.verdict()
+    return _check_pack(Path(options.file), data, report, options.checkpoint)
 
 
 def print_line(line: str) -> None:
@@ -408,6 +424,85 @@ def is_utf8(data: bytes) -> bool:
         return data.isascii() or bool(data.decode("utf-8"))
     except UnicodeDecodeError:
         return False
+
+
+# Verifying an inspection pack
+
+
+def _check_pack(export: Path, data: bytes, report: Report, checkpoint: str | None) -> tuple[list[str], str]:
+    """Check the files around an intact export, if it belongs to an inspection pack."""
+    folder = export.parent
+    has_list = (folder / PACK_FILE_LIST).is_file()
+    index = _read_if_present(folder / "index.html")
+    entry = json.loads(data.rsplit(b"\n", 3)[-3]) if report.entries else {}
+    records_pack = entry.get("action") == PACK_ACTION
+    is_partial = f'"withheld":"{NOT_EXPORTED}"'.encode() in data
+    # A full export can also end with a pack's entry, or sit beside an unrelated list of hashes.
+    has_pack_files = b"Inspection pack" in index or (has_list and (folder / "co-production.html").is_file())
+    is_in_pack = has_pack_files and (is_partial or export.name == PACK_LEDGER)
+    if not is_in_pack and not (is_partial and records_pack):
+        return [], report.verdict()
+
+    # The ledger of a pack from before there were file lists records no pack at all.
+    needs_list = has_list or PACK_FILE_LIST.encode() in index or f'{{"action":"{PACK_ACTION}"'.encode() in data
+    if not needs_list:
+        return [], (
+            f"{report.verdict()}. The pack’s pages and attachments were NOT CHECKED: like packs from before "
+            "Signpost 4, it has no file list. Ask the council for a new pack if you need to rely on them."
+        )
+
+    fingerprint = entry.get("payload", {}).get("file_list_sha256") if records_pack else None
+    if findings := _check_pack_files(export, fingerprint, checkpoint):
+        return findings, "The pack is BROKEN: do not rely on its pages."
+    return [], (
+        f"{report.verdict()}. Every file in the pack matches the list recorded in entry {entry['seq']}. "
+        f"Ask the council to confirm the pack’s fingerprint from its audit trail: {fingerprint}"
+    )
+
+
+def _check_pack_files(export: Path, fingerprint: str | None, checkpoint: str | None) -> list[str]:
+    folder = export.parent
+    if fingerprint is None:
+        return ["The ledger does not end with the hash of this pack’s file list: it was changed or replaced."]
+    file_list = _read_if_present(folder / PACK_FILE_LIST)
+    if not file_list:
+        return [f"{PACK_FILE_LIST} is missing, although the ledger records it. Unzip the whole pack into one folder."]
+    if sha256(file_list) != fingerprint:
+        return [f"{PACK_FILE_LIST} was changed: it is not the file list that the ledger records."]
+
+    expected = {PACK_FILE_LIST: fingerprint}
+    for line in file_list.decode(errors="replace").splitlines():
+        digest, _, name = line.partition("  ")
+        expected[name] = digest
+    paths = (path for path in folder.rglob("*") if path.is_symlink() or not path.is_dir())
+    found = {path.relative_to(folder).as_posix(): path for path in paths}
+    arguments = {Path(each).absolute() for each in (export, checkpoint) if each}
+
+    findings = [f"{name} is missing." for name in expected if name not in found]
+    for name, path in sorted(found.items()):
+        if name in expected:
+            if sha256(_read_if_present(path)) != expected[name]:
+                findings.append(f"{name} was changed after the pack was made.")
+        elif not (path.absolute() in arguments or path.name in FILE_MANAGER_FILES or _is_zip_of(path, expected)):
+            findings.append(f"{name} was added. If it is your own file, unzip the pack into an empty folder.")
+    return findings
+
+
+def _is_zip_of(path: Path, expected: dict[str, str]) -> bool:
+    """Return whether this is the pack's own ZIP file, which was unzipped where it was saved."""
+    if path.suffix.lower() != ".zip":
+        return False
+    try:
+        with zipfile.ZipFile(path) as archive:
+            if sorted(archive.namelist()) != sorted([*expected, PACK_LEDGER]):
+                return False
+            return all(sha256(archive.read(name)) == digest for name, digest in expected.items())
+    except (OSError, RuntimeError, zipfile.BadZipFile, zlib.error):
+        return False
+
+
+def _read_if_present(path: Path) -> bytes:
+    return read_file(str(path)) if path.is_file() else b""
 
 
 # Verifying a single decision

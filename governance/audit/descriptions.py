@@ -100,6 +100,7 @@ def _sentence(
 def _placeholders(row: Model | str | None, payload: dict[str, Any]) -> dict[str, Any]:
     """Return the values for an event's placeholders, with a fallback for a row that has been deleted."""
     values: dict[str, Any] = defaultdict(lambda: "a deleted record")
+    values["fingerprint"] = payload.get("file_list_sha256", "withheld")
     if row is None:
         return values
     values["what"] = getattr(row, "decision", None) or row

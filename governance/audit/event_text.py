@@ -159,6 +159,7 @@ _MEETINGS = {
     "minutes.confirmed": "recorded the minutes as confirmed: {what}",
     "minutes.replaced": "marked the minutes as replaced by a correction: {what}",
     "minutes.corrected": "saved the corrected minutes: {what}",
+    "inspectionpack.made": "made an inspection pack with the fingerprint {fingerprint}",
     "report.created": "created {what}",
     "report.changed": "edited {what}",
     "report.attached": "attached {what} to an agenda item",

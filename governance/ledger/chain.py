@@ -37,6 +37,7 @@ from governance.ledger.serializers import (
 )
 from governance.models import LedgerEntry, LedgerPayload
 from governance.models.redaction import reader
+from governance.verify import NOT_EXPORTED
 from signpost.errors import ErrorDetail
 
 __all__ = [
@@ -189,14 +190,18 @@ def head() -> LedgerEntry | None:
 
 
 def export(
-    file: Path, *, progress: Callable[[Iterator[bytes]], Iterable[bytes]] = iter, subjects: Container[str] | None = None
+    file: Path,
+    *,
+    progress: Callable[[Iterator[bytes]], Iterable[bytes]] = iter,
+    subjects: Container[str] | None = None,
+    up_to: LedgerEntry | None = None,
 ) -> LedgerEntry | None:
     """Write the chain to `file` atomically, one entry per line followed by a checkpoint, and return the last entry.
 
     `progress` wraps the iterator of lines. If `subjects` is given, entries about other rows are exported without
-    their payloads. Raise OSError if the file cannot be written.
+    their payloads. Entries after `up_to` are left out. Raise OSError if the file cannot be written.
     """
-    last = head()
+    last = up_to or head()
     sha256 = hashlib.sha256()
     temporary = file.with_name(f".{file.name}.{os.getpid()}.making")
     try:
@@ -216,7 +221,7 @@ def _lines(last: LedgerEntry | None, subjects: Container[str] | None) -> Iterato
     redactions = visibility.PayloadFilter()
     for entry in chain.iterator(chunk_size=500):
         is_wanted = subjects is None or entry.subject in subjects
-        ground = redactions.ground_of(entry) if is_wanted else "Not part of this export"
+        ground = redactions.ground_of(entry) if is_wanted else NOT_EXPORTED
         yield canonical(serialize_entry(entry, ground=ground)) + b"\n"
 
 

@@ -11,13 +11,14 @@ from zipfile import ZIP_DEFLATED, ZipFile
 from django.utils import timezone
 from django.utils.text import slugify
 
+from governance import verify
 from governance.documents import selectors as document_selectors
 from governance.documents.selectors import DocumentOverview
 from governance.exports import minutes
 from governance.files import storage
 from governance.ledger import chain
 from governance.ledger.serializers import subject_of
-from governance.models import Decision, Meeting, PinnedFile
+from governance.models import Decision, LedgerEntry, Meeting, PinnedFile
 from governance.models.redaction.reader import as_the_public, is_file_withheld
 from governance.reports import pack_pages, selectors
 from governance.rules import exempt_information
@@ -31,11 +32,25 @@ Link = tuple[str, str]
 # Called like tqdm: progress(items, desc=..., total=...).
 Progress = Callable[..., Iterable[Any]]
 
+_LEDGER_LINKS = [
+    ("Ledger export", verify.PACK_LEDGER),
+    ("List of the pack’s files and their hashes", verify.PACK_FILE_LIST),
+    ("Python script that verifies the pack", "verify.py"),
+]
+
 
 def write(
-    file: IO[bytes], as_at: date, letterhead: Letterhead, *, progress: Progress = lambda items, **_: items
+    file: IO[bytes],
+    as_at: date,
+    letterhead: Letterhead,
+    *,
+    progress: Progress = lambda items, **_: items,
+    actor: str = "command:inspection_pack",
 ) -> int:
-    """Write the pack as the public may read it, whoever asks. Return the number of decisions in it."""
+    """Write the pack as the public may read it, whoever asks. Return the number of decisions in it.
+
+    The hash of its file list is recorded in the ledger under `actor`, an actor reference.
+    """
     with as_the_public(), ZipFile(file, "w", ZIP_DEFLATED) as archive:
         pack = _Writer(archive, letterhead, as_at)
         shelves = [shelf for shelf in document_selectors.documents(as_at) if shelf.in_force]
@@ -54,11 +69,21 @@ def write(
                 pack.add_decisions(year, progress(group, desc=f"Decisions: {year}")) for year, group in years
             ],
             "Minutes": [pack.add_minutes(meeting) for meeting in progress(meetings, desc="Minutes")],
-            "Ledger": pack.add_ledger(_subjects(shelves, decisions), progress),
+            "Ledger": _LEDGER_LINKS,
         }
         contents = [(heading, group) for heading, group in links.items() if group]
-        archive.writestr("index.html", to_html.render(pack_pages.summary(as_at), letterhead, contents))
+        pack.add_file("index.html", to_html.render(pack_pages.summary(as_at), letterhead, contents))
+        pack.add_file("verify.py", package_path("governance", "verify.py").read_bytes())
+        entry = _record_pack(pack.add_file_list(), actor)
+        pack.add_ledger(entry, _subjects(shelves, decisions), progress)
     return len(decisions)
+
+
+def _record_pack(fingerprint: str, actor: str) -> LedgerEntry:
+    with chain.write_transaction():
+        number = LedgerEntry.objects.filter(action=verify.PACK_ACTION).count() + 1
+        payload = {"file_list_sha256": fingerprint}
+        return chain.append(actor=actor, action=verify.PACK_ACTION, subject=f"inspectionpack:{number}", payload=payload)
 
 
 def _year(decision: Decision) -> str:
@@ -74,13 +99,26 @@ def _subjects(shelves: Sequence[DocumentOverview], decisions: Sequence[Decision]
 
 
 class _Writer:
-    """Each method adds files to the archive and returns their links for the index."""
+    """Add files to the archive and keep their hashes. The methods that add pages return links for the index."""
 
     def __init__(self, archive: ZipFile, letterhead: Letterhead, as_at: date) -> None:
-        self.archive, self.letterhead, self.as_at = archive, letterhead, as_at
+        self.archive = archive
+        self.letterhead = letterhead
+        self.as_at = as_at
+        self.hashes: dict[str, str] = {}
+
+    def add_file(self, name: str, data: bytes) -> None:
+        self.archive.writestr(name, data)
+        self.hashes[name] = verify.sha256(data)
+
+    def add_file_list(self) -> str:
+        """List the files so far in the format of `sha256sum`, and return the list's hash."""
+        data = "".join(f"{sha256}  {name}\n" for name, sha256 in sorted(self.hashes.items())).encode()
+        self.archive.writestr(verify.PACK_FILE_LIST, data)
+        return verify.sha256(data)
 
     def add_page(self, name: str, outline: Outline) -> Link:
-        self.archive.writestr(name, to_html.render(outline, self.letterhead))
+        self.add_file(name, to_html.render(outline, self.letterhead))
         return outline.title, name
 
     def add_plans(self) -> list[Link]:
@@ -94,7 +132,7 @@ class _Writer:
             if not is_file_withheld(attachment) and storage.is_intact(attachment.sha256):
                 path = Path(attachment.name)
                 name = f"{stem}/{attachment.pk}-{slugify(path.stem)[:80]}.{slugify(path.suffix) or 'bin'}"
-                self.archive.writestr(name, remove_location(storage.path(attachment.sha256).read_bytes()))
+                self.add_file(name, remove_location(storage.path(attachment.sha256).read_bytes()))
                 links.append((f"Attachment: {attachment.name}", name))
         return links
 
@@ -110,12 +148,14 @@ class _Writer:
         self.add_page(name, outline)
         return outline.subtitle, name
 
-    def add_ledger(self, subjects: set[str], progress: Progress) -> list[Link]:
-        head = chain.head()
+    def add_ledger(self, entry: LedgerEntry, subjects: set[str], progress: Progress) -> None:
+        """Add the ledger up to the pack's own entry, which the verifier expects to find last."""
         with tempfile.TemporaryDirectory() as folder:
-            export = Path(folder) / "ledger.jsonl"
-            total = head.seq if head else 0
-            chain.export(export, subjects=subjects, progress=lambda lines: progress(lines, desc="Ledger", total=total))
+            export = Path(folder) / verify.PACK_LEDGER
+            chain.export(
+                export,
+                subjects=subjects | {entry.subject},
+                up_to=entry,
+                progress=lambda lines: progress(lines, desc="Ledger", total=entry.seq),
+            )
             self.archive.write(export, export.name)
-        self.archive.write(package_path("governance", "verify.py"), "verify.py")
-        return [("Ledger export", "ledger.jsonl"), ("Python script that verifies the export", "verify.py")]

@@ -19,6 +19,7 @@ from governance.plan import measures
 from governance.plan import selectors as plan_selectors
 from governance.reports import plan_sections, sections, selectors
 from governance.rules import exempt_information
+from governance.verify import PACK_FILE_LIST
 from signpost.dates import format_date
 from signpost.exports.outline import Bullets, Heading, Outline, Paragraph, Part, PinnedText, Table, paragraphs
 
@@ -55,10 +56,14 @@ def _summary(as_at: date) -> Iterator[Part]:
         "where that is a public decision or an approved text in this pack."
     )
     yield Paragraph(
-        "To check that its entries form an unbroken chain, unzip the pack and run “python verify.py ledger.jsonl” in "
-        "its folder. To check that they have not been rewritten, add “--checkpoint” and, in quotation marks, the audit "
-        "trail checkpoint from a copy of any minutes that was downloaded before the pack was made. "
-        "The script does not check the pack’s other files."
+        "To check the pack, unzip it into an empty folder and run “python verify.py ledger.jsonl” there. This checks "
+        f"that the ledger’s entries form an unbroken chain, that the last one records the list in {PACK_FILE_LIST}, "
+        "and that no file has been changed, added or removed."
+    )
+    yield Paragraph(
+        "The script prints the pack’s fingerprint. Ask the council to confirm it from its audit trail. To check that "
+        "earlier entries have not been rewritten, add “--checkpoint” and, in quotation marks, the audit trail "
+        "checkpoint from a copy of any minutes that was downloaded before the pack was made."
     )
 
 

@@ -108,9 +108,11 @@ def test_the_pack_has_no_exempt_text_and_its_ledger_verifies(send_board, tmp_pat
 
 
 @pytest.mark.slow
-def test_the_pack_has_no_withheld_text_and_verifies_with_its_own_script(send_board, monitoring, tmp_path):
+def test_the_pack_has_no_withheld_text_and_verifies_with_its_own_script(
+    send_board, monitoring, tmp_path, tmp_path_factory
+):
     rows = marked_text.create_marked_rows(send_board)
-    assert len(files_with(unpack(tmp_path), marked_text.SECRET)) >= 4
+    assert len(files_with(unpack(tmp_path_factory.mktemp("before")), marked_text.SECRET)) >= 4
     for row in rows:
         withhold(subject=row, ground=Withholding.Ground.PERSONAL, by=monitoring)
 
