@@ -1,13 +1,14 @@
 """The agenda, and the agenda pack as a web page or Word file. `governance.packs` builds the pack's PDF."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import datetime
 
 from django.urls import reverse
 
 from governance.coproduction import selectors as coproduction_selectors
 from governance.documents import implications
-from governance.exports import formatting
+from governance.exports import cover_report, formatting
 from governance.files import snapshot_html
 from governance.meetings import papers, work_programme
 from governance.models import AgendaItem, Meeting, MeetingAction, Paper, Pin
@@ -32,7 +33,7 @@ def pack(meeting: Meeting) -> Outline:
     return Outline(
         "Agenda pack",
         formatting.format_meeting(meeting),
-        (*details(meeting), *business(meeting), *_papers(meeting)),
+        (*details(meeting), *business(meeting, has_cover_reports=True), *_papers(meeting)),
         describe_status(meeting, meeting.papers_published_at),
     )
 
@@ -61,7 +62,8 @@ def details(meeting: Meeting) -> Iterator[Part]:
         yield Paragraph(meeting.short_notice_reason, "Reason for late publication")
 
 
-def business(meeting: Meeting) -> Iterator[Part]:
+def business(meeting: Meeting, *, has_cover_reports: bool = False) -> Iterator[Part]:
+    """Yield the items. A pack gives each draft's implications in its cover report instead."""
     if outstanding := work_programme.brought_forward(meeting):
         yield Heading("Matters arising")
         yield Table(
@@ -73,22 +75,25 @@ def business(meeting: Meeting) -> Iterator[Part]:
     related = "submission__passage__edition__document", "work_item__decision"
     agenda = meeting.agenda.order_by("number").select_related(*related)
     for item in agenda.for_the_public():
-        yield from _item(item, [each for each in current_papers if each.agenda_item_id == item.pk])
+        yield from _item(item, [each for each in current_papers if each.agenda_item_id == item.pk], has_cover_reports)
 
 
 def _due_date(action: MeetingAction) -> str:
     return format_date(action.due_on) if action.due_on else "No date set"
 
 
-def _item(item: AgendaItem, item_papers: list[Paper]) -> Iterator[Part]:
+def _item(item: AgendaItem, item_papers: list[Paper], has_cover_reports: bool) -> Iterator[Part]:
     yield Heading(f"{item.display_number}. {exempt_information.title(item)}")
     yield Paragraph(item.get_purpose_display(), "Purpose")
     if urgent := exempt_information.public_urgency_reason(item):
         yield Paragraph(urgent, "Reason for urgency")
     if exempt_information.is_private(item):
         yield Paragraph(exempt_information.describe_ground(item))
-    else:
-        yield from item_details(item, [each for each in item_papers if not exempt_information.is_private_paper(each)])
+        return
+    public_papers = [each for each in item_papers if not exempt_information.is_private_paper(each)]
+    yield from item_details(item, public_papers)
+    if not has_cover_reports:
+        yield from _implications(item, public_papers)
 
 
 def item_details(item: AgendaItem, item_papers: list[Paper]) -> Iterator[Part]:
@@ -101,6 +106,9 @@ def item_details(item: AgendaItem, item_papers: list[Paper]) -> Iterator[Part]:
         yield from paragraphs(item.recommendation, label="Recommendation")
     if item_papers:
         yield Bullets(tuple(map(formatting.format_paper, item_papers)))
+
+
+def _implications(item: AgendaItem, item_papers: list[Paper]) -> Iterator[Part]:
     if item.submission and any(each.pin_id for each in item_papers):
         for each in implications.before_meeting(item.meeting, item.submission.passage.edition):
             yield Paragraph(f"{each.text} {each.signed_off}".strip(), f"Implications ({each.name})")
@@ -127,16 +135,9 @@ def _papers(meeting: Meeting) -> Iterator[Part]:
 
 
 def submitted_text(paper: Paper, pin: Pin) -> Iterator[Part]:
-    yield from _changes(paper, paper.meeting.body_name)
+    """Yield the cover report and then the draft, to go under the paper's heading."""
+    if report := cover_report.for_paper(paper):
+        for part in report.parts:
+            yield replace(part, level=3) if isinstance(part, Heading) else part
+        yield Heading(f"The draft: {paper.title}")
     yield PinnedText(snapshot_html.with_embedded_images(pin))
-
-
-def _changes(paper: Paper, body: str) -> Iterator[Part]:
-    """Yield the changes since the body last decided on the text. The table is omitted if over half of it changed."""
-    difference = papers.difference(paper)
-    if difference is None:
-        return
-    yield Paragraph(difference.sentence, f"Changes since the {body} last considered it")
-    if 0 < 2 * len(difference.changed) <= len(difference.paragraphs):
-        rows = tuple((each.before or "(new)", each.after or "(deleted)") for each in difference.changed)
-        yield Table("Changes", ("Previous wording", "New wording"), rows)

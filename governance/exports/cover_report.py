@@ -10,6 +10,7 @@ from datetime import date
 from django.db.models import Q
 from django.template.defaultfilters import pluralize
 from django.utils import timezone
+from django.utils.text import capfirst
 
 from governance.coproduction import selectors as coproduction_selectors
 from governance.documents import implications, text_diff
@@ -170,7 +171,9 @@ def _decision(decision: Decision, as_at: date) -> Iterator[Part]:
     """Yield a decision. A private one gets only its public summary, because this report has other readers."""
     original = decision.original
     label = ", ".join(filter(None, (original.body_name, original.date_text)))
-    sentences = [f"{decision.get_outcome_display()}.", decision.taken_back]
+    sentences = [f"{decision.get_outcome_display()}."]
+    if decision.taken_back:
+        sentences.append(f"{capfirst(decision.taken_back)}.")
     if decision != original:
         sentences.append(f"{corrections.format_note(timezone.localdate(decision.recorded_at))}.")
     if exempt_information.is_private_decision(decision):
@@ -181,7 +184,7 @@ def _decision(decision: Decision, as_at: date) -> Iterator[Part]:
         if decision.reasons:
             lines.append(f"Reasons: {decision.reasons}")
         lines += [_condition(each, as_at) for each in decision.conditions.all()]
-    yield Paragraph(" ".join(filter(None, sentences)), label)
+    yield Paragraph(" ".join(sentences), label)
     if any(lines):
         yield Bullets(tuple(" ".join(line.split()) for line in lines))
 

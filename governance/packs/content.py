@@ -12,7 +12,7 @@ from pathlib import PurePath
 from django.urls import reverse
 
 from governance.emails import absolute_url
-from governance.exports import agenda, formatting
+from governance.exports import agenda, cover_report, formatting
 from governance.files import snapshot_html
 from governance.models import CLOSED, KeptFile, Meeting, Paper, PinnedFile
 from governance.models.redaction.reader import as_the_public, stored_value, unredacted
@@ -20,7 +20,7 @@ from governance.packs.volumes import MAIN, Volume, list_volumes
 from governance.redaction import report_files
 from governance.rules import exempt_information
 from signpost.exports.letterhead import Letterhead, get_letterhead
-from signpost.exports.outline import Heading, Outline, Paragraph, Part
+from signpost.exports.outline import Heading, Outline, Paragraph, Part, PinnedText
 
 # Raise this when the same content must print differently, so that stored packs are rebuilt after an upgrade.
 BUILD_VERSION = 2
@@ -30,7 +30,7 @@ FRONT = "front"
 
 @dataclass(frozen=True, slots=True)
 class Section:
-    """A paper, or a file attached to a submitted draft. It has either `parts` or a file's `extension` and `url`."""
+    """A paper, or a draft's cover report or attachment. It has either `parts` or a file's `extension` and `url`."""
 
     key: str
     # Such as "Item 3, paper 2".
@@ -77,7 +77,7 @@ def load_content(meeting_id: int, slug: str) -> Content | None:
         markings = ("EXEMPT: NOT FOR PUBLICATION", volume.is_exempt), ("DRAFT", volume.published_at is None)
         return Content(
             cover=_cover(volume, published),
-            agenda=tuple(agenda.business(meeting) if slug == MAIN else _exempt_items(volume)),
+            agenda=tuple(agenda.business(meeting, has_cover_reports=True) if slug == MAIN else _exempt_items(volume)),
             sections=tuple(each for paper in volume.papers for each in _sections(paper, _status(paper, published))),
             letterhead=get_letterhead(None),
             marking=". ".join(text for text, applies in markings if applies),
@@ -129,9 +129,13 @@ def _sections(paper: Paper, status: str) -> Iterator[Section]:
     if paper.file:
         yield _with_file(section, paper, paper.file)
     elif paper.pin:
-        yield replace(section, sha256=paper.pin.fingerprint, parts=tuple(agenda.submitted_text(paper, paper.pin)))
+        # A section of its own, so that a change to it cannot move the draft's published page numbers.
+        if report := cover_report.for_paper(paper):
+            yield Section(f"{section.key}-cover", f"{reference}, cover report", paper.title, status, parts=report.parts)
+        text = PinnedText(snapshot_html.with_embedded_images(paper.pin))
+        yield replace(section, sha256=paper.pin.fingerprint, parts=(text,))
         for number, file in enumerate(list_files(paper), start=1):
-            title = "Withheld" if report_files.is_withheld(file) else file.name
+            title = cover_report.get_attachment_name(file)
             attachment = Section(
                 f"{section.key}-{file.pk}", f"{reference}, attachment {number}", title, status, is_attachment=True
             )

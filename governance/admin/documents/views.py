@@ -176,6 +176,7 @@ def edition(request: HttpRequest, pk: int) -> HttpResponse:
         referral=amend.find_referral(edition),
         draft=draft,
         formats=available_formats(),
+        last_submission=Submission.objects.filter(passage__edition=edition, pin__isnull=False).order_by("pk").last(),
         may_open_files=draft.pin and redaction_permissions.can_open_files(draft.pin, request.user),
         difference=_difference(edition),
         texts=[
