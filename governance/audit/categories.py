@@ -14,3 +14,4 @@ CATEGORIES = {
     key: Category(label, tuple(kind.name for kind in kinds)) for key, (label, kinds) in KINDS_BY_CATEGORY.items()
 }
 CATEGORIES["accounts"] = Category("User accounts", ("account",))  # not a governance model
+CATEGORIES["inspection-packs"] = Category("Inspection packs", ("inspectionpack",))

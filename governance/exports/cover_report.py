@@ -19,8 +19,19 @@ from governance.exports import formatting
 from governance.files import snapshot_html
 from governance.ledger import corrections
 from governance.meetings import papers
-from governance.models import Condition, Decision, Edition, Paper, Pin, PinnedFile, RouteStage, Submission, Workshop
-from governance.models.decisions import DecisionQuerySet, LaterStatus
+from governance.models import (
+    AgendaItem,
+    Condition,
+    Decision,
+    Edition,
+    Paper,
+    Pin,
+    PinnedFile,
+    RouteStage,
+    Submission,
+    Workshop,
+)
+from governance.models.decisions import DecisionQuerySet
 from governance.redaction import report_files
 from governance.rules import exempt_information
 from governance.states import ConditionState, Outcome, SubmissionState
@@ -54,11 +65,13 @@ class _Report:
 
 def for_submission(submission: Submission) -> Outline:
     """Return the report on a submission that has a snapshot, whether or not it is on an agenda in Signpost."""
-    if (paper := _find_paper(submission)) and (outline := for_paper(paper)):
+    item = _find_item(submission)
+    paper = item.papers.filter(pin=submission.pin, is_removed=False).order_by("pk").last() if item else None
+    if paper and (outline := for_paper(paper)):
         return outline
     pin = submission.pin
     assert pin is not None
-    meeting_on = None
+    meeting_on = timezone.localdate(item.meeting.starts_at) if item else None
     today = timezone.localdate()
     own_decisions = _get_earlier_decisions(submission, meeting_on).open().filter(body=submission.body_id)
     report = _Report(
@@ -103,11 +116,10 @@ def get_attachment_name(file: PinnedFile) -> str:
     return "Withheld" if report_files.is_withheld(file) else file.name
 
 
-def _find_paper(submission: Submission) -> Paper | None:
+def _find_item(submission: Submission) -> AgendaItem | None:
     if submission.state == SubmissionState.PROPOSED:  # any earlier meeting was cancelled, or deferred it
         return None
-    listed = Paper.objects.filter(agenda_item__submission=submission, pin=submission.pin, is_removed=False)
-    return listed.order_by("pk").last()
+    return submission.agenda_items.listed().select_related("meeting").order_by("pk").last()
 
 
 def _build(report: _Report) -> Outline:
@@ -156,32 +168,33 @@ def _earlier_decisions(report: _Report) -> Iterator[Part]:
     if not earlier.exists():  # far quicker than the full query
         return
     decisions = (
-        earlier.exclude_voided()
+        earlier.latest_versions()
+        .exclude_voided()
         .with_later_status()
         .filter(kind__in=(Decision.Kind.RESOLUTION, Decision.Kind.CORRECTION))
         .select_related("body", "agenda_item")
         .prefetch_related("conditions__discharge")
     )
     for decision in sorted(decisions, key=lambda each: each.original.pk):
-        if decision.later_status != LaterStatus.CORRECTED:
-            yield from _decision(decision, report.as_at)
+        yield from _decision(decision, report.as_at)
 
 
 def _decision(decision: Decision, as_at: date) -> Iterator[Part]:
     """Yield a decision. A private one gets only its public summary, because this report has other readers."""
-    original = decision.original
-    label = ", ".join(filter(None, (original.body_name, original.date_text)))
+    # A correction made at a later meeting has that meeting's date, and its reasons are for correcting.
+    taken = decision if decision.is_direct_correction else decision.original
+    label = ", ".join(filter(None, (taken.body_name, taken.date_text)))
     sentences = [f"{decision.get_outcome_display()}."]
     if decision.taken_back:
         sentences.append(f"{capfirst(decision.taken_back)}.")
-    if decision != original:
-        sentences.append(f"{corrections.format_note(timezone.localdate(decision.recorded_at))}.")
+    if decision.corrected_on:
+        sentences.append(f"{corrections.format_note(decision.corrected_on)}.")
     if exempt_information.is_private_decision(decision):
         sentences.append("This decision was taken in private.")
         lines = [decision.public_wording]
     else:
         lines = [f"{decision.wording_heading}: {decision.wording}"] if decision.wording else []
-        if decision.reasons:
+        if decision.reasons and taken == decision:
             lines.append(f"Reasons: {decision.reasons}")
         lines += [_condition(each, as_at) for each in decision.conditions.all()]
     yield Paragraph(" ".join(sentences), label)

@@ -51,6 +51,7 @@ def _build_urls() -> dict[str, str]:
         "page": item.submission.passage.edition.page_id,
         "meeting": meeting.pk,
         "item": item.pk,
+        "submission": item.submission_id,
         "decision": item.decisions.get().pk,
         "terms": cast.board.pk,
         "appointment": cast.board.pk,
@@ -110,6 +111,8 @@ def _arguments(pattern: URLPattern, numbers: dict[str, int], terms: int) -> dict
         return {"pk": numbers["changes"]}
     if pattern.name == "edition-download":
         return {"pk": numbers["edition"], "form": "docx"}
+    if pattern.name in ("submission-cover", "submission-draft"):
+        return {"pk": numbers["submission"], "form": "docx"}
     if pattern.name == "pack-file":
         return {"pk": numbers["meeting"], "slug": "pack"}
     if pattern.name == "pack-original":

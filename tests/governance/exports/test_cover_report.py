@@ -1,5 +1,6 @@
 """The cover report on a submitted draft, and the other papers that go with it."""
 
+from datetime import timedelta
 from io import BytesIO
 
 import docx
@@ -7,8 +8,15 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from governance.approvals.actions.submit import submit_edition
 from governance.documents.actions import implications
-from governance.models import Submission
+from governance.meetings.actions import external
+from governance.models import Access, Decision, Submission, Withholding
+from governance.redaction.actions import withhold
+from governance.rules.types import Privacy
+from governance.states import Outcome
+from signpost.dates import format_weekday_date
+from tests.factories import governance as making
 from tests.governance.support import approval_rounds, officers
 
 pytestmark = pytest.mark.django_db
@@ -62,3 +70,55 @@ def test_the_draft_and_its_attachments_can_be_downloaded(cast, edition):
     text = download(cast, "draft")
     assert "Every child is heard." in text
     assert pin.fingerprint in text
+
+
+def test_a_corrected_decision_is_listed_once_with_its_conditions(cast, edition):
+    board = making.Board(cast.board, cast.lead, cast.clerk, cast.chair)
+    wrong = approval_rounds.decide(cast, edition, Outcome.REFERRED_BACK)
+    fields = {"kind": Decision.Kind.CORRECTION, "concerns": wrong, "reasons": "Misheard."}
+    making.settle(board, making.record(board, making.item(board), Outcome.APPROVED_WITH_CONDITIONS, **fields))
+
+    text = download(cast)
+
+    assert f"{wrong.date_text}: Approved with conditions. Corrected on" in text
+    assert "Condition 1 (not signed off): That the finance officer agrees" in text
+    assert "Referred back" not in text
+
+
+def test_redacted_text_is_left_out_even_for_the_lead(cast, edition, monitoring):
+    decision = approval_rounds.decide(cast, edition)
+    assert decision.wording in download(cast)
+    for row in (decision, decision.pin):
+        withhold(subject=row, ground=Withholding.Ground.PERSONAL, by=monitoring)
+
+    text = download(cast) + download(cast, "draft")
+
+    assert decision.wording not in text
+    assert "Every child is heard." not in text
+    assert "Attachment 1: Withheld" in text
+
+
+def test_private_papers_are_marked_and_refused_to_other_officers(cast):
+    edition = approval_rounds.draft(cast)
+    privacy = Privacy(access=Access.NOT_FOR_PUBLICATION, closed_reason="It names a child.")
+    submit_edition(edition=edition, route=cast.route, privacy=privacy, public_title="A placement", by=cast.lead)
+    decision = approval_rounds.decide(cast, edition, public_wording="It was agreed.")
+    outsider = officers.of_role("Governance officer")
+
+    text = download(cast)
+
+    assert "It was agreed." in text
+    assert decision.wording not in text
+    for name in ("cover", "draft"):
+        assert "Not for publication" in download(cast, name)
+        url = reverse(f"governance_admin:submission-{name}", args=[latest().pk, "docx"])
+        assert outsider.get(url).url == reverse("wagtailadmin_home")
+
+
+def test_the_date_is_that_of_the_meeting_that_the_draft_was_sent_to(cast, edition):
+    assert "Date: To be confirmed" in download(cast)
+    day = timezone.localdate() + timedelta(days=20)
+
+    external.list_submission(submission=latest(), day=day, by=cast.lead)
+
+    assert f"Date: {format_weekday_date(day)}" in download(cast)

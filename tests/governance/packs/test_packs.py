@@ -124,12 +124,13 @@ def test_pack_holds_every_paper_with_contents_bookmarks_and_page_numbers(client,
     expected = ["Every child is heard.", "Income", "Spending", "Waiting times fell.", "/papers/4/", sha256]
     assert all(text in page for text, page in zip(expected, list(pages.values())[-6:], strict=True))
     assert all(f"Page {number}" in page for number, page in enumerate(pages.values(), 1))
+    assert submission.pin.fingerprint in "".join(list(pages.values())[-7].split())  # the cover report
     assert "Secret" not in str(pages)
     assert not files.has_location(data)
     reader, title, number = PdfReader(BytesIO(data)), "Item 2, paper 2: <b>costs.pdf", len(pages) - 4
     assert f"{title} {number}" in pages["1"]
     bookmark = next(each for each in reader.outline if getattr(each, "title", "") == title)
-    assert bookmark.page == reader.pages[0]["/Annots"][1]["/Dest"][0] == reader.pages[number - 1].indirect_reference
+    assert bookmark.page == reader.pages[0]["/Annots"][2]["/Dest"][0] == reader.pages[number - 1].indirect_reference
 
 
 def test_corrected_paper_makes_a_supplement_once_published_and_moves_no_page(client, meeting, by, attach):

@@ -50,6 +50,7 @@ def test_any_changed_or_removed_file_fails(pack, capsys):
 
 
 def test_an_added_file_fails(pack):
+    (pack / "decisions").mkdir()
     for name in ("decisions/1999.html", "decisions/ledger.jsonl", "more.zip"):
         (pack / name).write_text("Rejected")
         assert check(pack) == 1
