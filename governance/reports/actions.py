@@ -1,16 +1,16 @@
-"""Save and remove reports, and attach a report to an agenda item."""
+"""Save and remove reports, attach a report to an agenda item, and record an inspection pack."""
 
 from datetime import date
 
 from django.utils import timezone
 
-from governance import permissions
+from governance import permissions, verify
 from governance.exceptions import raise_if_errors
 from governance.files import actions as file_actions
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.meetings.actions import papers as paper_actions
-from governance.models import AgendaItem, BoardReport, Paper, Person, PlanAmendment, ReportParagraph
+from governance.models import AgendaItem, BoardReport, LedgerEntry, Paper, Person, PlanAmendment, ReportParagraph
 from governance.plan import selectors as plan_selectors
 from governance.reports import briefing_note, selectors, status_changes
 from governance.reports.note.paragraphs import GeneratedParagraph
@@ -114,6 +114,14 @@ def attach_report(
             _record_issue(BoardReport.objects.get(pk=report.pk), as_at or report.as_at, by)
         file = file_actions.store_file(name=name, data=data, by=by)
         return paper_actions.attach_paper(agenda_item=agenda_item, title=title, file=file, by=by)
+
+
+def record_inspection_pack(*, fingerprint: str, actor: str) -> LedgerEntry:
+    """Record the hash of a pack's file list. `actor` is an actor reference, because an auditor may have no `Person`."""
+    with chain.write_transaction():
+        number = LedgerEntry.objects.filter(action=verify.PACK_ACTION).count() + 1
+        payload = {"file_list_sha256": fingerprint}
+        return chain.append(actor=actor, action=verify.PACK_ACTION, subject=f"inspectionpack:{number}", payload=payload)
 
 
 def _validate_wording(report: BoardReport, as_at: date) -> list[str]:

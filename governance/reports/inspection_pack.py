@@ -20,7 +20,7 @@ from governance.ledger import chain
 from governance.ledger.serializers import subject_of
 from governance.models import Decision, LedgerEntry, Meeting, PinnedFile
 from governance.models.redaction.reader import as_the_public, is_file_withheld
-from governance.reports import pack_pages, selectors
+from governance.reports import actions, pack_pages, selectors
 from governance.rules import exempt_information
 from signpost.exports import to_html
 from signpost.exports.letterhead import Letterhead
@@ -74,16 +74,9 @@ def write(
         contents = [(heading, group) for heading, group in links.items() if group]
         pack.add_file("index.html", to_html.render(pack_pages.summary(as_at), letterhead, contents))
         pack.add_file("verify.py", package_path("governance", "verify.py").read_bytes())
-        entry = _record_pack(pack.add_file_list(), actor)
+        entry = actions.record_inspection_pack(fingerprint=pack.add_file_list(), actor=actor)
         pack.add_ledger(entry, _subjects(shelves, decisions), progress)
     return len(decisions)
-
-
-def _record_pack(fingerprint: str, actor: str) -> LedgerEntry:
-    with chain.write_transaction():
-        number = LedgerEntry.objects.filter(action=verify.PACK_ACTION).count() + 1
-        payload = {"file_list_sha256": fingerprint}
-        return chain.append(actor=actor, action=verify.PACK_ACTION, subject=f"inspectionpack:{number}", payload=payload)
 
 
 def _year(decision: Decision) -> str:

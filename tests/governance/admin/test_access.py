@@ -109,10 +109,8 @@ def _arguments(pattern: URLPattern, numbers: dict[str, int], terms: int) -> dict
         return {"kind": "decision", "pk": numbers["decision"], "name": "publish"}
     if pattern.name.startswith("decision-changes"):
         return {"pk": numbers["changes"]}
-    if pattern.name == "edition-download":
-        return {"pk": numbers["edition"], "form": "docx"}
-    if pattern.name in ("submission-cover", "submission-draft"):
-        return {"pk": numbers["submission"], "form": "docx"}
+    if pattern.name in ("edition-download", "submission-cover", "submission-draft"):
+        return {"pk": numbers[pattern.name.partition("-")[0]], "form": "docx"}
     if pattern.name == "pack-file":
         return {"pk": numbers["meeting"], "slug": "pack"}
     if pattern.name == "pack-original":

@@ -228,7 +228,9 @@ def test_every_ledgered_model_is_in_exactly_one_filter_category():
 
     recorded = [model._meta.model_name for model in ledger_registry.recorded_models()]
     # A comment is outside the ledger, but its erasure has an entry. So do changes to a user account.
-    assert sorted(categorised) == sorted([*recorded, "consultationcomment", "reviewer", "submittedupdate", "account"])
+    assert sorted(categorised) == sorted(
+        [*recorded, "consultationcomment", "reviewer", "submittedupdate", "account", "inspectionpack"]
+    )
 
 
 def test_entries_are_filtered_by_category_or_by_one_model(edition):

@@ -41,7 +41,8 @@ def latest():
 def download(cast, name="cover", submission=None):
     url = reverse(f"governance_admin:submission-{name}", args=[(submission or latest()).pk, "docx"])
     response = officers.signed_in(cast.lead).get(url)
-    return "\n".join(each.text for each in docx.Document(BytesIO(response.content)).paragraphs)
+    document = docx.Document(BytesIO(response.content))
+    return "\n".join(each.text for each in (*document.sections[0].header.paragraphs, *document.paragraphs))
 
 
 def test_the_report_has_earlier_decisions_implications_and_appendices(cast, edition):
