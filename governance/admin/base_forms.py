@@ -8,7 +8,7 @@ from django import forms
 from django.db import models
 
 from governance.admin.fields import DayInput, textarea
-from governance.ledger.corrections import NOTHING_CHANGED
+from governance.ledger.corrections import NOTHING_CHANGED, is_different
 
 
 class BaseActionForm(forms.Form):
@@ -118,14 +118,6 @@ class BaseCorrectionForm(PrefilledForm):
     def clean(self) -> dict[str, Any]:
         super().clean()
         names = set(self.changed_data) - {"reason", "seen"}
-        if not any(self._is_corrected(name) for name in names):
+        if not any(is_different(self[name].initial, self.cleaned_data.get(name)) for name in names):
             self.add_error(None, forms.ValidationError(NOTHING_CHANGED, code=NOTHING_CHANGED.code))
         return self.cleaned_data
-
-    def _is_corrected(self, name: str) -> bool:
-        """Ignore the line endings that a browser changes."""
-        before = self[name].initial
-        after = self.cleaned_data.get(name)
-        if isinstance(before, str) and isinstance(after, str):
-            return before.strip().splitlines() != after.splitlines()
-        return True

@@ -18,6 +18,7 @@ from governance.models import (
     Passage,
     PlannedDecision,
     RouteStage,
+    Submission,
     Workshop,
 )
 
@@ -53,6 +54,8 @@ def _get_parent(about: Model) -> Model | None:
             return about.decision
         case Passage() | Workshop():
             return about.edition
+        case Submission():
+            return about.passage
         case Paper() | Interest():
             return about.agenda_item
         case Minutes():

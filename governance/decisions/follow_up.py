@@ -9,6 +9,7 @@ from datetime import date, datetime, timedelta
 
 from django.utils import timezone
 
+from governance.ledger import corrections
 from governance.models import Basis, CallIn, Condition, Decision, DecisionNotice, Override
 from governance.models.decisions import FROM_ANOTHER_RECORD
 from governance.rules import effective_dates, exempt_information
@@ -181,7 +182,8 @@ def _describe_call_ins(status: FollowUp) -> list[str]:
                     if exempt_information.is_private_decision(status.decision)
                     else f": {call_in.answer.strip().rstrip('.')}"
                 )
-                messages.append(f"A call-in request was ruled invalid{reason}.")
+                ruling = f"A call-in request was ruled invalid{reason}."
+                messages.append(corrections.add_note(ruling, corrections.get_corrected_on(call_in)))
             case CallInState.RECEIVED if not effective_dates.was_received_in_time(call_in):
                 messages.append(
                     "A call-in request was received outside the call-in period and does not delay this decision."

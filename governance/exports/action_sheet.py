@@ -1,6 +1,7 @@
 """The action sheet: each action from a meeting, with its owner and due date."""
 
 from governance.exports import formatting
+from governance.ledger import corrections
 from governance.meetings import work_programme
 from governance.models import Meeting, MeetingAction
 from signpost.dates import format_date
@@ -9,14 +10,16 @@ from signpost.exports.outline import Outline, Paragraph, Part, Table
 
 def action_sheet(meeting: Meeting) -> Outline:
     """Return the outline of the meeting's actions and those still open from earlier meetings."""
+    actions = work_programme.actions_for_meeting(meeting).order_by("due_on", "pk")
+    corrected = corrections.get_public_corrections(actions)
     rows = tuple(
         (
-            action.text,
+            corrections.add_note(action.text, corrected.get(action)),
             action.owner_title or "Not assigned",
             format_date(action.due_on) if action.due_on else "No date set",
             _describe_status(action),
         )
-        for action in work_programme.actions_for_meeting(meeting).order_by("due_on", "pk")
+        for action in actions
     )
     part: Part = Table("Actions", ("Action", "Owner", "Due date", "Status"), rows) if rows else Paragraph("No actions.")
     return Outline("Action sheet", formatting.format_meeting(meeting), (part,))

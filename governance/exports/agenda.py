@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from dataclasses import replace
-from datetime import datetime
+from datetime import date, datetime
 
 from django.urls import reverse
 
@@ -10,6 +10,7 @@ from governance.coproduction import selectors as coproduction_selectors
 from governance.documents import implications
 from governance.exports import cover_report, formatting
 from governance.files import snapshot_html
+from governance.ledger import corrections
 from governance.meetings import papers, work_programme
 from governance.models import AgendaItem, Meeting, MeetingAction, Paper, Pin
 from governance.rules import exempt_information
@@ -65,24 +66,32 @@ def details(meeting: Meeting) -> Iterator[Part]:
 def business(meeting: Meeting, *, has_cover_reports: bool = False) -> Iterator[Part]:
     """Yield the items. A pack gives each draft's implications in its cover report instead."""
     if outstanding := work_programme.brought_forward(meeting):
+        corrected_actions = corrections.get_public_corrections(outstanding)
         yield Heading("Matters arising")
         yield Table(
             "Outstanding actions",
             ("Action", "Owner", "Due date"),
-            tuple((each.text, each.owner_title, _due_date(each)) for each in outstanding),
+            tuple(
+                (corrections.add_note(each.text, corrected_actions.get(each)), each.owner_title, _due_date(each))
+                for each in outstanding
+            ),
         )
     current_papers = papers.printed_papers(meeting)
     related = "submission__passage__edition__document", "work_item__decision"
-    agenda = meeting.agenda.order_by("number").select_related(*related)
-    for item in agenda.for_the_public():
-        yield from _item(item, [each for each in current_papers if each.agenda_item_id == item.pk], has_cover_reports)
+    agenda = meeting.agenda.order_by("number").select_related(*related).for_the_public()
+    corrected = corrections.get_public_corrections(item for item in agenda if item.recommendation)
+    for item in agenda:
+        item_papers = [each for each in current_papers if each.agenda_item_id == item.pk]
+        yield from _item(item, item_papers, has_cover_reports, corrected.get(item))
 
 
 def _due_date(action: MeetingAction) -> str:
     return format_date(action.due_on) if action.due_on else "No date set"
 
 
-def _item(item: AgendaItem, item_papers: list[Paper], has_cover_reports: bool) -> Iterator[Part]:
+def _item(
+    item: AgendaItem, item_papers: list[Paper], has_cover_reports: bool, corrected_on: date | None
+) -> Iterator[Part]:
     yield Heading(f"{item.display_number}. {exempt_information.title(item)}")
     yield Paragraph(item.get_purpose_display(), "Purpose")
     if urgent := exempt_information.public_urgency_reason(item):
@@ -91,19 +100,19 @@ def _item(item: AgendaItem, item_papers: list[Paper], has_cover_reports: bool) -
         yield Paragraph(exempt_information.describe_ground(item))
         return
     public_papers = [each for each in item_papers if not exempt_information.is_private_paper(each)]
-    yield from item_details(item, public_papers)
+    yield from item_details(item, public_papers, corrected_on)
     if not has_cover_reports:
         yield from _implications(item, public_papers)
 
 
-def item_details(item: AgendaItem, item_papers: list[Paper]) -> Iterator[Part]:
+def item_details(item: AgendaItem, item_papers: list[Paper], corrected_on: date | None = None) -> Iterator[Part]:
     """Yield the parts of an item that are not public if it is private."""
     if item.presented_by:
         yield Paragraph(item.presented_by, "Presented by")
     if item.is_withdrawn:
         yield Paragraph("This item has been withdrawn.")
     else:
-        yield from paragraphs(item.recommendation, label="Recommendation")
+        yield from paragraphs(corrections.add_note(item.recommendation, corrected_on), label="Recommendation")
     if item_papers:
         yield Bullets(tuple(map(formatting.format_paper, item_papers)))
 

@@ -10,7 +10,7 @@ from django.utils.html import format_html
 
 from governance.emails import absolute_url
 from governance.meetings.papers import is_to_follow
-from governance.models import Condition, Engagement, Meeting, Paper, Pin
+from governance.models import Condition, Engagement, Meeting, MeetingAction, Paper, Pin
 from signpost.dates import format_date, format_time, format_weekday_date
 from signpost.exports.outline import Heading, Paragraph, Part, PinnedText, Table
 
@@ -89,3 +89,12 @@ def _section(number: int, heading: str, parts: Iterable[Part]) -> Iterator[Part]
                 yield replace(part, level=3)
             case _:
                 yield part
+
+
+def format_action(action: MeetingAction) -> str:
+    if action.asked_of_id:
+        deadline = f" (response due by {format_date(action.due_on)})" if action.due_on else ""
+        return f"Recommendation to the {action.owner_title}{deadline}: {action.text}"
+    due = f", by {format_date(action.due_on)}" if action.due_on else ""
+    who = f" ({action.owner_title})" if action.owner_title else ""
+    return f"Action: {action.text}{who}{due}"

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 
 from django.db.models import Prefetch, QuerySet
+from django.utils import timezone
 
 from governance.decisions import shortfalls, text_changes
 from governance.exports import attendance_list, formatting
@@ -12,7 +13,6 @@ from governance.meetings.actions import minutes as minutes_actions
 from governance.models import AgendaItem, Condition, Decision, Interest, Meeting, MeetingAction, Minutes
 from governance.rules import attendance as attendance_rules
 from governance.rules import exempt_information, quorum, voting
-from signpost.dates import format_date
 from signpost.exports.outline import Bullets, Heading, Outline, Paragraph, Part, as_text, paragraphs
 from signpost.exports.outline import parse_text as as_parts
 
@@ -33,6 +33,7 @@ def minutes(meeting: Meeting, *, with_checkpoint: bool = True) -> Outline:
         *_heading(meeting),
         *_meeting_correction(meeting, usable),
         *_body(meeting, usable),
+        *_corrected_actions(usable),
         *(_verification() if with_checkpoint else ()),
     )
     return Outline("Minutes", formatting.format_meeting(meeting), parts, _describe_status(written))
@@ -46,7 +47,9 @@ def of_version(written: Minutes) -> Outline:
 
 def is_generated_line(line: str) -> bool:
     """Return whether a printed line is the status or checkpoint, which can differ between prints."""
-    return line in (_DRAFT, _RECORD) or line.startswith((_CONFIRMED, f"{_MEETING_DETAILS}: ", f"{_CHECKPOINT}: "))
+    return line in (_DRAFT, _RECORD) or line.startswith(
+        (_CONFIRMED, "Corrected on ", f"{_MEETING_DETAILS}: ", f"{_CHECKPOINT}: ")
+    )
 
 
 def generate_draft(meeting: Meeting) -> str:
@@ -127,7 +130,9 @@ def _item(item: AgendaItem) -> Iterator[Part]:
             yield Paragraph(attendance_rules.describe_interest(each), "Declaration of interest")
     for decision in item.decisions.all():
         yield from _decision(decision, is_private=exempt_information.is_private_decision(decision))
-    if not exempt_information.is_private(item) and (actions := [_action(each) for each in item.actions.all()]):
+    if not exempt_information.is_private(item) and (
+        actions := [formatting.format_action(each) for each in item.actions.all()]
+    ):
         yield Bullets(tuple(actions))
 
 
@@ -154,13 +159,18 @@ def _decision(decision: Decision, *, is_private: bool) -> Iterator[Part]:
         yield Paragraph(formatting.format_condition(condition), f"Condition {condition.number}")
 
 
-def _action(action: MeetingAction) -> str:
-    if action.asked_of_id:
-        deadline = f" (response due by {format_date(action.due_on)})" if action.due_on else ""
-        return f"Recommendation to the {action.owner_title}{deadline}: {action.text}"
-    due = f", by {format_date(action.due_on)}" if action.due_on else ""
-    who = f" ({action.owner_title})" if action.owner_title else ""
-    return f"Action: {action.text}{who}{due}"
+def _corrected_actions(written: Minutes | None) -> Iterator[Part]:
+    """Yield the actions corrected since the minutes were written, unless the minutes were put right unpublished."""
+    if written is None or not written.text.strip():
+        return
+    actions = MeetingAction.objects.public().filter(agenda_item__meeting=written.meeting_id)
+    for action, corrected_on in corrections.get_public_corrections(actions).items():
+        if corrected_on < timezone.localdate(written.written_at):
+            continue
+        line = formatting.format_action(action)
+        is_in_text = any(each.endswith(line) for each in written.text.splitlines())
+        if not is_in_text or corrections.get_corrected_on(written):
+            yield Paragraph(line, corrections.format_note(corrected_on))
 
 
 def _verification() -> Iterator[Part]:

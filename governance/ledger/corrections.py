@@ -5,11 +5,12 @@ The entry's action says whether the wrong value was public, so the note outlasts
 
 from collections.abc import Iterable
 from datetime import date, datetime
+from typing import Any
 
 from django.db.models import Model
 from django.utils import timezone
 
-from governance.exceptions import raise_if_errors
+from governance.exceptions import ActionError, raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.models import LedgerEntry
@@ -26,6 +27,29 @@ def save_correction(row: chain.Row, *, reason: str, was_public: bool, by: Actor)
     raise_if_errors(validate_reason(reason))
     action = CORRECTED_IN_PUBLIC if was_public else CORRECTED
     return chain.save_with_entry(row, action=action, by=by, why=reason.strip())
+
+
+def apply_values(row: Model, values: dict[str, Any]) -> set[str]:
+    """Set the values that differ from the row's, and return their names. Raise `ActionError` if none does."""
+    changed = {name for name, value in values.items() if is_different(getattr(row, name), value)}
+    if not changed:
+        raise ActionError([NOTHING_CHANGED])
+    for name in changed:
+        setattr(row, name, values[name])
+    return changed
+
+
+def is_different(before: Any, after: Any) -> bool:
+    """Compare two values, ignoring the line endings that a browser changes."""
+    if isinstance(before, str) and isinstance(after, str):
+        return before.strip().splitlines() != after.strip().splitlines()
+    return bool(before != after)
+
+
+def validate_wording(text: str) -> list[str]:
+    if text.strip():
+        return []
+    return [ErrorDetail("Enter the correct wording.", code="text_required")]
 
 
 def validate_reason(reason: str) -> list[str]:
@@ -53,3 +77,9 @@ def format_note(corrected_on: date | None) -> str:
     if corrected_on is None:
         return ""
     return f"Corrected on {format_date(corrected_on)}"
+
+
+def add_note(text: str, corrected_on: date | None) -> str:
+    if corrected_on is None:
+        return text
+    return f"{text} ({format_note(corrected_on)})"

@@ -68,6 +68,11 @@ class Meeting(Ledgered):
         return timezone.localtime(self.starts_at).time() != time.min or not self.body.has_minutes_elsewhere
 
     @property
+    def has_public_agenda(self) -> bool:
+        """Whether its papers were published or it took place. Calling a meeting off does not publish its agenda."""
+        return self.papers_published_at is not None or self.state in {*HAS_MET, MeetingState.REPORTED}
+
+    @property
     def is_unrecorded(self) -> bool:
         """Whether the meeting is past and nobody has recorded whether it was held."""
         length = MAX_MEETING_LENGTH if self.has_start_time else timedelta(days=1)

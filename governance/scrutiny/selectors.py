@@ -2,10 +2,12 @@
 
 from collections.abc import Iterable
 from dataclasses import dataclass
+from datetime import date
 
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
+from governance.ledger import corrections
 from governance.models import Meeting, MeetingAction, PlanAction
 from governance.plan.selectors import public_actions
 
@@ -18,6 +20,7 @@ class ScrutinyItem:
 
     action: MeetingAction
     plan_action: PlanAction | None
+    corrected_on: date | None = None
 
     @property
     def is_question(self) -> bool:
@@ -57,7 +60,8 @@ def build_items(actions: Iterable[MeetingAction], *, public: bool) -> list[Scrut
     if public:
         shown = public_actions([linked.pk for _, linked in pairs if linked])
         pairs = [(action, shown.get(linked.pk) if linked else None) for action, linked in pairs]
-    return [ScrutinyItem(action, linked) for action, linked in pairs]
+    corrected = corrections.get_public_corrections(action for action, _ in pairs)
+    return [ScrutinyItem(action, linked, corrected.get(action)) for action, linked in pairs]
 
 
 def _get_plan_action(action: MeetingAction) -> PlanAction | None:

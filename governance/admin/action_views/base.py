@@ -27,6 +27,8 @@ class GovernanceAction(AdminAction):
     to_kwargs: Callable[[dict[str, Any], Person], dict[str, Any]] = lambda data, by: data
     # Returns a warning to append to the success message. It must start with a space.
     get_warning: Callable[[dict[str, Any]], str] = lambda data: ""
+    # Whether pages show the button for a record. Its URL works either way.
+    is_listed: Callable[[Any], bool] = lambda about: True
 
 
 def store_uploads(data: dict[str, Any], by: Person) -> dict[str, Any]:

@@ -46,6 +46,7 @@ def get_all(
             name=name,
         )
         for name, action in actions.items()
+        if action.is_listed(about)
     ]
 
 

@@ -37,10 +37,10 @@ from governance.documents.actions import snapshots
 from governance.documents.text_diff import Difference
 from governance.exports import edition as edition_export
 from governance.ledger import visibility
-from governance.models import OPEN_STATES, Condition, Decision, Document, Edition, Person, Submission
+from governance.models import OPEN_STATES, AgendaItem, Condition, Decision, Document, Edition, Person, Submission
 from governance.public import selectors as public_selectors
 from governance.redaction import permissions as redaction_permissions
-from governance.states import EditionState
+from governance.states import ON_AN_AGENDA, EditionState
 from signpost.exports.formats import available_formats
 from signpost.exports.responses import file_response
 
@@ -150,6 +150,7 @@ def edition(request: HttpRequest, pk: int) -> HttpResponse:
     edition, by = get_edition(pk), get_current_person(request)
     others = _get_actions(edition, by)
     workshop = approval_selectors.workshop_for(edition)
+    waiting = Submission.objects.filter(passage__edition=edition, state__in=OPEN_STATES).select_related("body").last()
     next_steps = get_next_steps(edition, by)
     is_blocked = edition.state == EditionState.DRAFTING and any(each.blocking_errors for each in next_steps)
     draft = draft_diff.compare(edition, is_read=redaction_permissions.can_read_draft(edition, request.user))
@@ -178,7 +179,8 @@ def edition(request: HttpRequest, pk: int) -> HttpResponse:
         formats=available_formats(),
         last_submission=Submission.objects.filter(passage__edition=edition, pin__isnull=False).order_by("pk").last(),
         may_open_files=draft.pin and redaction_permissions.can_open_files(draft.pin, request.user),
-        difference=_difference(edition),
+        difference=_difference(waiting),
+        proposal=_get_proposal(waiting),
         texts=[
             (pin, possible) for pin in edition.pins.all() if (possible := action_registry.get_available("pin", pin, by))
         ],
@@ -199,9 +201,15 @@ def _get_actions(edition: Edition, by: Person | None) -> list[AvailableAction]:
     ]
 
 
-def _difference(edition: Edition) -> Difference | None:
+def _get_proposal(waiting: Submission | None) -> AgendaItem | Submission | None:
+    """Return the record whose recommendation the next board will read."""
+    if waiting and waiting.state in ON_AN_AGENDA:
+        return waiting.agenda_items.select_related("meeting__body").order_by("pk").last()
+    return waiting
+
+
+def _difference(waiting: Submission | None) -> Difference | None:
     """Return the changes to the text since the board now considering it last decided on it."""
-    waiting = Submission.objects.filter(passage__edition=edition, state__in=OPEN_STATES).select_related("body").last()
     return text_diff.since_own_decision(waiting.body, waiting.pin) if waiting and waiting.pin else None
 
 

@@ -53,7 +53,7 @@ from signpost.exports.outline import Outline, Part
 MEETING_ACTIONS = ("publish", "postpone", "cancel", "inquorate", "adjourn", "not-held")
 # Item actions whose forms are shown inline.
 INLINE_ITEM_ACTIONS = ("paper", "action")
-ACTION_ITEM_ACTIONS = ("progress", "answer", "close")
+ACTION_ITEM_ACTIONS = ("progress", "answer", "close", "correct")
 # Offered only while they are waiting to be done, so they are shown outside "More actions".
 OUTSTANDING_ITEM_ACTIONS = ("outcome", "summarise", "approve-override")
 OTHER_ITEM_ACTIONS = (

@@ -23,6 +23,7 @@ ACTION = {
         "action",
         recommendations.validate_response,
         form=AnswerRecommendationForm,
+        is_listed=lambda action: action.answered_on is None,
     ),
 }
 

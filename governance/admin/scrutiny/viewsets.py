@@ -11,6 +11,7 @@ from governance.admin.base import get_blocking_errors, get_current_person
 from governance.admin.ledger_views import FormScreen, LedgerViewSet
 from governance.admin.record_urls import get_item_url
 from governance.admin.scrutiny.forms import PlanActionForm, QuestionForm, ResponseForm
+from governance.corrections.actions import wording
 from governance.models import AgendaItem, LegalKind, Meeting, MeetingAction, Person, Terms
 from governance.permissions import validate_partnership_officer
 from governance.scrutiny import selectors
@@ -83,12 +84,17 @@ class ScrutinyViewSet(LedgerViewSet):
             return not get_blocking_errors(validate, by=by, **values)
 
         def can_respond(item: selectors.ScrutinyItem) -> bool:
+            if item.action.answered_on:
+                return False
             if item.is_question:
                 return is_allowed(questions.validate_response, question=item.action)
             return is_allowed(recommendations.validate_response, action=item.action)
 
         return {
-            "items": [(item, can_respond(item)) for item in items],
+            "items": [
+                (item, can_respond(item), is_allowed(wording.validate_action_correction, action=item.action))
+                for item in items
+            ],
             "agenda_items": [
                 {"item": item, "can_recommend": is_allowed(recommendations.validate_recommendation, agenda_item=item)}
                 for item in agenda_items

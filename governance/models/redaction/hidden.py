@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from django.apps import apps
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 
 from governance.models.redaction import cleaned_copies, indicators
 from governance.models.redaction.columns import PUBLIC_TEXT_COLUMNS, SLUG_COLUMN
@@ -154,15 +154,12 @@ def _build_matchers(
         return
     subjects = [f"{kind}:{number}" for number in numbers]
     titles = titles_of_open_texts(subjects, parts, {subject: related[subject] for subject in subjects})
-    # A snapshot or an earlier year's plan may hold a copy from before the row was edited.
-    model = _model(kind)
-    source = model.history if KINDS[kind].is_copied and hasattr(model, "history") else model._base_manager
     columns = PUBLIC_TEXT_COLUMNS[kind]
     shared = {subject: shared_labels(subject, parts) for subject in subjects if "" in parts[subject]}
     cleared = {}
     if kind == "pin":
         cleared = {f"pin:{pk}": cleaned_copies.get_cleared_text(pk) for pk in numbers}
-    rows = source.filter(id__in=numbers).order_by("id").values_list("id", *columns)
+    rows = _list_versions(kind, numbers, columns).order_by("id")
     texts = ((f"{kind}:{pk}", *each) for pk, *row in rows for each in zip(columns, row, strict=True))
     for subject, column, text in dict.fromkeys(texts):
         if column == SLUG_COLUMN and not has_letters(text):
@@ -180,6 +177,21 @@ def _build_matchers(
             for matcher in matchers:
                 if is_chosen_title or not matcher.is_in(cleared.get(subject, "")):
                     yield matcher
+
+
+def _list_versions(kind: str, numbers: list[int], columns: Collection[str]) -> QuerySet:
+    """Return the ID and text of each version of the rows that another record may repeat."""
+    model = _model(kind)
+    current = model._base_manager.filter(id__in=numbers).order_by().values_list("id", *columns)
+    if not hasattr(model, "history"):
+        return current
+    versions = model.history.filter(id__in=numbers).order_by().values_list("id", *columns)
+    # A snapshot or an earlier year's plan may hold a copy from before the row was edited.
+    if KINDS[kind].is_copied:
+        return versions
+    # Minutes may hold the wording from before a correction (see `ledger.corrections`).
+    corrected = versions.filter(history_change_reason__startswith="record.corrected").values("id")
+    return current.union(versions.filter(id__in=corrected))
 
 
 def shared_labels(subject: str, parts: dict[str, dict[str, str]]) -> set[str]:

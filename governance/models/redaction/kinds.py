@@ -176,9 +176,11 @@ _DOCUMENTS = (
         "Submission",
         ModelPolicy(Mutability.LEDGERED, publishes=frozenset({"passage_id", "stage", "body_id", "pin_id", "access"})),
         never_public=dict.fromkeys(("closed_reason", "public_title", "recommendation"), "read from its agenda item"),
+        containers=_edition_at("passage__edition"),
         read_by=("body", *_PASSAGE_BODIES),
         private_by=("access",),
         public_part=("public_title",),
+        slug="submission",
     ),
     Kind(
         "Pin",

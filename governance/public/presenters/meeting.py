@@ -2,12 +2,14 @@
 details.
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from datetime import date
 
 from django.utils import timezone
 
 from governance.data_protection import retention
 from governance.exports import registry as export_registry
+from governance.ledger import corrections
 from governance.meetings import papers
 from governance.models import CLOSED, AgendaItem, Attendance, CallIn, Decision, Meeting, Paper, Rectification
 from governance.packs.volumes import Volume, list_volumes
@@ -17,10 +19,6 @@ from governance.scrutiny import selectors as scrutiny_selectors
 from governance.scrutiny.selectors import ScrutinyItem
 from governance.states import CALLED_OFF, HAS_MET, TO_COME, MeetingState
 from signpost.caching.expiry import has_passed
-
-# The agenda is public once the papers are published, or once the meeting has taken place. Calling it off does not
-# publish it.
-_TOOK_PLACE = HAS_MET | {MeetingState.REPORTED}
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,6 +42,7 @@ class PublicItem:
     # Decisions taken in private that have a public part.
     in_part: tuple[Decision, ...]
     scrutiny: tuple[ScrutinyItem, ...] = ()
+    corrected_on: date | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,6 +55,7 @@ class MeetingPage:
     removed_attendance: str
     call_ins: tuple[CallIn, ...] = ()
     packs: tuple[Volume, ...] = ()
+    corrected_call_ins: dict[CallIn, date] = field(default_factory=dict)
 
     @property
     def is_to_come(self) -> bool:
@@ -79,16 +79,17 @@ class MeetingPage:
 
 
 def build_page(meeting: Meeting) -> MeetingPage:
-    shows_agenda = meeting.papers_published_at is not None or meeting.state in _TOOK_PLACE
+    call_ins = _call_ins_heard(meeting) if meeting.state in HAS_MET else ()
     return MeetingPage(
         meeting=meeting,
-        items=tuple(_items(meeting)) if shows_agenda else (),
+        items=tuple(_items(meeting)) if meeting.has_public_agenda else (),
         attendance=_attendance(meeting),
         printed=tuple((kind, export_registry.KINDS[kind].title) for kind in export_registry.get_public_kinds(meeting)),
         packs=tuple(each for each in list_volumes(meeting) if each.published_at),
         notes=tuple(meeting.rectifications.for_the_public()),
         removed_attendance=retention.removed_attendance(meeting) if meeting.state in HAS_MET else "",
-        call_ins=_call_ins_heard(meeting) if meeting.state in HAS_MET else (),
+        call_ins=call_ins,
+        corrected_call_ins=corrections.get_public_corrections(call_ins),
     )
 
 
@@ -113,7 +114,8 @@ def _items(meeting: Meeting) -> list[PublicItem]:
     if any(map(exempt_information.is_private, agenda)):
         decided += Decision.objects.open_in_part().filter(agenda_item__meeting=meeting)
     scrutiny = scrutiny_selectors.list_meeting_items(meeting) if meeting.state in HAS_MET else []
-    return [_item(item, readable, current_papers, decided, scrutiny) for item in agenda]
+    corrected = corrections.get_public_corrections(item for item in agenda if item.recommendation)
+    return [_item(item, readable, current_papers, decided, scrutiny, corrected.get(item)) for item in agenda]
 
 
 def _item(
@@ -122,6 +124,7 @@ def _item(
     current_papers: list[Paper],
     decided: list[Decision],
     scrutiny: list[ScrutinyItem],
+    corrected_on: date | None,
 ) -> PublicItem:
     private = exempt_information.is_private(item)
     item_decisions = tuple(each for each in decided if each.agenda_item_id == item.pk)
@@ -132,6 +135,7 @@ def _item(
         title=exempt_information.title(item),
         purpose=item.get_purpose_display(),
         recommendation="" if private or item.is_withdrawn else item.recommendation,
+        corrected_on=corrected_on,
         why_urgent=exempt_information.public_urgency_reason(item),
         ground=exempt_information.describe_ground(item),
         summary=item.public_summary if private else "",

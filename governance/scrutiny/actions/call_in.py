@@ -12,9 +12,9 @@ from django.utils import timezone
 from governance import permissions
 from governance.approvals.actions import adopt, advance
 from governance.exceptions import raise_if_errors
-from governance.ledger import chain
+from governance.ledger import chain, corrections
 from governance.models import CallIn, Decision, LegalKind, Meeting, Membership, Person, Post, Seat
-from governance.rules import effective_dates, terms_of_reference
+from governance.rules import effective_dates, exempt_information, terms_of_reference
 from governance.signals import record_changed
 from governance.states import CALL_IN_TRANSITIONS, HAS_MET, CallInState, EditionState
 from signpost.dates import format_date_time
@@ -205,6 +205,39 @@ def validate_end(*, call_in: CallIn, by: Person, reason: str | None = None) -> l
             )
         )
     return errors
+
+
+def correct_call_in(*, call_in: CallIn, grounds: str, reason: str, by: Person, answer: str | None = None) -> CallIn:
+    """Correct the wording of the grounds, and of the outcome if there is one. The result does not change."""
+    with chain.write_transaction():
+        call_in = CallIn.objects.select_for_update().get(pk=call_in.pk)
+        raise_if_errors(validate_correction(call_in=call_in, by=by))
+        values = {"grounds": grounds}
+        if call_in.answer and answer is not None:
+            values["answer"] = answer
+        changed = corrections.apply_values(call_in, values)
+        for name in changed:
+            raise_if_errors(corrections.validate_wording(values[name]))
+            raise_if_errors(_validate_author(call_in, name, by))
+        # No public page shows the grounds.
+        was_public = "answer" in changed and not exempt_information.is_private_decision(call_in.decision)
+        corrections.save_correction(call_in, reason=reason, was_public=was_public, by=by)
+        record_changed.send(sender=Decision, pk=call_in.decision_id)
+        return call_in
+
+
+def validate_correction(*, call_in: CallIn, by: Person) -> list[str]:
+    """Allow the clerk who entered either the grounds or the outcome."""
+    if not _validate_author(call_in, "answer", by):
+        return []
+    return _validate_author(call_in, "grounds", by)
+
+
+def _validate_author(call_in: CallIn, field: str, by: Person) -> list[str]:
+    body = call_in.decision.body
+    if field == "answer" and call_in.heard_at:
+        body = call_in.heard_at.body
+    return permissions.validate_post(by, post=Post.CLERK, body=body, on=timezone.localdate())
 
 
 def _close_without_hearing(

@@ -101,9 +101,7 @@ def validate_response(
             )
         ]
     errors = action_items.validate_action_open(action)
-    today = timezone.localdate()
-    allowed_posts = ((Post.RESPONDER, action.asked_of), (Post.CLERK, action.asked_of), (Post.CLERK, action.body))
-    if not any(permissions.holds(by, post=post, body=body, on=today) for post, body in allowed_posts):
+    if not can_respond(action, by):
         errors.append(
             ErrorDetail(
                 f"Only the responder or clerk of the {action.asked_of}, or the clerk of the "
@@ -113,14 +111,24 @@ def validate_response(
         )
     if answer is not None and not answer.strip():
         errors.append(ErrorDetail("Enter the exact wording of the response.", code="response_required"))
-    if action.received_on and answered_on and not action.received_on <= answered_on <= today:
-        errors.append(
-            ErrorDetail(
-                f"The response date must be between {format_date(action.received_on)} and today.",
-                code="date_out_of_range",
-            )
-        )
+    if answered_on:
+        errors += validate_response_date(action=action, answered_on=answered_on)
     return errors
+
+
+def can_respond(action: MeetingAction, by: Person) -> bool:
+    if action.asked_of is None:
+        return False
+    today = timezone.localdate()
+    allowed_posts = ((Post.RESPONDER, action.asked_of), (Post.CLERK, action.asked_of), (Post.CLERK, action.body))
+    return any(permissions.holds(by, post=post, body=body, on=today) for post, body in allowed_posts)
+
+
+def validate_response_date(*, action: MeetingAction, answered_on: date) -> list[str]:
+    if action.received_on is None or action.received_on <= answered_on <= timezone.localdate():
+        return []
+    message = f"The response date must be between {format_date(action.received_on)} and today."
+    return [ErrorDetail(message, code="date_out_of_range")]
 
 
 def unanswered(person: Person, bodies: list[Body], on: date) -> QuerySet[MeetingAction]:

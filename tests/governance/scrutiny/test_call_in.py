@@ -5,6 +5,7 @@ from datetime import UTC, date, datetime, time, timedelta
 from functools import partial
 
 import pytest
+from django.urls import reverse
 from django.utils import timezone
 
 from governance.admin.dashboard import todo
@@ -363,6 +364,21 @@ class TestHearing:
 
         edition = edition_of(published)
         assert (edition.state, edition.effective_on) == (EditionState.IN_FORCE, may(18).date())
+
+    def test_each_clerk_corrects_the_wording_that_they_entered(self, client, executive, scrutiny, call_in):
+        record_hearing(scrutiny, call_in, CallInState.UPHELD, may(18, 14))
+        values = {"call_in": call_in, "grounds": "No equality assessment.", "reason": "Mistyped."}
+
+        call_in_actions.correct_call_in(by=executive.clerk, **values)
+        with pytest.raises(ActionError) as error:
+            call_in_actions.correct_call_in(answer="Take no further action.", by=executive.clerk, **values)
+        corrected = call_in_actions.correct_call_in(answer="Take no further action.", by=scrutiny.clerk, **values)
+
+        assert error.value.codes == ["not_clerk"]
+        assert (corrected.state, corrected.grounds) == (CallInState.UPHELD, "No equality assessment.")
+        page = client.get(reverse("governance:meeting", args=[corrected.heard_at_id])).text
+        assert "Take no further action." in page
+        assert "Corrected on" in page
 
     def test_referred_back_decision_is_reconsidered_and_both_are_kept(self, executive, scrutiny, published, call_in):
         record_hearing(scrutiny, call_in, CallInState.REFERRED_BACK, may(18, 14))

@@ -1,7 +1,14 @@
 """Admin actions for the action log."""
 
 from governance.admin.action_views.base import GovernanceAction
-from governance.admin.meetings.action_items.forms import ActionForm, CloseActionForm, HandOverForm, ProgressForm
+from governance.admin.meetings.action_items.forms import (
+    ActionForm,
+    CloseActionForm,
+    CorrectActionForm,
+    HandOverForm,
+    ProgressForm,
+)
+from governance.corrections.actions import wording
 from governance.meetings.actions import action_items
 from governance.models import AgendaItem, Person
 
@@ -26,6 +33,14 @@ ACTION = {
         "action",
         action_items.validate_close,
         form=CloseActionForm,
+    ),
+    "correct": GovernanceAction(
+        "Correct",
+        "Correction saved.",
+        wording.correct_action,
+        "action",
+        wording.validate_action_correction,
+        form=CorrectActionForm,
     ),
 }
 

@@ -4,9 +4,10 @@ from typing import Any
 
 from django import forms
 
-from governance.admin.base_forms import ActionModelForm, BaseActionForm, OptimisticLockForm
-from governance.admin.fields import selectable_people, set_choices, set_queryset, textarea
+from governance.admin.base_forms import ActionModelForm, BaseActionForm, BaseCorrectionForm, OptimisticLockForm
+from governance.admin.fields import DayInput, selectable_people, set_choices, set_queryset, textarea
 from governance.admin.meetings.forms import LaterMeetingForm
+from governance.corrections.actions import wording
 from governance.meetings.actions.action_items import CLOSED_STATES
 from governance.models import Body, MeetingAction, Person
 
@@ -19,6 +20,25 @@ class ActionForm(ActionModelForm):
         fields = ["text", "owner_title", "owner", "due_on"]
         labels = {"text": "Action", "owner_title": "Responsible post"}
         help_texts = {"owner_title": "Job title or role. This is published."}
+
+
+class CorrectActionForm(BaseCorrectionForm):
+    text = forms.CharField(widget=textarea(3), label="Action")
+    owner_title = forms.CharField(required=False, max_length=200, label="Responsible post")
+    due_on = forms.DateField(required=False, widget=DayInput(), label="Due date")
+    answer = forms.CharField(widget=textarea(4), label="Response")
+    answered_on = forms.DateField(widget=DayInput(), label="Date of response")
+    progress = forms.CharField(widget=textarea(2))
+
+    def configure(self, about: MeetingAction) -> None:
+        self.fields = {name: self.fields[name] for name in wording.list_correctable_fields(about)}
+        if about.asked_of_id:
+            self.fields["text"].label = "Recommendation"
+        elif hasattr(about, "scrutiny"):
+            self.fields["text"].label = "Question"
+            self.fields["owner_title"].label = "Put to"
+            self.fields["due_on"].label = "Deadline for a written response"
+        super().configure(about)
 
 
 class ProgressForm(OptimisticLockForm):

@@ -3,7 +3,14 @@
 from governance.admin.action_views.base import GovernanceAction
 from governance.admin.base_forms import ReasonForm
 from governance.admin.decisions.forms import MakePublicForm
-from governance.admin.meetings.agenda.forms import AmendItemForm, CloseItemForm, EnterOutcomeForm, SummaryForm
+from governance.admin.meetings.agenda.forms import (
+    AmendItemForm,
+    CloseItemForm,
+    CorrectRecommendationForm,
+    EnterOutcomeForm,
+    SummaryForm,
+)
+from governance.corrections.actions import wording
 from governance.imports.actions import meetings
 from governance.meetings.actions import agenda as agenda_actions
 from governance.meetings.actions import base, private_session
@@ -31,6 +38,14 @@ def _validate_summarise(*, agenda_item: AgendaItem, by: Person) -> list[str]:
 
 
 ITEM = {
+    "correct-recommendation": GovernanceAction(
+        "Correct",
+        "Correction saved.",
+        wording.correct_recommendation,
+        "agenda_item",
+        wording.validate_recommendation_correction,
+        form=CorrectRecommendationForm,
+    ),
     "outcome": GovernanceAction(
         "Record outcome",
         "Outcome recorded: {about}.",
@@ -81,4 +96,15 @@ ITEM = {
     ),
 }
 
-ACTIONS = {"item": ITEM}
+SUBMISSION = {
+    "correct-recommendation": GovernanceAction(
+        "Correct",
+        "Correction saved.",
+        wording.correct_submission,
+        "submission",
+        wording.validate_submission_correction,
+        form=CorrectRecommendationForm,
+    ),
+}
+
+ACTIONS = {"submission": SUBMISSION, "item": ITEM}

@@ -6,7 +6,7 @@ from django import forms
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from governance.admin.base_forms import ActionModelForm, BaseActionForm, PrefilledForm
+from governance.admin.base_forms import ActionModelForm, BaseActionForm, BaseCorrectionForm, PrefilledForm
 from governance.admin.fields import (
     OUTCOMES,
     build_exemption_reason_field,
@@ -140,3 +140,9 @@ class EnterOutcomeForm(BaseActionForm):
 
     def clean_outcome(self) -> Outcome:
         return Outcome(self.cleaned_data["outcome"])
+
+
+class CorrectRecommendationForm(BaseCorrectionForm):
+    recommendation = forms.CharField(
+        widget=textarea(4), help_text="A decision that is already recorded does not change."
+    )

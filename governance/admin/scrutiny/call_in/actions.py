@@ -2,7 +2,7 @@
 
 from governance.admin.action_views.base import GovernanceAction
 from governance.admin.base_forms import ReasonForm
-from governance.admin.scrutiny.call_in.forms import AcceptCallInForm, CallInForm, CallInOutcomeForm
+from governance.admin.scrutiny.call_in.forms import AcceptCallInForm, CallInForm, CallInOutcomeForm, CorrectCallInForm
 from governance.scrutiny.actions import call_in
 
 CALL_IN = {
@@ -37,6 +37,14 @@ CALL_IN = {
         "call_in",
         call_in.validate_end,
         form=ReasonForm,
+    ),
+    "correct": GovernanceAction(
+        "Correct",
+        "Correction saved.",
+        call_in.correct_call_in,
+        "call_in",
+        call_in.validate_correction,
+        form=CorrectCallInForm,
     ),
 }
 

@@ -3,7 +3,7 @@
 from django import forms
 from django.utils import timezone
 
-from governance.admin.base_forms import BaseActionForm
+from governance.admin.base_forms import BaseActionForm, BaseCorrectionForm
 from governance.admin.fields import set_queryset, textarea
 from governance.models import CallIn, Decision, Meeting, Person
 from governance.scrutiny.actions import call_in
@@ -61,3 +61,16 @@ class CallInOutcomeForm(BaseActionForm):
 
     def clean_state(self) -> CallInState:
         return CallInState(self.cleaned_data["state"])
+
+
+class CorrectCallInForm(BaseCorrectionForm):
+    grounds = forms.CharField(widget=textarea(4))
+    answer = forms.CharField(widget=textarea(3), label="Wording of the outcome")
+
+    def configure(self, about: CallIn) -> None:
+        if not about.answer:
+            del self.fields["answer"]
+        if about.heard_at:
+            self.fields["grounds"].help_text = f"The clerk of the {about.decision.body} can correct this."
+            self.fields["answer"].help_text = f"The clerk of the {about.heard_at.body} can correct this."
+        super().configure(about)

@@ -1,0 +1,1 @@
+"""Put right wrong wording, and records that were made by accident."""

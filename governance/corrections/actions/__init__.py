@@ -1,0 +1,1 @@
+"""Functions that correct or discard a record."""

@@ -1,0 +1,157 @@
+"""Correct an action, a scrutiny question or recommendation, or the recommendation to a board."""
+
+import re
+from typing import Any
+
+from django.utils import timezone
+
+from governance import permissions
+from governance.exceptions import raise_if_errors
+from governance.exports.formatting import format_action
+from governance.ledger import chain, corrections
+from governance.meetings.actions import minutes as minutes_actions
+from governance.meetings.actions.base import validate_clerk
+from governance.models import AgendaItem, Meeting, MeetingAction, Minutes, Person, Post, Submission
+from governance.rules import agenda, exempt_information
+from governance.scrutiny.actions import questions, recommendations
+from governance.states import SubmissionState
+from signpost.errors import ErrorDetail
+
+_RESPONSE_FIELDS = ("answer", "answered_on")
+_NO_RECOMMENDATION = ErrorDetail("There is no recommendation to correct.", code="no_recommendation")
+
+
+def list_correctable_fields(action: MeetingAction) -> list[str]:
+    names = ["text"]
+    if action.asked_of_id is None:  # a recommendation's deadline is set by law
+        names += ["owner_title", "due_on"]
+    if action.answered_on:
+        names += _RESPONSE_FIELDS
+    if action.progress:
+        names.append("progress")
+    return names
+
+
+def correct_action(*, action: MeetingAction, reason: str, by: Person, **values: Any) -> MeetingAction:
+    """Correct an open or closed action, and its line in the draft minutes. See `list_correctable_fields()`."""
+    with chain.write_transaction():
+        action = MeetingAction.objects.select_for_update().get(pk=action.pk)
+        raise_if_errors(validate_action_correction(action=action, by=by))
+        if unknown := values.keys() - set(list_correctable_fields(action)):
+            raise ValueError(f"These fields cannot be corrected: {', '.join(sorted(unknown))}")
+        old_line = format_action(action)
+        changed = corrections.apply_values(action, values)
+        raise_if_errors(_validate_changes(action, changed, by))
+        is_public = MeetingAction.objects.public().filter(pk=action.pk).exists()
+        corrections.save_correction(action, reason=reason, was_public=is_public, by=by)
+        if is_public and action.agenda_item:
+            _correct_draft_minutes(action.agenda_item.meeting, old_line, format_action(action), reason, by)
+        return action
+
+
+def validate_action_correction(*, action: MeetingAction, by: Person) -> list[str]:
+    """Allow anyone who could have entered the action or its response."""
+    if action.answered_on and recommendations.can_respond(action, by):
+        return []
+    return _validate_author(action, by)
+
+
+def _validate_author(action: MeetingAction, by: Person) -> list[str]:
+    errors = validate_clerk(body=action.body, by=by)
+    if errors and not questions.validate_response(question=action, by=by):
+        return []
+    return errors
+
+
+def _validate_changes(action: MeetingAction, changed: set[str], by: Person) -> list[str]:
+    errors = corrections.validate_wording(action.text)
+    if changed.difference(_RESPONSE_FIELDS) and _validate_author(action, by):
+        message = f"You can correct only the response. Ask the clerk of the {action.body} to correct anything else."
+        errors.append(ErrorDetail(message, code="response_only"))
+    if "owner_title" in changed and not (action.owner_id or action.owner_title.strip()):
+        errors.append(ErrorDetail("Enter the post that is responsible.", code="owner_required"))
+    if "due_on" in changed and action.due_on and action.agenda_item:
+        errors += questions.validate_deadline(agenda_item=action.agenda_item, due_on=action.due_on, response="")
+    if changed.intersection(_RESPONSE_FIELDS):
+        errors += _validate_response(action)
+    return errors
+
+
+def _validate_response(action: MeetingAction) -> list[str]:
+    if action.answered_on is None or not action.answer.strip():
+        return [ErrorDetail("Enter the response and its date.", code="response_required")]
+    if action.asked_of_id:
+        return recommendations.validate_response_date(action=action, answered_on=action.answered_on)
+    return questions.validate_response_date(question=action, answered_on=action.answered_on)
+
+
+def _correct_draft_minutes(meeting: Meeting, old_line: str, new_line: str, reason: str, by: Person) -> None:
+    """Replace the generated line. Signed, approved or reworded minutes print the correction after their text."""
+    minutes = minutes_actions.latest(meeting)
+    if minutes is None or minutes.state != Minutes.State.DRAFT or minutes.signed_id or old_line == new_line:
+        return
+    parts = re.split(rf"{re.escape(old_line)}(?=\r?$)", minutes.text, flags=re.MULTILINE)
+    occurrences = len(parts) - 1
+    if occurrences == 1:
+        minutes.text = new_line.join(parts)
+        corrections.save_correction(minutes, reason=reason, was_public=not minutes.is_unpublished, by=by)
+
+
+def correct_submission(*, submission: Submission, recommendation: str, reason: str, by: Person) -> Submission:
+    """Correct the recommendation on a draft that is waiting for an agenda."""
+    with chain.write_transaction():
+        submission = Submission.objects.select_for_update().get(pk=submission.pk)
+        raise_if_errors(validate_submission_correction(submission=submission, by=by))
+        raise_if_errors(corrections.validate_wording(recommendation))
+        corrections.apply_values(submission, {"recommendation": recommendation})
+        return corrections.save_correction(submission, reason=reason, was_public=False, by=by)
+
+
+def validate_submission_correction(*, submission: Submission, by: Person) -> list[str]:
+    if not submission.recommendation:
+        return [_NO_RECOMMENDATION]
+    if submission.state != SubmissionState.PROPOSED:
+        message = "This draft is no longer waiting for an agenda. Correct the recommendation on its agenda item."
+        return [ErrorDetail(message, code="submission_not_waiting")]
+    if _is_lead(submission, by):
+        return []
+    return validate_clerk(body=submission.body, by=by)
+
+
+def correct_recommendation(*, agenda_item: AgendaItem, recommendation: str, reason: str, by: Person) -> AgendaItem:
+    """Correct an item's recommendation, and the submitted copy that goes on to the next board."""
+    with chain.write_transaction():
+        item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
+        raise_if_errors(validate_recommendation_correction(agenda_item=item, by=by))
+        raise_if_errors(corrections.validate_wording(recommendation))
+        copies = _list_submitted_copies(item)
+        corrections.apply_values(item, {"recommendation": recommendation})
+        was_public = item.meeting.has_public_agenda and not exempt_information.is_private(item)
+        corrections.save_correction(item, reason=reason, was_public=was_public, by=by)
+        for submission in copies:
+            submission.recommendation = item.recommendation
+            corrections.save_correction(submission, reason=reason, was_public=False, by=by)
+        return item
+
+
+def validate_recommendation_correction(*, agenda_item: AgendaItem, by: Person) -> list[str]:
+    """Allow the clerk and, until the agenda is public, the draft's lead officer."""
+    if not agenda_item.recommendation:
+        return [_NO_RECOMMENDATION]
+    errors = agenda.validate_on_agenda(agenda_item)
+    meeting = agenda_item.meeting
+    if agenda_item.submission and not meeting.has_public_agenda and _is_lead(agenda_item.submission, by):
+        return errors
+    return errors + validate_clerk(body=meeting.body, by=by)
+
+
+def _list_submitted_copies(item: AgendaItem) -> list[Submission]:
+    if item.submission is None:
+        return []
+    same_wording = item.submission.passage.submissions.filter(recommendation=item.recommendation)
+    return [each for each in same_wording if each == item.submission or each.state == SubmissionState.PROPOSED]
+
+
+def _is_lead(submission: Submission, by: Person) -> bool:
+    body = submission.passage.edition.document.overseen_by
+    return permissions.holds(by, post=Post.LEAD_OFFICER, body=body, on=timezone.localdate())
