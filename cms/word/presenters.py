@@ -70,7 +70,7 @@ def list_losses(draft: CurrentDraft, blocks: list[RawBlock]) -> Iterator[str]:
         name = f"{definition.label} (“{opening}”)" if opening else definition.label
         if isinstance(definition, LiveBlock):
             yield f"{name}: this live block is not in the Word file."
-        elif block["type"] in ("attachment", "video"):
+        elif block["type"] == "video":
             yield f"{name}: this block is not in the Word file."
         else:
             yield f"{name}: this block was changed or removed in Word. Any remaining text loses its layout."

@@ -71,7 +71,18 @@ class CurrentDraft:
                 self._append(blocks, parts[position])
                 position += 1
         links = self._get_links()
-        return self._restore_ids([each if each["id"] in self.blocks else _replace_text(each, links) for each in blocks])
+        blocks = [each if each["id"] in self.blocks else _replace_text(each, links) for each in blocks]
+        return self._restore_attachments(self._restore_ids(blocks))
+
+    def _restore_attachments(self, blocks: list[RawBlock]) -> list[RawBlock]:
+        """Keep attached documents, which an author's own file never has. Each goes before the next unchanged block."""
+        position = len(blocks)
+        for block in reversed(self.blocks.values()):
+            if block in blocks:
+                position = blocks.index(block)
+            elif block["type"] == "attachment":
+                blocks.insert(position, block)
+        return blocks
 
     def _restore_ids(self, blocks: list[RawBlock]) -> list[RawBlock]:
         """Recognise blocks that came from the author's own file, which can differ from a download in small ways."""

@@ -119,6 +119,8 @@ class RevisePageView(WordImportView):
                 "Live data, attached documents, videos and a plan’s actions are not read from Word. "
                 "Any edits to them were left out."
             )
+        if any(block["type"] == "attachment" for block in blocks):
+            self.notices.append("The draft keeps its attached documents. To remove one, use the page editor.")
         if actions.get_displaced_comments(self.page, blocks):
             self.notices.append("Colleagues’ open comments on the changed text will move to the page’s title.")
         self.losses = list(presenters.list_losses(self.draft, blocks))

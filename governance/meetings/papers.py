@@ -99,6 +99,27 @@ def for_item(item: AgendaItem) -> PaperQuerySet:
     return papers.select_related("meeting__body", "file", "replaced_by").order_by("number")
 
 
+def list_earlier_appendices(item: AgendaItem) -> list[Paper]:
+    """Return the uploaded papers from the last time that the item's draft was on this body's agenda.
+
+    Withheld files are left out.
+    """
+    if item.submission is None:
+        return []
+    same_draft = AgendaItem.objects.listed().filter(submission__passage__edition=item.submission.passage.edition_id)
+    earlier = same_draft.filter(meeting__body=item.meeting.body_id, pk__lt=item.pk).order_by("pk").last()
+    if earlier is None:
+        return []
+    return [paper for paper in current_papers(earlier.meeting).filter(agenda_item=earlier) if public_file(paper)]
+
+
+def is_repeated(paper: Paper) -> bool:
+    """Return whether the paper's file went with the same draft on the body's earlier agenda."""
+    if paper.file_id is None:
+        return False
+    return any(earlier.file_id == paper.file_id for earlier in list_earlier_appendices(paper.agenda_item))
+
+
 def printed_papers(meeting: Meeting) -> list[Paper]:
     """Return the papers that the agenda lists: the latest published version of each, and those that are to follow.
 

@@ -102,7 +102,11 @@ def _copies_on_other_agendas(subject: models.Model) -> Iterable[models.Model]:
         case AgendaItem():
             return on_other_agendas(subject)
         case Paper():
-            return Paper.objects.filter(agenda_item__in=on_other_agendas(subject.agenda_item))
+            is_copy = models.Q(agenda_item__in=on_other_agendas(subject.agenda_item))
+            if subject.file_id and (submission := subject.agenda_item.submission):
+                edition_id = submission.passage.edition_id
+                is_copy |= models.Q(file=subject.file_id, agenda_item__submission__passage__edition=edition_id)
+            return Paper.objects.filter(is_copy).exclude(pk=subject.pk)
     return ()
 
 

@@ -183,22 +183,30 @@ def carry_papers(*, item: AgendaItem, onto: AgendaItem, by: Person) -> list[Pape
         carried = [
             candidate for candidate in papers.current_papers(item.meeting) if candidate.agenda_item_id == item.pk
         ]
-        copies = []
-        for paper in carried:
-            if paper.pin_id is None or paper.pin_id not in existing_pins:
-                attached = attach_paper(
-                    agenda_item=onto,
-                    title=paper.title,
-                    file=paper.file,
-                    pin=paper.pin,
-                    access=Access(paper.access),
-                    is_background=paper.is_background,
-                    is_carried=True,
-                    by=by,
-                )
-                redaction_actions.copy_redactions(came_from=paper, onto=attached, by=by)
-                copies.append(attached)
-        return copies
+        return [_copy_paper(paper, onto, by) for paper in carried if paper.pin_id not in existing_pins]
+
+
+def carry_appendices(*, onto: AgendaItem, by: Person) -> list[Paper]:
+    """Copy, unpublished, the files that went with the item's draft when it last came to this body."""
+    with chain.write_transaction():
+        return [_copy_paper(paper, onto, by) for paper in papers.list_earlier_appendices(onto)]
+
+
+def _copy_paper(paper: Paper, onto: AgendaItem, by: Person) -> Paper:
+    """The copy is private if either the paper or its new item is."""
+    access = paper.access if paper.access in CLOSED else onto.access
+    attached = attach_paper(
+        agenda_item=onto,
+        title=paper.title,
+        file=paper.file,
+        pin=paper.pin,
+        access=Access(access),
+        is_background=paper.is_background,
+        is_carried=True,
+        by=by,
+    )
+    redaction_actions.copy_redactions(came_from=paper, onto=attached, by=by)
+    return attached
 
 
 def publish_papers(*, meeting: Meeting, by: Person, short_notice_reason: str = "") -> Meeting:

@@ -12,7 +12,7 @@ from governance.admin.fields import build_file_field, textarea
 from governance.admin.hidden_content import check_papers
 from governance.meetings import emails, papers
 from governance.meetings.paper_copies import describe_copies
-from governance.meetings.papers import current_papers
+from governance.meetings.papers import current_papers, is_repeated
 from governance.models import Meeting, Paper
 from governance.packs.file_warnings import HIDDEN_CONTENT, list_publication_warnings
 from governance.rules import exempt_information
@@ -44,6 +44,7 @@ class PublishForm(HiddenContentMixin, BaseActionForm):
         warnings = list_publication_warnings(about)
         self.pack_warnings = [(number, warning) for number, warning in warnings if warning.code != HIDDEN_CONTENT]
         unpublished = current_papers(about).unpublished()
+        self.repeated_papers = list(filter(is_repeated, unpublished))
         public = [paper for paper in unpublished if not exempt_information.is_private_paper(paper)]
         self.ask_about_hidden_content(check_papers(public))
         if about.starts_at <= timezone.now():
