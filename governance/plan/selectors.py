@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from datetime import date, timedelta
 from itertools import chain
 
-from django.db.models import Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.db.models.functions import Coalesce
 from django.utils import timezone
 
@@ -27,6 +27,7 @@ from governance.models import (
     Priority,
     ProgressUpdate,
     ReportingRound,
+    SubmittedUpdate,
 )
 from governance.states import EditionState
 from signpost.dates import AcademicYear
@@ -117,6 +118,10 @@ class ActionProgress:
     @property
     def is_overdue(self) -> bool:
         return not (self.is_complete or self.is_withdrawn or self.is_ongoing) and self.due_on < self.as_at
+
+    def missed_round(self, round: ReportingRound, previous: ReportingRound | None) -> bool:
+        """Return whether nobody reported on the action in a round. `previous` is the round before it."""
+        return not any(_counts_in_round(update, round, previous) for update in self.updates)
 
     @property
     def next_update_on(self) -> date | None:
@@ -329,7 +334,9 @@ def _with_progress(
     by_key = {action.key: ActionProgress(action, [], [], as_at) for action in queryset}
     of_actions = _any_version("action", by_key) & Q(dated__lte=as_at)
     key = Coalesce("action__original", "action")
+    imported = SubmittedUpdate.objects.filter(published_as=OuterRef("pk"), source=SubmittedUpdate.Source.IMPORT)
     updates = ProgressUpdate.objects.filter(of_actions, is_removed=False).annotate(key=key)
+    updates = updates.annotate(is_imported=Exists(imported))
     amendments = PlanAmendment.objects.filter(of_actions).annotate(key=key)
     if frozen_by:
         updates = updates.filter(pk__lte=frozen_by.last_update_id)
@@ -343,6 +350,17 @@ def _with_progress(
     for milestone in Milestone.objects.filter(action__in=by_pk, is_removed=False):
         by_pk[milestone.action_id].milestones.append(milestone)
     return list(by_key.values())
+
+
+def _counts_in_round(update: ProgressUpdate, round: ReportingRound, previous: ReportingRound | None) -> bool:
+    """An update made outside a round counts in the next one, unless it predates that period or was imported."""
+    if update.round_id:
+        return update.round_id == round.pk
+    if previous and update.pk <= previous.last_update_id:
+        return False
+    if round.closed_on and update.pk > round.last_update_id:
+        return False
+    return update.dated >= round.starts_on and not update.is_imported
 
 
 def _any_version(relation: str, keys: Collection[int]) -> Q:

@@ -53,7 +53,7 @@ class RoundStatus:
             yield self._table("Off track, at risk or overdue", concerns)
         else:
             yield Paragraph("No action is reported as off track or at risk, and none is overdue.")
-        if missing := list(filter(self._is_unreported, self.actions)):
+        if missing := self.list_unreported():
             rows = tuple(
                 (sections.action_name(each), sections.responsible(each), sections.status_cell(each.status))
                 for each in missing
@@ -64,6 +64,9 @@ class RoundStatus:
         if others := [each for each in self.actions if not (_needs_attention(each) or self._is_unreported(each))]:
             yield Heading("Appendix")
             yield self._table("Progress on the other actions", others)
+
+    def list_unreported(self) -> list[ActionProgress]:
+        return list(filter(self._is_unreported, self.actions))
 
     def _table(self, caption: str, actions: Sequence[ActionProgress]) -> Table:
         return self._add_directions(sections.actions_table(caption, actions), list(map(self._direction, actions)))
@@ -83,14 +86,9 @@ class RoundStatus:
         return replace(table, columns=columns, rows=tuple(rows))
 
     def _is_unreported(self, progress: ActionProgress) -> bool:
-        """An update made outside the round counts too, unless the last round had it or it predates this one."""
         if self.current is None or progress.is_complete:
             return False
-        covered = self.previous.last_update_id if self.previous else 0
-        return not any(
-            each.round_id == self.current.pk or (each.pk > covered and each.dated >= self.current.starts_on)
-            for each in progress.updates
-        )
+        return progress.missed_round(self.current, self.previous)
 
 
 def _needs_attention(progress: ActionProgress) -> bool:

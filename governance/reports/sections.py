@@ -84,13 +84,16 @@ def status_cell(status: str) -> ColouredText:
 
 
 def overall_position(plan: Sequence[PriorityProgress]) -> Paragraph:
-    counts = Counter(each.status for priority in plan for each in priority.actions)
-    if not (total := counts.total()):
+    actions = [each for priority in plan for each in priority.actions]
+    if not actions:
         return Paragraph("The plan has no actions.")
+    return Paragraph(f"{describe_totals(actions)} A priority takes the worst status among its actions.")
+
+
+def describe_totals(actions: Sequence[ActionProgress]) -> str:
+    counts = Counter(each.status for each in actions)
     listed = join(f"{counts[status]} {wording}" for status, (_, wording) in STATUSES.items() if counts[status])
-    return Paragraph(
-        f"The plan has {total} action{pluralize(total)}: {listed}. A priority takes the worst status among its actions."
-    )
+    return f"The plan has {len(actions)} action{pluralize(actions)}: {listed}."
 
 
 def status_table(plan: Sequence[PriorityProgress]) -> Table:

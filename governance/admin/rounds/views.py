@@ -26,6 +26,8 @@ from governance.emails import absolute_url
 from governance.exceptions import ActionError
 from governance.models import Person, PlanYear, ReportingLink, ReportingRound
 from governance.plan import selectors as plans
+from governance.reports.round_status import RoundStatus
+from governance.reports.selectors import previous_round
 from governance.rounds import defaults, permissions, selectors
 from governance.rounds.actions import rounds
 
@@ -127,6 +129,9 @@ def replace_link(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
 def close(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     round = get_object_or_404(ReportingRound, pk=pk)
     waiting = selectors.list_waiting(round.year)
+    outstanding = [item for item in selectors.list_requested(round) if item.is_outstanding]
+    previous = previous_round(round.year, round, timezone.localdate())
+    status = RoundStatus(plans.progress_in_round(round), round, previous)
     return process_form(
         request,
         CloseForm(post_data(request), about=waiting),
@@ -139,7 +144,11 @@ def close(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
         template="rounds/close",
         round=round,
         waiting=waiting,
-        outstanding=[item for item in selectors.list_requested(round) if item.is_outstanding],
+        outstanding=outstanding,
+        unreported=status.list_unreported(),
+        already_updated=[
+            item for item in outstanding if item.progress and not item.progress.missed_round(round, previous)
+        ],
     )
 
 

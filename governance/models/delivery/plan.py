@@ -240,6 +240,9 @@ class ProgressUpdate(Ledgered):
     text = models.TextField("progress")
     is_removed = models.BooleanField("removed", default=False)
 
+    # Whether it came from an imported tracker. Annotated by `governance.plan.selectors`.
+    is_imported = False
+
     history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
 
     class Meta:

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date
 from functools import cached_property
 
-from governance.models import PlanYear, ProgressUpdate, ReportingRound
+from governance.models import PlanYear, ReportingRound
 from governance.plan.selectors import NO_UPDATE, STATUS_LABELS, ActionProgress, PriorityProgress, Status
 
 # In the order of a progress bar, without the colour's name: "On track".
@@ -71,13 +71,8 @@ class Overview:
         """Return whether an unfinished action's status in a round was reported before that round."""
         if round.status_of(progress.action) in (None, NO_UPDATE, Status.COMPLETE):
             return False
-        return not any(self._is_reported_in(update, round) for update in progress.updates)
-
-    def _is_reported_in(self, update: ProgressUpdate, round: ReportingRound) -> bool:
-        if update.round_id:
-            return update.round_id == round.pk
-        first_to_cover = next((each for each in self.rounds if update.pk <= each.last_update_id), None)
-        return first_to_cover == round and update.dated >= round.starts_on
+        previous = next((each for each in reversed(self.rounds) if each.pk < round.pk), None)
+        return progress.missed_round(round, previous)
 
 
 @dataclass(frozen=True, slots=True)

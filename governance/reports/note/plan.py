@@ -11,6 +11,7 @@ from governance.models import Citation, PlanYear, Priority
 from governance.models.redaction.matching import ORIGIN_OPENING
 from governance.models.redaction.reader import stored_value
 from governance.plan import selectors as plan_selectors
+from governance.plan.selectors import ActionProgress, Status
 from governance.reports import sections, selectors
 from governance.reports.note.paragraphs import GeneratedParagraph
 from signpost.exports.outline import Table
@@ -48,8 +49,21 @@ def describe(year: PlanYear, as_at: date) -> Iterator[GeneratedParagraph]:
 
 def progress(year: PlanYear, as_at: date) -> Iterator[GeneratedParagraph]:
     if actions := [action for each in plan_selectors.priorities_with_progress(year, as_at) for action in each.actions]:
+        if any(each.updates for each in actions):
+            yield GeneratedParagraph("local-position", "Progress and off-track actions", _describe_position(actions))
         table = sections.actions_table("Progress on the action plan", actions)
         yield GeneratedParagraph("appendix-progress", "Appendix: progress on each action", exhibits=(table,))
+
+
+def _describe_position(actions: Sequence[ActionProgress]) -> str:
+    totals = sections.describe_totals(actions)
+    off_track = [
+        f"Action {each.action.reference}: {each.action.title}" for each in actions if each.status == Status.RED
+    ]
+    if not off_track:
+        return totals
+    subject = pluralize(off_track, "This action is,These actions are")
+    return sections.bulleted(f"{totals} {subject} off track:", off_track)
 
 
 def _basis(year: PlanYear) -> str:

@@ -50,7 +50,7 @@ def submit_update(
     with chain.write_transaction():
         item = selectors.get_item(year, subject, ReportingRound.objects.get(pk=round.pk) if round else None)
         update = SubmittedUpdate(
-            source=Source.LINK if by_link else Source.ADMIN,
+            source=_get_source(item, by, by_link=by_link),
             dated=dated or timezone.localdate(),
             status=status,
             text=text.strip(),
@@ -94,6 +94,16 @@ def validate_submit(*, item: Item, by: Actor) -> list[str]:
     if isinstance(item.subject, Indicator):
         return validate_reporter(item.subject, by)
     return progress.validate_update(action=item.subject, by=by)
+
+
+def _get_source(item: Item, by: Actor, *, by_link: bool) -> str:
+    """An imported update that the lead edits in review is still an import, and not an owner's report."""
+    if by_link:
+        return Source.LINK
+    edits_import = item.answer is not None and item.answer.source == Source.IMPORT
+    if edits_import and not permissions.validate_lead(year=item.year, by=by):
+        return Source.IMPORT
+    return Source.ADMIN
 
 
 def _validate_content(item: Item, update: SubmittedUpdate) -> list[str]:

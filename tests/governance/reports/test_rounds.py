@@ -236,3 +236,18 @@ def test_the_pack_has_every_plan_in_force_with_its_amendments(cast):
     assert "Grow supported internships" in files["plan.html"]
     assert "The board asked." in files["plan-2.html"]
     assert "On course" in files["plan-2.html"]
+
+
+def test_a_briefing_note_names_off_track_actions_before_its_appendix(cast):
+    report = write(cast)
+
+    def read_body():
+        return as_text(briefing_note.build(report, report.as_at)).partition("Appendix")[0]
+
+    body = read_body()
+    assert "3 actions: 2 on track and 1 off track. This action is off track:" in body
+    assert "Action 1.1: Train" in body
+    assert "Recruit" not in body
+
+    update("Train", "amber")
+    assert "off track" not in read_body()

@@ -5,12 +5,14 @@ from datetime import timedelta
 from django.urls import reverse
 
 from governance.exceptions import ActionError
-from governance.models import ProgressUpdate, SubmittedUpdate
+from governance.models import BoardReport, ProgressUpdate, SubmittedUpdate
 from governance.plan import selectors as plans
 from governance.plan.actions import amendments, progress
+from governance.reports import highlight
 from governance.rounds import selectors
 from governance.rounds.actions import review, rounds, updates
 from signpost.exports.letterhead import get_letterhead
+from signpost.exports.outline import Table
 from tests.errors import raises_code
 from tests.governance.support import officers
 
@@ -74,3 +76,22 @@ def test_closing_warns_then_freezes_what_was_published(cast, lead, plan, send):
         updates.submit_update(
             year=plan.year, round=plan.round, subject=plan.action, status="red", text="No.", by=plan.owner
         )
+
+
+def test_an_imported_status_is_not_a_report_even_if_the_lead_tidied_it(cast, client, lead, plan):
+    as_imported = updates.hold_for_review(action=plan.action, status="green", text="", by=cast.lead)
+    untidy = updates.hold_for_review(action=plan.therapy, status="red", text="see JB", by=cast.lead)
+    review.publish_updates(year=plan.year, update_ids=[as_imported.pk], by=cast.lead)
+    tidied = {"status": "red", "text": "Late.", "dated": untidy.dated, "version": untidy.pk}
+    lead.post(reverse("rounds_admin:edit-update", args=[untidy.pk]), tidied)
+    assert ProgressUpdate.objects.count() == 2
+    url = reverse("rounds_admin:close", args=[plan.round.pk])
+
+    warning = officers.words(lead.get(url))
+    lead.post(url)
+
+    report = BoardReport(body=cast.board, plan=plan.year, round=plan.round, as_at=untidy.dated)
+    tables = {part.caption: part for part in highlight.build(report, report.as_at).parts if isinstance(part, Table)}
+    assert len(tables["Not reported on in this round"].rows) == 2
+    assert "will list 2 actions as not reported on" in warning
+    assert "2 actions had no update for First round" in officers.words(client.get(plan.year.get_absolute_url()))
