@@ -104,7 +104,7 @@ def find_repeats(taken: ErasureTarget, chosen: Collection[str] | None = None) ->
     None).
     """
     matchers = build_matchers(taken)
-    matches = _find_earlier_wording(taken.row)
+    matches = _find_earlier_wording(taken.row) | _find_paper_copies(taken)
     if not (matchers or matches):
         return []
     within = _get_scope(taken)
@@ -130,6 +130,14 @@ def _find_earlier_wording(row: Model) -> dict[str, set[str]]:
         if words:
             wording[subject_of(version)] = words
     return wording
+
+
+def _find_paper_copies(taken: ErasureTarget) -> dict[str, set[str]]:
+    """Map each copy of a paper on another agenda to its title, which may be too short to match as a repeat."""
+    if not (isinstance(taken.row, Paper) and taken.row.file_id):
+        return {}
+    copies = Paper.objects.filter(file=taken.row.file_id, title__in=taken.words).exclude(pk=taken.row.pk)
+    return {subject_of(copy): set(taken.words) for copy in copies}
 
 
 def is_copy_of_current_draft(row: Model) -> TypeGuard[Pin]:

@@ -9,13 +9,14 @@ from django.utils import timezone
 from cms.word.parts import Part
 from cms.word.revision import CurrentDraft
 from governance.admin.meetings.papers.forms import PublishForm
+from governance.data_protection.actions import erase
 from governance.decisions.actions import confirm
 from governance.files.actions import store_file
 from governance.meetings.actions import agenda, papers, schedule, takedowns
-from governance.models import Access, Paper
+from governance.models import Access, ErasureRequest, Paper, Post
 from governance.redaction.actions import withhold
 from governance.states import Outcome
-from tests.factories.governance import recent_start_time, record_decision, required_fields
+from tests.factories.governance import council_officer, recent_start_time, record_decision, required_fields
 from tests.governance.support import approval_rounds
 
 
@@ -78,6 +79,17 @@ def test_a_later_redaction_reaches_the_copy(cast, client, item, monitoring):
     withhold(subject=Paper.objects.filter(title="Costs").earliest("pk"), ground="personal", by=monitoring)
 
     assert "Costs" not in client.get(reverse("governance:meeting", args=[item.meeting_id])).text
+
+
+def test_erasure_reaches_the_copy(item, monitoring):
+    paper = Paper.objects.filter(title="Costs").earliest("pk")
+    protection = council_officer(Post.DATA_PROTECTION_OFFICER)
+    withhold(subject=paper, ground="personal", by=monitoring)
+
+    request = erase.request_erasure(subject=paper, basis=ErasureRequest.Basis.PERSON, reason="Asked.", by=protection)
+    erase.approve_erasure(request=request, by=monitoring)
+
+    assert not Paper.objects.filter(title="Costs").exists()
 
 
 def test_postponing_the_second_meeting_copies_each_paper_once(cast, item):
