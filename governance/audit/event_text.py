@@ -245,6 +245,7 @@ _PLAN_AND_EVIDENCE = {
     "reportinground.opened": "opened the reporting round {what}",
     "reportinground.changed": "edited the reporting round {what}",
     "reportinground.emailed": "asked owners for their updates in {what}",
+    "reportinground.reopened": "reopened the reporting round {what}",
     "reportinground.closed": "closed the reporting round {what}",
     "update.submitted": "submitted an update on: {what}",
     "update.returned": "returned an update on: {what}",

@@ -94,7 +94,7 @@ def for_priority(priority: Priority, as_at: date | None = None, *, public: bool 
 def for_round(round: ReportingRound, *, public: bool = True) -> ByPriority:
     """Return the measures as they were frozen or, until then, with the readings up to the end of the round."""
     measures = list_measures(round.year)
-    if stored := RoundFigures.objects.filter(round=round).first():
+    if round.closed_on and (stored := RoundFigures.objects.filter(round=round).last()):
         series = frozen.load_series(stored.figures, public=public)
     else:
         series = load_series([each.indicator for each in measures], as_at=round.ends_on, public=public)

@@ -133,7 +133,7 @@ def _validate_wording(report: BoardReport, as_at: date) -> list[str]:
 
 
 def _record_issue(report: BoardReport, as_at: date, by: Person) -> None:
-    """A report that has a successor is already closed, so attaching it again changes nothing."""
-    if not status_changes.later_reports(report, report.as_at).exists():
+    """Without rounds, a report that has a successor is already closed, so attaching it again changes nothing."""
+    if report.round_id or not status_changes.later_reports(report, report.as_at).exists():
         report.as_at = as_at
         chain.save_with_entry(report, action="report.attached", by=by)

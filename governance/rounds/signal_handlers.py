@@ -25,16 +25,16 @@ def connect() -> None:
 
 def _check_person(instance: Person, created: bool, **kwargs: Any) -> None:
     if not created:
-        _revoke_if_stopped(_get_open_links().filter(owner=instance))
+        _revoke_if_stopped(_get_unrevoked_links().filter(owner=instance))
 
 
 def _check_account(instance: Any, created: bool, update_fields: frozenset[str] | None, **kwargs: Any) -> None:
     if not created and update_fields != {"last_login"}:
-        _revoke_if_stopped(_get_open_links().filter(owner__user=instance))
+        _revoke_if_stopped(_get_unrevoked_links().filter(owner__user=instance))
 
 
 def _revoke_for_deleted_account(instance: Any, **kwargs: Any) -> None:
-    for link in _get_open_links().filter(owner__user=instance):
+    for link in _get_unrevoked_links().filter(owner__user=instance):
         revoke_link(link=link)
 
 
@@ -55,8 +55,13 @@ def _check_amendment(instance: PlanAmendment, raw: bool, **kwargs: Any) -> None:
         _revoke_if_empty(_get_open_links().filter(owner__plan_actions=instance.action_id))
 
 
+def _get_unrevoked_links() -> QuerySet[ReportingLink]:
+    """Include closed rounds, which may be reopened."""
+    return ReportingLink.objects.filter(revoked_on=None)
+
+
 def _get_open_links() -> QuerySet[ReportingLink]:
-    return ReportingLink.objects.filter(revoked_on=None, round__closed_on=None)
+    return _get_unrevoked_links().filter(round__closed_on=None)
 
 
 def _revoke_if_stopped(links: QuerySet[ReportingLink]) -> None:

@@ -6,7 +6,7 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from governance.admin.base_forms import BaseActionForm, PrefilledForm
+from governance.admin.base_forms import BaseActionForm, PrefilledForm, ReasonForm
 from governance.admin.fields import DayInput
 from governance.models import ReportingLink, ReportingRound
 from governance.plan import validators
@@ -55,6 +55,20 @@ class CloseForm(BaseActionForm):
 
     def clean(self) -> dict[str, Any]:
         return {}
+
+
+class ReopenForm(ReasonForm):
+    intro = (
+        "Owners’ links will work again, but nobody is emailed until you chase them. The public plan will say that the "
+        "round has been reopened. Closing it again freezes the statuses and figures as they are on that day."
+    )
+    warning = (
+        "If you downloaded a report on this round and sent it to a board, make the change in the next round instead."
+    )
+
+    def configure(self, about: ReportingRound) -> None:
+        self.fields["reason"].help_text = "Kept in the audit trail. It is not shown on the public plan."
+        self.fields["reason"].error_messages["required"] = "Enter a reason for reopening the round."
 
 
 class ReplaceLinkForm(BaseActionForm):

@@ -15,6 +15,7 @@ urlpatterns = [
     path("<int:pk>/email/<int:owner_pk>/", views.email_owners, name="email"),
     path("links/<int:pk>/replace/", views.replace_link, name="replace-link"),
     path("<int:pk>/close/", views.close, name="close"),
+    path("<int:pk>/reopen/", views.reopen, name="reopen"),
     path("<int:pk>/answer/<slug:item_key>/", owner_views.answer, name="answer"),
     path("plans/<int:pk>/review/", review.queue, name="review"),
     path("plans/<int:pk>/review/setting/", review.setting, name="setting"),

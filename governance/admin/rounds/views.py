@@ -20,16 +20,18 @@ from governance.admin.base import (
     render_admin,
 )
 from governance.admin.form_pages import post_data, process_form
-from governance.admin.rounds.forms import CloseForm, ReplaceLinkForm, RoundForm
+from governance.admin.rounds.forms import CloseForm, ReopenForm, ReplaceLinkForm, RoundForm
 from governance.admin.rounds.navigation import TITLE, crumbs_to
 from governance.emails import absolute_url
 from governance.exceptions import ActionError
+from governance.ledger import corrections
 from governance.models import Person, PlanYear, ReportingLink, ReportingRound
 from governance.plan import selectors as plans
 from governance.reports.round_status import RoundStatus
 from governance.reports.selectors import previous_round
 from governance.rounds import defaults, permissions, selectors
 from governance.rounds.actions import rounds
+from governance.rounds.actions.reopen import reopen_round, validate_reopen
 
 
 @read_only_view
@@ -47,6 +49,8 @@ def detail(request: HttpRequest, pk: int) -> HttpResponse:
     context = _plan_context(request, round.year) | {"round": round}
     if round.closed_on:
         context["plan"] = plans.progress_in_round(round)
+        context["corrected_on"] = corrections.get_corrected_on(round)
+        context["is_latest"] = round == selectors.list_rounds(round.year).last()
     else:
         groups = selectors.group_by_owner(round)
         states = Counter(item.answer.state if item.answer else "none" for group in groups for item in group.items)
@@ -149,6 +153,21 @@ def close(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
         already_updated=[
             item for item in outstanding if item.progress and not item.progress.missed_round(round, previous)
         ],
+    )
+
+
+@form_view
+def reopen(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
+    round = get_object_or_404(ReportingRound, pk=pk)
+    return process_form(
+        request,
+        ReopenForm(post_data(request), about=round),
+        partial(reopen_round, round=round, by=by),
+        title="Reopen round",
+        crumbs=crumbs_to(round),
+        button="Reopen round",
+        success="Round reopened. Check its deadline before you chase owners.",
+        blocking_errors=get_blocking_errors(validate_reopen, by=by, round=round),
     )
 
 

@@ -10,7 +10,8 @@ from governance.models.delivery.rounds import ReportingRound
 class RoundFigures(AppendOnly):
     """The readings behind a plan's measures when a round closed, in the format of `governance.indicators.frozen`."""
 
-    round = models.OneToOneField(ReportingRound, on_delete=models.PROTECT, related_name="+")
+    # A round that was reopened has a row for each time that it closed. The last one applies.
+    round = models.ForeignKey(ReportingRound, on_delete=models.PROTECT, related_name="+")
     figures = models.JSONField()
     # Keys the ledger's digest of the figures, which can include counts that are too small to publish.
     salt = models.CharField(max_length=32, default=new_salt, editable=False)

@@ -30,6 +30,11 @@ class ReportingRound(Ledgered):
     def __str__(self) -> str:
         return self.name
 
+    @property
+    def is_reopened(self) -> bool:
+        """Whether it is open again. It keeps its frozen statuses until it closes, to tell whether they changed."""
+        return self.closed_on is None and bool(self.statuses)
+
     def status_of(self, action: PlanAction) -> str | None:
         """Return the action's frozen status, or None if it was not in the plan when the round closed."""
         return self.statuses.get(str(action.key))

@@ -4,14 +4,15 @@ from governance.exceptions import raise_if_errors
 from governance.indicators import frozen
 from governance.ledger import chain
 from governance.ledger.actors import Actor
-from governance.models import ReportingRound, RoundFigures
+from governance.models import LedgerEntry, ReportingRound, RoundFigures
 from governance.permissions import validate_partnership_officer
 from governance.plan.measures import list_measures
 from signpost.errors import ErrorDetail
 
 
 def validate_freeze(*, round: ReportingRound, by: Actor) -> list[str]:
-    if RoundFigures.objects.filter(round=round).exists():
+    reopenings = LedgerEntry.objects.filter(subject=chain.subject_of(round), action="reportinground.reopened")
+    if RoundFigures.objects.filter(round=round).count() > reopenings.count():
         return [ErrorDetail("This round’s figures are already frozen.", code="figures_frozen")]
     return validate_partnership_officer(by)
 

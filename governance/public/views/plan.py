@@ -10,10 +10,12 @@ from django.views.decorators.http import require_safe
 
 from governance.documents import approval_status, text_diff
 from governance.evidence.selectors import get_priority_evidence
-from governance.models import Ambition, Decision, PlanYear
+from governance.ledger import corrections
+from governance.models import Ambition, Decision, PlanYear, ReportingRound
 from governance.plan import listings, measures, selectors
 from governance.public.cache import cache_as_public
 from governance.public.presenters.plan import SHORT_LABELS, Overview, Timeline, group_origins
+from governance.rounds.selectors import get_open_round
 
 
 @require_safe
@@ -37,6 +39,8 @@ def priority(request: HttpRequest, year: str, number: int) -> HttpResponse:
     context = context | {
         "progress": progress,
         "overview": Overview(progress.actions, _load_rounds(plan_year)),
+        "round_corrections": _load_round_corrections(plan_year),
+        "open_round": _load_open_round(plan_year),
         "timeline": Timeline(plan_year, today),
         "measures": _load_measures(plan_year, today).get(progress.priority.pk, []),
         "listings": listings.find_by_ids({pk for each in progress.actions for pk in each.action.listing_ids}),
@@ -49,6 +53,7 @@ def priority(request: HttpRequest, year: str, number: int) -> HttpResponse:
 _load_all_years = cache_as_public(selectors.list_years)
 _load_progress = cache_as_public(selectors.priorities_with_progress)
 _load_rounds = cache_as_public(selectors.closed_rounds)
+_load_open_round = cache_as_public(get_open_round)
 _load_revisions = cache_as_public(selectors.revisions_of)
 _load_measures = cache_as_public(measures.for_plan)
 
@@ -56,6 +61,11 @@ _load_measures = cache_as_public(measures.for_plan)
 @cache_as_public
 def _load_years(today: date) -> list[PlanYear]:
     return selectors.approved_years(today, years=_load_all_years())
+
+
+@cache_as_public
+def _load_round_corrections(year: PlanYear) -> dict[ReportingRound, date]:
+    return corrections.get_public_corrections(_load_rounds(year))
 
 
 @cache_as_public
@@ -106,6 +116,8 @@ def _render_year(request: HttpRequest, year: PlanYear, years: list[PlanYear]) ->
         "running": running,
         "other_years": [each for each in years if each != year and each not in running],
         "overview": Overview([action for each in plan for action in each.actions], rounds),
+        "round_corrections": _load_round_corrections(year),
+        "open_round": _load_open_round(year),
         "cards": [(each, Overview(each.actions, rounds)) for each in plan],
         "measures": _load_measures(year, today),
         "amendments": selectors.amendments_in(plan)[::-1],

@@ -1,5 +1,6 @@
 """Open, chase, edit and close a round."""
 
+from copy import copy
 from datetime import date
 
 from django.db.models import Max
@@ -7,7 +8,7 @@ from django.utils import timezone
 
 from governance.documents import approval_status
 from governance.exceptions import raise_if_errors
-from governance.ledger import chain
+from governance.ledger import chain, corrections
 from governance.ledger.actors import Actor
 from governance.models import Person, PlanAmendment, PlanYear, ProgressUpdate, ReportingLink, ReportingRound
 from governance.plan import selectors as plans
@@ -92,6 +93,7 @@ def close_round(*, round: ReportingRound, by: Actor, closed_on: date | None = No
     """Freeze the published statuses and figures, and end the links. Unreviewed updates can be published outside it."""
     with chain.write_transaction():
         round = _load_open(round, by)
+        before = copy(round)
         round.year, round.closed_on = plans.version_in_force(round.year), closed_on or timezone.localdate()
         raise_if_errors(validators.validate_update_date(round.closed_on, round.year))
         round.last_update_id = ProgressUpdate.objects.aggregate(last=Max("pk", default=0))["last"]
@@ -99,6 +101,8 @@ def close_round(*, round: ReportingRound, by: Actor, closed_on: date | None = No
         plan = plans.progress_in_round(round)
         round.statuses = {str(each.action.key): each.status for priority in plan for each in priority.actions}
         chain.save_with_entry(round, action="reportinground.closed", by=by)
+        if before.is_reopened and _has_changed(round, before):
+            corrections.save_correction(round, reason="It changed after it first closed.", was_public=True, by=by)
         freeze_figures(round=round, by=by)
         return round
 
@@ -136,6 +140,10 @@ def validate_details(round: ReportingRound) -> list[str]:
     if selectors.list_rounds(year).filter(name__iexact=round.name).exclude(pk=round.pk or 0).exists():
         return [ErrorDetail(f"This plan already has a round called “{round}”. Enter another name.", code="name_taken")]
     return []
+
+
+def _has_changed(round: ReportingRound, before: ReportingRound) -> bool:
+    return round.statuses != before.statuses or round.updates.filter(pk__gt=before.last_update_id).exists()
 
 
 def _load_open(round: ReportingRound, by: Actor) -> ReportingRound:
