@@ -128,8 +128,13 @@ def get_clerked_bodies(by: Person | None, on: date | None = None) -> QuerySet[Bo
     """Return the bodies for which `by` acts as clerk, by default today."""
     on = on or timezone.localdate()
     held = Appointment.objects.on(on).filter(person=by, post=Post.CLERK)
-    covered = Q(Exists(held.filter(body__in=_partnerships(on))), pk__in=_bodies_left_to_partnership(on))
-    return Body.objects.filter(Q(pk__in=held.values("body")) | covered)
+    return Body.objects.filter(Q(pk__in=held.values("body")) | covered_by_partnership(held, on))
+
+
+def covered_by_partnership(held: QuerySet[Appointment], on: date) -> Q:
+    """Return a filter for the other bodies that the holder of these appointments acts for, as a partnership's clerk."""
+    is_clerk = Exists(held.filter(post=Post.CLERK, body__in=_partnerships(on)))
+    return Q(is_clerk, pk__in=_bodies_left_to_partnership(on))
 
 
 def _bodies_left_to_partnership(on: date) -> QuerySet[Body]:

@@ -33,6 +33,7 @@ from governance.admin.decisions.viewsets import DecisionAdmin
 from governance.admin.documents import actions as document_actions
 from governance.admin.documents import views as document_views
 from governance.admin.evidence import viewsets as evidence
+from governance.admin.external import actions as external_actions
 from governance.admin.forward_plan import actions as forward_plan_actions
 from governance.admin.indicators import viewsets as indicators
 from governance.admin.meetings import actions as meeting_actions
@@ -79,6 +80,7 @@ action_registry.register(scrutiny_actions.ACTIONS)
 action_registry.register(action_item_actions.ACTIONS)
 action_registry.register(document_actions.ACTIONS)
 action_registry.register(approval_actions.ACTIONS)
+action_registry.register(external_actions.ACTIONS)
 action_registry.register(body_actions.ACTIONS)
 action_registry.register(redaction_actions.ACTIONS)
 action_registry.register(data_protection_actions.ACTIONS)

@@ -72,7 +72,7 @@ def get_steps(request: HttpRequest) -> list[Step]:
         Step(
             "members",
             "Add board members",
-            "Each board needs enough voting members for a quorum.",
+            "Each board that is run in Signpost needs enough voting members for a quorum.",
             reverse("onboarding:paste-people"),
             is_in_use or _boards_can_be_quorate(),
         ),
@@ -122,6 +122,8 @@ def _boards_can_be_quorate() -> bool:
 
 
 def _can_be_quorate(board: Body) -> bool:
+    if board.is_recorded_elsewhere:
+        return True
     today = timezone.localdate()
     if not Membership.objects.on(today).filter(body=board, voting=True, substitute=False).exists():
         return False

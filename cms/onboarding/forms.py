@@ -48,6 +48,20 @@ def _quorum_field() -> forms.IntegerField:
     )
 
 
+def _record_field() -> forms.ChoiceField:
+    return forms.ChoiceField(
+        label="Who keeps its record?",
+        choices=[
+            (Body.OfficialRecord.HERE, "Our clerk, in Signpost"),
+            (Body.OfficialRecord.EXTERNAL, "Another team, such as Democratic Services in Modern.gov"),
+        ],
+        initial=Body.OfficialRecord.HERE,
+        required=False,
+        widget=forms.RadioSelect,
+        help_text="If another team does, it needs no chair, members or quorum here. Your clerk enters what it decides.",
+    )
+
+
 class BoardsForm(forms.Form):
     valid_from = forms.DateField(
         label="Start date",
@@ -61,6 +75,7 @@ class BoardsForm(forms.Form):
     clerk_email = _email_field()
 
     partnership_name = forms.CharField(label="Board name", max_length=200, initial="SEND Partnership Board")
+    partnership_record = _record_field()
     partnership_quorum = _quorum_field()
     partnership_chair_name = forms.CharField(label="Chair’s name", max_length=150)
     partnership_chair_email = forms.EmailField(label="Chair’s email address", max_length=254)
@@ -68,6 +83,7 @@ class BoardsForm(forms.Form):
     partnership_members = PeopleField(label="Other members", required=False, source="Partnership Board, line")
 
     health_name = forms.CharField(label="Board name", max_length=200, initial="Health and Wellbeing Board")
+    health_record = _record_field()
     health_quorum = _quorum_field()
     health_chair_name = forms.CharField(label="Chair’s name", max_length=150)
     health_chair_email = forms.EmailField(label="Chair’s email address", max_length=254)
@@ -81,6 +97,7 @@ class BoardsForm(forms.Form):
         initial="Children’s Services Scrutiny Board",
         help_text="Clear this if you do not want to record scrutiny.",
     )
+    scrutiny_record = _record_field()
     scrutiny_members = PeopleField(label="Members and officers", required=False, source="Scrutiny board, line")
 
     cabinet_name = forms.CharField(
@@ -90,7 +107,18 @@ class BoardsForm(forms.Form):
         initial="Cabinet Member for Children’s Services",
         help_text=f"Clear this if your council has no cabinet. Decisions can be called in for {CALL_IN_DAYS} working days.",
     )
+    cabinet_record = _record_field()
     cabinet_members = forms.CharField(label="Councillor’s name", max_length=150, required=False)
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        # The fields that are hidden, and ignored, for a body that another team runs.
+        self.run_here_fields = [
+            name for name in self.fields if name.endswith(("_quorum", "_members")) or "_chair_" in name
+        ]
+
+    def _is_external(self, key: str) -> bool:
+        return bool(self[f"{key}_record"].value() == Body.OfficialRecord.EXTERNAL)
 
     @property
     def sections(self) -> list[tuple[str, list[forms.BoundField]]]:
@@ -100,6 +128,10 @@ class BoardsForm(forms.Form):
 
     def clean(self) -> dict[str, Any]:
         data = self.cleaned_data
+        for name in self.run_here_fields:
+            if self._is_external(name.partition("_")[0]):
+                self.errors.pop(name, None)
+                data.pop(name, None)
         emails = {name: value.lower() for name, value in data.items() if name.endswith("_email")}
         for name, email in emails.items():
             if any(emails.get(other) == email for other in ("lead_email", "clerk_email") if other != name):
@@ -119,10 +151,12 @@ class BoardsForm(forms.Form):
 
     def get_board(self, key: str) -> NewBoard:
         data = self.cleaned_data
+        officers = [self._get_officer("lead", Post.LEAD_OFFICER), self._get_officer("clerk", Post.CLERK)]
+        if self._is_external(key):
+            return NewBoard(data[f"{key}_name"], 0, officers, is_recorded_elsewhere=True)
         chair = self._get_officer(f"{key}_chair", Post.CHAIR)
         people = [
-            self._get_officer("lead", Post.LEAD_OFFICER),
-            self._get_officer("clerk", Post.CLERK),
+            *officers,
             replace(chair, seat=data[f"{key}_chair_seat"], source=f"Chair of the {BOARDS[key]}"),
             *data[f"{key}_members"],
         ]
@@ -130,10 +164,15 @@ class BoardsForm(forms.Form):
 
     def get_other_bodies(self) -> list[OtherBody]:
         data = self.cleaned_data
-        councillor = NewPerson(name=data["cabinet_members"], seat=Seat.COUNCILLOR, source="Cabinet Member")
-        members = {"scrutiny": data["scrutiny_members"], "cabinet": [councillor] if councillor.name else []}
+        councillor = NewPerson(name=data.get("cabinet_members", ""), seat=Seat.COUNCILLOR, source="Cabinet Member")
+        members = {"scrutiny": data.get("scrutiny_members", []), "cabinet": [councillor] if councillor.name else []}
         return [
-            OtherBody(data[f"{key}_name"], kind, [self._get_officer("clerk", Post.CLERK), *members[key]])
+            OtherBody(
+                data[f"{key}_name"],
+                kind,
+                [self._get_officer("clerk", Post.CLERK), *members[key]],
+                self._is_external(key),
+            )
             for key, kind in OTHER_BODIES.items()
             if data[f"{key}_name"]
         ]

@@ -56,4 +56,6 @@ KINDS: dict[str, ExportType] = {
 
 def get_public_kinds(meeting: Meeting) -> list[str]:
     """Return the keys of the meeting's documents that are public now."""
+    if meeting.is_external:
+        return []
     return [kind for kind, printed in KINDS.items() if printed.is_public(meeting)]

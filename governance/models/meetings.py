@@ -21,6 +21,8 @@ from signpost.dates import format_date
 
 # How long after its start a meeting may still be in progress.
 MAX_MEETING_LENGTH = timedelta(hours=12)
+MET = Q(state__in=HAS_MET) | Q(state=MeetingState.REPORTED, body__official_record=Body.OfficialRecord.EXTERNAL)
+
 # An imported item's title starts with its published number, if that differs from its position on the agenda.
 _NUMBERED_TITLE = re.compile(r"Item (?P<number>[^\s:]{1,20}): (?P<title>.+)")
 
@@ -61,6 +63,22 @@ class Meeting(Ledgered):
     def is_external(self) -> bool:
         """Whether another team runs it. One that was published or held here before they took over stays as it was."""
         return self.papers_published_at is None and self.state not in HAS_MET and self.body.is_recorded_elsewhere
+
+    @property
+    def has_met(self) -> bool:
+        """Whether business can be recorded against it. `MET` is the same test as a filter."""
+        return self.state in HAS_MET or (self.state == MeetingState.REPORTED and self.is_external)
+
+    @property
+    def has_full_agenda(self) -> bool:
+        """Whether all its items and their numbers are known. Another team's are not, until they are imported."""
+        return bool(self.modern_gov_id or self.source) or not self.is_external
+
+    @property
+    def status_label(self) -> str:
+        if self.state == MeetingState.REPORTED and self.is_external:
+            return MeetingState.HELD.label
+        return self.get_state_display()
 
     @property
     def has_start_time(self) -> bool:

@@ -343,7 +343,8 @@ def _waiting_step(body: Body, submission: Submission, last: Decision | None) -> 
         deferral = f"Deferred on {format_date(last.decided_on)}. "
     items = submission.agenda_items.all() if submission.state in ON_AN_AGENDA else ()
     if item := max(items, key=lambda each: each.pk, default=None):
-        return Step(body.name, "here", timezone.localdate(item.meeting.starts_at), f"{deferral}On the agenda")
+        status = "Sent for decision" if body.is_recorded_elsewhere else "On the agenda"
+        return Step(body.name, "here", timezone.localdate(item.meeting.starts_at), f"{deferral}{status}")
     return Step(body.name, "here", detail=f"{deferral}Meeting date to be confirmed")
 
 
@@ -455,9 +456,17 @@ def describe_source(decision: Decision) -> list[str]:
         notices.append(
             f"The text was entered here on {format_date_time(decision.pin.pinned_at)}, after it was decided on."
         )
-    if decision.body.has_minutes_elsewhere:
+    if decision.original.is_external:
+        notices.append(describe_external_source(decision))
+    elif decision.body.has_minutes_elsewhere:
         notices.append("The signed minutes are the official record.")
     return notices
+
+
+def describe_external_source(decision: Decision) -> str:
+    if decision.original.kind == Decision.Kind.DISCHARGE:
+        return f"This condition was set by the {decision.body_name}, which keeps its own record."
+    return f"This decision is taken from the official record of the {decision.body_name}."
 
 
 def _on_date(decision: Decision | None) -> str:

@@ -26,11 +26,13 @@ from governance.ledger.serializers import subject_of
 from governance.models import (
     COUNCIL_WIDE,
     Appointment,
+    Body,
     Edition,
     LedgerPayload,
     MeetingAction,
     Membership,
     Person,
+    Post,
     Withholding,
 )
 from governance.models.redaction.columns import PUBLIC_TEXT_COLUMNS, SLUG_COLUMN
@@ -39,6 +41,7 @@ from governance.models.redaction.kinds import KINDS, MEMBERSHIP_KIND
 from governance.models.redaction.reader import Redactor, current_officer, neutral_slug, set_redacted, unredacted
 from governance.models.redaction.related_rows import by_kind
 from governance.models.submissions import Access
+from governance.permissions import covered_by_partnership
 from signpost.caching.lookups import cache_until_changed
 from signpost.database.prepared import fetch_prepared
 
@@ -140,7 +143,11 @@ def _get_bodies(user_id: int, on: date) -> frozenset[int] | None:
     if any(post in COUNCIL_WIDE for _, post in posts):
         return None
     seats = Membership.objects.on(on).filter(person__user=user_id)
-    return frozenset([*(body for body, _ in posts if body), *seats.values_list("body", flat=True)])
+    applies = Q(pk__in=seats.values("body"))
+    if any(post == Post.CLERK for _, post in posts):
+        applies |= covered_by_partnership(Appointment.objects.on(on).filter(person__user=user_id), on)
+    others = Body.objects.filter(applies).values_list("pk", flat=True)
+    return frozenset([*(body for body, _ in posts if body), *others])
 
 
 class OfficerRedactor(Redactor):

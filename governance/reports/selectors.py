@@ -33,7 +33,7 @@ from governance.models import (
 )
 from governance.models.submissions import OPEN_STATES
 from governance.plan import selectors as plan_selectors
-from governance.states import TO_COME, EditionState
+from governance.states import TO_COME, EditionState, MeetingState
 
 DEFAULT_CHARTS = 2
 
@@ -196,4 +196,5 @@ def meetings_with_minutes(as_at: date) -> QuerySet[Meeting]:
     """Return the meetings held by the date whose minutes are published, oldest first."""
     published = Minutes.objects.filter(is_unpublished=False).values("meeting")
     meetings = Meeting.objects.filter(pk__in=published, starts_at__date__lte=as_at)
+    meetings = meetings.exclude(state=MeetingState.REPORTED, body__official_record=Body.OfficialRecord.EXTERNAL)
     return meetings.select_related("body").order_by("starts_at", "pk")

@@ -103,6 +103,8 @@ def is_called_in(decision: Decision) -> bool:
 
 
 def was_received_in_time(call_in: CallIn) -> bool:
+    if call_in.decision.is_external:
+        return True  # The body's own team rules on that.
     period = window(call_in.decision)
     return period is not None and period.is_open(call_in.received_at)
 
@@ -148,6 +150,9 @@ def blocking_errors(decision: Decision) -> list[str]:
             )
         ]
     if not DecisionNotice.objects.filter(decision=granted_by(decision)).exists():
+        if decision.is_external:
+            message = f"Enter when the {decision.body_name} published its decision, which started the call-in period."
+            return [ErrorDetail(message, code="decision_unpublished")]
         return [
             ErrorDetail(
                 f"The decision of the {decision.body_name} has not been published, so the call-in period "

@@ -22,15 +22,17 @@ class NewBoard:
     name: str
     quorum: int
     people: Sequence[NewPerson]
+    is_recorded_elsewhere: bool = False
 
 
 @dataclass(frozen=True, slots=True)
 class OtherBody:
-    """A body that is not on the approval routes: a scrutiny board or a Cabinet Member."""
+    """A body that starts with no quorum: a scrutiny board, a Cabinet Member or a board that another team runs."""
 
     name: str
     kind: LegalKind
     people: Sequence[NewPerson]
+    is_recorded_elsewhere: bool = False
 
 
 def create_boards(
@@ -54,6 +56,9 @@ def create_boards(
 
 def _create_other_body(other: OtherBody, valid_from: date) -> Body:
     body = registers.get_or_create_body(name=other.name, by=SET_UP)
+    if other.is_recorded_elsewhere:
+        body.official_record = Body.OfficialRecord.EXTERNAL
+        registers.save_record(row=body, by=SET_UP)
     if not body.terms.exists():
         call_in_days = CALL_IN_DAYS if other.kind == LegalKind.INDIVIDUAL_MEMBER else None
         appointments.agree_terms(
@@ -63,6 +68,8 @@ def _create_other_body(other: OtherBody, valid_from: date) -> Body:
 
 
 def _create_body(board: NewBoard, kind: LegalKind, deciding: Terms.Deciding, valid_from: date) -> Body:
+    if board.is_recorded_elsewhere:
+        return _create_other_body(OtherBody(board.name, kind, board.people, is_recorded_elsewhere=True), valid_from)
     body = registers.get_or_create_body(name=board.name, by=SET_UP)
     if not body.terms.exists():
         appointments.agree_terms(

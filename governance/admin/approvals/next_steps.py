@@ -9,12 +9,14 @@ from django.utils.formats import date_format
 from governance.admin.approvals.forms import SelectMeetingForm, SubmitForm
 from governance.admin.base import AvailableAction, get_blocking_errors
 from governance.admin.decisions.conditions import presenters as condition_presenters
+from governance.admin.external import presenters as external_presenters
 from governance.admin.meetings.agenda import panel as agenda_item_panel
 from governance.admin.record_urls import get_item_url
 from governance.approvals import selectors as approval_selectors
 from governance.approvals.actions import submit, workshops
 from governance.decisions.actions import amend, conditions, confirm
 from governance.meetings.actions import base
+from governance.meetings.actions import external as external_meetings
 from governance.models import Decision, Edition, Meeting, Passage, Person, Route, RouteStage, Submission, Workshop
 from governance.rules import approval_routes
 from governance.states import ConditionState, EditionState, MeetingState, SubmissionState
@@ -115,6 +117,9 @@ def _describe_route(route: Route) -> str:
 def _next_step(edition: Edition, by: Person | None) -> Iterator[AvailableAction]:
     submission = Submission.objects.filter(passage__edition=edition, passage__ended_at__isnull=True).last()
     if submission is None:
+        return
+    if external_meetings.is_waiting(submission):
+        yield from external_presenters.get_next_steps(submission, by)
         return
     match submission.state:
         case SubmissionState.PROPOSED:

@@ -15,6 +15,7 @@ from governance.admin.bodies.forms import BodyForm
 from governance.admin.model_admin import GovernanceModelAdmin, Inspect, RegisterForm
 from governance.audit import timeline
 from governance.bodies.actions import appointments as appointment_actions
+from governance.decisions.mandates import CHAIRS
 from governance.models import Appointment, Body, Membership, Person, Post, Terms
 from governance.rules import quorum
 from signpost.dates import format_time
@@ -22,6 +23,10 @@ from signpost.dates import format_time
 
 def _describe_terms(terms: Terms) -> Iterator[str]:
     """Yield a sentence for each rule in the terms of reference."""
+    if terms.body.is_recorded_elsewhere:
+        if terms.call_in_days:
+            yield f"Decisions can be called in for {terms.call_in_days} working days."
+        return
     is_rule = terms.quorum == Terms.Quorum.RULE
     yield quorum.describe_rule(terms.quorum_rule) if is_rule else f"Quorum: {terms.get_quorum_display().lower()}."
     yield f"Decisions are taken: {terms.get_deciding_display().lower()}."
@@ -73,6 +78,8 @@ class BodyInspect(Inspect):
 def _access_problem(appointment: Appointment, today: date) -> str:
     """Return the reason why the holder cannot act in this post, if any. Responders use their own page."""
     is_over = appointment.valid_to is not None and appointment.valid_to < today
+    if appointment.post in CHAIRS and appointment.body and appointment.body.is_recorded_elsewhere:
+        return ""
     return "" if is_over or appointment.post == Post.RESPONDER else permissions.get_access_error(appointment.person)
 
 

@@ -32,6 +32,8 @@ def get_blockers(edition: Edition, *, on: date | None = None) -> list[str]:
 
 def _stage_blockers(submission: Submission) -> Iterator[str]:
     match submission.state:
+        case SubmissionState.PROPOSED if submission.body.is_recorded_elsewhere:
+            yield f"Not yet sent to the {submission.body}."
         case SubmissionState.PROPOSED:
             yield f"Not yet on an agenda of the {submission.body}."
             if not permissions.has_clerk(submission.body, timezone.localdate()):

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from datetime import date
 
 from django.db.models import Q
+from django.urls import reverse
 from django.utils import timezone
 
 from governance.admin.dashboard.tasks import Task, TaskSource
@@ -103,7 +104,11 @@ def publication_tasks(bodies: list[Body], clerk: Person) -> TaskSource:
 
     def build() -> Iterator[Task]:
         for decision in effective_dates.unpublished_decisions(bodies):
-            if not publish.validate_publication(decision=decision, by=clerk):
+            if decision.is_external:
+                sentence = f"Enter when the {decision.body_name} published its decision, for call-in: {decision.title}"
+                url = reverse("governance_admin:act", args=["decision", decision.pk, "publish"])
+                yield Task(effective_dates.day_of(decision), sentence, "Enter date", decision, url)
+            elif not publish.validate_publication(decision=decision, by=clerk):
                 sentence = (
                     f"Publish the decision of the {decision.body_name} to start the call-in period: {decision.title}"
                 )

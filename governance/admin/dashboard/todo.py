@@ -5,7 +5,16 @@ from datetime import date
 from django.utils import timezone
 
 from governance import permissions
-from governance.admin.dashboard import committees, conditions, data_protection, decisions, documents, meetings, rounds
+from governance.admin.dashboard import (
+    committees,
+    conditions,
+    data_protection,
+    decisions,
+    documents,
+    external,
+    meetings,
+    rounds,
+)
 from governance.admin.dashboard.tasks import Task, TaskSource, collect_tasks
 from governance.data_protection.actions import erase
 from governance.models import (
@@ -24,6 +33,8 @@ def get_tasks(person: Person, *, on: date | None = None) -> list[Task]:
     on = on or timezone.localdate()
     appointments = list(Appointment.objects.on(on).filter(person=person).select_related("body"))
     clerked = _bodies_with_post(appointments, Post.CLERK)
+    if clerked:
+        clerked = list(permissions.get_clerked_bodies(person, on))
     led = _bodies_with_post(appointments, Post.LEAD_OFFICER)
     chaired = _bodies_with_post(appointments, Post.CHAIR, Post.VICE_CHAIR)
     sources = [
@@ -46,18 +57,22 @@ def _bodies_with_post(appointments: list[Appointment], *posts: Post) -> list[Bod
 
 
 def _clerk_sources(bodies: list[Body], clerk: Person, on: date) -> list[TaskSource]:
+    run_here = [body for body in bodies if not body.is_recorded_elsewhere]
+    minuted_elsewhere = [body for body in bodies if body.has_minutes_elsewhere]
     return [
-        meetings.meeting_tasks(bodies),
+        external.decision_tasks(minuted_elsewhere, clerk),
+        external.minutes_tasks(minuted_elsewhere, on),
+        meetings.meeting_tasks(run_here),
         meetings.tabled_paper_tasks(bodies),
-        meetings.called_off_meeting_tasks(bodies),
+        meetings.called_off_meeting_tasks(run_here),
         meetings.unwritten_minutes_tasks(bodies),
         meetings.draft_minutes_tasks(bodies),
-        meetings.minutes_correction_tasks(bodies),
+        meetings.minutes_correction_tasks(run_here),
         meetings.overdue_action_tasks(bodies, on),
         meetings.outcome_tasks(bodies, clerk),
-        meetings.public_summary_tasks(bodies),
+        meetings.public_summary_tasks(run_here),
         documents.minor_change_tasks(bodies, clerk),
-        documents.unscheduled_submission_tasks(bodies),
+        documents.unscheduled_submission_tasks(run_here),
         conditions.clerk_tasks(bodies, on),
         decisions.publication_tasks(bodies, clerk),
         decisions.sign_off_link_tasks(bodies, clerk, on),
@@ -74,6 +89,7 @@ def _clerk_sources(bodies: list[Body], clerk: Person, on: date) -> list[TaskSour
 def _lead_officer_sources(bodies: list[Body], lead: Person, on: date) -> list[TaskSource]:
     return [
         documents.draft_tasks(bodies, lead),
+        external.send_tasks(bodies),
         conditions.change_tasks(bodies),
         documents.implication_tasks(bodies),
         documents.implication_review_tasks(bodies),

@@ -19,11 +19,13 @@ from governance.admin.decisions.forms import (
     SheetForm,
     VoidDecisionForm,
 )
+from governance.admin.external.forms import PublishForm
 from governance.admin.meetings.agenda.decision_forms import FormalitiesForm
 from governance.decisions.actions import amend, confirm, delegated, duty_overrides, publish
 from governance.imports.actions import historic
 from governance.meetings.actions import private_session
-from governance.models import Person
+from governance.meetings.actions.base import run_elsewhere_error
+from governance.models import Body, Person
 from governance.rules.types import Formalities, Mandate, Privacy, Resolution, Votes
 
 
@@ -36,6 +38,12 @@ def _between_meetings_kwargs(data: dict[str, Any], by: Person) -> dict[str, Any]
     votes = Votes(**{name: data.pop(name) for name in WRITTEN_VOTE_FIELDS if name in data})
     resolution = Resolution(formalities=formal, votes=votes, **data)
     return {**about, "mandate": mandate, "privacy": privacy, "resolution": resolution}
+
+
+def _validate_between_meetings(*, body: Body, by: Person) -> list[str]:
+    if body.is_recorded_elsewhere:
+        return [run_elsewhere_error(body)]
+    return delegated.validate_delegated_decision(body=body, by=by)
 
 
 DECISION = {
@@ -73,7 +81,12 @@ DECISION = {
         form=CorrectImportedDecisionForm,
     ),
     "publish": GovernanceAction(
-        "Publish decision", "Published: {about}.", publish.publish_notice, "decision", publish.validate_publication
+        "Publish decision",
+        "Published: {about}.",
+        publish.publish_notice,
+        "decision",
+        publish.validate_publication,
+        form=PublishForm,
     ),
     "send-link": GovernanceAction(
         "Send sign-off link to chair",
@@ -159,7 +172,7 @@ BODY = {
         "Decision recorded for the {about}.",
         delegated.decide_outside_a_meeting,
         "body",
-        delegated.validate_delegated_decision,
+        _validate_between_meetings,
         form=BetweenMeetingsForm,
         to_kwargs=_between_meetings_kwargs,
     ),

@@ -66,6 +66,8 @@ class DecisionAdmin(GovernanceModelAdmin):
             return "Re-recorded"
         if decision.taken_back:
             return f"{decision.taken_back[0].upper()}{decision.taken_back[1:]}"
+        if decision.is_external:
+            return "From their record"
         if decision.basis == Basis.IMPORTED:
             return "Imported"
         return "Confirmed" if decision.is_settled else "Awaiting sign-off"

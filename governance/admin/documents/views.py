@@ -26,6 +26,7 @@ from governance.admin.base import (
 from governance.admin.consultations.circulations import get_circulations
 from governance.admin.consultations.forms import get_drafts_led_by
 from governance.admin.documents.forms import DocumentForm, EditionForm
+from governance.admin.external import actions as external_actions
 from governance.approvals import selectors as approval_selectors
 from governance.audit import timeline
 from governance.consultations.permissions import validate_shareable
@@ -195,8 +196,9 @@ def edition(request: HttpRequest, pk: int) -> HttpResponse:
 def _get_actions(edition: Edition, by: Person | None) -> list[AvailableAction]:
     """Return all actions on the edition and its current approval round, with their blocking errors."""
     passage = edition.passages.filter(ended_at__isnull=True).first()
+    names = [name for name in action_registry.ACTIONS["edition"] if name not in external_actions.EDITION]
     return [
-        *action_registry.get_all("edition", edition, by),
+        *action_registry.get_all("edition", edition, by, names=names),
         *(action_registry.get_all("passage", passage, by) if passage else ()),
     ]
 

@@ -1,8 +1,12 @@
 """The upload form for a meeting from Modern.gov."""
 
+from typing import Any
+
 from django import forms
 
 from governance.admin.imports.base import UploadForm
+from governance.imports import matches
+from governance.imports.moderngov import PublishedMeeting
 from governance.models import Body
 
 
@@ -10,3 +14,25 @@ class MeetingUploadForm(UploadForm):
     body = forms.ModelChoiceField(Body.objects.none(), label="Committee or board", empty_label=None)
 
     field_order = ("body", "file")
+
+
+class MatchForm(forms.Form):
+    """Asks which item, if any, is about each waiting draft and each item that was entered by hand."""
+
+    def __init__(self, data: Any, *, published: PublishedMeeting, body: Body) -> None:
+        super().__init__(data)
+        choices: list[tuple[int | str, str]] = [("", "Choose"), (0, "None of these")]
+        for position, item in enumerate(published.items, start=1):
+            choices.append((position, f"{item.number or position}. {item.title or 'Restricted item'}"))
+        titles = matches.get_titles(published)
+        for candidate in matches.list_candidates(published, body):
+            help_text = "This is already recorded for that day, so the item that you choose is not added again."
+            if candidate.waiting:
+                help_text = "This draft is waiting for a decision. The item’s outcome will apply to it."
+            self.fields[candidate.key] = forms.TypedChoiceField(
+                choices=choices,
+                coerce=int,
+                initial=matches.suggest(candidate.title, titles),
+                label=f"Which item is about “{candidate.title}”?",
+                help_text=help_text,
+            )

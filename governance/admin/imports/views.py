@@ -10,12 +10,12 @@ from django.utils.formats import date_format
 from governance.admin.base import Crumb
 from governance.admin.fields import set_queryset
 from governance.admin.imports.base import GovernanceImportView
-from governance.admin.imports.forms import MeetingUploadForm
+from governance.admin.imports.forms import MatchForm, MeetingUploadForm
 from governance.admin.meetings.context import crumb
-from governance.admin.meetings.views import get_clerked_bodies
 from governance.imports import decisions_table, moderngov
 from governance.imports.actions import decisions_csv, meetings
 from governance.models import Body
+from governance.permissions import get_clerked_bodies
 from signpost.inputs.import_view import ImportResult
 
 
@@ -29,7 +29,7 @@ class MeetingImportView(GovernanceImportView):
         return [crumb()]
 
     def get_bodies(self) -> QuerySet[Body]:
-        return get_clerked_bodies(self.by).filter(official_record=Body.OfficialRecord.ELSEWHERE)
+        return get_clerked_bodies(self.by).exclude(official_record=Body.OfficialRecord.HERE)
 
     def validate(self) -> list[str]:
         if self.get_bodies():
@@ -44,10 +44,23 @@ class MeetingImportView(GovernanceImportView):
     def get_details(self, form: MeetingUploadForm) -> dict[str, Any]:
         return {"body": form.cleaned_data["body"].pk}
 
+    def get_options_form(self, data: Any) -> forms.Form:
+        try:
+            with self.upload.open() as file:
+                published = moderngov.read(file.read())
+        except self.error_classes:
+            return forms.Form(data)  # The preview reports the error.
+        return MatchForm(data, published=published, body=Body.objects.get(pk=self.details["body"]))
+
     def run(self, file: IO[bytes], options: forms.Form, *, dry_run: bool) -> ImportResult:
         body = Body.objects.get(pk=self.details["body"])
         result = meetings.import_meeting(
-            published=moderngov.read(file.read()), body=body, by=self.by, dry_run=dry_run, say=self.warnings.append
+            published=moderngov.read(file.read()),
+            body=body,
+            by=self.by,
+            dry_run=dry_run,
+            say=self.warnings.append,
+            chosen=options.cleaned_data,
         )
         day = date_format(result.meeting.starts_at, "j F Y")
         url = reverse("governance_admin:meeting", args=[result.meeting.pk])

@@ -14,6 +14,7 @@ from django.utils import timezone
 from governance import permissions
 from governance.admin.action_views import registry as action_registry
 from governance.admin.base import AvailableAction, get_blocking_errors, get_current_person, render_admin
+from governance.admin.external import presenters as external_presenters
 from governance.admin.meetings import next_step
 from governance.admin.meetings.agenda import panel as agenda_item_panel
 from governance.admin.meetings.agenda.decision_forms import ItemForms
@@ -92,6 +93,9 @@ NO_INPUT = UnsavedInput()
 def render_meeting(request: HttpRequest, pk: int, unsaved: UnsavedInput = NO_INPUT) -> HttpResponse:
     """Render the meeting page, with any unsaved input."""
     meeting, by = get_meeting(pk), get_current_person(request)
+    if meeting.is_external:
+        context = external_presenters.get_meeting_context(request, meeting, by)
+        return render_admin(request, "external/meeting", str(meeting), crumb(), **context)
     minutes = minutes_actions.latest(meeting)
     items = _build_item_lines(meeting, by, unsaved, requested_id=request.GET.get("item", ""))
     meeting_actions = action_registry.get_all("meeting", meeting, by, names=MEETING_ACTIONS)

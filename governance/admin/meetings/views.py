@@ -4,11 +4,9 @@ from functools import partial
 from typing import Any
 
 from django.db import transaction
-from django.db.models import QuerySet
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
-from django.utils import timezone
 
 from governance.admin.approvals import next_steps
 from governance.admin.base import action_view, form_view, get_blocking_errors, read_only_view, render_admin, run_action
@@ -19,7 +17,8 @@ from governance.lib import dates
 from governance.meetings.actions import agenda
 from governance.meetings.actions import base as meeting_base
 from governance.meetings.actions import schedule as schedule_actions
-from governance.models import Appointment, Body, Meeting, Person, Post, Submission
+from governance.models import Body, Meeting, Person, Submission
+from governance.permissions import get_clerked_bodies
 from governance.public.views.exports import as_file
 from signpost.exports.formats import FORMATS
 
@@ -37,7 +36,7 @@ def meetings(request: HttpRequest) -> HttpResponse:
 def schedule(request: HttpRequest, by: Person | None) -> HttpResponse:
     """Schedule a meeting. With `?submission=`, schedule it for that draft's board and add the draft to the agenda."""
     submission = _requested_submission(request)
-    bodies = get_clerked_bodies(by)
+    bodies = get_clerked_bodies(by).exclude(official_record=Body.OfficialRecord.EXTERNAL)
     meeting_form = MeetingForm(request.POST or None, bodies=bodies, submission=submission, initial=request.GET.dict())
     if submission:
         errors = get_blocking_errors(meeting_base.validate_clerk, body=submission.body, by=by)
@@ -121,9 +120,3 @@ def _printable(pk: int, kind: str) -> Meeting:
     if kind not in export_registry.KINDS:
         raise Http404
     return get_meeting(pk)
-
-
-def get_clerked_bodies(by: Person | None) -> QuerySet[Body]:
-    """Return the bodies that `by` is clerk of today."""
-    today = Appointment.objects.on(timezone.localdate()).filter(person=by, post=Post.CLERK)
-    return Body.objects.filter(appointments__in=today).distinct()

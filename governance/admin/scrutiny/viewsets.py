@@ -12,11 +12,12 @@ from governance.admin.ledger_views import FormScreen, LedgerViewSet
 from governance.admin.record_urls import get_item_url
 from governance.admin.scrutiny.forms import PlanActionForm, QuestionForm, ResponseForm
 from governance.corrections.actions import wording
-from governance.models import AgendaItem, LegalKind, Meeting, MeetingAction, Person, Terms
+from governance.meetings.actions import external as external_meetings
+from governance.models import AgendaItem, Body, LegalKind, Meeting, MeetingAction, Person, Terms
+from governance.models.meetings import MET
 from governance.permissions import validate_partnership_officer
 from governance.scrutiny import selectors
 from governance.scrutiny.actions import questions, recommendations
-from governance.states import HAS_MET
 
 RECENT_MEETINGS = 5
 
@@ -74,11 +75,12 @@ class ScrutinyViewSet(LedgerViewSet):
 
     def get_index_context(self, request: HttpRequest, context: dict[str, Any]) -> dict[str, Any]:
         boards = Terms.objects.filter(legal_kind=LegalKind.SCRUTINY).values("body")
-        meetings = Meeting.objects.filter(body__in=boards, state__in=HAS_MET).order_by("-starts_at")[:RECENT_MEETINGS]
+        meetings = Meeting.objects.filter(MET, body__in=boards).order_by("-starts_at")[:RECENT_MEETINGS]
         agenda_items = AgendaItem.objects.listed().filter(meeting__in=meetings).select_related("meeting__body")
         agenda_items = agenda_items.order_by("-meeting__starts_at", "meeting", "number")
         items = selectors.build_items(context["object_list"], public=False)
         by = get_current_person(request)
+        external_boards = Body.objects.filter(pk__in=boards, official_record=Body.OfficialRecord.EXTERNAL)
 
         def is_allowed(validate: Callable[..., list[str]], **values: Any) -> bool:
             return not get_blocking_errors(validate, by=by, **values)
@@ -99,6 +101,9 @@ class ScrutinyViewSet(LedgerViewSet):
                 {"item": item, "can_recommend": is_allowed(recommendations.validate_recommendation, agenda_item=item)}
                 for item in agenda_items
                 if is_allowed(questions.validate_question, agenda_item=item)
+            ],
+            "external_boards": [
+                body for body in external_boards if is_allowed(external_meetings.validate_scrutiny_item, body=body)
             ],
             "can_link": is_allowed(validate_partnership_officer),
         }

@@ -16,7 +16,20 @@ from governance.documents.actions import implications, snapshots
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor, person_of
-from governance.models import CLOSED, Decision, Edition, Passage, Person, Pin, Post, Route, Submission, Workshop
+from governance.meetings.actions import external as external_meetings
+from governance.models import (
+    CLOSED,
+    OPEN_STATES,
+    Decision,
+    Edition,
+    Passage,
+    Person,
+    Pin,
+    Post,
+    Route,
+    Submission,
+    Workshop,
+)
 from governance.rules import approval_routes, exempt_information
 from governance.rules.types import OPEN, Privacy, model_fields
 from governance.signals import record_changed
@@ -201,7 +214,9 @@ def validate_return_to_draft(*, edition: Edition, by: Person, reason: str | None
 def _remove_from_route(edition: Edition, state: EditionState, action: str, *, reason: str, by: Person) -> Edition:
     passage = edition.passages.filter(ended_at__isnull=True).first()
     if passage:
-        for submission in passage.submissions.filter(state=SubmissionState.PROPOSED):
+        for submission in passage.submissions.filter(state__in=OPEN_STATES):
+            if sent := external_meetings.find_sent_item(submission):
+                external_meetings.unlist_item(item=sent, reason=reason, by=by)
             submission.state = SubmissionState.WITHDRAWN
             chain.save_with_entry(submission, action="submission.withdrawn", by=by, why=reason)
         passage.ended_at = timezone.now()
@@ -249,4 +264,5 @@ def _validate_not_on_agenda(edition: Edition) -> list[str]:
             code="under_consideration",
         )
         for submission in submissions
+        if external_meetings.find_sent_item(submission) is None
     ]

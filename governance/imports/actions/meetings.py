@@ -4,7 +4,7 @@ Anything ambiguous is reported for the clerk to enter by hand.
 """
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 
 from django.db import transaction
@@ -12,13 +12,16 @@ from django.template.defaultfilters import pluralize
 from django.utils import timezone
 
 from governance import permissions
-from governance.exceptions import raise_if_errors
-from governance.imports import moderngov, resolutions
+from governance.decisions.actions import external
+from governance.exceptions import ActionError, raise_if_errors
+from governance.imports import matches, moderngov, resolutions
 from governance.imports.actions.historic import record_imported_decision
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.ledger.serializers import subject_of
 from governance.lib.dates import format_moment
+from governance.meetings.actions import external as external_meetings
+from governance.meetings.actions.base import release_submission
 from governance.models import (
     Access,
     AgendaItem,
@@ -31,8 +34,10 @@ from governance.models import (
     Person,
     Post,
 )
+from governance.rules import exempt_information
 from governance.rules.exempt_information import DEFAULT_PUBLIC_TITLE
-from governance.states import MeetingState, Outcome
+from governance.rules.types import Resolution
+from governance.states import ON_AN_AGENDA, MeetingState, Outcome
 from signpost.errors import ErrorDetail
 from signpost.transactions import batch_transaction, batched, discard_writes
 
@@ -68,11 +73,19 @@ def import_meeting(
     source: str = "",
     dry_run: bool = False,
     say: Callable[[str], None] = lambda line: None,
+    chosen: Mapping[str, int] | None = None,
 ) -> ImportedMeeting:
     """Import a new meeting. `source` is the URL that it was fetched from, if any.
 
-    `say` is called with one line for each thing to enter by hand. A `dry_run` saves nothing.
+    `say` is called with one line for each thing to enter by hand. A `dry_run` saves nothing. `chosen` says which
+    items are about waiting drafts or were already entered: see `matches.resolve()`.
     """
+    raise_if_errors(validate_import_meeting(published=published, body=body, by=by))
+    if matches.resolve(published, body, chosen or {}) or matches.find_entered_meeting(published, body):
+        with chain.write_transaction():
+            result = _import_with_matches(published, body, source, chosen or {}, by=by, say=say)
+            transaction.set_rollback(dry_run)
+            return result
     if len(published.items) + len(published.attendees) <= ROWS_PER_TRANSACTION:
         with chain.write_transaction():
             meeting = _start(published, body, source, action=IMPORTED, by=by)
@@ -83,6 +96,80 @@ def import_meeting(
     with discard_writes():
         result = _import_in_batches(published, body, source, by=by, say=say if dry_run else lambda line: None)
     return result if dry_run else _import_in_batches(published, body, source, by=by, say=say)
+
+
+def _import_with_matches(
+    published: moderngov.PublishedMeeting,
+    body: Body,
+    source: str,
+    chosen: Mapping[str, int],
+    *,
+    by: Actor,
+    say: Callable[[str], None],
+) -> ImportedMeeting:
+    """Put the partnership's own business in its place on the agenda, then import the other items around it."""
+    matched = matches.resolve(published, body, chosen)
+    meeting = _start(published, body, source, action=IMPORTED, by=by)
+    _move_entered_items_last(meeting, published, by=by)
+    for position, candidate in matched.items():
+        entry = published.items[position - 1]
+        if item := candidate.item:
+            item.number = position
+            item.modern_gov_id = entry.id
+            item.title = _number_title(item.title, position, entry)
+            chain.save_with_entry(item, action="item.imported", by=by)
+        else:
+            assert candidate.waiting is not None
+            item = _create_item(meeting, position, entry, by=by)
+            external_meetings.link_item(item=item, submission=candidate.waiting, reason="Matched on import.", by=by)
+        if meeting.state == MeetingState.REPORTED:
+            _import_matched_decision(item, entry, candidate, by=by, say=say)
+    return _import_rows(meeting, published, by=by, say=say)
+
+
+def _move_entered_items_last(meeting: Meeting, published: moderngov.PublishedMeeting, *, by: Actor) -> None:
+    """Free the published items' numbers. A draft that was sent for a meeting that was called off waits for another."""
+    for item in meeting.agenda.order_by("-number"):
+        item.number += len(published.items)
+        chain.save_with_entry(item, action="item.renumbered", by=by)
+        if published.called_off and item.submission and item.submission.state in ON_AN_AGENDA:
+            release_submission(submission=item.submission, reason=f"The meeting was {meeting.state}.", by=by)
+
+
+def _import_matched_decision(
+    item: AgendaItem,
+    entry: moderngov.PublishedItem,
+    candidate: matches.Candidate,
+    *,
+    by: Actor,
+    say: Callable[[str], None],
+) -> None:
+    outcome = resolutions.outcome_of(entry.resolution)
+    if recorded := item.decisions.exclude_replaced().order_by("pk").last():
+        if outcome and outcome != recorded.outcome:
+            say(
+                f"{item}: Modern.gov reads as “{outcome.label}”, but “{recorded.get_outcome_display()}” was recorded "
+                "and is kept. If that is wrong, open the decision and select Correct."
+            )
+        return
+    if candidate.waiting is None:
+        if entry.resolution and not exempt_information.is_private(item):
+            _import_decision(item, entry, by=by, say=say)
+        return
+    advice = f"{item}: the draft is still waiting. Select “Record their decision” in your tasks."
+    if outcome is None or not isinstance(by, Person):
+        say(advice)
+        return
+    day = timezone.localdate(item.meeting.starts_at)
+    resolution = Resolution(
+        outcome=outcome, wording=entry.resolution, decided_on=day, minute_number=entry.minute_number[:20]
+    )
+    try:
+        external.record_external_decision(
+            body=item.meeting.body, submission=candidate.waiting, resolution=resolution, by=by
+        )
+    except ActionError as error:
+        say(" ".join([advice, *error.reasons]))
 
 
 def _import_in_batches(
@@ -102,15 +189,13 @@ def _start(published: moderngov.PublishedMeeting, body: Body, source: str, *, ac
         raise_if_errors(validate_import_meeting(published=published, body=body, by=by))
         if unfinished := Meeting.objects.filter(body=body, modern_gov_id=published.id).first():
             return unfinished
-        meeting = Meeting(
-            body=body,
-            starts_at=published.starts_at,
-            place=published.place,
-            state=_choose_state(published),
-            source=source[:300] or f"Modern.gov, meeting {published.id}",
-            modern_gov_id=published.id,
-            official_record_url=_build_meeting_url(body, published.id),
-        )
+        meeting = matches.find_entered_meeting(published, body) or Meeting(body=body)
+        meeting.starts_at = published.starts_at
+        meeting.place = published.place
+        meeting.state = _choose_state(published)
+        meeting.source = source[:300] or f"Modern.gov, meeting {published.id}"
+        meeting.modern_gov_id = published.id
+        meeting.official_record_url = meeting.official_record_url or _build_meeting_url(body, published.id)
         return chain.save_with_entry(meeting, action=action, by=by)
 
 
@@ -145,7 +230,7 @@ def _import_rows(
     is_past = meeting.state == MeetingState.REPORTED
     for warning in _list_warnings(published, meeting.state):
         say(warning)
-    items = AgendaItem.objects.filter(meeting=meeting).order_by("number")
+    items = meeting.agenda.order_by("number")
     for numbered in batched(enumerate(published.items, start=1), ROWS_PER_TRANSACTION):
         with batch_transaction(), chain.write_transaction():
             stored = set(items.values_list("number", flat=True))
@@ -161,7 +246,7 @@ def _import_rows(
         with batch_transaction(), chain.write_transaction():
             for attendee in attendees:
                 _import_attendance(meeting, attendee, by=by, say=say)
-    decisions = Decision.objects.filter(agenda_item__meeting=meeting)
+    decisions = Decision.objects.filter(agenda_item__meeting=meeting).order_by("pk")
     outcomes = {entry.agenda_item_id: f": {entry.get_outcome_display().lower()}" for entry in decisions}
     agenda = tuple(f"{item.display_number}. {item.display_title}{outcomes.get(item.pk, '')}" for item in items)
     return ImportedMeeting(meeting, len(agenda), len(outcomes), meeting.attendance.count(), agenda)
@@ -232,11 +317,16 @@ def _build_meeting_url(body: Body, number: int) -> str:
     return f"{base}/ieListDocuments.aspx?CId={body.modern_gov_id}&MId={number}"
 
 
+def _number_title(title: str, position: int, published: moderngov.PublishedItem) -> str:
+    if published.number not in ("", str(position)):
+        title = f"Item {published.number}: {title}"  # read by AgendaItem.display_number
+    return title[:255]
+
+
 def _create_item(meeting: Meeting, number: int, published: moderngov.PublishedItem, *, by: Actor) -> AgendaItem:
     title = DEFAULT_PUBLIC_TITLE if published.is_restricted else published.title or "Title not stated"
-    if published.number not in ("", str(number)):
-        title = f"Item {published.number}: {title}"  # read by AgendaItem.display_number
-    item = AgendaItem(meeting=meeting, number=number, title=title[:255], modern_gov_id=published.id)
+    title = _number_title(title, number, published)
+    item = AgendaItem(meeting=meeting, number=number, title=title, modern_gov_id=published.id)
     if published.is_restricted:
         item.access, item.closed_reason = Access.EXEMPT, "The item is restricted in the official record."
     return chain.save_with_entry(item, action="item.imported", by=by)
@@ -287,6 +377,10 @@ def validate_enter_outcome(*, agenda_item: AgendaItem, by: Person, wording: str 
             ErrorDetail("This meeting was not imported. Record the decision on its agenda item.", code="not_imported")
         ]
     errors = permissions.validate_post(by, post=Post.CLERK, body=meeting.body, on=timezone.localdate())
+    if agenda_item.submission_id:
+        errors.append(
+            ErrorDetail("This item is about a draft. Select “Record their decision”.", code="draft_is_waiting")
+        )
     if existing := Decision.objects.exclude_replaced().filter(agenda_item=agenda_item).first():
         errors.append(
             ErrorDetail(

@@ -14,7 +14,6 @@ from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.models import AgendaItem, Body, Meeting, MeetingAction, Person, Post
 from governance.rules import agenda, double_submit
-from governance.states import HAS_MET
 from signpost.errors import ErrorDetail
 
 CLOSED_STATES = frozenset({MeetingAction.State.DONE, MeetingAction.State.DROPPED})
@@ -63,7 +62,7 @@ def validate_action(
     if body is None:
         return [ErrorDetail("Select the committee or board that requested the action.", code="body_required")]
     errors = _validate_clerk(body, by) + (agenda.validate_on_agenda(agenda_item) if agenda_item else [])
-    if agenda_item and agenda_item.meeting.state not in HAS_MET:
+    if agenda_item and not agenda_item.meeting.has_met:
         errors.append(ErrorDetail("Mark the meeting as held before adding actions.", code="meeting_not_held"))
     if text is not None and not text.strip():
         errors.append(ErrorDetail("Enter a description of the action.", code="text_required"))
@@ -121,7 +120,7 @@ def validate_close(
                 code="meeting_of_other_body",
             )
         )
-    if at_meeting and at_meeting.state not in HAS_MET:
+    if at_meeting and not at_meeting.has_met:
         errors.append(ErrorDetail("Select a meeting that has been held.", code="meeting_not_held"))
     noted_at = action.agenda_item.meeting if action.agenda_item else None
     if at_meeting and noted_at and at_meeting.starts_at < noted_at.starts_at:

@@ -5,6 +5,7 @@ from django.utils import timezone
 from governance import permissions
 from governance.documents import workflow
 from governance.ledger import chain
+from governance.ledger.actors import Actor
 from governance.models import (
     Body,
     Person,
@@ -14,14 +15,22 @@ from governance.models import (
 from governance.states import (
     SubmissionState,
 )
+from signpost.errors import ErrorDetail
 
 
 def validate_clerk(*, body: Body, by: Person) -> list[str]:
     return permissions.validate_post(by, post=Post.CLERK, body=body, on=timezone.localdate())
 
 
-def release_submission(*, submission: Submission, reason: str, by: Person) -> None:
+def release_submission(*, submission: Submission, reason: str, by: Actor) -> None:
     """Return the submission to awaiting a meeting."""
     submission.state = SubmissionState.PROPOSED
     chain.save_with_entry(submission, action="submission.relisted", by=by, why=reason)
     workflow.sync_workflow(submission.passage.edition)
+
+
+def run_elsewhere_error(body: Body) -> str:
+    return ErrorDetail(
+        f"Another team runs the {body}. Use “Send to the board” and “Record their decision” instead.",
+        code="run_elsewhere",
+    )

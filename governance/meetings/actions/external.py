@@ -13,7 +13,21 @@ from governance.documents import workflow
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain, corrections
 from governance.ledger.actors import Actor
-from governance.models import OPEN_STATES, AgendaItem, Body, Decision, Edition, Meeting, Person, Post, Submission
+from governance.meetings.actions import agenda, minutes
+from governance.models import (
+    CLOSED,
+    OPEN_STATES,
+    AgendaItem,
+    Body,
+    Decision,
+    Edition,
+    KeptFile,
+    LegalKind,
+    Meeting,
+    Person,
+    Post,
+    Submission,
+)
 from governance.rules import exempt_information
 from governance.signals import record_changed
 from governance.states import ON_AN_AGENDA, ItemState, MeetingState, SubmissionState
@@ -80,6 +94,56 @@ def validate_meeting_date(day: date, submission: Submission | None) -> list[str]
         message = f"Check the date. It cannot be before the decision of the {last.body} on {last.date_text}."
         return [ErrorDetail(message, code="before_earlier_decision")]
     return []
+
+
+def record_scrutiny_item(*, body: Body, meeting_on: date, title: str, by: Person) -> AgendaItem:
+    """Record that a scrutiny board discussed a subject, so that its questions and recommendations can be added."""
+    with chain.write_transaction():
+        raise_if_errors(validate_scrutiny_item(body=body, by=by))
+        meeting = record_past_meeting(body=body, day=meeting_on, by=by)
+        return agenda.list_item(meeting=meeting, title=title, by=by)
+
+
+def validate_scrutiny_item(*, body: Body, by: Person) -> list[str]:
+    if not body.is_recorded_elsewhere or not body.terms.filter(legal_kind=LegalKind.SCRUTINY).exists():
+        return [ErrorDetail("This is only for a scrutiny board that another team runs.", code="not_external_scrutiny")]
+    return permissions.validate_post(by, post=Post.CLERK, body=body, on=timezone.localdate())
+
+
+def record_past_meeting(*, body: Body, day: date, by: Person) -> Meeting:
+    if day > timezone.localdate():
+        raise_if_errors([ErrorDetail("The date cannot be in the future.", code="date_in_future")])
+    raise_if_errors(validate_meeting_date(day, None))
+    meeting = get_or_create_meeting(body=body, day=day, by=by)
+    mark_reported(meeting=meeting, by=by)
+    return meeting
+
+
+def correct_minutes_link(
+    *, meeting: Meeting, address: str, reason: str, by: Person, signed: KeptFile | None = None
+) -> Meeting:
+    """Change or remove the link to the body's minutes, or replace the copy of them."""
+    with chain.write_transaction():
+        meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
+        raise_if_errors(validate_minutes_link(meeting=meeting, by=by))
+        raise_if_errors(minutes.validate_official_record(meeting=meeting, address=address or None, by=by))
+        if address != meeting.official_record_url:
+            was_public = bool(meeting.official_record_url)
+            meeting.official_record_url = address
+            corrections.save_correction(meeting, reason=reason, was_public=was_public, by=by)
+        copy = minutes.latest(meeting)
+        if signed and copy:
+            copy.signed = signed
+            corrections.save_correction(copy, reason=reason, was_public=False, by=by)
+        elif signed:
+            minutes.file_official_record(meeting=meeting, address=address, signed=signed, by=by)
+        return meeting
+
+
+def validate_minutes_link(*, meeting: Meeting, by: Person) -> list[str]:
+    if not meeting.is_external:
+        return [ErrorDetail("This meeting is run in Signpost.", code="record_kept_here")]
+    return minutes.validate_official_record(meeting=meeting, by=by)
 
 
 def find_waiting_submission(edition: Edition) -> Submission | None:
@@ -149,8 +213,9 @@ def link_item(*, item: AgendaItem, submission: Submission, reason: str, by: Acto
     sent = find_sent_item(submission)
     item.submission = submission
     item.recommendation = submission.recommendation
-    for name, value in exempt_information.privacy_fields(submission).items():
-        setattr(item, name, value)
+    if submission.access in CLOSED:
+        for name, value in exempt_information.privacy_fields(submission).items():
+            setattr(item, name, value)
     chain.save_with_entry(item, action="item.listed", by=by)
     if sent:
         unlist_item(item=sent, reason=reason, by=by)

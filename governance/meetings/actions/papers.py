@@ -12,6 +12,7 @@ from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.meetings import emails, papers
 from governance.meetings.actions import takedowns
+from governance.meetings.actions.base import run_elsewhere_error
 from governance.models import (
     CLOSED,
     Access,
@@ -240,6 +241,8 @@ def publish_papers(*, meeting: Meeting, by: Person, short_notice_reason: str = "
 
 
 def validate_publication(*, meeting: Meeting, by: Person, short_notice_reason: str | None = None) -> list[str]:
+    if meeting.is_external:
+        return [run_elsewhere_error(meeting.body)]
     errors = _validate_clerk(meeting, by) + _validate_meeting_state(meeting)
     if not meeting.agenda.exists():
         errors.append(ErrorDetail("The agenda is empty. Add items before publishing it.", code="agenda_empty"))

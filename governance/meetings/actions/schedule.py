@@ -14,7 +14,7 @@ from governance.lib import dates
 from governance.meetings import emails
 from governance.meetings.actions import apologies, papers
 from governance.meetings.actions.agenda import list_item
-from governance.meetings.actions.base import release_submission, validate_clerk
+from governance.meetings.actions.base import release_submission, run_elsewhere_error, validate_clerk
 from governance.models import (
     CLOSED,
     AgendaItem,
@@ -56,6 +56,8 @@ def schedule_meeting(
 
 
 def validate_schedule(*, body: Body, starts_at: datetime, by: Person, in_the_past: bool = False) -> list[str]:
+    if body.is_recorded_elsewhere:
+        return [run_elsewhere_error(body)]
     errors = validate_clerk(body=body, by=by)
     day = timezone.localdate(starts_at)
     if day < timezone.localdate() and not in_the_past:
@@ -186,6 +188,8 @@ def hold_meeting(*, meeting: Meeting, by: Person) -> Meeting:
 
 
 def validate_hold(*, meeting: Meeting, by: Person) -> list[str]:
+    if meeting.is_external:
+        return [run_elsewhere_error(meeting.body)]
     errors = validate_clerk(body=meeting.body, by=by) + _validate_transition(meeting, MeetingState.HELD)
     if meeting.starts_at > timezone.now():
         errors.append(ErrorDetail("The meeting has not started yet.", code="meeting_not_started"))
@@ -250,6 +254,8 @@ def mark_inquorate(*, meeting: Meeting, reason: str, by: Person) -> Meeting:
 
 def validate_call_off(*, meeting: Meeting, state: MeetingState, by: Person, reason: str | None = None) -> list[str]:
     """Validate cancelling or postponing a meeting, or marking it inquorate."""
+    if meeting.is_external and state != MeetingState.CANCELLED:
+        return [run_elsewhere_error(meeting.body)]
     errors = validate_clerk(body=meeting.body, by=by) + _validate_transition(meeting, state)
     if state == MeetingState.INQUORATE and meeting.starts_at > timezone.now():
         errors.append(

@@ -44,7 +44,7 @@ def build_page(body: Body) -> BodyPage:
     return BodyPage(
         body=body,
         terms=in_force,
-        quorum=_quorum(in_force),
+        quorum="" if body.is_recorded_elsewhere else _quorum(in_force),
         binding=terms_of_reference.powers_of(in_force).binding,
         called_before="; ".join(
             f"{each['name']}, until {date_format(date.fromisoformat(each['until']))}" for each in body.former_names

@@ -145,6 +145,12 @@ class DecisionPage:
         return self.decision.body.has_minutes_elsewhere
 
     @property
+    def external_source(self) -> str:
+        if not self.decision.original.is_external:
+            return ""
+        return public_selectors.describe_external_source(self.decision)
+
+    @property
     def can_be_compared(self) -> bool:
         return self.comparison in (Comparison.SAME, Comparison.DIFFERENT)
 
@@ -153,6 +159,8 @@ def find_public_decision(pk: int) -> Decision | None:
     """Return the wholly public decision, with the related rows that its page needs."""
     decision = _get_page_queryset().filter(pk=pk).first()
     if decision:
+        if decision.agenda_item:
+            decision.agenda_item.meeting.body = decision.body
         decision.body.loaded_terms = _load_terms(decision.body_id)
     return decision
 

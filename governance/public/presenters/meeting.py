@@ -79,7 +79,7 @@ class MeetingPage:
 
 
 def build_page(meeting: Meeting) -> MeetingPage:
-    call_ins = _call_ins_heard(meeting) if meeting.state in HAS_MET else ()
+    call_ins = _call_ins_heard(meeting) if meeting.has_met else ()
     return MeetingPage(
         meeting=meeting,
         items=tuple(_items(meeting)) if meeting.has_public_agenda else (),
@@ -113,7 +113,7 @@ def _items(meeting: Meeting) -> list[PublicItem]:
     )
     if any(map(exempt_information.is_private, agenda)):
         decided += Decision.objects.open_in_part().filter(agenda_item__meeting=meeting)
-    scrutiny = scrutiny_selectors.list_meeting_items(meeting) if meeting.state in HAS_MET else []
+    scrutiny = scrutiny_selectors.list_meeting_items(meeting) if meeting.has_met else []
     corrected = corrections.get_public_corrections(item for item in agenda if item.recommendation)
     return [_item(item, readable, current_papers, decided, scrutiny, corrected.get(item)) for item in agenda]
 

@@ -11,12 +11,13 @@ from django.utils import timezone
 
 from governance import permissions
 from governance.approvals.actions import adopt, advance
-from governance.exceptions import raise_if_errors
+from governance.exceptions import ActionError, raise_if_errors
 from governance.ledger import chain, corrections
-from governance.models import CallIn, Decision, LegalKind, Meeting, Membership, Person, Post, Seat
+from governance.meetings.actions import external as external_meetings
+from governance.models import Body, CallIn, Decision, LegalKind, Meeting, Membership, Person, Post, Seat
 from governance.rules import effective_dates, exempt_information, terms_of_reference
 from governance.signals import record_changed
-from governance.states import CALL_IN_TRANSITIONS, HAS_MET, CallInState, EditionState
+from governance.states import CALL_IN_TRANSITIONS, CallInState, EditionState
 from signpost.dates import format_date_time
 from signpost.errors import ErrorDetail
 
@@ -91,10 +92,11 @@ def validate_ruling(*, call_in: CallIn, by: Person) -> list[str]:
 def find_defects(call_in: CallIn) -> list[str]:
     """Return errors unless the request was in time and has grounds and enough signatories."""
     decision = call_in.decision
-    errors = _validate_in_time(call_in)
+    errors = [] if decision.is_external else _validate_in_time(call_in)
     if not call_in.grounds.strip():
         errors.append(ErrorDetail("A call-in must give its grounds.", code="grounds_required"))
-    errors += _validate_signatories(call_in)
+    if checks_signatures(decision):
+        errors += _validate_signatories(call_in)
     if decision.submission and decision.submission.passage.edition.state not in (
         EditionState.IN_GOVERNANCE,
         EditionState.ADOPTED,
@@ -152,7 +154,7 @@ def validate_hearing(
     if heard_at is None:
         return errors
     errors += permissions.validate_post(by, post=Post.CLERK, body=heard_at.body, on=timezone.localdate())
-    if heard_at.state not in HAS_MET:
+    if not heard_at.has_met:
         errors.append(ErrorDetail("Mark the meeting as held first.", code="meeting_not_held"))
     if not _can_hear(heard_at, call_in):
         errors.append(
@@ -162,7 +164,7 @@ def validate_hearing(
                 code="wrong_body",
             )
         )
-    if heard_at.starts_at < call_in.received_at:
+    if _was_before_request(heard_at, call_in):
         errors.append(
             ErrorDetail(
                 "That meeting was before the request was received. Choose the meeting that heard it.",
@@ -170,6 +172,42 @@ def validate_hearing(
             )
         )
     return errors
+
+
+def _was_before_request(meeting: Meeting, call_in: CallIn) -> bool:
+    if meeting.has_start_time:
+        return meeting.starts_at < call_in.received_at
+    return timezone.localdate(meeting.starts_at) < timezone.localdate(call_in.received_at)
+
+
+def record_hearing(
+    *,
+    call_in: CallIn,
+    state: CallInState,
+    answer: str,
+    by: Person,
+    heard_at: Meeting | None = None,
+    heard_by: Body | None = None,
+    heard_on: date | None = None,
+) -> CallIn:
+    """Record the result from a meeting in Signpost or, with `heard_by` and `heard_on`, from a body's own record."""
+    with chain.write_transaction():
+        if heard_at is None and heard_by and heard_on:
+            heard_at = external_meetings.record_past_meeting(body=heard_by, day=heard_on, by=by)
+        if heard_at is None:
+            raise ActionError([ErrorDetail("Say who heard the call-in, and when.", code="hearing_required")])
+        return answer_call_in(call_in=call_in, state=state, heard_at=heard_at, answer=answer, by=by)
+
+
+def get_external_hearers(state: CallInState) -> QuerySet[Body]:
+    """Return the bodies recorded elsewhere that can hear a call-in in this state."""
+    external = Body.objects.filter(official_record=Body.OfficialRecord.EXTERNAL)
+    return external.filter(terms__legal_kind=HEARING_BODY_KINDS.get(state, "")).distinct()
+
+
+def checks_signatures(decision: Decision) -> bool:
+    """Return whether Signpost counts the signatures. A team that runs the deciding body or scrutiny counts its own."""
+    return not decision.is_external and not get_external_hearers(CallInState.ACCEPTED).exists()
 
 
 def hearing_body_phrase(call_in: CallIn) -> str:

@@ -10,7 +10,6 @@ from governance.ledger import chain
 from governance.models import AgendaItem, Body, LegalKind, MeetingAction, Person, PlanAction, Post, ScrutinyDetail
 from governance.rules import agenda, double_submit, terms_of_reference
 from governance.scrutiny import selectors
-from governance.states import HAS_MET
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
@@ -49,7 +48,7 @@ def validate_question(*, agenda_item: AgendaItem, by: Person) -> list[str]:
     if terms is None or terms.legal_kind != LegalKind.SCRUTINY:
         return [ErrorDetail(f"The {meeting.body} is not a scrutiny board.", code="not_scrutiny")]
     errors = _validate_board_officer(meeting.body, by) + agenda.validate_on_agenda(agenda_item)
-    if meeting.state not in HAS_MET:
+    if not meeting.has_met:
         errors.append(ErrorDetail("Mark the meeting as held before you record its questions.", code="meeting_not_held"))
     return errors
 

@@ -9,6 +9,7 @@ from django.utils.html import format_html
 
 from governance.admin.base_forms import BaseActionForm
 from governance.admin.decisions import resolution_wording
+from governance.admin.decisions.conditions.presenters import describe_signer
 from governance.admin.documents.implication_forms import ImplicationReviewMixin
 from governance.admin.fields import DayInput, DocumentField, build_reason_field, require_reason, set_queryset, textarea
 from governance.admin.hidden_content import DraftAttachmentsMixin
@@ -80,6 +81,13 @@ class DischargeForm(BaseActionForm):
 
     def _configure_signer(self, about: Condition) -> None:
         """Offer the body's agenda items and, if sign-off was delegated, only the people it was delegated to."""
+        if about.is_external:
+            for name in ("decided_by", "agenda_item", "shortfall_reason"):
+                del self.fields[name]
+            self.fields[
+                "is_met"
+            ].help_text = f"Enter the answer from {describe_signer(about)}. It applies as soon as you save."
+            return
         body = about.decision.body
         items = AgendaItem.objects.listed().filter(meeting__body=body, submission=None, decisions=None)
         if about.decision.decided_on:

@@ -28,7 +28,7 @@ def get_next_step(condition: Condition, by: Person | None) -> NextStep:
         refusal = f"Last time it was not signed off: {condition.evidence.rstrip('.')}. " if condition.evidence else ""
         return NextStep(condition, f"{refusal}It is waiting for the lead officer’s changes.")
     status = f"It is waiting for {describe_signer(condition)} to tell the clerk whether it is met."
-    if condition.discharging == Condition.Discharging.BODY:
+    if condition.discharging == Condition.Discharging.BODY and not condition.is_external:
         status = f"It is waiting for a meeting of the {condition.decision.body}. The clerk adds it to an agenda."
     if get_blocking_errors(conditions.validate_discharge, condition=condition, by=by):
         return NextStep(condition, status)

@@ -25,7 +25,7 @@ CALL_IN = {
     "answer": GovernanceAction(
         "Record call-in outcome",
         "Outcome recorded: {about}.",
-        call_in.answer_call_in,
+        call_in.record_hearing,
         "call_in",
         call_in.validate_hearing,
         form=CallInOutcomeForm,

@@ -4,8 +4,8 @@ from django import forms
 from django.utils import timezone
 
 from governance.admin.base_forms import BaseActionForm, BaseCorrectionForm
-from governance.admin.fields import set_queryset, textarea
-from governance.models import CallIn, Decision, Meeting, Person
+from governance.admin.fields import DayInput, set_queryset, textarea
+from governance.models import Body, CallIn, Decision, Meeting, Person
 from governance.scrutiny.actions import call_in
 from governance.states import HAS_MET, CallInState
 
@@ -25,12 +25,18 @@ class CallInForm(BaseActionForm):
     )
 
     def configure(self, about: Decision) -> None:
-        set_queryset(self, "signatories", call_in.eligible_signatories(about, timezone.localdate()))
+        if call_in.checks_signatures(about):
+            set_queryset(self, "signatories", call_in.eligible_signatories(about, timezone.localdate()))
+        else:
+            self.fields["signatories"].required = False
+            self.fields["signatories"].widget = forms.MultipleHiddenInput()
 
 
 class AcceptCallInForm(BaseActionForm):
     def configure(self, about: CallIn) -> None:
         self.intro = f"Grounds: {about.grounds}"
+        if not call_in.checks_signatures(about.decision):
+            self.warning = "Accept it once the team that received it has ruled it valid."
         if defects := call_in.find_defects(about):
             self.warning = f"{' '.join(defects)} Go back and reject it. If you entered it wrongly, record it again."
 
@@ -47,17 +53,34 @@ class CallInOutcomeForm(BaseActionForm):
         label="Outcome",
     )
     heard_at = forms.ModelChoiceField(Meeting.objects.none(), label="Heard at", empty_label="Select a meeting")
+    heard_by = forms.ModelChoiceField(Body.objects.none(), label="Heard by", empty_label="Select a board")
+    heard_on = forms.DateField(widget=DayInput(), label="Date of their meeting")
     answer = forms.CharField(widget=textarea(3), label="Resolution")
 
     def configure(self, about: CallIn) -> None:
         met = Meeting.objects.filter(state__in=HAS_MET, starts_at__gte=about.received_at)
         heard = met.filter(body__terms__legal_kind=call_in.HEARING_BODY_KINDS.get(CallInState(about.state)))
         set_queryset(self, "heard_at", heard.select_related("body").distinct())
+        external = call_in.get_external_hearers(CallInState(about.state))
+        if external:
+            set_queryset(self, "heard_by", external)
+            self._offer_external_hearing(has_meetings=heard.exists())
+            return
+        del self.fields["heard_by"]
+        del self.fields["heard_on"]
         if not heard.exists():
             self.fields["heard_at"].help_text = (
                 f"No meeting {call_in.hearing_body_phrase(about)} has been held since the request was received. Add the meeting, "
                 "and the committee if necessary, first."
             )
+
+    def _offer_external_hearing(self, *, has_meetings: bool) -> None:
+        if not has_meetings:
+            del self.fields["heard_at"]
+            return
+        self.fields["heard_by"].label = "Or heard by"
+        for name in ("heard_at", "heard_by", "heard_on"):
+            self.fields[name].required = False
 
     def clean_state(self) -> CallInState:
         return CallInState(self.cleaned_data["state"])

@@ -1,0 +1,1 @@
+"""Screens for a body that another team runs."""

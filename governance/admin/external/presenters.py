@@ -1,0 +1,73 @@
+"""The next steps for a draft, and the page for a meeting, of a body that keeps its own record."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from typing import Any
+
+from django.http import HttpRequest
+from django.urls import reverse
+
+from governance.admin.action_views import registry as action_registry
+from governance.admin.base import AvailableAction
+from governance.admin.meetings.agenda.panel import get_current_decisions
+from governance.ledger import corrections
+from governance.meetings.actions import external as external_meetings
+from governance.meetings.actions import minutes as minutes_actions
+from governance.models import AgendaItem, Meeting, Person, Submission
+from governance.redaction import permissions as redaction_permissions
+from governance.rules import attendance
+from signpost.dates import format_weekday_date
+
+ITEM_ACTIONS = ("outcome", "recommend", "make-exempt", "make-public")
+
+
+def get_next_steps(submission: Submission, by: Person | None) -> Iterator[AvailableAction]:
+    edition = submission.passage.edition
+    sent = external_meetings.find_sent_item(submission)
+    if sent is None:
+        [send] = action_registry.get_all("edition", edition, by, names=("send",))
+        yield replace(
+            send, note=f"Another team runs the {submission.body}. Ask its clerk which meeting will take this draft."
+        )
+        yield from action_registry.get_available("edition", edition, by, names=("their-decision",))
+        return
+
+    url = reverse("governance_admin:submission-papers", args=[submission.pk])
+    yield AvailableAction(
+        "Download the papers",
+        [],
+        url,
+        note=f"Send the cover report and the draft to the clerk of the {submission.body}.",
+    )
+    for correct in action_registry.get_available("edition", edition, by, names=("correct-date",)):
+        yield replace(
+            correct, heading="Date of their meeting", note=format_weekday_date(attendance.day_of(sent.meeting))
+        )
+    yield from action_registry.get_all("edition", edition, by, names=("their-decision",))
+
+
+def get_meeting_context(request: HttpRequest, meeting: Meeting, by: Person | None) -> dict[str, Any]:
+    minutes = minutes_actions.latest(meeting)
+    minutes_action = "correct-minutes" if minutes or meeting.official_record_url else "add-minutes"
+    decisions = get_current_decisions(meeting)
+    items = []
+    for item in meeting.agenda.select_related("submission__passage__edition").prefetch_related("actions"):
+        follow_ups = [(each, action_registry.get_available("action", each, by)) for each in item.actions.all()]
+        items.append((item, decisions.get(item.pk), _get_item_actions(item, by), follow_ups))
+    return {
+        "meeting": meeting,
+        "corrected_on": corrections.get_corrected_on(meeting),
+        "meeting_actions": action_registry.get_available("meeting", meeting, by, names=("edit", "cancel")),
+        "items": items,
+        "minutes": minutes,
+        "opens_signed": minutes is not None and redaction_permissions.can_open_files(minutes, request.user),
+        "minutes_actions": action_registry.get_available("meeting", meeting, by, names=(minutes_action,)),
+    }
+
+
+def _get_item_actions(item: AgendaItem, by: Person | None) -> list[AvailableAction]:
+    actions = action_registry.get_available("item", item, by, names=ITEM_ACTIONS)
+    if item.submission and external_meetings.find_sent_item(item.submission) == item:
+        edition = item.submission.passage.edition
+        return action_registry.get_available("edition", edition, by, names=("their-decision",)) + actions
+    return actions
