@@ -14,7 +14,8 @@ from governance.admin.fields import ClockInput, DayInput, MeetingChoiceField, se
 from governance.admin.meetings.correction_effects import find_effects
 from governance.exceptions import ActionError
 from governance.models import Body, Meeting, Minutes, Submission
-from governance.states import HAS_MET, MeetingState
+from governance.models.meetings import MET
+from governance.states import MeetingState
 
 
 class MeetingForm(forms.Form):
@@ -112,7 +113,7 @@ class LaterMeetingForm(BaseActionForm):
 
     def configure(self, about: Any) -> None:
         body = about.meeting.body if isinstance(about, Minutes) else about.body
-        held = Meeting.objects.filter(body=body, state__in=HAS_MET).select_related("body").order_by("-starts_at")
+        held = Meeting.objects.filter(MET, body=body).select_related("body").order_by("-starts_at")
         if isinstance(about, Minutes):
             held = held.filter(starts_at__gt=about.meeting.starts_at)
         elif about.agenda_item:

@@ -177,4 +177,10 @@ def _get_or_create_item(
         reason = MOVED if submission.state in ON_AN_AGENDA else ""
         return external_meetings.list_submission(submission=submission, day=day, reason=reason, by=by)
     meeting = external_meetings.get_or_create_meeting(body=body, day=day, by=by)
+    if (
+        listed := meeting.agenda.filter(title__iexact=title, submission=None, decisions=None)
+        .exclude(access__in=CLOSED)
+        .first()
+    ):
+        return listed
     return chain.save_with_entry(external_meetings.build_item(meeting, title), action="item.listed", by=by)

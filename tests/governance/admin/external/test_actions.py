@@ -1,0 +1,301 @@
+"""Taking a draft through bodies that another team runs, where nobody is appointed."""
+
+from datetime import timedelta
+from types import SimpleNamespace
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.text import slugify
+
+from governance.admin.dashboard import todo
+from governance.admin.imports.forms import MatchForm
+from governance.admin.record_urls import get_detail_url
+from governance.approvals.actions import submit
+from governance.bodies.actions import appointments, registers
+from governance.decisions.actions import external, send_changes
+from governance.documents import approval_status
+from governance.exceptions import ActionError
+from governance.imports.actions.meetings import import_meeting
+from governance.imports.moderngov import PublishedItem, PublishedMeeting
+from governance.meetings.actions import external as external_meetings
+from governance.meetings.actions import schedule
+from governance.models import Body, CallIn, LegalKind, Post
+from governance.rules.types import Resolution
+from governance.scrutiny.actions import questions, recommendations
+from governance.states import EditionState, MeetingState, Outcome
+from signpost.errors import error_codes
+from tests.factories import governance as making
+from tests.governance.admin.support.action_forms import signed_in, submit_action, today
+from tests.governance.support import officers
+
+pytestmark = pytest.mark.django_db
+
+MINUTES = "https://democracy.example.org/minutes"
+
+
+def create_body(name, kind, record=Body.OfficialRecord.EXTERNAL, **terms):
+    body = registers.save_record(row=Body(name=name, slug=slugify(name), official_record=record), by=making.BY)
+    appointments.agree_terms(body=body, legal_kind=kind, valid_from=making.LONG_AGO, by=making.BY, **terms)
+    return body
+
+
+def submit_to(body):
+    board = making.board()
+    edition = making.draft(board)
+    submission = making.submit(edition, making.route(SimpleNamespace(body=body)), board)
+    return SimpleNamespace(body=body, edition=edition, submission=submission, lead=board.lead, clerk=board.clerk)
+
+
+@pytest.fixture
+def case():
+    return submit_to(create_body("Health and Wellbeing Board", LegalKind.COUNCIL_COMMITTEE))
+
+
+def day(offset=0):
+    return timezone.localdate() + timedelta(days=offset)
+
+
+def send(case, offset=0):
+    return external_meetings.send_to_board(edition=case.edition, meeting_on=day(offset), by=case.lead)
+
+
+def record(case, outcome=Outcome.APPROVED, offset=0, **values):
+    resolution = Resolution(outcome=outcome, wording="As minuted.", reasons="Costs.", decided_on=day(offset))
+    return external.record_external_decision(
+        body=case.body, submission=case.submission, resolution=resolution, by=case.clerk, **values
+    )
+
+
+def get_state(case):
+    case.edition.refresh_from_db()
+    return case.edition.state
+
+
+def list_tasks(person):
+    return [task.action for task in todo.get_tasks(person)]
+
+
+def build_file(title, resolution="That the strategy be approved.", **values):
+    items = (PublishedItem(1, "1", "Apologies"), PublishedItem(2, "4a", title, resolution=resolution))
+    return PublishedMeeting(345, None, timezone.now(), items=items, **values)
+
+
+def test_approval_subject_to_a_change_comes_into_force(case, client):
+    lead = signed_in(case.lead, "Lead officer")
+    clerk = signed_in(case.clerk, "Clerk")
+    assert "Send to the board" in list_tasks(case.lead)
+    assert list_tasks(case.clerk) == []
+
+    submit_action(lead, "edition", case.edition, "send", meeting_on=day(9))
+    submit_action(lead, "edition", case.edition, "correct-date", meeting_on=today(), reason="Wrong week.")
+    papers_url = reverse("governance_admin:submission-papers", args=[case.submission.pk])
+    assert papers_url in officers.text(lead.get(get_detail_url(case.edition)))
+    assert list_tasks(case.clerk) == ["Record their decision"]
+
+    typed = {
+        "text": "Add transport.",
+        "changes_text": "yes",
+        "owner_title": "Head of SEND",
+        "due_on": day(9),
+        "discharging": "chair",
+    }
+    conditions = {f"condition-0-{name}": value for name, value in typed.items()}
+    conditions |= {"condition-TOTAL_FORMS": 1, "condition-INITIAL_FORMS": 0}
+    submit_action(
+        clerk,
+        "edition",
+        case.edition,
+        "their-decision",
+        decided_on=today(),
+        outcome="approved_with_conditions",
+        wording="Agreed.",
+        **conditions,
+    )
+    decision = case.body.decisions.get()
+    assert get_state(case) == EditionState.IN_GOVERNANCE
+
+    making.rewrite(case.edition, "Every child is heard, and has transport.", case.lead)
+    changed = send_changes.send_for_sign_off(decision=decision, by=case.lead)
+    assert list_tasks(case.clerk) == ["Arrange sign-off", "Add the minutes"]
+    submit_action(
+        clerk,
+        "condition",
+        decision.conditions.get(),
+        "discharge",
+        is_met="approved",
+        wording="Met.",
+        evidence="The chair’s email.",
+        decided_on=today(),
+        amended=changed.pk,
+    )
+    assert get_state(case) == EditionState.IN_FORCE
+    assert approval_status.public_pin(case.edition) == changed
+
+    meeting = case.body.meetings.get()
+    submit_action(clerk, "meeting", meeting, "add-minutes", address="https://example.org/wrong")
+    submit_action(clerk, "meeting", meeting, "correct-minutes", address=MINUTES, reason="Wrong link.")
+    assert list_tasks(case.clerk) == []
+    assert MINUTES in officers.text(clerk.get(get_detail_url(meeting)))
+    assert "Quorum" not in officers.text(clerk.get(get_detail_url(decision)))
+
+    assert "taken from the official record" in officers.text(client.get(decision.get_absolute_url()))
+    for url in (decision.get_absolute_url(), reverse("governance:meeting", args=[meeting.pk])):
+        page = officers.text(client.get(url)).lower()
+        assert MINUTES in page
+        assert [word for word in ("quor", "usual procedure", "confirmed", "historical", "item 1") if word in page] == []
+
+
+def test_deferred_draft_is_sent_again_and_referred_back(case):
+    send(case, -3)
+    record(case, Outcome.DEFERRED, -3)
+    assert "Send to the board" in list_tasks(case.lead)
+    with pytest.raises(ActionError) as raised:
+        send(case, -4)
+    assert error_codes(raised.value.reasons) == ["before_earlier_decision"]
+
+    send(case, 5)
+    record(case, Outcome.REFERRED_BACK)
+
+    assert get_state(case) == EditionState.DRAFTING
+    assert [timezone.localdate(each.starts_at) for each in case.body.meetings.all()] == [day(), day(-3)]
+
+
+def test_sent_draft_can_be_taken_back(case):
+    item = send(case, 5)
+    assert error_codes(schedule.validate_hold(meeting=item.meeting, by=case.clerk)) == ["run_elsewhere"]
+
+    submit.return_to_draft(edition=case.edition, reason="Not ready.", by=case.lead)
+
+    assert get_state(case) == EditionState.DRAFTING
+    assert not item.meeting.agenda.exists()
+
+
+def test_only_an_independent_clerk_records(case):
+    def get_codes(by):
+        return error_codes(external.validate_external_decision(body=case.body, submission=case.submission, by=by))
+
+    assert get_codes(making.board("Planning", kind=LegalKind.COUNCIL_COMMITTEE).clerk) == ["not_clerk"]
+    appointments.appoint(person=case.lead, body=case.body, post=Post.CLERK, valid_from=day(), by=making.BY)
+    assert get_codes(case.lead) == ["recorder_is_lead"]
+    assert get_codes(case.clerk) == ["not_clerk"]
+
+
+@pytest.mark.parametrize(("result", "state"), [("upheld", "in_force"), ("referred_back", "in_governance")])
+def test_call_in_is_heard_by_external_scrutiny(result, state):
+    case = submit_to(create_body("Cabinet Member", LegalKind.INDIVIDUAL_MEMBER, call_in_days=5))
+    scrutiny = create_body("Scrutiny Board", LegalKind.SCRUTINY)
+    clerk = signed_in(case.clerk, "Clerk")
+    decision = record(case)
+    assert "Enter date" in list_tasks(case.clerk)
+    submit_action(clerk, "decision", decision, "publish", published_on=today())
+    assert get_state(case) == EditionState.ADOPTED
+    assert case.edition.effective_on > day(5)
+
+    submit_action(clerk, "decision", decision, "call-in", received_at=timezone.now().isoformat(), grounds="Costs.")
+    call_in = CallIn.objects.get()
+    submit_action(clerk, "call-in", call_in, "accept")
+    submit_action(
+        clerk, "call-in", call_in, "answer", state=result, heard_by=scrutiny.pk, heard_on=today(), answer="So resolved."
+    )
+
+    assert get_state(case) == state
+
+
+def test_call_in_period_runs_from_their_publication():
+    case = submit_to(create_body("Cabinet Member", LegalKind.INDIVIDUAL_MEMBER, call_in_days=5))
+
+    record(case, offset=-30, published_on=day(-29))
+
+    assert get_state(case) == EditionState.IN_FORCE
+    assert day(-24) < case.edition.effective_on < day(-14)
+
+
+def test_scrutiny_business_needs_no_draft():
+    body = create_body("Scrutiny Board", LegalKind.SCRUTINY)
+    person = making.board().clerk
+    clerk = signed_in(person, "Clerk")
+
+    submit_action(clerk, "body", body, "their-meeting", meeting_on=today(), title="Waiting times")
+    submit_action(
+        clerk,
+        "body",
+        body,
+        "their-decision",
+        decided_on=today(),
+        title="Waiting times",
+        outcome="noted",
+        wording="Noted.",
+    )
+
+    item = body.meetings.get().agenda.get()
+    assert questions.validate_question(agenda_item=item, by=person) == []
+    assert recommendations.validate_recommendation(agenda_item=item, by=person) == []
+    assert reverse("scrutiny_admin:add", args=[item.pk]) in officers.text(clerk.get(reverse("scrutiny_admin:index")))
+
+
+@pytest.mark.parametrize("sent_for", [None, 0, 7])
+def test_import_moves_the_matched_draft_on(case, sent_for):
+    if sent_for is not None:
+        send(case, sent_for)
+    published = build_file(f"The {case.edition.title.upper()}")
+    chosen = {field.name: field.initial for field in MatchForm(None, published=published, body=case.body)}
+
+    result = import_meeting(published=published, body=case.body, chosen=chosen, by=case.clerk)
+
+    assert get_state(case) == EditionState.IN_FORCE
+    assert (result.items, case.body.decisions.get().agenda_item.display_number) == (2, "4a")
+
+
+def test_unclear_import_waits_for_the_clerk_of_an_older_body():
+    case = submit_to(create_body("Forum", LegalKind.COUNCIL_COMMITTEE, Body.OfficialRecord.ELSEWHERE))
+    appointments.appoint(person=case.clerk, body=case.body, post=Post.CLERK, valid_from=day(), by=making.BY)
+    assert list_tasks(case.clerk) == ["Add to agenda"]
+    published = build_file("SEND", "That it be approved, subject to a change.")
+
+    import_meeting(published=published, body=case.body, chosen={f"draft-{case.submission.pk}": 2}, by=case.clerk)
+
+    assert list_tasks(case.clerk) == ["Record their decision"]
+    assert record(case).agenda_item.modern_gov_id == 2
+
+
+def test_import_keeps_a_decision_recorded_by_hand(case):
+    decision = record(case, Outcome.DEFERRED)
+    published = build_file("Report of the Director")
+    with pytest.raises(ActionError) as raised:
+        import_meeting(published=published, body=case.body, by=making.BY)
+    assert error_codes(raised.value.reasons) == ["match_required"]
+
+    warnings = []
+    chosen = {f"item-{decision.agenda_item_id}": 2}
+    import_meeting(published=published, body=case.body, chosen=chosen, say=warnings.append, by=case.clerk)
+
+    assert case.body.decisions.get() == decision
+    assert case.body.meetings.get().agenda.count() == 2
+    assert len(warnings) == 1
+
+
+def test_import_refuses_the_same_decision_on_a_nearby_date(case):
+    record(case, offset=-1)
+
+    with pytest.raises(ActionError) as raised:
+        import_meeting(published=build_file(case.edition.title), body=case.body, by=case.clerk)
+
+    assert error_codes(raised.value.reasons) == ["recorded_on_other_date"]
+
+
+def test_recording_replaces_an_unmatched_import(case):
+    meeting = import_meeting(published=build_file(case.edition.title), body=case.body, by=making.BY).meeting
+    assert get_state(case) == EditionState.IN_GOVERNANCE
+
+    decision = record(case, agenda_item=meeting.agenda.get(number=2))
+
+    assert case.body.decisions.exclude_replaced().get() == decision
+
+
+def test_importing_a_cancellation_releases_the_draft(case):
+    send(case)
+
+    import_meeting(published=build_file("SEND", called_off=MeetingState.CANCELLED), body=case.body, by=case.clerk)
+
+    assert "Send to the board" in list_tasks(case.lead)
