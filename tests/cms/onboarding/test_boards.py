@@ -50,6 +50,18 @@ def test_the_form_also_creates_a_scrutiny_board_and_cabinet_member(admin):
     assert (cabinet.memberships.get().person.name, cabinet.terms.get().call_in_days) == ("Al Fox", 5)
 
 
+def test_a_board_that_another_team_runs_needs_no_chair_or_quorum(admin):
+    blank = dict.fromkeys(("health_quorum", "health_chair_name", "health_chair_email"), "")
+    assert admin.post(URL, boards_data(**blank)).context["form"].has_error("health_chair_name", "required")
+
+    admin.post(URL, boards_data(health_record="external", cabinet_name="Cabinet", cabinet_record="external", **blank))
+
+    cabinet, health = Body.objects.filter(official_record=Body.OfficialRecord.EXTERNAL)
+    assert (health.memberships.count(), health.terms.get().quorum_rule) == (0, {})
+    assert cabinet.terms.get().call_in_days == 5
+    assert "members" not in steps_to_do(admin)
+
+
 def test_an_optional_body_with_members_needs_a_name_of_its_own(admin):
     response = admin.post(URL, boards_data(scrutiny_name="Health and Wellbeing Board", cabinet_members="Al Fox"))
 

@@ -83,7 +83,7 @@ def build_file(title, resolution="That the strategy be approved.", **values):
 
 def test_approval_subject_to_a_change_comes_into_force(case, client):
     lead = signed_in(case.lead, "Lead officer")
-    clerk = signed_in(case.clerk, "Clerk")
+    clerk = signed_in(case.clerk, "Governance officer")
     assert "Send to the board" in list_tasks(case.lead)
     assert list_tasks(case.clerk) == []
 
@@ -115,7 +115,7 @@ def test_approval_subject_to_a_change_comes_into_force(case, client):
     decision = case.body.decisions.get()
     assert get_state(case) == EditionState.IN_GOVERNANCE
 
-    making.rewrite(case.edition, "Every child is heard, and has transport.", case.lead)
+    making.write(case.edition, "Every child is heard, and has transport.", author=case.lead)
     changed = send_changes.send_for_sign_off(decision=decision, by=case.lead)
     assert list_tasks(case.clerk) == ["Arrange sign-off", "Add the minutes"]
     submit_action(
@@ -185,7 +185,7 @@ def test_only_an_independent_clerk_records(case):
 def test_call_in_is_heard_by_external_scrutiny(result, state):
     case = submit_to(create_body("Cabinet Member", LegalKind.INDIVIDUAL_MEMBER, call_in_days=5))
     scrutiny = create_body("Scrutiny Board", LegalKind.SCRUTINY)
-    clerk = signed_in(case.clerk, "Clerk")
+    clerk = signed_in(case.clerk, "Governance officer")
     decision = record(case)
     assert "Enter date" in list_tasks(case.clerk)
     submit_action(clerk, "decision", decision, "publish", published_on=today())
@@ -214,7 +214,7 @@ def test_call_in_period_runs_from_their_publication():
 def test_scrutiny_business_needs_no_draft():
     body = create_body("Scrutiny Board", LegalKind.SCRUTINY)
     person = making.board().clerk
-    clerk = signed_in(person, "Clerk")
+    clerk = signed_in(person, "Governance officer")
 
     submit_action(clerk, "body", body, "their-meeting", meeting_on=today(), title="Waiting times")
     submit_action(
