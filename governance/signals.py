@@ -12,3 +12,6 @@ priority_copied = Signal()
 # Sent, in the same transaction, when a user account gains a post or a seat, and with it the body's exempt items. The
 # arguments are `held`, which is the appointment or membership, and `by`.
 access_granted = Signal()
+
+# Sent, in the same transaction, when a draft that has a `page` is discarded.
+draft_discarded = Signal()

@@ -17,6 +17,7 @@ class EditionState(TextChoices):
     LAPSED = "lapsed", "Lapsed"
     WITHDRAWN = "withdrawn", "Withdrawn"
     REJECTED = "rejected", "Rejected"
+    DISCARDED = "discarded", "Discarded"
 
 
 class SubmissionState(TextChoices):
@@ -36,6 +37,7 @@ class MeetingState(TextChoices):
     POSTPONED = "postponed", "Postponed"
     CANCELLED = "cancelled", "Cancelled"
     REPORTED = "reported", "Historical record"
+    DISCARDED = "discarded", "Discarded"
 
 
 class Outcome(TextChoices):
@@ -78,7 +80,7 @@ STILL_TO_DECIDE = frozenset({Outcome.DEFERRED, Outcome.REFERRED_BACK, Outcome.EN
 OUTCOMES_WITHOUT_QUORUM = frozenset({Outcome.NOTED, Outcome.DEFERRED})
 
 EDITION_TRANSITIONS: dict[EditionState, frozenset[EditionState]] = {
-    EditionState.DRAFTING: frozenset({EditionState.IN_GOVERNANCE, EditionState.WITHDRAWN}),
+    EditionState.DRAFTING: frozenset({EditionState.IN_GOVERNANCE, EditionState.WITHDRAWN, EditionState.DISCARDED}),
     EditionState.IN_GOVERNANCE: frozenset(
         {EditionState.ADOPTED, EditionState.DRAFTING, EditionState.REJECTED, EditionState.WITHDRAWN}
     ),
@@ -94,6 +96,7 @@ EDITION_TRANSITIONS: dict[EditionState, frozenset[EditionState]] = {
     # The minutes were corrected, or the body rescinded its decision.
     EditionState.WITHDRAWN: frozenset({EditionState.IN_GOVERNANCE, EditionState.DRAFTING}),
     EditionState.REJECTED: frozenset({EditionState.IN_GOVERNANCE, EditionState.DRAFTING}),
+    EditionState.DISCARDED: frozenset(),
 }
 
 # The actor or event that leads to each state.
@@ -106,6 +109,7 @@ EDITION_OWNERS: dict[EditionState, str] = {
     EditionState.LAPSED: "the body rescinds its decision with no successor",
     EditionState.WITHDRAWN: "the lead officer withdraws it, or the body or its chair does once it is on an agenda",
     EditionState.REJECTED: "the body's rejection is confirmed",
+    EditionState.DISCARDED: "the lead officer discards a draft that was never submitted or shared",
 }
 
 SUBMISSION_TRANSITIONS: dict[SubmissionState, frozenset[SubmissionState]] = {
@@ -143,6 +147,7 @@ MEETING_TRANSITIONS: dict[MeetingState, frozenset[MeetingState]] = {
             MeetingState.INQUORATE,
             MeetingState.POSTPONED,
             MeetingState.CANCELLED,
+            MeetingState.DISCARDED,
             MeetingState.REPORTED,
         }
     ),
@@ -156,6 +161,7 @@ MEETING_TRANSITIONS: dict[MeetingState, frozenset[MeetingState]] = {
     MeetingState.POSTPONED: frozenset(),
     MeetingState.CANCELLED: frozenset(),
     MeetingState.REPORTED: frozenset(),
+    MeetingState.DISCARDED: frozenset(),
 }
 
 MEETING_OWNERS: dict[MeetingState, str] = {
@@ -166,6 +172,7 @@ MEETING_OWNERS: dict[MeetingState, str] = {
     MeetingState.INQUORATE: "the clerk records it as inquorate",
     MeetingState.POSTPONED: "the clerk sets a new date",
     MeetingState.CANCELLED: "the clerk cancels it",
+    MeetingState.DISCARDED: "the clerk discards it as added by accident",
     MeetingState.REPORTED: "it is taken from a historical source or the body's own record",
 }
 

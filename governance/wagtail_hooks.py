@@ -30,6 +30,8 @@ from governance.admin.data_protection import actions as data_protection_actions
 from governance.admin.decisions import actions as decision_actions
 from governance.admin.decisions.conditions import actions as condition_actions
 from governance.admin.decisions.viewsets import DecisionAdmin
+from governance.admin.discard import actions as discard_actions
+from governance.admin.discard.home_panel import replace_recent_edits_panel
 from governance.admin.documents import actions as document_actions
 from governance.admin.documents import views as document_views
 from governance.admin.evidence import viewsets as evidence
@@ -82,6 +84,7 @@ action_registry.register(document_actions.ACTIONS)
 action_registry.register(approval_actions.ACTIONS)
 action_registry.register(external_actions.ACTIONS)
 action_registry.register(body_actions.ACTIONS)
+action_registry.register(discard_actions.ACTIONS)
 action_registry.register(redaction_actions.ACTIONS)
 action_registry.register(data_protection_actions.ACTIONS)
 action_registry.register(redaction_actions.COMMON_ACTIONS)
@@ -90,6 +93,7 @@ action_registry.register(data_protection_actions.COMMON_ACTIONS)
 hooks.register("construct_homepage_panels", dashboard_views.add_tasks_panel)
 hooks.register("construct_homepage_panels", home_panel.add_next_meeting_panel)
 hooks.register("construct_homepage_panels", owner_views.add_my_actions_panel)
+hooks.register("construct_homepage_panels", replace_recent_edits_panel)
 hooks.register("after_edit_page", document_views.continue_to_submit)
 hooks.register("before_serve_document", attachments.check_document_access)
 hooks.register(choosers.PRIVATE_FILE_HOOK, attachments.is_hidden_from_current_user)

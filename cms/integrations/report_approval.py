@@ -16,8 +16,10 @@ from governance.documents.actions import editions
 from governance.exceptions import ActionError
 from governance.ledger.actors import System
 from governance.models import Document, Edition
+from governance.signals import draft_discarded
 from governance.states import EditionState
 from localoffer.exceptions import ActionError as LocalOfferError
+from localoffer.models import AnnualReport, ShortBreaksStatement
 from localoffer.reports import governance_port
 from localoffer.reports.governance_port import ApprovalStatus
 from signpost.exports.outline import Bullets, Heading, Outline, Paragraph, Part, Table
@@ -28,6 +30,15 @@ BY = System("local-offer")
 
 def register() -> None:
     governance_port.register(GovernanceBoards())
+    draft_discarded.connect(_unlink_draft)
+
+
+def _unlink_draft(page: Page, **kwargs: Any) -> None:
+    """Let the report have another draft."""
+    for model in (AnnualReport, ShortBreaksStatement):
+        for report in model.objects.filter(page=page):
+            report.page = None
+            report.save(update_fields=["page"])
 
 
 class GovernanceBoards:

@@ -9,6 +9,7 @@ from governance.models import (
     CallIn,
     Condition,
     Decision,
+    Document,
     Edition,
     Interest,
     Meeting,
@@ -25,6 +26,8 @@ from governance.models import (
 
 def get_detail_url(about: Model) -> str:
     """Return the URL of the admin page that shows `about`, which may be its parent's page."""
+    if is_discarded(about):
+        return get_record_url(about)
     match about:
         case Decision():
             return reverse("governance_decisions_modeladmin_inspect", args=[about.pk])
@@ -40,6 +43,12 @@ def get_detail_url(about: Model) -> str:
             return reverse("governance_routes_modeladmin_inspect", args=[about.route_id])
     parent = _get_parent(about)
     return get_detail_url(parent) if parent else get_record_url(about)
+
+
+def is_discarded(about: Model) -> bool:
+    if isinstance(about, AgendaItem):
+        return about.is_taken_off and about.meeting.is_discarded
+    return isinstance(about, Document | Edition | Meeting) and about.is_discarded
 
 
 def get_record_url(about: Model) -> str:

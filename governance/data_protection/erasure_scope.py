@@ -57,7 +57,13 @@ from governance.states import TO_COME, EditionState
 from signpost.errors import ErrorDetail
 
 # States in which an edition's text is no longer needed.
-ENDED_STATES = (EditionState.SUPERSEDED, EditionState.LAPSED, EditionState.WITHDRAWN, EditionState.REJECTED)
+ENDED_STATES = (
+    EditionState.SUPERSEDED,
+    EditionState.LAPSED,
+    EditionState.WITHDRAWN,
+    EditionState.REJECTED,
+    EditionState.DISCARDED,
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -232,7 +238,7 @@ def find_pages_with_comments_repeating(taken: ErasureTarget) -> set[int]:
     pages = {comment.page_id for comment in comments if any(matcher.is_in(comment.text) for matcher in matchers)}
     if within is None:
         return pages
-    editions = Edition.objects.filter(page__in=pages).values_list("pk", "page")
+    editions = Edition._base_manager.filter(page__in=pages).values_list("pk", "page")
     return {page for pk, page in editions if _is_in_scope(f"edition:{pk}", taken, within)}
 
 

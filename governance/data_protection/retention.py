@@ -49,9 +49,12 @@ class RecordClass:
     runs_from: str
 
 
+_ABANDONED = (EditionState.WITHDRAWN, EditionState.DISCARDED)
+
+
 def _withdrawn_at() -> Subquery:
     """Return the withdrawal time from the edition's history, since an unsubmitted draft has no approval round."""
-    lines = Edition.history.model._base_manager.filter(id=OuterRef("pk"), state=EditionState.WITHDRAWN)
+    lines = Edition.history.model._base_manager.filter(id=OuterRef("pk"), state__in=_ABANDONED)
     return Subquery(lines.order_by("history_id").values("history_date")[:1])
 
 
@@ -89,7 +92,7 @@ CLASSES = (
         24,
         # An edition that a body decided on is retained with the decision.
         lambda: (
-            Edition.objects.filter(state=EditionState.WITHDRAWN)
+            Edition._base_manager.filter(state__in=_ABANDONED)
             .exclude(passages__submissions__decisions__isnull=False)
             .annotate(withdrawn_at=_withdrawn_at())
         ),

@@ -171,13 +171,13 @@ def _texts(names: Collection[str]) -> dict[str, dict[str, str]]:
 
 
 def _get_other_bodies_pages(body: Body | None) -> set[int | None]:
-    return set(Edition.objects.exclude(pk__in=_rows_for_body(Edition, body)).values_list("page", flat=True))
+    return set(Edition._base_manager.exclude(pk__in=_rows_for_body(Edition, body)).values_list("page", flat=True))
 
 
 def _page_text_matches(names: Collection[str], body: Body | None, period: tuple[date, date]) -> Iterator[SearchMatch]:
     """Yield each paragraph of a draft or other page that contains one of the names, once however often it was saved."""
     other_pages = _get_other_bodies_pages(body)
-    editions = dict(Edition.objects.values_list("page", "pk"))
+    editions = dict(Edition._base_manager.values_list("page", "pk"))
     seen = set()
     for version in page_text.iter_versions():
         if version.page_id in other_pages:

@@ -58,6 +58,8 @@ class GovernedPagePermissions(PagePermissionTester):
         return not _contains_editions(self.page) and super().can_move_to(destination)
 
     def _can_read(self) -> bool:
+        if self.page.pk in redaction_permissions.discarded_pages():
+            return False
         return self.page.pk not in redaction_permissions.redactor_for(self.user).rights.pages
 
 
@@ -86,4 +88,4 @@ class GovernedIndexPermissions(PagePermissionTester):
 
 def _contains_editions(page: Page) -> bool:
     """Return whether `page` or a descendant has an edition."""
-    return Edition.objects.filter(page__path__startswith=page.path).exists()
+    return Edition._base_manager.filter(page__path__startswith=page.path).exists()

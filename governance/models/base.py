@@ -52,6 +52,16 @@ class GovernedQuerySet(models.QuerySet):
     delete.queryset_only = True  # type: ignore[attr-defined]
 
 
+GovernedManager = models.Manager.from_queryset(GovernedQuerySet)
+
+
+class UndiscardedManager(GovernedManager):
+    """Leave out the rows that match the model's `DISCARDED` filter. `_base_manager` and foreign keys reach them."""
+
+    def get_queryset(self) -> Any:
+        return super().get_queryset().exclude(self.model.DISCARDED)
+
+
 class Ledgered(models.Model):
     """A model whose changes are each written to the ledger, and whose rows are never deleted."""
 

@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 from simple_history.models import HistoricalRecords
 
-from governance.models.base import GovernedQuerySet, Ledgered
+from governance.models.base import GovernedQuerySet, Ledgered, UndiscardedManager
 from governance.models.bodies import Body
 from governance.states import EditionState
 from signpost.dates import format_date, months_after
@@ -34,6 +34,10 @@ class Document(Ledgered):
     summary = models.TextField(blank=True, help_text="One sentence, shown to the public.")
     overseen_by = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="documents")
     review_months = models.PositiveSmallIntegerField("review cycle", null=True, blank=True, help_text="In months.")
+    is_discarded = models.BooleanField("discarded", default=False)
+
+    DISCARDED = Q(is_discarded=True)
+    objects = UndiscardedManager()  # type: ignore[misc]  # django-stubs forbids what Django allows
 
     history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
 
@@ -75,6 +79,9 @@ class Edition(Ledgered):
     source = models.CharField(max_length=300, blank=True, help_text="The paper that this record was taken from.")
     excerpt = models.TextField(blank=True, help_text="A quotation from the source, if the full text is not held.")
 
+    DISCARDED = Q(state=EditionState.DISCARDED)
+    objects = UndiscardedManager()  # type: ignore[misc]  # django-stubs forbids what Django allows
+
     history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
 
     class Meta:
@@ -91,6 +98,10 @@ class Edition(Ledgered):
 
     def get_absolute_url(self) -> str:
         return reverse("governance:edition", args=[self.document.slug, self.slug])
+
+    @property
+    def is_discarded(self) -> bool:
+        return self.state == EditionState.DISCARDED
 
     @property
     def latest_passage(self) -> "Passage | None":

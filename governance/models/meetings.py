@@ -9,7 +9,7 @@ from django.db.models import Q
 from django.utils import timezone
 from simple_history.models import HistoricalRecords
 
-from governance.models.base import GovernedQuerySet, Ledgered
+from governance.models.base import GovernedQuerySet, Ledgered, UndiscardedManager
 from governance.models.bodies import Body, Membership, Person
 from governance.models.documents import Edition
 from governance.models.files import KeptFile
@@ -49,6 +49,9 @@ class Meeting(Ledgered):
     # The meeting that continues a cancelled, postponed, inquorate or adjourned one.
     continued_as = models.ForeignKey("self", null=True, blank=True, on_delete=models.PROTECT, related_name="continues")
 
+    DISCARDED = Q(state=MeetingState.DISCARDED)
+    objects = UndiscardedManager()  # type: ignore[misc]  # django-stubs forbids what Django allows
+
     history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
 
     class Meta:
@@ -84,6 +87,10 @@ class Meeting(Ledgered):
     def has_start_time(self) -> bool:
         """Whether the time is known. Another team's meeting is stored at midnight if only its date was given."""
         return timezone.localtime(self.starts_at).time() != time.min or not self.body.has_minutes_elsewhere
+
+    @property
+    def is_discarded(self) -> bool:
+        return self.state == MeetingState.DISCARDED
 
     @property
     def has_public_agenda(self) -> bool:

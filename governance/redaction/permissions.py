@@ -134,7 +134,7 @@ def _draft_pages(subjects: Collection[str]) -> frozenset[int]:
     numbers, hidden = by_kind(subjects), Q(pk__in=[])
     for kind, lookup in _DRAFTED.items():
         hidden |= Q(**{f"{lookup}__in": numbers.get(kind, [])})
-    return frozenset(Edition.objects.filter(hidden, page__isnull=False).values_list("page", flat=True))
+    return frozenset(Edition._base_manager.filter(hidden, page__isnull=False).values_list("page", flat=True))
 
 
 def _get_bodies(user_id: int, on: date) -> frozenset[int] | None:
@@ -281,7 +281,13 @@ def can_open_files(row: Model, user: Any) -> bool:
 
 def private_pages(user: Any) -> frozenset[int]:
     """Return the IDs of draft pages whose existence or title is hidden from `user`."""
-    return redactor_for(user).rights.unlisted
+    return redactor_for(user).rights.unlisted | discarded_pages()
+
+
+@cache_until_changed
+def discarded_pages() -> frozenset[int]:
+    discarded = Edition._base_manager.filter(Edition.DISCARDED, page__isnull=False)
+    return frozenset(discarded.values_list("page", flat=True))
 
 
 def restricted_pages() -> frozenset[int]:

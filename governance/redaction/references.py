@@ -22,7 +22,7 @@ def row_of(subject: str) -> models.Model:
     name, _, number = subject.partition(":")
     if name in kinds() and number.isdecimal():
         model = apps.get_model("governance", name)
-        if row := model._default_manager.filter(pk=int(number)).first():
+        if row := model._base_manager.filter(pk=int(number)).first():
             return row
     raise ActionError(
         [

@@ -29,6 +29,8 @@ class GovernanceAction(AdminAction):
     get_warning: Callable[[dict[str, Any]], str] = lambda data: ""
     # Whether pages show the button for a record. Its URL works either way.
     is_listed: Callable[[Any], bool] = lambda about: True
+    # The page to open afterwards, if it is not the record's own.
+    success_url_name: str = ""
 
 
 def store_uploads(data: dict[str, Any], by: Person) -> dict[str, Any]:

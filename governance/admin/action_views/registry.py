@@ -7,6 +7,7 @@ from django.urls import reverse
 
 from governance.admin.action_views.base import GovernanceAction
 from governance.admin.base import AvailableAction, get_blocking_errors
+from governance.admin.record_urls import is_discarded
 from governance.ledger.registry import get_model
 from governance.models import Person
 from governance.models.redaction.kinds import KINDS
@@ -46,8 +47,13 @@ def get_all(
             name=name,
         )
         for name, action in actions.items()
-        if action.is_listed(about)
+        if action.is_listed(about) and applies_to(name, about)
     ]
+
+
+def applies_to(name: str, about: Model) -> bool:
+    """Return whether the record can have this action. A discarded one can only be redacted, erased or held."""
+    return name in {"withhold", "erase", "hold"} or not is_discarded(about)
 
 
 def get_kind(about: Model) -> str:

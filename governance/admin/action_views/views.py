@@ -9,7 +9,7 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 
 from governance.admin.action_views.base import GovernanceAction
-from governance.admin.action_views.registry import ACTIONS, MODELS
+from governance.admin.action_views.registry import ACTIONS, MODELS, applies_to
 from governance.admin.base import form_view, get_blocking_errors, render_admin, run_action
 from governance.admin.record_urls import get_detail_url
 from governance.exceptions import raise_if_errors
@@ -22,12 +22,14 @@ def perform_action(request: HttpRequest, by: Person | None, kind: str, pk: int, 
     action = ACTIONS.get(kind, {}).get(name)
     if action is None:
         raise Http404
-    about = get_object_or_404(MODELS[kind], pk=pk)
+    about = get_object_or_404(MODELS[kind]._base_manager, pk=pk)
+    if not applies_to(name, about):
+        return redirect(get_detail_url(about))
     is_post = request.method == "POST"
     action_form = action.form(*((request.POST, request.FILES) if is_post else ()), about=about, request=request)
     is_ready = action_form.is_valid() and not action_form.needs_review
     if by and is_ready and _run(request, action, about, action_form, by):
-        return redirect(get_detail_url(about))
+        return redirect(action.success_url_name or get_detail_url(about))
     is_refused = is_post and not action_form.needs_review
     status = HTTPStatus.UNPROCESSABLE_ENTITY if is_refused else HTTPStatus.OK
     errors = [] if is_post else get_blocking_errors(action.validator, by=by, **{action.subject: about})

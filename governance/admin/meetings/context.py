@@ -51,7 +51,7 @@ from governance.states import CALLED_OFF, HAS_MET, ItemState, MeetingState, Subm
 from signpost.exports.outline import Outline, Part
 
 # Actions on the meeting itself, in the order in which they usually arise.
-MEETING_ACTIONS = ("publish", "postpone", "cancel", "inquorate", "adjourn", "not-held")
+MEETING_ACTIONS = ("publish", "postpone", "cancel", "inquorate", "adjourn", "not-held", "discard")
 # Item actions whose forms are shown inline.
 INLINE_ITEM_ACTIONS = ("paper", "action")
 ACTION_ITEM_ACTIONS = ("progress", "answer", "close", "correct")

@@ -468,7 +468,7 @@ def _run(statement: str, *parameters: Any) -> None:
 def _erase_from_comments(target: ErasureTarget) -> None:
     """Erase the text from the page editor's comments. Call it while the row still holds the text."""
     page_ids = erasure_scope.find_pages_with_comments_repeating(target)
-    raise_if_errors(_related_hold_errors(list(Edition.objects.filter(page__in=page_ids))))
+    raise_if_errors(_related_hold_errors(list(Edition._base_manager.filter(page__in=page_ids))))
     matchers = erasure_scope.build_matchers(target)
     for page_id in page_ids:
         page_comments.rewrite_comments(page_id, lambda text: redact_json(text, matchers))
@@ -522,7 +522,7 @@ def _clear_logs(phrases: Iterable[str], *, but_of: Iterable[Person]) -> None:
 
 def _editions_named_after(row: Model) -> list[Edition]:
     """Return the editions whose draft pages are named after the row."""
-    editions = Edition.objects.filter(page__isnull=False).select_related("page")
+    editions = Edition._base_manager.filter(page__isnull=False).select_related("page")
     match row:
         case Document():
             return list(editions.filter(document=row))

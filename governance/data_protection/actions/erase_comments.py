@@ -31,5 +31,5 @@ def erase_comments(*, page_id: int, keys: Collection[str], by: Person) -> int:
 
 
 def validate_comment_erasure(*, page_id: int, by: Person) -> list[str]:
-    holds = erasure_scope.holds_on(list(Edition.objects.filter(page=page_id)))
+    holds = erasure_scope.holds_on(list(Edition._base_manager.filter(page=page_id)))
     return validate_officer(by) or [error for _, error in holds]

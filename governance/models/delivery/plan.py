@@ -11,10 +11,11 @@ from django.utils.text import capfirst
 from simple_history.models import HistoricalRecords
 
 from governance.lib.due_dates import DuePeriod, describe_due
-from governance.models.base import Ledgered
+from governance.models.base import Ledgered, UndiscardedManager
 from governance.models.bodies import Person
 from governance.models.delivery.indicators import Indicator
 from governance.models.documents import Edition
+from governance.states import EditionState
 from signpost.dates import AcademicYear, format_date
 
 
@@ -55,6 +56,9 @@ class PlanYear(Versioned):
     revision_reason = models.TextField("what is changing, and why", blank=True)
     # A revised edition already includes the amendments up to this one.
     last_amendment_id = models.PositiveBigIntegerField(default=0)
+
+    DISCARDED = Q(edition__state=EditionState.DISCARDED)
+    objects = UndiscardedManager()  # type: ignore[misc]  # django-stubs forbids what Django allows
 
     history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
 

@@ -103,6 +103,9 @@ def create_year(*, edition: Edition, start_year: int, by: Actor, summary: str = 
         edition = Edition.objects.get(pk=edition.pk)
         raise_if_errors(validate_year(edition=edition, start_year=start_year, by=by))
         year = PlanYear(edition=edition, start_year=start_year, summary=summary, review_updates=True)
+        # A year has one row, so take over that of a discarded plan, whose items were all removed.
+        discarded = PlanYear._base_manager.filter(PlanYear.DISCARDED, first_day=None, original=None)
+        year.pk = discarded.filter(start_year=start_year).values_list("pk", flat=True).first()
         return chain.save_with_entry(year, action="planyear.created", by=by)
 
 

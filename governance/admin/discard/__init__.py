@@ -1,0 +1,1 @@
+"""Admin screens that discard a record made by accident."""
