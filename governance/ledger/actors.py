@@ -43,13 +43,22 @@ class System:
     name: str
 
 
-Actor = Person | Command | Migration | System
+@dataclass(frozen=True, slots=True)
+class Account:
+    """A user who has no `Person`, such as an auditor."""
+
+    user_id: int
+
+
+Actor = Person | Account | Command | Migration | System
 
 
 def actor_reference(actor: Actor) -> str:
     """Return the ledger's identifier for `actor`: `person:12`, `command:demo`, `migration:...` or `system:...`."""
     if isinstance(actor, Person):
         return f"person:{actor.pk}"
+    if isinstance(actor, Account):
+        return account_reference(actor.user_id)
     return f"{type(actor).__name__.lower()}:{actor.name}"
 
 

@@ -8,7 +8,7 @@ from governance import permissions, verify
 from governance.exceptions import raise_if_errors
 from governance.files import actions as file_actions
 from governance.ledger import chain
-from governance.ledger.actors import Actor
+from governance.ledger.actors import Actor, actor_reference
 from governance.meetings.actions import papers as paper_actions
 from governance.models import AgendaItem, BoardReport, LedgerEntry, Paper, Person, PlanAmendment, ReportParagraph
 from governance.plan import selectors as plan_selectors
@@ -116,12 +116,14 @@ def attach_report(
         return paper_actions.attach_paper(agenda_item=agenda_item, title=title, file=file, by=by)
 
 
-def record_inspection_pack(*, fingerprint: str, actor: str) -> LedgerEntry:
-    """Record the hash of a pack's file list. `actor` is an actor reference, because an auditor may have no `Person`."""
+def record_inspection_pack(*, fingerprint: str, by: Actor) -> LedgerEntry:
+    """Record the hash of a pack's file list."""
     with chain.write_transaction():
         number = LedgerEntry.objects.filter(action=verify.PACK_ACTION).count() + 1
         payload = {"file_list_sha256": fingerprint}
-        return chain.append(actor=actor, action=verify.PACK_ACTION, subject=f"inspectionpack:{number}", payload=payload)
+        return chain.append(
+            actor=actor_reference(by), action=verify.PACK_ACTION, subject=f"inspectionpack:{number}", payload=payload
+        )
 
 
 def _validate_wording(report: BoardReport, as_at: date) -> list[str]:

@@ -17,6 +17,7 @@ from governance.documents.selectors import DocumentOverview
 from governance.exports import minutes
 from governance.files import storage
 from governance.ledger import chain
+from governance.ledger.actors import Actor, Command
 from governance.ledger.serializers import subject_of
 from governance.models import Decision, LedgerEntry, Meeting, PinnedFile
 from governance.models.redaction.reader import as_the_public, is_file_withheld
@@ -32,6 +33,7 @@ Link = tuple[str, str]
 # Called like tqdm: progress(items, desc=..., total=...).
 Progress = Callable[..., Iterable[Any]]
 
+_COMMAND = Command("inspection_pack")
 _LEDGER_LINKS = [
     ("Ledger export", verify.PACK_LEDGER),
     ("List of the pack’s files and their hashes", verify.PACK_FILE_LIST),
@@ -45,11 +47,11 @@ def write(
     letterhead: Letterhead,
     *,
     progress: Progress = lambda items, **_: items,
-    actor: str = "command:inspection_pack",
+    by: Actor = _COMMAND,
 ) -> int:
     """Write the pack as the public may read it, whoever asks. Return the number of decisions in it.
 
-    The hash of its file list is recorded in the ledger under `actor`, an actor reference.
+    The hash of its file list is recorded in the ledger.
     """
     with as_the_public(), ZipFile(file, "w", ZIP_DEFLATED) as archive:
         pack = _Writer(archive, letterhead, as_at)
@@ -74,7 +76,7 @@ def write(
         contents = [(heading, group) for heading, group in links.items() if group]
         pack.add_file("index.html", to_html.render(pack_pages.summary(as_at), letterhead, contents))
         pack.add_file("verify.py", package_path("governance", "verify.py").read_bytes())
-        entry = actions.record_inspection_pack(fingerprint=pack.add_file_list(), actor=actor)
+        entry = actions.record_inspection_pack(fingerprint=pack.add_file_list(), by=by)
         pack.add_ledger(entry, _subjects(shelves, decisions), progress)
     return len(decisions)
 

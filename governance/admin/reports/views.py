@@ -17,7 +17,7 @@ from governance.admin.form_pages import post_data
 from governance.admin.meetings.context import parts
 from governance.admin.reports.forms import AsAtForm, AttachForm
 from governance.exceptions import ActionError
-from governance.ledger.actors import account_reference, actor_reference
+from governance.ledger.actors import Account
 from governance.models import BoardReport, Person
 from governance.reports import actions, briefing_note, formats, highlight, inspection_pack, pack_pages, selectors
 from signpost.exports import letterhead
@@ -106,10 +106,9 @@ def download_pack(request: HttpRequest) -> HttpResponseBase:
     as_at = _get_date(request, None)
     if as_at is None:
         return _back_with_error(request, INVALID_DATE)
-    person = base.get_current_person(request)
-    actor = actor_reference(person) if person else account_reference(cast(int, request.user.pk))
+    by = base.get_current_person(request) or Account(cast(int, request.user.pk))
     file = tempfile.TemporaryFile()  # noqa: SIM115  # the response closes it
-    inspection_pack.write(file, as_at, letterhead.get_letterhead(request), actor=actor)
+    inspection_pack.write(file, as_at, letterhead.get_letterhead(request), by=by)
     file.seek(0)
     return FileResponse(file, as_attachment=True, filename=f"inspection-pack-{as_at}.zip")
 

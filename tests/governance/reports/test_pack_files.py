@@ -3,6 +3,7 @@
 from zipfile import ZipFile
 
 import pytest
+from django.urls import reverse
 from django.utils import timezone
 
 from governance import verify
@@ -11,6 +12,7 @@ from governance.ledger import chain
 from governance.models import LedgerEntry
 from governance.reports import inspection_pack
 from signpost.exports.letterhead import Letterhead
+from tests.governance.support import officers
 
 LIST = verify.PACK_FILE_LIST
 
@@ -88,3 +90,13 @@ def test_a_full_export_made_just_after_a_pack_needs_no_list(pack):
     chain.export(pack.parent / "ledger.jsonl")
 
     assert check(pack.parent) == 0
+
+
+def test_an_auditors_download_is_recorded_under_their_account(send_board):
+    client = officers.of_role("Auditor")
+
+    client.get(reverse("governance_reports:pack")).getvalue()
+
+    assert chain.head().actor == f"account:{client.session['_auth_user_id']}"
+    trail = client.get(reverse("governance_admin:ledger-entries"), {"kind": "inspection-packs"})
+    assert "made an inspection pack" in officers.text(trail)
