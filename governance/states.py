@@ -20,6 +20,10 @@ class EditionState(TextChoices):
     DISCARDED = "discarded", "Discarded"
 
 
+# The editions whose approved text can be corrected.
+CORRECTABLE = frozenset({EditionState.ADOPTED, EditionState.IN_FORCE})
+
+
 class SubmissionState(TextChoices):
     PROPOSED = "proposed", "Proposed"
     SCHEDULED = "scheduled", "Scheduled"

@@ -53,6 +53,7 @@ urlpatterns = [
         documents.file,
         name="edition-file",
     ),
+    path("strategies/<slug:document>/<slug:edition>/approved/", documents.approved_text, name="edition-approved"),
     path("strategies/<slug:document>/<slug:edition>/co-production/", coproduction.record, name="coproduction"),
     path("decisions/", decisions.register, name="decisions"),
     path("decisions.json", decisions.register_json, name="decisions-json"),

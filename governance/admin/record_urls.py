@@ -20,6 +20,7 @@ from governance.models import (
     PlannedDecision,
     RouteStage,
     Submission,
+    TextCorrection,
     Workshop,
 )
 
@@ -33,6 +34,8 @@ def get_detail_url(about: Model) -> str:
             return reverse("governance_decisions_modeladmin_inspect", args=[about.pk])
         case Edition():
             return reverse("governance_admin:edition", args=[about.pk])
+        case TextCorrection():
+            return reverse("governance_admin:correction", args=[about.pk])
         case AgendaItem():
             return get_item_url(about)
         case Meeting():

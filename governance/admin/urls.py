@@ -12,6 +12,7 @@ from governance.admin.dashboard import views as dashboard_views
 from governance.admin.data_protection import views as data_protection_views
 from governance.admin.decisions import views as decision_views
 from governance.admin.decisions.conditions import views as condition_views
+from governance.admin.documents import corrections as correction_views
 from governance.admin.documents import views as document_views
 from governance.admin.imports import views as import_views
 from governance.admin.meetings import views as meeting_views
@@ -37,6 +38,10 @@ urlpatterns = [
     path("submissions/<int:pk>/papers/", submission_papers.index, name="submission-papers"),
     path("submissions/<int:pk>/cover.<slug:form>", submission_papers.download_cover_report, name="submission-cover"),
     path("submissions/<int:pk>/draft.<slug:form>", submission_papers.download_draft, name="submission-draft"),
+    path("editions/<int:pk>/correct/", correction_views.correct, name="edition-correct"),
+    path("editions/<int:pk>/discard-edits/", correction_views.discard_edits, name="edition-discard-edits"),
+    path("corrections/<int:pk>/", correction_views.check, name="correction"),
+    path("corrections/<int:pk>/withdraw/", correction_views.withdraw, name="correction-withdraw"),
     path("meetings/", meeting_views.meetings, name="meetings"),
     path("meetings/new/", meeting_views.schedule, name="meeting-new"),
     path("meetings/<int:pk>/", meeting_views.meeting, name="meeting"),

@@ -29,6 +29,7 @@ from governance.models import (
     Rectification,
     Route,
     Submission,
+    TextCorrection,
     ThemeSource,
 )
 
@@ -73,6 +74,7 @@ def of_edition(edition: Edition) -> list[Line]:
         *edition.passages.all(),
         *submissions,
         *Pin.objects.filter(edition=edition),
+        *TextCorrection.objects.filter(pin__edition=edition),
         *decisions,
         *(each.confirmation for each in decisions.filter(confirmation__isnull=False).select_related("confirmation")),
     )
@@ -88,9 +90,9 @@ def of_coproduction(edition: Edition) -> list[Line]:
 
 
 def _with_text_changes(edition: Edition, lines: list[Line]) -> list[Line]:
-    """Add to each snapshot's line a word diff against the previous snapshot."""
-    pins = list(edition.pins.order_by("pk"))
-    changed = {subject_of(after): _text_changes(before, after) for before, after in pairwise(pins)}
+    """Add to each snapshot's line a word diff against the snapshot that it amends, or else the previous one."""
+    pins = list(edition.pins.select_related("amends").order_by("pk"))
+    changed = {subject_of(after): _text_changes(after.amends or before, after) for before, after in pairwise(pins)}
     return [replace(line, changes=line.changes + changed.get(line.subject, ())) for line in lines]
 
 

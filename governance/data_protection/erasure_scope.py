@@ -43,6 +43,7 @@ from governance.models import (
     Reviewer,
     Submission,
     SubmittedUpdate,
+    TextCorrection,
 )
 from governance.models.redaction import indicators
 from governance.models.redaction.columns import ERASED, SLUG_COLUMN, text_columns
@@ -198,7 +199,8 @@ def disposed_with(row: Model) -> list[Model]:
     coproduction += Reviewer.objects.filter(consultation__edition=row)
     coproduction += ConsultationComment.objects.for_officers().filter(reviewer__consultation__edition=row)
     updates = SubmittedUpdate.objects.filter(year__edition=row)
-    return [*row.pins.all(), *row.implications.all(), *row.passages.all(), *submissions, *coproduction, *updates]
+    texts: list[Model] = [*row.pins.all(), *TextCorrection.objects.filter(pin__edition=row)]
+    return [*texts, *row.implications.all(), *row.passages.all(), *submissions, *coproduction, *updates]
 
 
 def files(rows: Sequence[Model], *, is_retention: bool) -> list[Model]:

@@ -19,7 +19,12 @@ def build_summary(decision: Decision) -> list[tuple[str, str]]:
     is_discharge = decision.kind == Decision.Kind.DISCHARGE
     always = [
         ("Date", format_date(decision.decided_on) if decision.decided_on else NOT_RECORDED),
-        ("Outcome", decision.resolved.capitalize() if is_discharge else decision.get_outcome_display()),
+        (
+            "Outcome",
+            decision.resolved.capitalize()
+            if is_discharge or decision.is_text_correction
+            else decision.get_outcome_display(),
+        ),
         ("Motion" if decision.is_lost_motion else "Resolution", decision.wording),
         ("Reasons", decision.reasons or NOT_RECORDED),
         ("Attendance", " ".join(decision.quorum.get("sentences", [])) or NOT_RECORDED),

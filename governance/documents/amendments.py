@@ -2,7 +2,7 @@
 
 Only a decision can authorise an amendment: the body changed the wording at its meeting, allowed a minor change, set
 a condition that the amendment meets, or delegated a clerical correction. Later bodies must have seen the amended
-text.
+text. The one exception is a correction after approval, which a second officer accepts (see `text_corrections`).
 """
 
 from collections.abc import Iterator
@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
 from governance.ledger import chain
-from governance.models import Condition, Decision, Edition, Passage, Pin, RouteStage
+from governance.models import Condition, Decision, Edition, Passage, Pin, RouteStage, TextCorrection
 from governance.models.decisions import OUTSIDE_A_MEETING, DecisionQuerySet
 from governance.rules import approval_routes
 from governance.states import GRANTING, ConditionState, EditionState, Outcome
@@ -55,8 +55,11 @@ def find_decision_awaiting_changes(edition: Edition) -> Decision | None:
 def is_valid_substitute(pin: Pin, accepted: Pin, *, stage: int) -> bool:
     """Return whether `pin` is `accepted`, or amends it with the authority of the body at `stage` or a later one."""
     while pin.pk != accepted.pk:
-        authorising_stage = get_authorising_stage(pin)
-        if authorising_stage is None or authorising_stage < stage or pin.amends is None:
+        if not _is_accepted_correction(pin):
+            authorising_stage = get_authorising_stage(pin)
+            if authorising_stage is None or authorising_stage < stage:
+                return False
+        if pin.amends is None:
             return False
         pin = pin.amends
     return True
@@ -65,6 +68,8 @@ def is_valid_substitute(pin: Pin, accepted: Pin, *, stage: int) -> bool:
 def get_latest_version(pin: Pin, *, stage: int) -> Pin:
     """Return the latest version of `pin` after corrections and met conditions authorised at `stage` or later."""
     for amended in sorted(pin.amended_by.all(), key=lambda snapshot: snapshot.pk, reverse=True):
+        if _is_accepted_correction(amended):
+            return get_latest_version(amended, stage=stage)
         decision = _get_delegating_decision(amended)
         if decision and decision.submission and decision.submission.stage >= stage:
             return get_latest_version(amended, stage=stage)
@@ -84,6 +89,13 @@ def get_authorising_stage(pin: Pin) -> int | None:
         if decision is not None and decision.submission is not None:
             return decision.submission.stage
     return None
+
+
+def _is_accepted_correction(pin: Pin) -> bool:
+    if pin.amends_id is None or pin.amended_under_id is not None:
+        return False
+    correction = TextCorrection.objects.filter(pin=pin, state=TextCorrection.State.ACCEPTED).first()
+    return correction is not None and chain.matches_ledger(correction, pin)
 
 
 def _get_meeting_amendment(pin: Pin) -> Decision | None:

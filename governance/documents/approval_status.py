@@ -279,10 +279,15 @@ def is_public(edition: Edition, on: date | None = None) -> bool:
 def is_readable(pin: Pin) -> bool:
     """Return whether a snapshot is public: as an edition's text, through a public decision, or as a published paper."""
     return (
-        pin.decisions.open().exclude_replaced().exists()
-        or pin.papers.public().exists()
-        or public_pin(pin.edition) == pin
+        pin.decisions.open().exclude_replaced().exists() or pin.papers.public().exists() or _is_or_was_public_text(pin)
     )
+
+
+def _is_or_was_public_text(pin: Pin) -> bool:
+    text = public_pin(pin.edition)
+    while text and text != pin and hasattr(text, "correction"):
+        text = text.amends
+    return text == pin
 
 
 def validate_publish(revision: Revision, on: date | None = None) -> list[str]:

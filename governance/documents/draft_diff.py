@@ -3,12 +3,13 @@
 import re
 from dataclasses import dataclass
 
+from django.db.models import Q
 from django.utils.html import strip_tags
 from wagtail.models import Page, Revision
 
 from governance.documents import snapshot_format, text_diff
 from governance.ledger.canonical_json import canonical
-from governance.models import Edition, Pin
+from governance.models import Edition, Pin, TextCorrection
 from governance.models.redaction.reader import stored_value
 
 _WORD_BREAK = re.compile(r"</?(?:p|br|li|t[dh]|h\d)\b[^>]*>")
@@ -33,7 +34,8 @@ class Draft:
 
 def compare(edition: Edition, *, is_read: bool = True) -> Draft:
     """Compare the latest draft with the last submitted snapshot. `is_read` is whether the user may read the draft."""
-    pin = edition.pins.filter(consultation=None).order_by("-pinned_at").first()
+    counts = Q(correction=None) | Q(correction__state=TextCorrection.State.ACCEPTED)
+    pin = edition.pins.filter(counts, consultation=None).order_by("-pinned_at").first()
     if not is_read:
         return Draft(pin, is_read=False)
     if pin is None:

@@ -28,7 +28,7 @@ from governance.files import snapshot_html
 from governance.models import Edition
 from governance.models.redaction import columns, reader
 from governance.redaction import permissions as redaction_permissions
-from governance.states import EditionState
+from governance.states import CORRECTABLE, EditionState
 from signpost.errors import ErrorDetail
 
 logger = logging.getLogger(__name__)
@@ -83,7 +83,7 @@ class SettledLock(BaseLock):
         if not self.for_user(user):
             return ""
         return format_html(
-            "<b>{}</b> is no longer a draft, so you cannot edit it. Ask its lead officer about an amendment.",
+            "<b>{}</b> is no longer a draft, so you cannot edit it. Ask its lead officer about a correction.",
             self.object.title,
         )
 
@@ -110,6 +110,7 @@ class EditionPanel(Panel):
             return super().get_context_data(parent_context) | {
                 "edition": edition,
                 "is_drafted": edition is not None and edition.state == EditionState.DRAFTING,
+                "is_correctable": edition is not None and edition.state in CORRECTABLE,
                 "changes_for": amendments.find_decision_awaiting_changes(edition) if edition else None,
                 "may_see": self.request.user.has_perm(VIEW_GOVERNANCE_PERMISSION),
             }

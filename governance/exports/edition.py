@@ -18,6 +18,7 @@ from governance.models import CLOSED, Edition, Pin, Submission
 from governance.models.redaction.reader import stored_value
 from governance.redaction import permissions as redaction_permissions
 from governance.states import EditionState
+from governance.text_corrections import selectors as correction_selectors
 from signpost.dates import format_date
 from signpost.exports.outline import CONTROL_ATTRIBUTE, GENERATED, Outline
 from signpost.exports.page_text import prepare_text
@@ -45,7 +46,7 @@ def for_officer(edition: Edition) -> Outline | None:
     status = edition.standing_on(timezone.localdate())
     if approved:
         public = document_selectors.public_edition(edition)
-        status = _describe_public(public) if public else f"Approved version. {status}"
+        status = _describe_public(public) if public else f"{_describe_version(approved)} {status}"
     elif edition.state in (EditionState.DRAFTING, *approval_status.BEGUN):
         status = "Submitted version, not approved."
     else:
@@ -63,9 +64,13 @@ def for_submission(submission: Submission) -> Outline:
     return replace(outline, parts=parts, marking=marking)
 
 
+def _describe_version(adopted: Pin | None) -> str:
+    return correction_selectors.describe_corrections(adopted) or "Approved version."
+
+
 def _describe_public(public: document_selectors.PublicEdition) -> str:
     # An edition is replaced on its successor's effective date, before the nightly job changes its state.
-    return f"Approved version. {public.standing if public.is_in_force else 'No longer in force.'}"
+    return f"{_describe_version(public.pin)} {public.standing if public.is_in_force else 'No longer in force.'}"
 
 
 def _build_outline(pin: Pin, status: str) -> Outline:

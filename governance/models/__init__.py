@@ -54,7 +54,7 @@ from governance.models.ledger import LedgerEntry, LedgerPayload
 from governance.models.meetings import AgendaItem, Apology, Attendance, Interest, Meeting, Minutes, Paper
 from governance.models.packs import PackLayout
 from governance.models.redaction.reader import redacted
-from governance.models.snapshots import Pin, PinAuthor, PinnedFile
+from governance.models.snapshots import Pin, PinAuthor, PinnedFile, TextCorrection
 from governance.models.submissions import CLOSED, OPEN_STATES, Access, Basis, Submission
 from governance.models.withholding import RetentionRule, Withholding
 from governance.models.work_programme import Implication, ImplicationType, MeetingAction, PlannedDecision, WorkItem
@@ -146,6 +146,7 @@ __all__ = [
     "Submission",
     "SubmittedUpdate",
     "Terms",
+    "TextCorrection",
     "ThemeSource",
     "Withholding",
     "WorkItem",

@@ -63,6 +63,10 @@ def taken_in_private(way: str = "") -> Q:
     return kept_private(way) | Q(**{f"{way}agenda_item__access__in": CLOSED})
 
 
+# A clerical correction that is stored as a decision. See `Decision.is_text_correction`.
+_TEXT_CORRECTION = Q(kind="resolution", pin__isnull=False, submission__isnull=True, concerns__isnull=False)
+
+
 class DecisionQuerySet(GovernedQuerySet):
     """Rows are never changed or deleted, so the table also holds entries that no longer count.
 
@@ -88,6 +92,10 @@ class DecisionQuerySet(GovernedQuerySet):
         rows = self.exclude_replaced().exclude_unconfirmed_corrections()
         corrections = rows.filter(kind=Decision.Kind.CORRECTION, concerns__isnull=False)
         return rows.exclude(pk__in=corrections.values("concerns"))
+
+    def exclude_text_corrections(self) -> "DecisionQuerySet":
+        """Exclude clerical corrections, which no list may show as a board's decisions."""
+        return self.exclude(_TEXT_CORRECTION)
 
     def exclude_voided(self) -> "DecisionQuerySet":
         """Exclude decisions that were voided as entered by mistake, and the entries that void them."""
@@ -148,8 +156,7 @@ class DecisionQuerySet(GovernedQuerySet):
 
         If such a decision is still unconfirmed, it is moot.
         """
-        corrects_a_text = Q(kind=Decision.Kind.RESOLUTION, pin__isnull=False, submission__isnull=True)
-        is_dependent = ~Q(kind=Decision.Kind.RESOLUTION) | corrects_a_text
+        is_dependent = ~Q(kind=Decision.Kind.RESOLUTION) | _TEXT_CORRECTION
         return self.filter(is_dependent, concerns__isnull=False).exclude(
             concerns__in=Decision.objects.still_valid().values("pk")
         )
@@ -325,6 +332,8 @@ class Decision(AppendOnly):
         return "" if self.date_stated == NOT_STATED else self.date_stated
 
     def __str__(self) -> str:
+        if self.is_text_correction:
+            return self.title
         return f"{self.body_name}: {self.get_outcome_display().lower()}, {self.title}"
 
     def get_absolute_url(self) -> str:
@@ -352,6 +361,11 @@ class Decision(AppendOnly):
         return self.basis in FROM_ANOTHER_RECORD or hasattr(self, "confirmation")
 
     @property
+    def is_text_correction(self) -> bool:
+        """Whether it is a clerical correction from `amend.correct_text()`, which the board itself did not decide."""
+        return self.kind == self.Kind.RESOLUTION and not self.submission_id and bool(self.pin_id and self.concerns_id)
+
+    @property
     def is_mistake(self) -> bool:
         """Whether this entry voids the one it replaces."""
         return self.outcome == Outcome.ENTERED_BY_MISTAKE and self.kind == self.Kind.RESOLUTION
@@ -360,6 +374,8 @@ class Decision(AppendOnly):
     def resolved(self) -> str:
         """A short lower-case description of the outcome, or of its effect on an earlier decision."""
         outcome, was = self.get_outcome_display().lower(), "" if self.outcome in GRANTING else "not "
+        if self.is_text_correction:
+            return f"a clerical correction {was}accepted"
         match self.kind:
             case self.Kind.RESCISSION:
                 return f"an earlier decision {was}rescinded"

@@ -1,8 +1,9 @@
 """Immutable snapshots of exactly what was submitted to a body."""
 
 from django.db import models
+from simple_history.models import HistoricalRecords
 
-from governance.models.base import AppendOnly
+from governance.models.base import AppendOnly, Ledgered
 from governance.models.bodies import Person
 from governance.models.documents import Edition
 from signpost.dates import format_date_time
@@ -61,3 +62,33 @@ class PinnedFile(AppendOnly):
 
     def __str__(self) -> str:
         return self.name
+
+
+class TextCorrection(Ledgered):
+    """A correction to an approved text. Once a second officer accepts it, `pin` replaces the snapshot that it amends."""
+
+    class State(models.TextChoices):
+        SENT = "sent", "Waiting to be checked"
+        ACCEPTED = "accepted", "Accepted"
+        RETURNED = "returned", "Returned"
+        WITHDRAWN = "withdrawn", "Withdrawn"
+
+    # The states in which someone has a task.
+    OPEN = (State.SENT, State.RETURNED)
+
+    pin = models.OneToOneField(
+        Pin, on_delete=models.PROTECT, related_name="correction", verbose_name="corrected version"
+    )
+    reason = models.TextField("reason for correction")
+    state = models.CharField("status", max_length=10, choices=State, default=State.SENT)
+    checked_by = models.ForeignKey(Person, null=True, on_delete=models.PROTECT, related_name="+")
+    checked_on = models.DateField(null=True)
+    return_reason = models.TextField("reason for returning it", blank=True)
+
+    history = HistoricalRecords(history_user_id_field=models.IntegerField(null=True))
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return f"Correction to {self.pin.edition}"

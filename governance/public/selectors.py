@@ -43,6 +43,7 @@ from governance.states import (
     Outcome,
     SubmissionState,
 )
+from governance.text_corrections import selectors as correction_selectors
 from signpost.dates import format_date, format_date_time
 
 # The title of the step that follows the last board.
@@ -92,7 +93,13 @@ def edition_in_force(document: Document, on: date) -> InForce | None:
 def decisions_register() -> DecisionQuerySet:
     """Return every public decision, latest first."""
     related = ("body", "pin", "submission__passage__edition__document", "confirmation")
-    return Decision.objects.open().exclude_replaced().with_later_status().select_related(*related)
+    return (
+        Decision.objects.open()
+        .exclude_replaced()
+        .exclude_text_corrections()
+        .with_later_status()
+        .select_related(*related)
+    )
 
 
 def get_route_steps(
@@ -390,12 +397,14 @@ def _page_url(decision: Decision, reading: PublicAccess | None) -> str:
 
 
 def _is_adopted(reading: PublicAccess, decision: Decision) -> bool:
-    """Return whether the edition was adopted with exactly the text of this decision."""
+    """Return whether the edition was adopted with exactly the text of this decision, whatever was corrected later."""
     if reading.edition.state not in approval_status.BEGUN or decision.outcome == Outcome.ENTERED_BY_MISTAKE:
         return False
     if decision.pin is None:
         return True
-    return reading.adopted is not None and snapshot_format.is_same_snapshot(reading.adopted, decision.pin)
+    if reading.adopted is None:
+        return False
+    return snapshot_format.is_same_snapshot(correction_selectors.get_approved_version(reading.adopted), decision.pin)
 
 
 def _sentence(text: str) -> str:
@@ -449,6 +458,8 @@ def _later_events(decision: Decision, reading: PublicAccess | None) -> list[str]
 
 def describe_source(decision: Decision) -> list[str]:
     """Return the caveats about where a decision's record came from."""
+    if decision.is_text_correction:
+        return ["This is a clerical correction to an approved text. It was not a decision of a board."]
     notices = []
     if decision.basis == Basis.IMPORTED:
         notices.append(f"This comes from an earlier record: {decision.source}")

@@ -19,6 +19,7 @@ from governance.plan import measures
 from governance.plan import selectors as plan_selectors
 from governance.reports import plan_sections, sections, selectors
 from governance.rules import exempt_information
+from governance.text_corrections import selectors as correction_selectors
 from governance.verify import PACK_FILE_LIST
 from signpost.dates import format_date
 from signpost.exports.outline import Bullets, Heading, Outline, Paragraph, Part, PinnedText, Table, paragraphs
@@ -76,6 +77,7 @@ def document(shelf: DocumentOverview) -> Outline:
         parts.append(Paragraph(format_date(edition.effective_on), "In force from"))
     if shelf.text:
         parts += [
+            *paragraphs(correction_selectors.describe_corrections(shelf.text)),
             PinnedText(snapshot_html.with_embedded_images(shelf.text)),
             Paragraph(shelf.text.fingerprint, "Document hash (SHA-256)"),
         ]

@@ -170,7 +170,7 @@ def public_decisions(as_at: date) -> list[Decision]:
     readable = Q(pk__in=Decision.objects.open().values("pk")) | Q(pk__in=Decision.objects.open_in_part().values("pk"))
     queryset = Decision.objects.exclude_replaced().with_later_status().filter(readable).for_the_public()
     related = ("body", "agenda_item", "confirmation", "opening", "mover__person", "seconder__person", "concerns")
-    decisions = queryset.select_related(*related).prefetch_related("conditions")
+    decisions = queryset.exclude_text_corrections().select_related(*related).prefetch_related("conditions")
     return sorted(
         (each for each in decisions if was_decided_by(each, as_at)),
         key=lambda each: (decision_date(each) or date.min, each.pk),

@@ -20,8 +20,10 @@ from governance.models import (
     Person,
     Route,
     Submission,
+    TextCorrection,
 )
-from governance.states import EditionState, SubmissionState
+from governance.states import CORRECTABLE, EditionState, SubmissionState
+from governance.text_corrections.permissions import list_checkers
 
 
 def draft_tasks(bodies: list[Body], lead: Person) -> TaskSource:
@@ -81,6 +83,25 @@ def implication_review_tasks(bodies: list[Body]) -> TaskSource:
             yield Task(timezone.localdate(), sentence, "Review", edition, url)
 
     return TaskSource(editions, build)
+
+
+def correction_tasks(led: list[Body], officer: Person) -> TaskSource:
+    """Find corrections that the officer is asked to check, or that were returned to them as the lead."""
+    corrections = TextCorrection.objects.filter(state__in=TextCorrection.OPEN, pin__edition__state__in=CORRECTABLE)
+
+    def build() -> Iterator[Task]:
+        for correction in corrections.select_related("pin__edition__document__overseen_by"):
+            edition = correction.pin.edition
+            day = correction.checked_on or timezone.localdate(correction.pin.pinned_at)
+            url = reverse("governance_admin:correction", args=[correction.pk])
+            if correction.state == TextCorrection.State.SENT:
+                if officer in list_checkers(correction.pin):
+                    yield Task(day, f"Check a correction to {edition}", "Check", edition, url)
+            elif edition.document.overseen_by in led:
+                sentence = f"The correction to {edition} was returned: send it again or withdraw it"
+                yield Task(day, sentence, "Open", edition, url)
+
+    return TaskSource(corrections, build)
 
 
 def minor_change_tasks(bodies: list[Body], clerk: Person) -> TaskSource:

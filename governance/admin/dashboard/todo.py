@@ -44,6 +44,7 @@ def get_tasks(person: Person, *, on: date | None = None) -> list[Task]:
         conditions.review_tasks(chaired, person),
         *(_lead_officer_sources(led, person, on) if led else ()),
         decisions.override_tasks(person),
+        documents.correction_tasks(led, person),
     ]
     if any(appointment.post in erase.OFFICERS for appointment in appointments):
         sources += [data_protection.erasure_tasks(person), data_protection.legal_hold_tasks(person, on)]

@@ -27,6 +27,7 @@ from governance.meetings.actions import private_session
 from governance.meetings.actions.base import run_elsewhere_error
 from governance.models import Body, Person
 from governance.rules.types import Formalities, Mandate, Privacy, Resolution, Votes
+from governance.states import ConditionState
 
 
 def _between_meetings_kwargs(data: dict[str, Any], by: Person) -> dict[str, Any]:
@@ -106,12 +107,13 @@ DECISION = {
         to_kwargs=store_uploads,
     ),
     "amend": GovernanceAction(
-        "Lock version amended under delegation",
+        "Lock version amended for a condition",
         "Version locked: {about}.",
         amend.amend_under,
         "decision",
         amend.validate_amendment_under,
         form=LockVersionForm,
+        is_listed=lambda decision: decision.conditions.filter(state=ConditionState.OPEN, changes_text=False).exists(),
     ),
     "correct": GovernanceAction(
         "Correct a clerical error",
@@ -120,6 +122,7 @@ DECISION = {
         "decision",
         amend.validate_correction,
         form=CorrectionForm,
+        is_listed=lambda decision: False,
     ),
     "re-record-correction": GovernanceAction(
         "Re-record correction",

@@ -54,7 +54,7 @@ class DecisionAdmin(GovernanceModelAdmin):
     inspect_template_name = "governance/admin/decisions/decision.html"
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Decision]:
-        return super().get_queryset(request).with_later_status()
+        return super().get_queryset(request).exclude_text_corrections().with_later_status()
 
     def decided(self, decision: Decision) -> str:
         return format_date(decision.decided_on) if decision.decided_on else decision.date_stated or "not stated"

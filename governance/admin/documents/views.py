@@ -41,7 +41,9 @@ from governance.ledger import visibility
 from governance.models import OPEN_STATES, AgendaItem, Condition, Decision, Document, Edition, Person, Submission
 from governance.public import selectors as public_selectors
 from governance.redaction import permissions as redaction_permissions
-from governance.states import ON_AN_AGENDA, EditionState
+from governance.states import CORRECTABLE, ON_AN_AGENDA, EditionState
+from governance.text_corrections import selectors as correction_selectors
+from governance.text_corrections.actions import find_correctable_text
 from signpost.exports.formats import available_formats
 from signpost.exports.responses import file_response
 
@@ -123,6 +125,8 @@ def continue_to_submit(request: HttpRequest, page: Page) -> HttpResponse | None:
     edition = Edition.objects.filter(page_id=page.pk).first() if "continue-to-submit" in request.POST else None
     if edition and (decision := amendments.find_decision_awaiting_changes(edition)):
         return redirect("governance_admin:decision-changes", decision.pk)
+    if edition and edition.state in CORRECTABLE:
+        return redirect("governance_admin:edition-correct", edition.pk)
     return redirect("governance_admin:edition", edition.pk) if edition else None
 
 
@@ -153,6 +157,7 @@ def edition(request: HttpRequest, pk: int) -> HttpResponse:
     workshop = approval_selectors.workshop_for(edition)
     waiting = Submission.objects.filter(passage__edition=edition, state__in=OPEN_STATES).select_related("body").last()
     next_steps = get_next_steps(edition, by)
+    approved = find_correctable_text(edition)
     is_blocked = edition.state == EditionState.DRAFTING and any(each.blocking_errors for each in next_steps)
     draft = draft_diff.compare(edition, is_read=redaction_permissions.can_read_draft(edition, request.user))
     return render_admin(
@@ -163,6 +168,9 @@ def edition(request: HttpRequest, pk: int) -> HttpResponse:
         edition=edition,
         has_public_page=visibility.public_documents().contains(edition.document),
         may_edit_page=edition.page and edition.page.specific.permissions_for_user(request.user).can_edit(),
+        may_correct=approved and by and not amend.validate_lead_officer(edition, by),
+        correction=approved and correction_selectors.find_open(edition),
+        corrections=correction_selectors.list_corrections(approved),
         may_circulate=get_drafts_led_by(by).filter(pk=pk).exists() and not validate_shareable(edition),
         circulations=get_circulations(request).filter(edition=edition),
         consultations=edition.consultations.filter(is_private=False),

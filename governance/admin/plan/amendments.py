@@ -47,7 +47,7 @@ class AmendmentForm(BaseActionForm):
         super().configure(about)
         year = about.priority.year
         since = min(year.starts_on, year.edition.effective_on or year.starts_on)
-        decisions = Decision.objects.still_valid().open().filter(decided_on__gte=since)
+        decisions = Decision.objects.still_valid().open().exclude_text_corrections().filter(decided_on__gte=since)
         set_queryset(self, "decision", decisions.select_related("body").order_by("-decided_on", "-pk"))
 
 

@@ -10,12 +10,12 @@ from wagtail.models import Page
 
 from governance import permissions
 from governance.documents import approval_status
+from governance.documents.actions import snapshots
 from governance.documents.pages import GovernedPage
 from governance.exceptions import ActionError, raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
-from governance.models import CLOSED, Appointment, Body, Document, Edition, Person, Pin, Post, Submission
-from governance.models.redaction.reader import Redactor, stored_value
+from governance.models import CLOSED, Appointment, Body, Document, Edition, Person, Post, Submission
 from governance.signals import record_changed
 from governance.states import EditionState
 from signpost.errors import ErrorDetail
@@ -188,9 +188,7 @@ def current_text(document: Document) -> GovernedPage | None:
     if pin is None or pin.revision is None:
         return None
     # A copy would put redacted text back in front of readers.
-    reading = Redactor()
-    is_redacted = reading.redact(Pin.objects.get(pk=pin.pk)).html != stored_value(pin, "html")
-    if is_redacted or pin.files.filter(sha256__in=reading.hidden.files).exists():
+    if snapshots.has_redactions(pin):
         return None
     return pin.revision.as_object()
 

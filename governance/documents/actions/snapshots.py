@@ -9,6 +9,7 @@ from typing import Any
 
 from django.contrib.auth import get_user_model
 from django.db.models import Exists, OuterRef
+from django.forms import model_to_dict
 from django.utils import timezone
 from wagtail.models import Page, PageLogEntry, Revision
 
@@ -33,19 +34,26 @@ def pin_edition(
     revision: Revision | None = None,
     amends: Pin | None = None,
     amended_under: Decision | None = None,
+    html: str | None = None,
 ) -> Pin:
     """Take a snapshot of the edition's latest draft, or of `revision`.
 
     `amends` links it to an earlier snapshot, but only a decision can authorise the amendment (see `amendments`). The
     snapshot refers to a new revision with no user, because Wagtail's autosave overwrites a user's latest revision.
+    `html` replaces the draft's rendering, for a correction that keeps the figures and charts of `amends`.
     """
     with chain.write_transaction():
         raise_if_errors(validate_snapshot(edition=edition, revision=revision))
         source = _get_source_revision(edition, revision)
         page = source.as_object()
-        content, html = canonical(page.pinned_content()).decode(), str(page.readable_html())
-        files = page.attachments()
+        content = canonical(page.pinned_content()).decode()
+        rendered = str(page.readable_html())
+        html = html or rendered
+        files = [file for file in page.attachments() if file.sha256 in html or file.sha256 not in rendered]
         manifest = [_store_file(file) for file in files]
+        if amends and html != rendered:
+            earlier = [model_to_dict(file, exclude=("id", "pin")) for file in amends.files.all()]
+            manifest += [file for file in earlier if file["sha256"] in html and file["sha256"] not in rendered]
         pin = Pin(
             edition=edition,
             revision=_copy_revision(page, source),
@@ -124,6 +132,13 @@ def is_fully_readable(pin: Pin) -> bool:
         getattr(row, column) == reader.stored_value(row, column) for row, columns in rows for column in columns
     )
     return is_unredacted and is_intact(pin) and not any(reader.is_file_withheld(file) for file in pin.files.all())
+
+
+def has_redactions(pin: Pin) -> bool:
+    """Return whether any of the snapshot's text or files is redacted for the public."""
+    redactor = reader.Redactor()
+    is_redacted = redactor.redact(Pin.objects.get(pk=pin.pk)).html != reader.stored_value(pin, "html")
+    return is_redacted or pin.files.filter(sha256__in=redactor.hidden.files).exists()
 
 
 def is_intact(pin: Pin) -> bool:

@@ -205,6 +205,13 @@ _DOCUMENTS = (
         decisions="pin__decisions",
         slug="pinned-file",
     ),
+    _of_edition(
+        "TextCorrection",
+        edition="pin__edition",
+        policy=ModelPolicy(Mutability.LEDGERED, publishes=frozenset({"pin_id", "state", "checked_on"})),
+        never_public=dict.fromkeys(("reason", "return_reason"), "the public reads the date and what changed"),
+        slug="text-correction",
+    ),
     _of_edition("Implication", "text", "none_needed_because", "signed_off_by_post"),
 )
 

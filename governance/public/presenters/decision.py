@@ -40,6 +40,7 @@ from governance.public.cache import cache_as_public
 from governance.public.selectors import IN_FORCE, RouteOutline, Step
 from governance.rules import attendance, quorum, terms_of_reference, voting
 from governance.states import GRANTING, ConditionState, Outcome
+from governance.text_corrections import selectors as correction_selectors
 from signpost.dates import format_date
 
 VERBS = {
@@ -63,6 +64,7 @@ class Comparison(Enum):
     """How the decided text compares with the text that is published now."""
 
     SAME = "This is the version that is published now."
+    CORRECTED = "This version is published now, with corrections that do not change its meaning."
     DIFFERENT = "A different version is published now."
     TEXT_NOT_HELD = "We do not have a copy of the current version to compare it with."
     NOTHING_PUBLISHED = "No approved version has been published yet."
@@ -152,7 +154,7 @@ class DecisionPage:
 
     @property
     def can_be_compared(self) -> bool:
-        return self.comparison in (Comparison.SAME, Comparison.DIFFERENT)
+        return self.comparison in (Comparison.SAME, Comparison.CORRECTED, Comparison.DIFFERENT)
 
 
 def find_public_decision(pk: int) -> Decision | None:
@@ -330,7 +332,7 @@ def _next_on_later_version(decision: Decision) -> Decision | None:
     if decision.pin is None:
         return None
     of_edition = _decisions_on_other_versions(decision).filter(pin__edition=decision.pin.edition_id)
-    return of_edition.filter(pk__gt=decision.pk).order_by("pk").first()
+    return of_edition.exclude_text_corrections().filter(pk__gt=decision.pk).order_by("pk").first()
 
 
 def _decisions_on_other_versions(decision: Decision) -> DecisionQuerySet:
@@ -362,4 +364,8 @@ def _compare_with_published(decided: Pin, in_force: PublicAccess | None) -> Comp
         return Comparison.NOTHING_PUBLISHED
     if in_force.pin is None:
         return Comparison.TEXT_NOT_HELD
-    return Comparison.SAME if snapshot_format.is_same_snapshot(in_force.pin, decided) else Comparison.DIFFERENT
+    if snapshot_format.is_same_snapshot(in_force.pin, decided):
+        return Comparison.SAME
+    if snapshot_format.is_same_snapshot(correction_selectors.get_approved_version(in_force.pin), decided):
+        return Comparison.CORRECTED
+    return Comparison.DIFFERENT

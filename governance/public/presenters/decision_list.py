@@ -113,6 +113,7 @@ def _find_matches(**chosen: str) -> _Matches:
 
 
 def _apply_filters(decisions: DecisionQuerySet, params: Mapping[str, str]) -> DecisionQuerySet:
+    decisions = decisions.exclude_text_corrections()
     chosen = _selected_filters(params)
     if not _are_known(chosen, _choices()):
         return decisions.none()
@@ -129,7 +130,7 @@ def _are_known(chosen: Mapping[str, str], choices: Choices) -> bool:
 @cache_as_public
 def _choices() -> Choices:
     whole, in_part = (
-        each.order_by().values("pk")
+        each.exclude_text_corrections().order_by().values("pk")
         for each in (Decision.objects.open().exclude_replaced(), Decision.objects.open_in_part())
     )
     everything = Decision.objects.filter(Q(pk__in=whole) | Q(pk__in=in_part)).annotate(has_override=_has_override())

@@ -81,6 +81,8 @@ def decision(request: HttpRequest, pk: int) -> HttpResponse:
         context = _load_page_context(pk, timezone.localdate())
     except Http404:
         return _render_public_summary(request, pk)
+    if context["page"].decision.is_text_correction:
+        return render(request, "governance/decisions/text_correction.html", dict(context))
     return render(request, "governance/decisions/decision.html", dict(context))
 
 
@@ -135,6 +137,8 @@ def changes(request: HttpRequest, pk: int) -> HttpResponse:
     page = decision_presenters.build_page(_get_public_or_404(pk))
     if page.difference is None:
         raise Http404
+    if page.decision.is_text_correction:
+        return redirect(page.decision, permanent=True)
     return render(request, "governance/decisions/changes.html", {"page": page})
 
 

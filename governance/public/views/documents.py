@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse
-from django.shortcuts import render
+from django.shortcuts import redirect, render
 from django.views.decorators.http import require_safe
 
 from governance.approvals import selectors as approval_selectors
@@ -19,6 +19,7 @@ from governance.public import selectors as public_selectors
 from governance.public.slugs import get_by_slug
 from governance.redaction import report_files
 from governance.states import EditionState
+from governance.text_corrections import selectors as correction_selectors
 from signpost.exports.formats import available_formats
 from signpost.exports.responses import file_response
 from signpost.photos.location import open_without_location
@@ -70,12 +71,26 @@ def edition(request: HttpRequest, document: str, edition: str) -> HttpResponse:
     context = {
         "public": public,
         "route": route,
+        "corrections": correction_selectors.list_corrections(public.pin),
         "formats": available_formats(),
         "has_coproduction": coproduction_selectors.has_public_record(public.edition),
         "findings": evidence_selectors.list_findings(public.edition) if kind == Document.Kind.JSNA else (),
         "judgements": evidence_selectors.list_judgements(public.edition) if kind == Document.Kind.SEF else (),
     }
     return render(request, "governance/documents/edition.html", context)
+
+
+@require_safe
+def approved_text(request: HttpRequest, document: str, edition: str) -> HttpResponse:
+    """Show a corrected edition's text as it was approved."""
+    found = _edition(document, edition)
+    current = approval_status.public_pin(found)
+    if current is None:
+        raise Http404
+    approved = correction_selectors.get_approved_version(current)
+    if approved == current or current.is_withheld:
+        return redirect(found)
+    return render(request, "governance/documents/approved.html", {"edition": found, "pin": approved})
 
 
 @require_safe

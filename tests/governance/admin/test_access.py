@@ -15,9 +15,22 @@ from governance.decisions.actions import send_changes
 from governance.files import actions as file_actions
 from governance.meetings.actions import minutes as minutes_actions
 from governance.meetings.actions import papers
-from governance.models import COUNCIL_WIDE, Body, Decision, ErasureRequest, Meeting, Minutes, Paper, Person, Withholding
+from governance.models import (
+    COUNCIL_WIDE,
+    Body,
+    Decision,
+    Edition,
+    ErasureRequest,
+    Meeting,
+    Minutes,
+    Paper,
+    Person,
+    TextCorrection,
+    Withholding,
+)
 from governance.redaction import actions as redaction_actions
 from governance.states import Outcome
+from governance.text_corrections.actions import send_correction
 from tests.cms.support.rendering import discard_messages
 from tests.factories import governance as making
 from tests.factories.files import pdf
@@ -58,6 +71,7 @@ def _build_urls() -> dict[str, str]:
         "membership": cast.board.pk,
         "erasure": _create_erasure().pk,
         "minutes": _signed_minutes(meeting, cast.clerk).pk,
+        "correction": _send_correction(cast, item.submission.passage.edition).pk,
         "changes": _send_changes(cast).pk,
         "paper": _upload_paper(cast).pk,
     }
@@ -80,6 +94,12 @@ def _send_changes(cast: approval_rounds.Boards) -> Decision:
     decision = making.decide(board, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[asked])
     send_changes.send_for_sign_off(decision=decision, by=cast.lead)
     return decision
+
+
+def _send_correction(cast: approval_rounds.Boards, edition: Edition) -> TextCorrection:
+    cast.clerk.user.groups.add(Group.objects.get(name="Governance officer"))
+    making.write(edition, "Every child is heard!", author=cast.lead)
+    return send_correction(edition=edition, reason="A slip.", by=cast.lead)
 
 
 def _upload_paper(cast: approval_rounds.Boards) -> Paper:
