@@ -18,7 +18,7 @@ from governance.admin.imports import views as import_views
 from governance.admin.meetings import views as meeting_views
 from governance.admin.meetings.agenda import views as agenda_views
 from governance.admin.meetings.attendance import views as attendance_views
-from governance.admin.meetings.minutes import views as minutes_views
+from governance.admin.meetings.minutes import signed_copy
 from governance.admin.meetings.papers import my_papers
 from governance.admin.meetings.papers import views as paper_views
 from governance.admin.packs import views as pack_views
@@ -69,7 +69,7 @@ urlpatterns = [
     path("imports/decisions/", import_views.DecisionsImportView.as_view(), name="import-decisions"),
     path("records/<slug:kind>/<int:pk>/", record_views.record, name="record"),
     path("records/<slug:kind>/<int:pk>/<slug:column>/", record_views.file, name="record-file"),
-    path("minutes/<int:pk>/signed/", minutes_views.signed, name="minutes-signed"),
+    path("minutes/<int:pk>/signed/", signed_copy.signed, name="minutes-signed"),
     path("withheld/new/", redaction_views.withhold, name="withhold"),
     path("subject-access/", data_protection_views.subject_access_search, name="disclosure"),
     path("subject-access/comments/<int:pk>/", data_protection_views.erase_page_comments, name="page-comments"),

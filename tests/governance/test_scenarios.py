@@ -97,7 +97,7 @@ def test_scenario_01_typo_fix_after_approval_needs_a_correction(send_board, well
 def test_scenario_02_second_recorder_sees_existing_decision(send_board, item):
     with clock(timezone.localtime().replace(hour=14, minute=2)):
         record(send_board, item)
-        assert "14:02: approved" in assert_rejected("already_recorded", record, before=send_board, agenda_item=item)
+        assert "2:02pm: approved" in assert_rejected("already_recorded", record, before=send_board, agenda_item=item)
 
 
 def test_scenario_03_meeting_cancelled_after_publication_decides_nothing(send_board, edition, submission):

@@ -149,7 +149,7 @@ def test_clerk_with_interest_cannot_record(send_board, item):
 def test_second_recording_reports_existing_decision(send_board, item):
     with clock(timezone.localtime().replace(hour=14, minute=2)):
         record_decision(**record_kwargs(send_board, item))
-        assert "14:02: approved" in assert_rejected(
+        assert "2:02pm: approved" in assert_rejected(
             "already_recorded",
             record_decision,
             **record_kwargs(send_board, item, outcome=Outcome.REJECTED),

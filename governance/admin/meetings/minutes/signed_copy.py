@@ -1,4 +1,4 @@
-"""Views for minutes."""
+"""The comparison of the minutes with their signed copy."""
 
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
