@@ -37,7 +37,7 @@ class DecisionSitemap(Sitemap):
     limit = URLS_PER_PAGE
 
     def items(self) -> QuerySet[Decision]:
-        return Decision.objects.open().exclude_replaced().exclude_text_corrections()
+        return Decision.objects.open().latest_versions().exclude_text_corrections()
 
 
 class ListingSitemap(Sitemap):

@@ -47,7 +47,8 @@ def notify_sign_off_needed(decision: Decision) -> None:
     recipients = {
         person for person in candidates if not separation_of_duties.validate_discharge_confirmer(person, decision)
     }
-    intro = "The clerk has recorded a decision. Please check that the record is accurate and confirm it:"
+    verb = "corrected" if decision.kind == Decision.Kind.CORRECTION else "recorded"
+    intro = f"The clerk has {verb} a decision. Please check that the record is accurate and confirm it:"
     url = absolute_url(reverse("governance_admin:decision-confirm", args=[decision.pk]))
     notify(recipients, f"Please confirm a decision of the {decision.body_name}", f"{intro}\n\n{url}")
 

@@ -107,8 +107,8 @@ EDITION_TRANSITIONS: dict[EditionState, frozenset[EditionState]] = {
 EDITION_OWNERS: dict[EditionState, str] = {
     EditionState.DRAFTING: ("the lead officer returns it to draft, or a body refers it back or rescinds its decision"),
     EditionState.IN_GOVERNANCE: "the lead officer submits it, a call-in refers it back, or minutes are corrected",
-    EditionState.ADOPTED: "the last body's approval is confirmed, or a timely call-in is recorded late",
-    EditionState.IN_FORCE: "its effective date arrives, or its successor is called in",
+    EditionState.ADOPTED: "the last body's approval is confirmed, a timely call-in is recorded late, or an approval is corrected",
+    EditionState.IN_FORCE: "its effective date arrives, or its successor is called in or has its approval corrected",
     EditionState.SUPERSEDED: "a later edition comes into force",
     EditionState.LAPSED: "the body rescinds its decision with no successor",
     EditionState.WITHDRAWN: "the lead officer withdraws it, or the body or its chair does once it is on an agenda",

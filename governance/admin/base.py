@@ -52,7 +52,7 @@ class AvailableAction:
 
     @property
     def is_rare(self) -> bool:
-        return self.name in RARE_ACTIONS
+        return self.name in RARE_ACTIONS and self.label != "Correct"
 
 
 def can_view_governance(user: Any) -> bool:

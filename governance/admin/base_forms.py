@@ -117,7 +117,10 @@ class BaseCorrectionForm(PrefilledForm):
 
     def clean(self) -> dict[str, Any]:
         super().clean()
-        names = set(self.changed_data) - {"reason", "seen"}
-        if not any(is_different(self[name].initial, self.cleaned_data.get(name)) for name in names):
+        if not self.has_correction():
             self.add_error(None, forms.ValidationError(NOTHING_CHANGED, code=NOTHING_CHANGED.code))
         return self.cleaned_data
+
+    def has_correction(self) -> bool:
+        names = set(self.changed_data) - {"reason", "seen"}
+        return any(is_different(self[name].initial, self.cleaned_data.get(name)) for name in names)

@@ -73,6 +73,7 @@ _DOCUMENTS = {
     "edition.taken_back": "returned {what} to draft",
     "edition.adopted": "recorded the adoption of {what}",
     "edition.in_force": "brought {what} into force",
+    "edition.approval_corrected": "took {what} out of force, because its approval was recorded wrongly",
     "edition.superseded": "recorded that {what} was superseded",
     "edition.suspended": "suspended {what} because it was called in",
     "edition.restored": "recorded that {what} is in force again",

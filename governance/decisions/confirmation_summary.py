@@ -43,6 +43,8 @@ def _earlier_decision_rows(decision: Decision) -> Iterator[tuple[str, str]]:
         day = f" on {format_date(earlier.decided_on)}" if earlier.decided_on else ""
         was = f"the decision taken{day}: {earlier.title}, {earlier.get_outcome_display().lower()}"
         yield "Decision type", f"{decision.get_kind_display()}. This relates to {was}."
+    if earlier and decision.is_direct_correction and earlier.wording != decision.wording:
+        yield "Wording before this correction", earlier.wording
     if condition := Condition.objects.filter(discharge=decision).first():
         yield f"Condition {condition.number}", condition.text
     if decision.unchanged_reason:
@@ -76,7 +78,7 @@ def _describe_condition(condition: Condition) -> str:
 def _optional_rows(decision: Decision) -> Iterator[tuple[str, str]]:
     if decision.pin:
         yield "Document", f"“{decision.pin.title}”, version saved {format_moment(decision.pin.pinned_at)}"
-    if decision.kind == Decision.Kind.CORRECTION:
+    if decision.kind == Decision.Kind.CORRECTION and not decision.is_direct_correction:
         yield "Attendance at the original decision", " ".join(decision.quorum_of_outcome.get("sentences", []))
     yield "Alternative options considered", decision.alternatives
     yield "Minute", decision.minute_number

@@ -89,17 +89,15 @@ def for_decision(
     decision: Decision, *, on: date | None = None, rows: RelatedRows | None = None, holds: bool | None = None
 ) -> FollowUp:
     """Pass `rows`, and whether the decision is still valid as `holds`, if they are already loaded."""
-    rows = rows or load_related_rows(decision.pk, decision.agenda_item_id)
+    rows = rows or load_related_rows(effective_dates.granted_by(decision).pk, decision.agenda_item_id)
     if holds is None:
         holds = Decision.objects.still_valid().filter(pk=decision.pk).exists()
     later = _later_decisions(decision)
-    # A correction shares the notice of the decision that it corrects.
-    may_have_window = rows.published_at or decision.kind == Decision.Kind.CORRECTION
     return FollowUp(
         decision=decision,
         published_at=rows.published_at,
         effective_on=effective_dates.starts_on(decision) if holds and decision.decided_on else None,
-        window=effective_dates.window(decision) if may_have_window else None,
+        window=effective_dates.window(decision) if rows.published_at else None,
         call_ins=rows.call_ins,
         conditions=tuple(decision.conditions.select_related("discharge", "owner", "discharger").for_the_public()),
         overrides=rows.overrides,
@@ -114,6 +112,8 @@ def days_late(decision: Decision) -> int | None:
     """Return how many days after it was taken the decision was recorded, or None if on time or undated."""
     if decision.decided_on is None or decision.basis in FROM_ANOTHER_RECORD or decision.is_mistake:
         return None
+    if decision.is_direct_correction and decision.concerns:
+        return days_late(decision.concerns)
     late = timezone.localdate(decision.recorded_at) - decision.decided_on
     return late.days if late > LATE_AFTER else None
 
@@ -135,18 +135,23 @@ def describe(found: FollowUp) -> list[str]:
     messages += describe_recording(found)
     if found.corrected_by:
         replaces = "replaced" if found.rescinded_by else "replaces"
-        messages.append(
-            f"The minutes were corrected on {_format_decision_date(found.corrected_by)}. The correction {replaces} this decision."
-        )
+        day = format_date(found.corrected_by.corrected_on or effective_dates.day_of(found.corrected_by))
+        messages.append(f"The minutes were corrected on {day}. The correction {replaces} this decision.")
     if found.rescinded_by:
         messages.append(
             f"The {found.rescinded_by.body_name} rescinded this decision on {_format_decision_date(found.rescinded_by)}."
         )
     messages += _describe_call_ins(found)
     is_mistake = found.decision.outcome == Outcome.ENTERED_BY_MISTAKE
-    if found.effective_on and found.effective_on != found.decision.decided_on and not is_mistake:
+    if found.effective_on and found.effective_on != found.decision.original.decided_on and not is_mistake:
         messages.append(describe_effective_date(found.effective_on))
     return messages
+
+
+def describe_correction(decision: Decision) -> list[str]:
+    """Return the note that an entry corrects an earlier one, or an empty list."""
+    note = corrections.format_note(decision.corrected_on)
+    return [f"{note}."] if note else []
 
 
 def describe_effective_date(day: date) -> str:

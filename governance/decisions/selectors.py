@@ -1,12 +1,14 @@
 """Queries for outstanding conditions, confirmations and call-ins, and for separation-of-duties overrides."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from django.db.models import Exists, F, OuterRef, Q, QuerySet
+from django.db.models import Exists, F, OuterRef, Prefetch, Q, QuerySet
 from django.utils import timezone
 
 from governance.models import Body, CallIn, Condition, Decision, Override, Passage
+from governance.rules import exempt_information
 from governance.rules.effective_dates import UNANSWERED
 from governance.states import ConditionState, EditionState
 
@@ -35,6 +37,23 @@ class OpenCondition:
     def holds_up(self) -> bool:
         """Whether the edition cannot advance until the condition is met."""
         return self.condition.suspensive
+
+
+def get_version_to_publish(decision: Decision) -> Decision:
+    """Return the decision as last corrected and redacted, unless only one of the two was taken in private."""
+    latest = decision.latest_version
+    if latest == decision:
+        return decision
+    privacy_tests = (exempt_information.was_taken_in_private, exempt_information.is_private_decision)
+    if any(is_private(latest) != is_private(decision) for is_private in privacy_tests):
+        return decision
+    conditions = Prefetch("conditions", Condition.objects.for_the_public())
+    return Decision.objects.with_later_status().prefetch_related(conditions).for_the_public().get(pk=latest.pk)
+
+
+def list_as_corrected(recorded: Iterable[Decision]) -> list[Decision]:
+    """Return the decisions recorded on an agenda item, each once and as last corrected."""
+    return [get_version_to_publish(decision) for decision in recorded if not decision.is_direct_correction]
 
 
 def open_conditions() -> QuerySet[Condition]:

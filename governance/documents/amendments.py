@@ -8,6 +8,7 @@ text. The one exception is a correction after approval, which a second officer a
 from collections.abc import Iterator
 
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
+from django.db.models.functions import Coalesce
 
 from governance.ledger import chain
 from governance.models import Condition, Decision, Edition, Passage, Pin, RouteStage, TextCorrection
@@ -21,7 +22,9 @@ ENDED = frozenset({EditionState.SUPERSEDED, EditionState.LAPSED})
 
 def get_effective_decisions(edition: Edition) -> DecisionQuerySet:
     """Return the decisions that are in effect or, for an ended edition, were in effect when it came into force."""
-    return Decision.objects.still_valid(in_force_from=edition.effective_on if edition.state in ENDED else None)
+    if edition.state not in ENDED or edition.effective_on is None:
+        return Decision.objects.still_valid()
+    return _as_corrected_at_adoption(Decision.objects.still_valid(in_force_from=edition.effective_on))
 
 
 def get_decisions_effective_at_start() -> DecisionQuerySet:
@@ -33,7 +36,16 @@ def get_decisions_effective_at_start() -> DecisionQuerySet:
     )
     decisions = Decision.objects.confirmed_or_imported().exclude_sent_back_on_call_in()
     corrected_since = Q(kind=Decision.Kind.CORRECTION, confirmation__confirmed_at__date__gte=F(start_field))
-    return decisions.exclude(corrected_since).exclude(Exists(before))
+    return _as_corrected_at_adoption(decisions.exclude(corrected_since).exclude(Exists(before)))
+
+
+def _as_corrected_at_adoption(decisions: DecisionQuerySet) -> DecisionQuerySet:
+    """Apply the corrections made before an edition was adopted, which can be after its effective date."""
+    corrections = Decision.objects.confirmed_or_imported().filter(kind=Decision.Kind.CORRECTION, concerns__isnull=False)
+    settled_at = Coalesce("confirmation__confirmed_at", "recorded_at")
+    in_time = corrections.filter(submission__passage__edition__passages__ended_at__gte=settled_at)
+    counted = Q(pk__in=decisions.values("pk")) | Q(pk__in=in_time.exclude_sent_back_on_call_in().values("pk"))
+    return Decision.objects.filter(counted).exclude(pk__in=in_time.values("concerns"))
 
 
 def get_open_text_conditions() -> QuerySet[Condition]:

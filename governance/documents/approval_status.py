@@ -9,15 +9,26 @@ from datetime import date
 from functools import cache
 from typing import Any
 
-from django.db.models import Exists, Max, Model, OuterRef, QuerySet, prefetch_related_objects
+from django.db.models import Exists, Max, Model, OuterRef, Q, QuerySet, prefetch_related_objects
 from django.utils import timezone
 from wagtail.models import Page, Revision
 
 from governance.documents import amendments, snapshot_format
 from governance.ledger import chain
-from governance.models import CLOSED, OPEN_STATES, CallIn, Condition, Decision, Edition, Passage, Pin, redacted
+from governance.models import (
+    CLOSED,
+    OPEN_STATES,
+    CallIn,
+    Condition,
+    Decision,
+    Edition,
+    Passage,
+    Pin,
+    Submission,
+    redacted,
+)
 from governance.rules import approval_routes
-from governance.states import HAS_MET, ConditionState, EditionState
+from governance.states import HAS_MET, ConditionState, EditionState, SubmissionState
 from signpost.errors import ErrorDetail
 
 BEGUN = frozenset({EditionState.ADOPTED, EditionState.IN_FORCE, EditionState.SUPERSEDED, EditionState.LAPSED})
@@ -38,7 +49,7 @@ def is_awaiting_amendment(passage: Passage) -> bool:
     """Return whether the current body has met with no decision recorded yet, or has set a condition that is still
     open. If its conditions say that the text must change, only those count.
     """
-    submission = passage.submissions.order_by("stage").last()
+    submission = get_current_submission(passage.submissions.all())
     if submission is None:
         return False
     if submission.state in OPEN_STATES:
@@ -48,6 +59,21 @@ def is_awaiting_amendment(passage: Passage) -> bool:
     if settled.filter(conditions__changes_text=True).exists():
         return amendments.find_decision_awaiting_changes(passage.edition) is not None
     return settled.filter(conditions__state=ConditionState.OPEN).exists()
+
+
+def get_holding_conditions() -> QuerySet[Condition]:
+    """Return the suspensive conditions that a correction added or reopened, which recall an edition to their stage."""
+    corrections = Decision.objects.confirmed_or_imported().filter(kind=Decision.Kind.CORRECTION)
+    is_added = Q(decision__in=corrections.values("pk"))
+    is_reopened = Q(decision__in=corrections.values("concerns__concerns"))
+    return Condition.objects.filter(is_added | is_reopened, suspensive=True, state=ConditionState.OPEN)
+
+
+def get_current_submission(submissions: QuerySet[Submission]) -> Submission | None:
+    """Return the submission at which a round stands: the furthest, unless a correction has recalled the edition."""
+    is_held = Exists(get_holding_conditions().filter(decision__submission=OuterRef("pk")))
+    standing = submissions.exclude(state=SubmissionState.WITHDRAWN)
+    return standing.alias(is_held=is_held).order_by("is_held", "stage").last()
 
 
 def get_continuous_passages(passage: Passage) -> QuerySet[Passage]:

@@ -166,7 +166,11 @@ def public_edition(edition: Edition, on: date | None = None) -> PublicEdition | 
     if not approval_status.is_public(edition, on):
         return None
     decisions = (
-        Decision.objects.open().exclude_replaced().with_later_status().filter(submission__passage__edition=edition)
+        Decision.objects.open()
+        .latest_versions()
+        .by_original_date()
+        .with_later_status()
+        .filter(submission__passage__edition=edition)
     )
     overview = get_document_overview(edition.document, on)
     start_dates = [
@@ -176,7 +180,7 @@ def public_edition(edition: Edition, on: date | None = None) -> PublicEdition | 
         edition=edition,
         pin=approval_status.public_pin(edition, on),
         in_force=overview.in_force,
-        decisions=tuple(decisions.select_related("body", "confirmation").order_by("decided_on", "pk")),
+        decisions=tuple(decisions.select_related("body", "confirmation").order_by("original_date", "pk")),
         on=on,
         until=min((day for day in start_dates if edition.effective_on and day > edition.effective_on), default=None),
     )

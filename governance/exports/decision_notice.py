@@ -2,9 +2,10 @@
 
 from collections.abc import Iterator
 
-from governance.decisions import shortfalls, text_changes
+from governance.decisions import follow_up, shortfalls, text_changes
+from governance.decisions import selectors as decision_selectors
 from governance.exports import formatting
-from governance.models import Decision, Meeting
+from governance.models import Decision, Meeting, redacted
 from governance.rules import exempt_information, voting
 from signpost.dates import format_weekday_date
 from signpost.exports.outline import Heading, Outline, Paragraph, Part, paragraphs
@@ -17,7 +18,7 @@ def notice(meeting: Meeting) -> Outline:
     )
     related = "agenda_item__meeting__body", "confirmation", "mover__person", "seconder__person", "concerns__agenda_item"
     ordered = decisions.select_related(*related).prefetch_related("conditions").order_by("agenda_item__number", "pk")
-    parts = [part for decision in ordered for part in _decision(decision)]
+    parts = [part for decision in ordered if not decision.is_direct_correction for part in _decision(decision)]
     return Outline(
         "Decision notice", formatting.format_meeting(meeting), tuple(parts or [Paragraph("No decisions were taken.")])
     )
@@ -32,14 +33,19 @@ def _decision(decision: Decision) -> Iterator[Part]:
     item = decision.agenda_item
     title = exempt_information.title(item) if item else decision.title
     yield Heading(f"{item.display_number}. {title}" if item else title)
-    yield from details(decision)
+    yield from details(decision_selectors.get_version_to_publish(decision), as_taken_by=decision)
 
 
-def details(decision: Decision) -> Iterator[Part]:
-    """Yield the outcome, wording and reasons of a decision, or only the public part of one taken in private."""
-    item = decision.agenda_item
+def details(decision: Decision, as_taken_by: Decision | None = None) -> Iterator[Part]:
+    """Yield the outcome, wording and reasons of a decision, or only the public part of one taken in private.
+
+    For a correction, the reasons and votes are from the meeting of `as_taken_by`, by default the original decision.
+    """
+    taken = redacted(decision.get_version_at((as_taken_by or decision.original).agenda_item_id))
+    item = taken.agenda_item
     is_private = exempt_information.is_private_decision(decision)
     yield Paragraph(decision.get_outcome_display(), "Outcome")
+    yield from map(Paragraph, follow_up.describe_correction(decision))
     if decision.taken_back:
         yield Paragraph(decision.taken_back, "No longer in effect")
     if item and is_private:
@@ -49,16 +55,16 @@ def details(decision: Decision) -> Iterator[Part]:
         for condition in decision.conditions.all():
             yield Paragraph(formatting.format_condition(condition), f"Condition {condition.number}")
         yield from paragraphs(text_changes.describe_unchanged(decision), label="Text unchanged")
-        yield from paragraphs(decision.reasons, label="Reasons for the decision")
-        yield from paragraphs(decision.alternatives, label="Alternative options considered")
-        yield from paragraphs(decision.conflicts, label="Conflicts of interest")
-        if how := voting.describe_vote(decision):
+        yield from paragraphs(taken.reasons, label="Reasons for the decision")
+        yield from paragraphs(taken.alternatives, label="Alternative options considered")
+        yield from paragraphs(taken.conflicts, label="Conflicts of interest")
+        if how := voting.describe_vote(taken):
             yield Paragraph(how, "Voting")
-    yield from paragraphs(" ".join(shortfalls.describe(decision, is_private=is_private)), label="Procedural shortfall")
-    if decision.is_key:
+    yield from paragraphs(" ".join(shortfalls.describe(taken, is_private=is_private)), label="Procedural shortfall")
+    if taken.is_key:
         yield Paragraph("This is a key decision.")
-    if decision.urgency:
-        yield Paragraph(decision.urgency_summary, "Urgency")
+    if taken.urgency:
+        yield Paragraph(taken.urgency_summary, "Urgency")
     if decision.effective_on:
         yield Paragraph(format_weekday_date(decision.effective_on), "Effective date")
     if not decision.is_settled:

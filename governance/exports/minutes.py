@@ -3,14 +3,16 @@
 from collections.abc import Iterator
 from contextlib import suppress
 
-from django.db.models import Prefetch, QuerySet
+from django.db.models import Prefetch, Q, QuerySet
 from django.utils import timezone
 
-from governance.decisions import shortfalls, text_changes
-from governance.exports import attendance_list, formatting
+from governance.decisions import follow_up, shortfalls, text_changes
+from governance.decisions import selectors as decision_selectors
+from governance.exports import attendance_list, formatting, written_minutes
 from governance.ledger import checkpoints, corrections
 from governance.meetings.actions import minutes as minutes_actions
-from governance.models import AgendaItem, Condition, Decision, Interest, Meeting, MeetingAction, Minutes
+from governance.models import AgendaItem, Condition, Decision, Interest, Meeting, MeetingAction, Minutes, redacted
+from governance.models.decisions import LaterStatus
 from governance.rules import attendance as attendance_rules
 from governance.rules import exempt_information, quorum, voting
 from signpost.exports.outline import Bullets, Heading, Outline, Paragraph, Part, as_text, paragraphs
@@ -57,6 +59,36 @@ def generate_draft(meeting: Meeting) -> str:
     return as_text(Outline("Minutes", formatting.format_meeting(meeting), tuple(_body(meeting, None))))
 
 
+def apply_corrections(meeting: Meeting, text: str) -> str:
+    """Return written minutes with each corrected decision in place of what was first recorded."""
+    recorded = Decision.objects.exclude_replaced().with_later_status().filter(agenda_item__meeting=meeting)
+    changed = recorded.filter(Q(later_status=LaterStatus.CORRECTED) | Q(replaces__isnull=False))
+    conditions = Prefetch("conditions", Condition.objects.for_the_public())
+    for decision in changed.select_related("agenda_item").prefetch_related(conditions).for_the_public():
+        if not decision.is_direct_correction:
+            text = _apply_correction(text, decision_selectors.get_version_to_publish(decision), decision.agenda_item)
+    return text
+
+
+def _apply_correction(text: str, decision: Decision, item: AgendaItem) -> str:
+    first = item.decisions.earliest("pk")
+    corrected_since = [version.pk for version in decision.correction_chain if version.pk > first.pk]
+    versions = Decision.objects.filter(Q(agenda_item=item) | Q(pk__in=corrected_since))
+    earlier = list(versions.filter(pk__lt=decision.pk).for_the_public())
+    return written_minutes.replace_decision(
+        text,
+        number=item.display_number,
+        title=exempt_information.title(redacted(item)),
+        old_lines={line for version in earlier for line in _decision_lines(version, item)},
+        old_labels={_label(version, item) for version in earlier} - {_label(decision, item)},
+        new_lines=_decision_lines(decision, item),
+    )
+
+
+def _decision_lines(decision: Decision, item: AgendaItem) -> list[str]:
+    return as_text(Outline("", "", tuple(_decision(decision, item)))).splitlines()
+
+
 def _describe_status(written: Minutes | None) -> str:
     if written is None or written.state == Minutes.State.DRAFT:
         return _DRAFT
@@ -94,7 +126,7 @@ def _describe_outdated_shortfalls(written: Minutes) -> Iterator[str]:
 
 def _body(meeting: Meeting, written: Minutes | None) -> Iterator[Part]:
     if written and written.text.strip():
-        yield from as_parts(written.text)
+        yield from as_parts(apply_corrections(meeting, written.text))
         if written.correction:
             yield Paragraph(written.correction, "Corrected")
         return
@@ -107,7 +139,8 @@ def _agenda(meeting: Meeting) -> QuerySet[AgendaItem]:
     """Return the agenda items with their related rows, in a constant number of queries."""
     seats = "mover__person", "seconder__person"
     conditions = Prefetch("conditions", Condition.objects.for_the_public())
-    decisions = Decision.objects.exclude_replaced().select_related("confirmation", "concerns__agenda_item", *seats)
+    decisions = Decision.objects.exclude_replaced().with_later_status()
+    decisions = decisions.select_related("confirmation", "concerns__agenda_item", *seats)
     return (
         meeting.agenda.order_by("number")
         .for_the_public()
@@ -128,32 +161,44 @@ def _item(item: AgendaItem) -> Iterator[Part]:
     else:
         for each in item.interests.all():
             yield Paragraph(attendance_rules.describe_interest(each), "Declaration of interest")
-    for decision in item.decisions.all():
-        yield from _decision(decision, is_private=exempt_information.is_private_decision(decision))
+    for decision in decision_selectors.list_as_corrected(item.decisions.all()):
+        yield from _decision(decision, item)
     if not exempt_information.is_private(item) and (
         actions := [formatting.format_action(each) for each in item.actions.all()]
     ):
         yield Bullets(tuple(actions))
 
 
-def _decision(decision: Decision, *, is_private: bool) -> Iterator[Part]:
-    label = f"{decision.get_kind_display()} ({decision.get_outcome_display().lower()})"
-    if decision.minute_number:
-        label = f"Minute {decision.minute_number}. {label}"
+def _label(decision: Decision, item: AgendaItem) -> str:
+    """Return the outcome, with the kind and minute number that the decision has under this item."""
+    at_item = [version for version in decision.correction_chain if version.agenda_item_id == item.pk]
+    label = f"{at_item[-1].get_kind_display()} ({decision.get_outcome_display().lower()})"
+    if number := at_item[0].minute_number:
+        return f"Minute {number}. {label}"
+    return label
+
+
+def _decision(decision: Decision, item: AgendaItem) -> Iterator[Part]:
+    is_private = exempt_information.is_private_decision(decision)
+    taken = redacted(decision.get_version_at(item.pk))
+    label = _label(decision, item)
     if decision.is_for_information:
         yield Paragraph("Noted for information. No decision was required.")
     if decision.is_lost_motion:
         label = f"{label}. {decision.wording_heading}"
     yield from paragraphs(decision.public_wording if is_private else decision.wording, label=label)
-    yield from paragraphs(" ".join(shortfalls.describe(decision, is_private=is_private)), label=_SHORTFALL)
+    yield from map(Paragraph, follow_up.describe_correction(decision))
+    if decision.later_status == LaterStatus.CORRECTED:
+        yield Paragraph("This record has since been corrected.")
+    yield from paragraphs(" ".join(shortfalls.describe(taken, is_private=is_private)), label=_SHORTFALL)
     if is_private:
         return
     yield from paragraphs(text_changes.describe_unchanged(decision), label="Text unchanged")
-    yield from paragraphs(decision.reasons, label="Reasons")
-    for who, sentences in quorum.describe_decision_quorum(decision):
+    yield from paragraphs(taken.reasons, label="Reasons")
+    for who, sentences in quorum.describe_decision_quorum(taken):
         if sentences:
             yield Paragraph(sentences, "Quorum" if who == quorum.WHO_DECIDED else who)
-    if votes := voting.describe_vote(decision):
+    if votes := voting.describe_vote(taken):
         yield Paragraph(votes, "Voting")
     for condition in decision.conditions.all():
         yield Paragraph(formatting.format_condition(condition), f"Condition {condition.number}")

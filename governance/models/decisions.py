@@ -70,7 +70,7 @@ _TEXT_CORRECTION = Q(kind="resolution", pin__isnull=False, submission__isnull=Tr
 class DecisionQuerySet(GovernedQuerySet):
     """Rows are never changed or deleted, so the table also holds entries that no longer count.
 
-    Use `still_valid()` for the decisions that apply today, and `open().exclude_replaced()` for the public register.
+    Use `still_valid()` for the decisions that apply today, and `open().latest_versions()` for the public register.
     """
 
     def exclude_replaced(self) -> "DecisionQuerySet":
@@ -82,7 +82,8 @@ class DecisionQuerySet(GovernedQuerySet):
         return self.exclude_replaced().filter(Q(confirmation__isnull=False) | Q(basis__in=FROM_ANOTHER_RECORD))
 
     def exclude_unconfirmed_corrections(self) -> "DecisionQuerySet":
-        return self.exclude(kind=Decision.Kind.CORRECTION, confirmation=None)
+        is_settled = Q(confirmation__isnull=False) | Q(basis__in=FROM_ANOTHER_RECORD)
+        return self.filter(is_settled | ~Q(kind=Decision.Kind.CORRECTION))
 
     def latest_versions(self) -> "DecisionQuerySet":
         """Return one row for each decision: its last confirmed correction among these rows, or else itself.
@@ -96,6 +97,18 @@ class DecisionQuerySet(GovernedQuerySet):
     def exclude_text_corrections(self) -> "DecisionQuerySet":
         """Exclude clerical corrections, which no list may show as a board's decisions."""
         return self.exclude(_TEXT_CORRECTION)
+
+    def by_original_date(self) -> "DecisionQuerySet":
+        """Annotate `original_date`, which for a correction is that of the decision it corrects, and put the latest first."""
+        once = Q(kind=Decision.Kind.CORRECTION)
+        twice = once & Q(concerns__kind=Decision.Kind.CORRECTION)
+        original_date = Case(
+            When(twice, then="concerns__concerns__decided_on"),
+            When(once, then="concerns__decided_on"),
+            default="decided_on",
+            output_field=models.DateField(),
+        )
+        return self.annotate(original_date=original_date).order_by(F("original_date").desc(nulls_last=True), "-pk")
 
     def exclude_voided(self) -> "DecisionQuerySet":
         """Exclude decisions that were voided as entered by mistake, and the entries that void them."""
@@ -326,10 +339,14 @@ class Decision(AppendOnly):
 
     @property
     def date_text(self) -> str:
-        """The date as precisely as it is known, such as “4 June 2024” or “June 2024”, or "" if it is not."""
-        if self.decided_on:
-            return format_date(self.decided_on)
-        return "" if self.date_stated == NOT_STATED else self.date_stated
+        """The date as precisely as it is known, such as “4 June 2024” or “June 2024”, or "" if it is not.
+
+        A correction has the date of the decision that it corrects.
+        """
+        original = self.original
+        if original.decided_on:
+            return format_date(original.decided_on)
+        return "" if original.date_stated == NOT_STATED else original.date_stated
 
     def __str__(self) -> str:
         if self.is_text_correction:
@@ -376,11 +393,9 @@ class Decision(AppendOnly):
         outcome, was = self.get_outcome_display().lower(), "" if self.outcome in GRANTING else "not "
         if self.is_text_correction:
             return f"a clerical correction {was}accepted"
-        match self.kind:
+        match self.original.kind:
             case self.Kind.RESCISSION:
                 return f"an earlier decision {was}rescinded"
-            case self.Kind.CORRECTION:
-                return f"the minutes corrected: {outcome}"
             case self.Kind.DISCHARGE:
                 return f"a condition {was}met"
         return outcome
@@ -399,6 +414,18 @@ class Decision(AppendOnly):
         return versions
 
     @property
+    def latest_version(self) -> "Decision":
+        """The last confirmed correction of this decision, or itself if there is none."""
+        if self.later_status != LaterStatus.CORRECTED:
+            return self
+        corrections = self.later.confirmed_or_imported().with_later_status().filter(kind=self.Kind.CORRECTION)
+        return corrections.latest("pk").latest_version
+
+    def get_version_at(self, item_id: int | None) -> "Decision":
+        """Return the last version recorded under the item. A later meeting's correction has that meeting's votes."""
+        return next(version for version in self.correction_chain if version.agenda_item_id == item_id)
+
+    @property
     def is_direct_correction(self) -> bool:
         """Whether an officer corrected the record without a later meeting. It keeps the agenda item and the date."""
         if self.kind != self.Kind.CORRECTION or self.concerns is None:
@@ -409,8 +436,11 @@ class Decision(AppendOnly):
     def corrected_on(self) -> date | None:
         """The date on which this entry took the place of an earlier one, or None if it has not."""
         if self.kind != self.Kind.CORRECTION:
-            is_re_recorded = self.replaces_id is not None and not self.is_mistake
+            # Matching an imported item to a draft also replaces an entry, but corrects nothing.
+            is_re_recorded = self.replaces_id is not None and not self.is_mistake and not self.is_external
             return timezone.localdate(self.recorded_at) if is_re_recorded else None
+        if self.is_external:
+            return timezone.localdate(self.recorded_at)
         if not hasattr(self, "confirmation"):
             return None
         if self.is_direct_correction:
@@ -430,7 +460,7 @@ class Decision(AppendOnly):
     @property
     def is_lost_motion(self) -> bool:
         """Whether the wording is only a proposal. A finding that a condition is not met is a decision."""
-        return self.outcome == Outcome.REJECTED and self.kind != self.Kind.DISCHARGE
+        return self.outcome == Outcome.REJECTED and self.original.kind != self.Kind.DISCHARGE
 
     @property
     def wording_heading(self) -> str:

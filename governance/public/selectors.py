@@ -15,6 +15,7 @@ from governance.decisions import follow_up
 from governance.documents import approval_status, snapshot_format
 from governance.documents import selectors as document_selectors
 from governance.documents.approval_status import PublicAccess
+from governance.ledger import corrections
 from governance.meetings import papers
 from governance.models import (
     CLOSED,
@@ -95,8 +96,9 @@ def decisions_register() -> DecisionQuerySet:
     related = ("body", "pin", "submission__passage__edition__document", "confirmation")
     return (
         Decision.objects.open()
-        .exclude_replaced()
+        .latest_versions()
         .exclude_text_corrections()
+        .by_original_date()
         .with_later_status()
         .select_related(*related)
     )
@@ -114,7 +116,8 @@ def get_route_steps(
     if (passage := outline.passage) is None:
         return outline.first_steps
     ids = [each.pk for each in outline.submissions.values()]
-    latest = {decision.submission_id: decision for decision in _get_route_decisions().filter(submission__in=ids)}
+    decisions = sorted(_get_route_decisions().filter(submission__in=ids), key=lambda each: each.original.pk)
+    latest = {decision.submission_id: decision for decision in decisions}
     steps = []
     for stage in approval_routes.stages(passage):
         submission = outline.submissions.get(stage.number)
@@ -147,6 +150,7 @@ def _get_route_decisions() -> DecisionQuerySet:
     return (
         Decision.objects.in_ledger()
         .exclude_replaced()
+        .exclude_unconfirmed_corrections()
         .with_later_status()
         .select_related("confirmation", "agenda_item")
         .order_by("pk")
@@ -224,7 +228,7 @@ def _summary(decision: Decision, reading: PublicAccess | None, *, record: str) -
         "id": decision.pk,
         "title": decision.title,
         "body": decision.body_name,
-        "meeting_date": _date_of(decision),
+        "meeting_date": _date_of(decision.original),
         "outcome": decision.outcome,
         "adopted": reading is not None and _is_adopted(reading, decision),
         "page_url": _page_url(decision, reading),
@@ -232,6 +236,7 @@ def _summary(decision: Decision, reading: PublicAccess | None, *, record: str) -
     }
     summary |= {"fingerprint": decision.pin.fingerprint} if decision.pin else {"text": "not held"}
     notices = [] if decision.is_settled else [follow_up.DRAFT]
+    notices += follow_up.describe_correction(decision)
     if decision.taken_back:
         notices.append(_sentence(decision.taken_back))
     return summary | ({"notice": notices} if notices else {})
@@ -245,11 +250,17 @@ def public_record(
     """
     reading = reading or _reading(decision)
     record = _summary(decision, reading, record=get_entry_hash(decision)) | {
+        # The verifier compares this with the entry, which for a correction may be from a later meeting.
+        "meeting_date": _date_of(decision),
         "wording": decision.wording or NOT_STATED,
         "basis": decision.basis,
         "quorum": decision.quorum,
         "since": _later_events(decision, reading),
-        "notice": [*follow_up.describe(came_of_it or follow_up.for_decision(decision)), *describe_source(decision)],
+        "notice": [
+            *follow_up.describe(came_of_it or follow_up.for_decision(decision)),
+            *follow_up.describe_correction(decision),
+            *describe_source(decision),
+        ],
     }
     optional = {
         "reasons": decision.reasons,
@@ -287,7 +298,7 @@ def public_part(decision: Decision) -> dict[str, Any]:
         "ground": exempt_information.describe_decision_ground(decision),
         "wording": decision.public_wording,
         "basis": decision.basis,
-        "notice": follow_up.describe(follow_up.for_decision(decision)),
+        "notice": [*follow_up.describe(follow_up.for_decision(decision)), *follow_up.describe_correction(decision)],
     }
     if decision.shortfalls:
         part["shortfalls"] = decision.shortfalls
@@ -322,6 +333,9 @@ def _step(
     """Return the step for one board. An exempt submission shows only the board and whether it is still there."""
     if submission is None:
         return Step(body.name, "stopped" if passage.ended_at else "ahead")
+    if submission.state == SubmissionState.WITHDRAWN and passage.ended_at is None:
+        # A correction recalled the edition to an earlier board.
+        return Step(body.name, "ahead")
     if submission.access in CLOSED:
         return Step(body.name, "here" if passage.ended_at is None else "done")
     if decision is None or submission.state != SubmissionState.DECIDED:
@@ -331,12 +345,14 @@ def _step(
     )
     state = "done" if decision.is_settled and accepted else "stopped" if passage.ended_at else "here"
     detail = decision.get_outcome_display() + (f", {decision.taken_back}" if decision.taken_back else "")
+    if note := corrections.format_note(decision.corrected_on):
+        detail = f"{detail}. {note}"
     if decision.taken_back:
         state = "stopped" if passage.ended_at else "here"
     return Step(
         body.name_on(decision.decided_on or timezone.localdate(decision.recorded_at)),
         state,
-        decision.decided_on or decision.date_text,
+        decision.original.decided_on or decision.date_text,
         detail if decision.is_settled else f"{detail}, not yet confirmed",
         decision.get_absolute_url() if _is_open(decision) else "",
     )
@@ -347,7 +363,7 @@ def _waiting_step(body: Body, submission: Submission, last: Decision | None) -> 
         return Step(body.name, "stopped", detail="Withdrawn")
     deferral = ""
     if last and last.outcome == Outcome.DEFERRED and last.decided_on and _is_open(last) and not last.taken_back:
-        deferral = f"Deferred on {format_date(last.decided_on)}. "
+        deferral = " ".join([f"Deferred on {last.date_text}.", *follow_up.describe_correction(last), ""])
     items = submission.agenda_items.all() if submission.state in ON_AN_AGENDA else ()
     if item := max(items, key=lambda each: each.pk, default=None):
         status = "Sent for decision" if body.is_recorded_elsewhere else "On the agenda"
@@ -439,7 +455,7 @@ def _later_events(decision: Decision, reading: PublicAccess | None) -> list[str]
         return events
     later = (
         Decision.objects.open()
-        .exclude_replaced()
+        .latest_versions()
         .exclude_voided()
         .filter(submission__passage=decision.submission.passage_id, submission__stage__gt=decision.submission.stage)
     )

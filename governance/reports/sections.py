@@ -65,8 +65,9 @@ def build_recommendations(body: str, text: str) -> list[Part]:
 
 def who_and_when(decision: Decision) -> str:
     """Return the body's name, followed by "on 4 June 2024" or "in June 2024" if the date is known."""
-    when = decision.date_text and f"{'on' if decision.decided_on else 'in'} {decision.date_text}"
-    return sentences(decision.body_name, when)
+    when = decision.date_text and f"{'on' if decision.original.decided_on else 'in'} {decision.date_text}"
+    note = f"(record corrected on {format_date(decision.corrected_on)})" if decision.corrected_on else ""
+    return sentences(decision.body_name, when, note)
 
 
 def approvals(edition: Edition, as_at: date, subject: str = "It", *, is_frozen: bool = False) -> str:

@@ -153,7 +153,8 @@ def decisions_on(edition: Edition, as_at: date, *, is_frozen: bool = False) -> l
     valid = Decision.objects.open().still_valid(in_force_from=as_at if is_frozen else None)
     queryset = valid.exclude_voided().filter(submission__passage__edition=edition)
     queryset = queryset.filter(kind__in=(Decision.Kind.RESOLUTION, Decision.Kind.CORRECTION))
-    ordered = queryset.select_related("body", "submission").order_by("submission__stage", "pk")
+    decisions = queryset.select_related("body", "submission", "confirmation")
+    ordered = sorted(decisions, key=lambda each: (each.submission.stage, each.original.pk))
     by_stage = {each.submission.stage: each for each in ordered if each.submission and was_decided_by(each, as_at)}
     return list(by_stage.values())
 
@@ -168,7 +169,7 @@ def next_body(edition: Edition, as_at: date) -> Body | None:
 def public_decisions(as_at: date) -> list[Decision]:
     """Return the decisions of which the public may read all or part, oldest first."""
     readable = Q(pk__in=Decision.objects.open().values("pk")) | Q(pk__in=Decision.objects.open_in_part().values("pk"))
-    queryset = Decision.objects.exclude_replaced().with_later_status().filter(readable).for_the_public()
+    queryset = Decision.objects.filter(readable).latest_versions().with_later_status().for_the_public()
     related = ("body", "agenda_item", "confirmation", "opening", "mover__person", "seconder__person", "concerns")
     decisions = queryset.exclude_text_corrections().select_related(*related).prefetch_related("conditions")
     return sorted(
@@ -184,6 +185,7 @@ def was_decided_by(decision: Decision, as_at: date) -> bool:
 
 def decision_date(decision: Decision) -> date | None:
     """Return the date, or the start of the month or year if the source gives only that."""
+    decision = decision.original
     if decision.decided_on:
         return decision.decided_on
     for pattern in ("%B %Y", "%Y"):

@@ -95,6 +95,8 @@ class Resolution:
     shortfall_reason: str = ""
     # Why a discharge accepts the text without the change that its condition asked for.
     unchanged_reason: str = ""
+    # Why an earlier entry was wrong. It is kept in the ledger.
+    correction_reason: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -122,7 +124,9 @@ class Privacy:
 OPEN = Privacy()
 
 # Attributes that do not map directly to a model field of the same name.
-_PARTS = frozenset({"votes", "formalities", "conditions", "planned", "concerns", "condition", "amended", "clause"})
+_PARTS = frozenset(
+    {"votes", "formalities", "conditions", "planned", "concerns", "condition", "amended", "clause", "correction_reason"}
+)
 
 
 def model_fields(part: Votes | Formalities | NewCondition | Resolution | Mandate | Privacy) -> Mapping[str, Any]:

@@ -23,6 +23,8 @@ class GovernanceAction(AdminAction):
     form: type[BaseActionForm] = BaseActionForm
     # The text of the submit button, if it differs from the label.
     button: str = ""
+    # Whether to go to the record that `run` returns, instead of back to the subject.
+    opens_result: bool = False
     # Converts the form's cleaned data to keyword arguments for `run`.
     to_kwargs: Callable[[dict[str, Any], Person], dict[str, Any]] = lambda data, by: data
     # Returns a warning to append to the success message. It must start with a space.

@@ -28,8 +28,8 @@ def perform_action(request: HttpRequest, by: Person | None, kind: str, pk: int, 
     is_post = request.method == "POST"
     action_form = action.form(*((request.POST, request.FILES) if is_post else ()), about=about, request=request)
     is_ready = action_form.is_valid() and not action_form.needs_review
-    if by and is_ready and _run(request, action, about, action_form, by):
-        return redirect(action.success_url_name or get_detail_url(about))
+    if by and is_ready and (result := _run(request, action, about, action_form, by)):
+        return redirect(action.success_url_name or get_detail_url(result if action.opens_result else about))
     is_refused = is_post and not action_form.needs_review
     status = HTTPStatus.UNPROCESSABLE_ENTITY if is_refused else HTTPStatus.OK
     errors = [] if is_post else get_blocking_errors(action.validator, by=by, **{action.subject: about})

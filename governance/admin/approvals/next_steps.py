@@ -15,6 +15,7 @@ from governance.admin.record_urls import get_item_url
 from governance.approvals import selectors as approval_selectors
 from governance.approvals.actions import submit, workshops
 from governance.decisions.actions import amend, conditions, confirm
+from governance.documents import approval_status
 from governance.meetings.actions import base
 from governance.meetings.actions import external as external_meetings
 from governance.models import Decision, Edition, Meeting, Passage, Person, Route, RouteStage, Submission, Workshop
@@ -115,7 +116,8 @@ def _describe_route(route: Route) -> str:
 
 
 def _next_step(edition: Edition, by: Person | None) -> Iterator[AvailableAction]:
-    submission = Submission.objects.filter(passage__edition=edition, passage__ended_at__isnull=True).last()
+    submissions = Submission.objects.filter(passage__edition=edition, passage__ended_at__isnull=True)
+    submission = approval_status.get_current_submission(submissions)
     if submission is None:
         return
     if external_meetings.is_waiting(submission):

@@ -10,6 +10,7 @@ from governance import permissions
 from governance.approvals import selectors as approval_selectors
 from governance.approvals.actions import adopt
 from governance.decisions import selectors as decision_selectors
+from governance.documents import approval_status
 from governance.models import CallIn, Decision, Edition, Submission
 from governance.rules.effective_dates import UNANSWERED
 from governance.states import EditionState, SubmissionState
@@ -24,7 +25,8 @@ def get_blockers(edition: Edition, *, on: date | None = None) -> list[str]:
         return adopt.find_blockers(edition)
     if approval_selectors.awaits_workshop(edition):
         return ["The workshop has not been completed."]
-    submission = Submission.objects.filter(passage__edition=edition, passage__ended_at=None).order_by("stage").last()
+    submissions = Submission.objects.filter(passage__edition=edition, passage__ended_at=None)
+    submission = approval_status.get_current_submission(submissions)
     if submission is None or edition.state != EditionState.IN_GOVERNANCE:
         return []
     return [*_stage_blockers(submission), *_condition_blockers(edition, on), *_call_in_blockers(edition)]

@@ -65,7 +65,8 @@ def sign_off_tasks(bodies: list[Body], person: Person) -> TaskSource:
     def build() -> Iterator[Task]:
         for decision in decisions.select_related("body", "agenda_item__meeting", "pin"):
             if not confirm.validate_confirmation(decision=decision, by=person):
-                sentence = f"Confirm the decision on {decision.title}: {decision.resolved}"
+                noun = "corrected decision" if decision.kind == Decision.Kind.CORRECTION else "decision"
+                sentence = f"Confirm the {noun} on {decision.title}: {decision.resolved}"
                 yield Task(timezone.localdate(decision.recorded_at), sentence, CONFIRM, decision)
 
     return TaskSource(decisions, build)

@@ -3,6 +3,7 @@
 from typing import Any
 
 from governance.admin.action_views.base import GovernanceAction, store_uploads
+from governance.admin.decisions.correction_forms import CorrectDecisionForm
 from governance.admin.decisions.forms import (
     WRITTEN_VOTE_FIELDS,
     ApproveOverrideForm,
@@ -21,7 +22,7 @@ from governance.admin.decisions.forms import (
 )
 from governance.admin.external.forms import PublishForm
 from governance.admin.meetings.agenda.decision_forms import FormalitiesForm
-from governance.decisions.actions import amend, confirm, delegated, duty_overrides, publish
+from governance.decisions.actions import amend, confirm, correct, delegated, duty_overrides, publish
 from governance.imports.actions import historic
 from governance.meetings.actions import private_session
 from governance.meetings.actions.base import run_elsewhere_error
@@ -56,6 +57,15 @@ DECISION = {
         confirm.validate_confirmation,
         form=ConfirmForm,
     ),
+    "correct-record": GovernanceAction(
+        "Correct",
+        "Correction saved.",
+        correct.correct_decision,
+        "decision",
+        correct.validate_correct_decision,
+        form=CorrectDecisionForm,
+        opens_result=True,
+    ),
     "re-record": GovernanceAction(
         "Re-record decision",
         "Re-recorded: {about}.",
@@ -63,6 +73,8 @@ DECISION = {
         "replaces",
         delegated.validate_rerecord,
         form=RerecordDecisionForm,
+        # The Correct form links to this one, but is not offered for a redacted record.
+        is_listed=correct.is_redacted,
         to_kwargs=_between_meetings_kwargs,
     ),
     "void": GovernanceAction(
@@ -74,12 +86,13 @@ DECISION = {
         form=VoidDecisionForm,
     ),
     "edit": GovernanceAction(
-        "Correct imported decision",
-        "Updated: {about}.",
+        "Correct",
+        "Correction saved.",
         historic.correct_imported_decision,
         "decision",
         historic.validate_correct_imported_decision,
         form=CorrectImportedDecisionForm,
+        opens_result=True,
     ),
     "publish": GovernanceAction(
         "Publish decision",

@@ -6,7 +6,7 @@ from django import forms
 from django.utils import timezone
 
 from governance import permissions
-from governance.admin.base_forms import BaseActionForm, ReasonForm
+from governance.admin.base_forms import BaseActionForm, BaseCorrectionForm, ReasonForm
 from governance.admin.decisions import resolution_wording
 from governance.admin.fields import (
     OUTCOMES,
@@ -83,7 +83,7 @@ class LockVersionForm(DraftAttachmentsMixin, BaseActionForm):
 class BaseConfirmationForm(BaseActionForm):
     """Shows a summary of everything that confirming makes final."""
 
-    intro = "You are confirming that this is an accurate record. It cannot be changed afterwards."
+    intro = "You are confirming that this is an accurate record. Any later correction is published, and must be confirmed too."
 
     def configure(self, about: Decision) -> None:
         self.made_final = confirmation_summary.build_summary(about)
@@ -357,7 +357,7 @@ class VoidDecisionForm(BaseActionForm):
     )
 
 
-class CorrectImportedDecisionForm(BaseActionForm):
+class CorrectImportedDecisionForm(BaseCorrectionForm):
     title = forms.CharField(max_length=255, label="Title")
     outcome = forms.TypedChoiceField(choices=OUTCOMES, coerce=Outcome)
     wording = forms.CharField(required=False, widget=textarea(4), label="Wording of decision")
@@ -369,4 +369,5 @@ class CorrectImportedDecisionForm(BaseActionForm):
     source = forms.CharField(max_length=300, help_text="The title or URL of the source document.")
 
     def configure(self, about: Decision) -> None:
-        self.initial.update({name: getattr(about, name) for name in self.fields})
+        super().configure(about)
+        self.fields["wording"].help_text = "Copy it from the source, with any conditions."

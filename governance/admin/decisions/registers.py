@@ -19,7 +19,7 @@ DECISIONS = Register(
         "taken_back": "Later status",
     },
     ("body", "outcome", "basis", "kind"),
-    lambda: Decision.objects.exclude_replaced().exclude_text_corrections().with_later_status().select_related("body"),
+    lambda: Decision.objects.latest_versions().exclude_text_corrections().with_later_status().select_related("body"),
 )
 
 OVERRIDES = Register(

@@ -8,6 +8,7 @@ from django.http import HttpRequest
 from governance.admin.action_views import registry as action_registry
 from governance.admin.model_admin import GovernanceModelAdmin, Inspect, ReadOnlyPermissions
 from governance.decisions import follow_up
+from governance.decisions.actions import correct
 from governance.models import Basis, Condition, Decision, Person
 from signpost.dates import format_date
 
@@ -22,10 +23,11 @@ class DecisionInspect(Inspect):
         by = Person.objects.filter(user=self.request.user).first()
         parts = [("decision", decision)]
         parts += [("condition", each) for each in (*decision.conditions.all(), *_conditions_discharged_by(decision))]
-        parts += [("call-in", each) for each in decision.call_ins.all()]
         status = follow_up.for_decision(decision)
+        parts += [("call-in", each) for each in status.call_ins]
         return super().get_context_data(
             found=status,
+            unconfirmed_correction=correct.find_unconfirmed_correction(decision),
             since=follow_up.describe(status),
             available_actions=[
                 (part, possible) for kind, part in parts if (possible := action_registry.get_available(kind, part, by))

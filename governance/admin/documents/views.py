@@ -225,7 +225,7 @@ def _difference(waiting: Submission | None) -> Difference | None:
 
 def _conditions(edition: Edition) -> QuerySet[Condition]:
     """Return the conditions of the edition's current decisions, by due date."""
-    current = Decision.objects.exclude_replaced().filter(submission__passage__edition=edition)
+    current = Decision.objects.latest_versions().filter(submission__passage__edition=edition)
     return (
         Condition.objects.filter(decision__in=current)
         .select_related("decision__body", "owner")

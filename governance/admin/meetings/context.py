@@ -68,7 +68,7 @@ OTHER_ITEM_ACTIONS = (
     "amend",
     "override",
 )
-DECISION_ACTIONS = ("publish", "send-link", "confirm-from-sheet")
+DECISION_ACTIONS = ("publish", "send-link", "confirm-from-sheet", "correct-record", "edit")
 
 
 @dataclass(frozen=True, slots=True)

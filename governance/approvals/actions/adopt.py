@@ -111,22 +111,33 @@ def suspend_edition(*, edition: Edition, by: Actor) -> Edition:
         return edition
 
 
+def undo_coming_into_force(*, edition: Edition, by: Actor) -> None:
+    """Take a wrongly approved edition out of force and restore the previous one, inside the caller's transaction."""
+    _move_start(edition, None)
+    _take_out_of_force(edition, action="edition.approval_corrected", by=by)
+
+
 def correct_effective_date(*, edition: Edition, effective_on: date, by: Actor) -> None:
     """Move the edition's start after a meeting's date was corrected, inside the caller's transaction."""
     if edition.state == EditionState.ADOPTED:
         update_effective_date(edition=edition, by=by)
         return
     raise_if_errors(_validate_edition_order(edition, effective_on))
-    review_by = edition.review_by
-    edition.review_by = None
-    is_review_calculated = review_by == edition.review_due_on
-    edition.effective_on = effective_on
-    edition.review_by = edition.review_due_on if is_review_calculated else review_by
+    _move_start(edition, effective_on)
     if edition.state == EditionState.IN_FORCE and effective_on > timezone.localdate():
         _take_out_of_force(edition, action="edition.dated", by=by)
     else:
         chain.save_with_entry(edition, action="edition.dated", by=by)
         record_changed.send(sender=Edition, pk=edition.pk)
+
+
+def _move_start(edition: Edition, effective_on: date | None) -> None:
+    """Set the effective date, and the review date if that was calculated from it."""
+    review_by = edition.review_by
+    edition.review_by = None
+    is_review_calculated = review_by == edition.review_due_on
+    edition.effective_on = effective_on
+    edition.review_by = edition.review_due_on if is_review_calculated else review_by
 
 
 def _validate_edition_order(edition: Edition, effective_on: date) -> list[str]:

@@ -156,7 +156,11 @@ def _advance_to_next_stage(passage: Passage, decision: Decision, *, by: Actor) -
     ahead = [stage for stage in approval_routes.stages(passage) if stage.number not in accepted]
     text = approval_status.newest_text(accepted)
     decided = amendments.get_latest_decided_version(decision)
-    if decision.submission is None or accepted.get(decision.submission.stage) != decision:
+    if (
+        decision.submission is None
+        or accepted.get(decision.submission.stage) != decision
+        or (ahead and _is_held_at(passage, ahead[0]))
+    ):
         workflow.sync_workflow(passage.edition)
     elif decided and (_needs_concurrence(passage, decision, accepted) or _is_unseen_later(decided, decision, accepted)):
         restart_round(passage=passage, pin=decided, by=by, why=f"The {decision.body} changed the wording.")
@@ -168,6 +172,11 @@ def _advance_to_next_stage(passage: Passage, decision: Decision, *, by: Actor) -
     else:
         submit.submit_to_stage(passage=passage, stage=ahead[0], pin=text, by=by)
         workflow.sync_workflow(passage.edition)
+
+
+def _is_held_at(passage: Passage, stage: approval_routes.Stage) -> bool:
+    conditions = approval_status.get_holding_conditions()
+    return conditions.filter(decision__submission__passage=passage, decision__submission__stage=stage.number).exists()
 
 
 def _needs_concurrence(passage: Passage, decision: Decision, accepted: dict[int, Decision]) -> bool:
@@ -195,12 +204,16 @@ def _end_round(passage: Passage, state: EditionState, *, by: Actor) -> None:
 
 def close_passage(*, passage: Passage, by: Actor, why: str = "") -> None:
     """End the approval round and withdraw its open submissions."""
-    for submission in passage.submissions.filter(state__in=OPEN_STATES):
-        submission.state = SubmissionState.WITHDRAWN
-        chain.save_with_entry(submission, action="submission.withdrawn", by=by, why=why)
+    _withdraw_open_submissions(passage, by=by, why=why)
     if passage.ended_at is None:
         passage.ended_at = timezone.now()
         chain.save_with_entry(passage, action="passage.ended", by=by, why=why)
+
+
+def _withdraw_open_submissions(passage: Passage, *, by: Actor, why: str) -> None:
+    for submission in passage.submissions.filter(state__in=OPEN_STATES):
+        submission.state = SubmissionState.WITHDRAWN
+        chain.save_with_entry(submission, action="submission.withdrawn", by=by, why=why)
 
 
 def _set_edition_state(edition: Edition, state: EditionState, *, by: Actor) -> None:
@@ -278,6 +291,7 @@ def _apply_correction(original: Decision, corrected: Decision, *, by: Actor) -> 
     _reassess_condition(original, corrected, by=by)
     waited = approval_status.has_unmet_conditions(original)
     _carry_over_met_conditions(original, corrected, by=by)
+    _carry_over_sent_versions(original, corrected, by=by)
     _lapse_conditions(original, by=by)
     if approval_routes.is_undecided(corrected):
         forward_plan_actions.reopen_entries(taken_by=original.correction_chain, by=by)
@@ -298,6 +312,9 @@ def _apply_correction(original: Decision, corrected: Decision, *, by: Actor) -> 
     if had_advanced and advances:
         if waited and passage == original.submission.passage and passage.ended_at is None:
             _advance_to_next_stage(passage, corrected, by=by)
+        elif approval_status.has_unmet_conditions(corrected) and can_return_to_stage(original):
+            _return_to_stage(passage, original.submission, by=by)
+            workflow.sync_workflow(passage.edition)
         else:
             adopt.update_effective_date(edition=passage.edition, by=by)
             workflow.sync_workflow(passage.edition)
@@ -305,17 +322,48 @@ def _apply_correction(original: Decision, corrected: Decision, *, by: Actor) -> 
         _apply_changed_outcome(passage, original, corrected, went_on=had_advanced, goes_on=advances, by=by)
 
 
+def can_return_to_stage(decision: Decision) -> bool:
+    """Return whether the edition has only moved forward since the decision, within the same approval round."""
+    passage = _dependent_passage(decision)
+    if decision.submission is None or decision.pin_id is None or passage != decision.submission.passage:
+        return False
+    states = (EditionState.IN_GOVERNANCE, EditionState.ADOPTED, EditionState.IN_FORCE)
+    return Edition.objects.filter(passages=passage, state__in=states).exists()
+
+
+def _return_to_stage(passage: Passage, submission: Submission, *, by: Actor) -> None:
+    """Take the edition out of force, or back from the next body. Later bodies' decisions stand."""
+    _undo_coming_into_force(passage, by=by)
+    _withdraw_open_submissions(passage, by=by, why=f"A decision of the {submission.body} was corrected.")
+    _reopen(passage, submission, by=by)
+    record_changed.send(sender=Edition, pk=passage.edition_id)
+
+
+def _undo_coming_into_force(passage: Passage, *, by: Actor) -> None:
+    passage.edition = Edition.objects.select_for_update().get(pk=passage.edition_id)
+    if passage.edition.state == EditionState.IN_FORCE:
+        adopt.undo_coming_into_force(edition=passage.edition, by=by)
+
+
+def _is_last_decided(submission: Submission) -> bool:
+    later = submission.passage.submissions.filter(stage__gt=submission.stage)
+    return not later.filter(state=SubmissionState.DECIDED).exists()
+
+
 def _apply_changed_outcome(
     passage: Passage, original: Decision, corrected: Decision, *, went_on: bool, goes_on: bool, by: Actor
 ) -> None:
     """Continue from the decided stage as if the corrected outcome had been recorded originally.
 
-    The edition goes to the next body, returns to the same body or ends. If it is in force, it lapses. An edition
-    that another body ended, or that its lead officer returned to draft, is left unchanged.
+    The edition goes to the next body, returns to the same body or ends. If it is in force, the previous edition is
+    restored. An edition that another body ended, or that its lead officer returned to draft, is left unchanged.
     """
     if original.submission is None:
         return
+    if went_on and original.pin_id:
+        _undo_coming_into_force(passage, by=by)
     if went_on and passage.edition.state == EditionState.IN_FORCE:
+        # An imported edition has no text to send back to the body, so it lapses.
         _apply_rescission(original, by=by)
     elif not _is_affected_by(original, passage.edition) or (not went_on and passage.started_at > original.recorded_at):
         return
@@ -329,6 +377,9 @@ def _apply_changed_outcome(
         # The amended text started another round, which ended when the minutes said it was not approved.
         _reopen(passage, original.submission, by=by)
         _advance_to_next_stage(passage, corrected, by=by)
+    elif can_return_to_stage(original) and _is_last_decided(original.submission):
+        _return_to_stage(passage, original.submission, by=by)
+        _apply_resolution(corrected, original.submission, by=by)
     elif pin := _snapshot_to_reconsider(original, passage):
         restart_round(passage=passage, pin=pin, by=by, why=f"The minutes of the {original.body} were corrected.")
     else:
@@ -351,18 +402,40 @@ def _carry_over_met_conditions(original: Decision, corrected: Decision, *, by: A
             chain.save_with_entry(condition, action="condition.met", by=by)
 
 
+def _carry_over_sent_versions(original: Decision, corrected: Decision, *, by: Actor) -> None:
+    """Keep the changes that the lead officer has sent for a condition whose wording is the same."""
+    for previous in original.conditions.filter(state=ConditionState.OPEN, sent_version__isnull=False):
+        for condition in corrected.conditions.filter(state=ConditionState.OPEN, changes_text=True):
+            if previous.says(condition.text):
+                condition.sent_version = previous.sent_version
+                chain.save_with_entry(condition, action="condition.recorded", by=by)
+
+
 def _reassess_condition(original: Decision, corrected: Decision | None, *, by: Actor) -> None:
     """Reopen the condition that `original` discharged, unless the correction also discharges it."""
     condition = Condition.objects.select_for_update().filter(discharge=original).first()
     if condition is None:
         return
     stays_met = corrected is not None and corrected.outcome in GRANTING
+    had_released = condition.suspensive and _is_accepted(condition.decision)
     condition.discharge = corrected if stays_met else None
     condition.sent_version = condition.sent_version if stays_met else None
     condition.state = ConditionState.MET if stays_met else ConditionState.OPEN
     chain.save_with_entry(condition, action="condition.met" if stays_met else "condition.reopened", by=by)
-    if condition.decision.submission and condition.decision.submission.passage.ended_at is not None:
-        _republish(condition.decision.submission.passage.edition)
+    submission = condition.decision.submission
+    if submission is None:
+        return
+    if had_released and not stays_met and can_return_to_stage(condition.decision):
+        _return_to_stage(submission.passage, submission, by=by)
+        workflow.sync_workflow(submission.passage.edition)
+    elif submission.passage.ended_at is not None:
+        _republish(submission.passage.edition)
+
+
+def _is_accepted(decision: Decision) -> bool:
+    if decision.submission is None:
+        return False
+    return decision in approval_status.acceptances(decision.submission.passage).values()
 
 
 def _reopen(passage: Passage, submission: Submission, *, by: Actor) -> None:

@@ -15,7 +15,7 @@ from governance import permissions
 from governance.approvals.actions import advance, submit
 from governance.decisions.actions import base as decision_base
 from governance.decisions.actions import delegated
-from governance.documents import amendments, workflow
+from governance.documents import amendments, approval_status, workflow
 from governance.documents.actions import implications, snapshots
 from governance.documents.selectors import get_referrals
 from governance.exceptions import raise_if_errors
@@ -126,7 +126,8 @@ def _validate_amendable(decision: Decision) -> list[str]:
             )
         )
     submission = decision.submission
-    if later := submission.passage.submissions.filter(stage__gt=submission.stage).order_by("stage").last():
+    later = submission.passage.submissions.filter(stage__gt=submission.stage).order_by("stage").last()
+    if later and not approval_status.get_holding_conditions().filter(decision=decision).exists():
         errors.append(
             ErrorDetail(
                 f"The text has since gone to the {later.body}, so it can no longer be changed under the decision of "

@@ -28,7 +28,8 @@ def save_decision(*, decision: Decision, resolution: Resolution, by: Person) -> 
         None if decision.is_mistake else _find_reconsidered_decision(decision.submission)
     )
     decision.recorded_at, decision.recorded_by = timezone.now(), by
-    chain.save_with_entry(decision, action="decision.struck_out" if decision.is_mistake else "decision.recorded", by=by)
+    action = "decision.struck_out" if decision.is_mistake else "decision.recorded"
+    chain.save_with_entry(decision, action=action, by=by, why=resolution.correction_reason)
     for number, new in enumerate(resolution.conditions, start=1):
         chain.save_with_entry(
             Condition(decision=decision, number=number, **model_fields(new)), action="condition.recorded", by=by
@@ -145,8 +146,7 @@ def validate_replacement(decision: Decision | None, *, by: Person) -> list[str]:
     if decision.is_settled:
         errors.append(
             ErrorDetail(
-                "The chair has confirmed this decision, so it cannot be changed. The committee or board can take a "
-                "new decision.",
+                "This decision has been confirmed. To change the record, select Correct on its page.",
                 code="decision_confirmed",
             )
         )

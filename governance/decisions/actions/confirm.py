@@ -331,7 +331,7 @@ def _has_lost_basis(decision: Decision) -> bool:
 def _revalidate_decision(decision: Decision) -> list[str]:
     """Repeat checks that may have passed, or not existed, when the decision was recorded."""
     errors = validate_rescission_outcome(decision.kind, decision.outcome)
-    if decision.agenda_item:
+    if decision.agenda_item and not decision.is_direct_correction:
         errors += validate_kind_quorum(decision.kind, decision.quorum.get("met"))
     if decision.kind == Decision.Kind.CORRECTION and decision.concerns:
         errors += validate_postponement(decision.concerns, decision.effective_on)
@@ -344,9 +344,16 @@ def _revalidate_decision(decision: Decision) -> list[str]:
 def _validate_corrected_plan(decision: Decision) -> list[str]:
     """Stop a correction from releasing an action plan that was edited for a condition which it removes."""
     corrected = decision.concerns if decision.kind == Decision.Kind.CORRECTION else None
-    if corrected is None or decision.outcome not in GRANTING or not text_changes.list_open(corrected):
+    if corrected is None or decision.outcome not in GRANTING:
         return []
     if decision.conditions.filter(changes_text=True).exists():
+        return []
+    return validate_plan_can_be_released(corrected)
+
+
+def validate_plan_can_be_released(corrected: Decision) -> list[str]:
+    """Check that an action plan has not been edited for one of the decision's open conditions."""
+    if not text_changes.list_open(corrected):
         return []
     return send_changes.validate_plan_unchanged(amendments.get_latest_decided_version(corrected))
 
@@ -354,7 +361,7 @@ def _validate_corrected_plan(decision: Decision) -> list[str]:
 def _validate_attendance_unchanged(decision: Decision) -> list[str]:
     """Check that the same people, not just the same number, count as present as when it was recorded."""
     item = decision.agenda_item
-    if item is None:
+    if item is None or decision.is_direct_correction:
         return []
     counted = [membership.pk for membership in attendance.entitled_members(item)]
     # Older decisions store only the totals.

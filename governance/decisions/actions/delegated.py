@@ -291,7 +291,7 @@ def _title(title: str, submission: Submission | None, resolution: Resolution) ->
 
 def _validate_not_duplicate(body: Body, title: str, resolution: Resolution, mandate: Mandate | None) -> list[str]:
     """Reject a repeated submission. The snapshot is compared because two corrections can share their wording."""
-    same = Decision.objects.exclude_replaced().filter(
+    same = Decision.objects.latest_versions().filter(
         body=body,
         basis__in=OUTSIDE_A_MEETING,
         kind=resolution.kind,

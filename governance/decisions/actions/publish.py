@@ -44,6 +44,9 @@ def validate_publication(*, decision: Decision, by: Person) -> list[str]:
                 code="already_published",
             )
         )
+    if decision.is_direct_correction and effective_dates.granted_by(decision) != decision:
+        message = "This correction shares the notice of the record that it corrects."
+        errors.append(ErrorDetail(message, code="decision_is_correction"))
     if Decision.objects.filter(replaces=decision).exists():
         errors.append(
             ErrorDetail("This decision has been re-recorded. Publish the new record.", code="decision_re_recorded")

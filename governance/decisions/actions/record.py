@@ -8,6 +8,7 @@ from dataclasses import replace
 from django.utils import timezone
 
 from governance import permissions
+from governance.approvals.actions import advance
 from governance.decisions import shortfalls
 from governance.decisions.actions import base as decision_base
 from governance.documents import approval_status
@@ -123,7 +124,7 @@ def validate_decision(
             )
         )
     errors += _validate_outcome(item, resolution)
-    errors += _validate_no_new_suspension(resolution) + _validate_condition_stays_met(resolution)
+    errors += validate_edition_can_follow(resolution)
     errors += _validate_related_privacy(item, resolution.concerns)
     corrected = resolution.concerns if resolution.kind == Decision.Kind.CORRECTION else None
     errors += decision_base.validate_text_conditions(corrected.submission if corrected else item.submission, resolution)
@@ -190,8 +191,13 @@ def _validate_related_privacy(item: AgendaItem, concerns: Decision | None) -> li
     ]
 
 
+def validate_edition_can_follow(resolution: Resolution) -> list[str]:
+    """Reject a correction or rescission that would hold an edition which can no longer be held."""
+    return _validate_no_new_suspension(resolution) + _validate_condition_stays_met(resolution)
+
+
 def _validate_no_new_suspension(resolution: Resolution) -> list[str]:
-    """Reject a correction that adds a suspensive condition after the edition has advanced, unless already met."""
+    """Reject a correction that adds a suspensive condition once the edition has left that round, unless already met."""
     original = resolution.concerns
     if resolution.kind != Decision.Kind.CORRECTION or original is None or original.submission is None:
         return []
@@ -199,12 +205,12 @@ def _validate_no_new_suspension(resolution: Resolution) -> list[str]:
     had_advanced = approval_routes.can_advance(
         stage, outcome=original.outcome, quorum_met=original.quorum_of_outcome.get("met")
     )
-    if not had_advanced or approval_status.has_unmet_conditions(original):
+    if not had_advanced or approval_status.has_unmet_conditions(original) or advance.can_return_to_stage(original):
         return []
     met = list(original.conditions.filter(state=ConditionState.MET))
     return [
         ErrorDetail(
-            f"Condition {number}: the edition has already moved on, so it cannot be held for this condition. If "
+            f"Condition {number}: the edition has since ended or been resubmitted, so it cannot wait for this. If "
             "the condition was met, keep its original wording. Otherwise, record that the edition does not "
             "wait for it, or ask the committee or board to rescind the decision.",
             code="condition_cannot_suspend",
@@ -224,6 +230,8 @@ def _validate_condition_stays_met(resolution: Resolution) -> list[str]:
         return []
     stays_met = (resolution.kind == Decision.Kind.CORRECTION) == (resolution.outcome in GRANTING)
     if stays_met or approval_status.has_unmet_conditions(condition.decision):
+        return []
+    if resolution.kind == Decision.Kind.CORRECTION and advance.can_return_to_stage(condition.decision):
         return []
     return [
         ErrorDetail(
@@ -268,7 +276,7 @@ def _validate_not_recorded(item: AgendaItem, *, by: Person, replaces: Decision |
             if replaces is None
             else [ErrorDetail("There is no decision on this item to replace.", code="no_decision_to_replace")]
         )
-    if replaces is None:
+    if replaces is None or last.is_direct_correction:
         return [
             ErrorDetail(
                 f"The clerk already recorded a decision on this item {format_moment(last.recorded_at)}: {last.resolved}.",

@@ -96,12 +96,13 @@ def record_imported_decision(
     meeting_on: date | None = None,
     minute_number: str = "",
     replaces: Decision | None = None,
+    reason: str = "",
 ) -> Decision:
     """Record a decision reported by a source, about an edition or about the subject in `title`.
 
     Pass `decided_on`, or the source's own wording as `date_stated` (“June 2024”). With neither, the date is “not
     stated”. `meeting_on` is only used for validation, and is taken from `agenda_item` if that is given. `replaces`
-    is the imported decision that this one corrects.
+    is the imported decision that this one corrects, and `reason` says why.
     """
     with chain.write_transaction():
         if edition:
@@ -138,7 +139,7 @@ def record_imported_decision(
             source=source,
             replaces=replaces,
         )
-        chain.save_with_entry(decision, action="decision.imported", by=by)
+        chain.save_with_entry(decision, action="decision.imported", by=by, why=reason)
         record_changed.send(sender=Decision, pk=decision.pk)
         if edition := decision.submission.passage.edition if decision.submission else None:
             record_changed.send(sender=Edition, pk=edition.pk)
@@ -156,6 +157,7 @@ def correct_imported_decision(
     decided_on: date | None = None,
     date_stated: str = "",
     minute_number: str = "",
+    reason: str = "",
 ) -> Decision:
     """Replace an imported decision that was transcribed wrongly. Not for errors in the source itself.
 
@@ -175,6 +177,7 @@ def correct_imported_decision(
             date_stated=date_stated,
             minute_number=minute_number,
             replaces=decision,
+            reason=reason,
             by=by,
         )
         record_changed.send(sender=Decision, pk=decision.pk)

@@ -286,7 +286,9 @@ def make_decision_public(*, decision: Decision, reason: str, by: Person) -> Deci
         if decision.submission and decision.submission.access in CLOSED:
             make_text_public(edition=decision.submission.passage.edition, reason=reason, by=by)
         else:
-            _open_decision(decision, reason=reason, by=by)
+            for version in decision.latest_version.correction_chain:
+                if version.is_kept_private:
+                    _open_decision(version, reason=reason, by=by)
         return Decision.objects.get(pk=decision.pk)
 
 

@@ -38,7 +38,7 @@ from governance.models.decisions import OUTSIDE_A_MEETING, RECORDING_ACTIONS, De
 from governance.public import selectors as public_selectors
 from governance.public.cache import cache_as_public
 from governance.public.selectors import IN_FORCE, RouteOutline, Step
-from governance.rules import attendance, quorum, terms_of_reference, voting
+from governance.rules import attendance, effective_dates, quorum, terms_of_reference, voting
 from governance.states import GRANTING, ConditionState, Outcome
 from governance.text_corrections import selectors as correction_selectors
 from signpost.dates import format_date
@@ -99,6 +99,11 @@ class DecisionPage:
     unchanged_conditions: Mapping[int, str] = field(default_factory=dict)
 
     @property
+    def taken(self) -> Decision:
+        """The version with the reasons, votes and procedure of the original meeting."""
+        return self.decision.get_version_at(self.decision.original.agenda_item_id)
+
+    @property
     def heading(self) -> str:
         return format_heading(self.decision, len(self.aftermath.conditions))
 
@@ -140,7 +145,7 @@ class DecisionPage:
 
     @property
     def shortfall_notice(self) -> list[str]:
-        return shortfalls.describe(self.decision)
+        return shortfalls.describe(self.taken)
 
     @property
     def minutes_are_elsewhere(self) -> bool:
@@ -199,11 +204,9 @@ def format_heading(decision: Decision, condition_count: int) -> str:
 
 def _describe_outcome(decision: Decision, condition_count: int) -> str:
     is_granted = decision.outcome in GRANTING
-    match decision.kind, condition_count:
+    match decision.original.kind, condition_count:
         case Decision.Kind.RESCISSION, _:
             return "rescinded" if is_granted else "did not rescind"
-        case Decision.Kind.CORRECTION, _:
-            return "corrected its minutes"
         case Decision.Kind.DISCHARGE, _:
             return f"decided a condition was {'' if is_granted else 'not '}met"
         case _, 0:
@@ -215,13 +218,15 @@ def _describe_outcome(decision: Decision, condition_count: int) -> str:
 
 def build_page(decision: Decision) -> DecisionPage:
     """Build the page with the fewest queries if the decision is from `find_public_decision()`."""
-    today, item_id = timezone.localdate(), decision.agenda_item_id
+    today = timezone.localdate()
+    item_id = decision.original.agenda_item_id
     edition = decision.submission.passage.edition if decision.submission else None
     in_force = document_selectors.get_in_force(_load_adopted_editions(edition.document_id), today) if edition else None
     outline = _load_route_outline(edition.pk) if edition else None
     others = _list_ids_on_other_versions(decision) if outline is None or outline.snapshot_count > 1 else []
     interests, considered = _load_item_details(item_id, today) if item_id else ((), ())
-    rows, holds = _load_related_rows(decision.pk, item_id), getattr(decision, "is_still_valid", None)
+    rows = _load_related_rows(effective_dates.granted_by(decision).pk, decision.agenda_item_id)
+    holds = getattr(decision, "is_still_valid", None)
     aftermath = follow_up.for_decision(decision, rows=rows, holds=holds)
     changed = [each for each in aftermath.conditions if each.changes_text and each.state == ConditionState.MET]
     return DecisionPage(
@@ -230,12 +235,12 @@ def build_page(decision: Decision) -> DecisionPage:
         published=in_force.edition if in_force else None,
         comparison=_compare_with_published(decision.pin, in_force) if decision.pin and edition else None,
         aftermath=aftermath,
-        agreed=voting.describe_vote(decision),
+        agreed=voting.describe_vote(decision.get_version_at(item_id)),
         interests=interests,
         difference=_changes_since_previous(decision) if any(pk < decision.pk for pk in others) else None,
         on_a_later_text=_next_on_later_version(decision) if any(pk > decision.pk for pk in others) else None,
         papers=considered,
-        notes=_load_notes(decision.pk),
+        notes=tuple(note for version in decision.correction_chain for note in _load_notes(version.pk)),
         assumption=outline.passage.assumption if outline and outline.passage else "",
         binds_nobody=_binds_nobody(decision),
         quorums=quorum.describe_decision_quorum(decision),
@@ -276,7 +281,11 @@ def _load_notes(decision_id: int) -> tuple[Rectification, ...]:
 
 
 def _binds_nobody(decision: Decision) -> bool:
-    if decision.outcome not in AGREEING or decision.kind != Decision.Kind.RESOLUTION or decision.decided_on is None:
+    if (
+        decision.outcome not in AGREEING
+        or decision.original.kind != Decision.Kind.RESOLUTION
+        or decision.decided_on is None
+    ):
         return False
     terms = terms_of_reference.in_force(decision.body, decision.decided_on)
     return terms is not None and terms.legal_kind == LegalKind.PARTNERSHIP

@@ -99,12 +99,12 @@ def filter_public(params: Mapping[str, str]) -> DecisionQuerySet:
 
 def filter_partly_public(params: Mapping[str, str]) -> DecisionQuerySet:
     """Return the private decisions that have a public part and match the filters in `params`."""
-    return _apply_filters(Decision.objects.open_in_part(), params)
+    return _apply_filters(Decision.objects.open_in_part().latest_versions().by_original_date(), params)
 
 
 @cache_as_public
 def _find_matches(**chosen: str) -> _Matches:
-    public = _apply_filters(Decision.objects.open().exclude_replaced(), chosen)
+    public = _apply_filters(public_decisions(), chosen)
     return _Matches(
         public=tuple(public.values_list("pk", flat=True)),
         in_part=tuple(filter_partly_public(chosen).values_list("pk", flat=True)),
@@ -131,18 +131,18 @@ def _are_known(chosen: Mapping[str, str], choices: Choices) -> bool:
 def _choices() -> Choices:
     whole, in_part = (
         each.exclude_text_corrections().order_by().values("pk")
-        for each in (Decision.objects.open().exclude_replaced(), Decision.objects.open_in_part())
+        for each in (Decision.objects.open().latest_versions(), Decision.objects.open_in_part().latest_versions())
     )
     everything = Decision.objects.filter(Q(pk__in=whole) | Q(pk__in=in_part)).annotate(has_override=_has_override())
-    columns = ("body", "outcome", "decided_on", "date_stated", "has_override")
-    rows = list(everything.order_by().values(*columns).distinct())
+    columns = ("body", "outcome", "original_date", "date_stated", "has_override")
+    rows = list(everything.by_original_date().order_by().values(*columns).distinct())
     bodies = Body.objects.filter(pk__in={row["body"] for row in rows}).order_by("name")
     outcomes = {row["outcome"] for row in rows}
     has_override = any(row["has_override"] for row in rows)
     return {
         "body": tuple(Choice(body.slug, body.name) for body in bodies),
         "outcome": tuple(Choice(outcome.value, outcome.label) for outcome in Outcome if outcome in outcomes),
-        "year": _years({str(row["decided_on"] or row["date_stated"]) for row in rows}),
+        "year": _years({str(row["original_date"] or row["date_stated"]) for row in rows}),
         "duties": (Choice(TWO_DUTIES, "Separation of duties exception"),) if has_override else (),
     }
 
@@ -160,8 +160,8 @@ def _apply_filter(decisions: DecisionQuerySet, name: str, value: str) -> Decisio
         case "duties", _:
             return decisions.filter(_has_override())
         case _, "not-stated":
-            return decisions.filter(decided_on=None).exclude(date_stated__regex=_YEAR_PATTERN)
-    return decisions.filter(Q(decided_on__year=int(value)) | Q(decided_on=None, date_stated__contains=value))
+            return decisions.filter(original_date=None).exclude(date_stated__regex=_YEAR_PATTERN)
+    return decisions.filter(Q(original_date__year=int(value)) | Q(original_date=None, date_stated__contains=value))
 
 
 def _years(dates: set[str]) -> tuple[Choice, ...]:

@@ -8,6 +8,7 @@ from datetime import date
 from django.utils import timezone
 
 from governance.data_protection import retention
+from governance.decisions import selectors as decision_selectors
 from governance.exports import registry as export_registry
 from governance.ledger import corrections
 from governance.meetings import papers
@@ -127,7 +128,8 @@ def _item(
     corrected_on: date | None,
 ) -> PublicItem:
     private = exempt_information.is_private(item)
-    item_decisions = tuple(each for each in decided if each.agenda_item_id == item.pk)
+    recorded = [each for each in decided if each.agenda_item_id == item.pk]
+    item_decisions = tuple(decision_selectors.list_as_corrected(recorded))
     to_follow = [each.title for each in current_papers if each.agenda_item_id == item.pk and papers.is_to_follow(each)]
     return PublicItem(
         number=item.number,

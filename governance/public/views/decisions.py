@@ -11,6 +11,7 @@ from django.utils import timezone
 from django.views.decorators.http import require_safe
 
 from governance.decisions import follow_up, shortfalls
+from governance.decisions import selectors as decision_selectors
 from governance.lib import csv_export
 from governance.models import Decision
 from governance.public import selectors as public_selectors
@@ -81,9 +82,20 @@ def decision(request: HttpRequest, pk: int) -> HttpResponse:
         context = _load_page_context(pk, timezone.localdate())
     except Http404:
         return _render_public_summary(request, pk)
-    if context["page"].decision.is_text_correction:
+    page = context["page"]
+    if page.aftermath.corrected_by and (response := _redirect_to_correction(request, page.decision)):
+        return response
+    if page.decision.is_text_correction:
         return render(request, "governance/decisions/text_correction.html", dict(context))
     return render(request, "governance/decisions/decision.html", dict(context))
+
+
+def _redirect_to_correction(request: HttpRequest, recorded: Decision) -> HttpResponse | None:
+    """Redirect to the corrected decision, unless the reader asked for the earlier record."""
+    latest = decision_selectors.get_version_to_publish(recorded)
+    if latest == recorded or request.GET.get("version") == "earlier":
+        return None
+    return redirect(latest)
 
 
 @cache_as_public
@@ -99,10 +111,15 @@ def _render_public_summary(request: HttpRequest, pk: int) -> HttpResponse:
     in_part = _get_partly_public(pk)
     if in_part is None:
         raise Http404
+    if response := _redirect_to_correction(request, in_part):
+        return response
     context = {
         "decision": in_part,
         "part": public_selectors.public_part(in_part),
-        "status": decision_presenters.describe_status(follow_up.for_decision(in_part)),
+        "status": [
+            *decision_presenters.describe_status(follow_up.for_decision(in_part)),
+            *follow_up.describe_correction(in_part),
+        ],
         "shortfalls": shortfalls.describe(in_part, is_private=True),
     }
     return render(request, "governance/decisions/public_summary.html", context)

@@ -5,14 +5,15 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_safe
 
 from governance.coproduction import selectors as coproduction_selectors
+from governance.decisions import selectors as decision_selectors
 from governance.documents import implications
 from governance.forward_plan import selectors as forward_plan_selectors
 from governance.ledger import corrections
 from governance.meetings import papers
-from governance.models import Body, Meeting, Paper
+from governance.models import Body, Decision, Meeting, Paper
 from governance.public.presenters import body as body_presenters
-from governance.public.presenters import decision_list, meeting_list
 from governance.public.presenters import meeting as meeting_presenters
+from governance.public.presenters import meeting_list
 from governance.public.views.documents import serve_file
 
 
@@ -49,7 +50,10 @@ def paper(request: HttpRequest, pk: int, number: int) -> HttpResponse:
     public_paper = _get_paper_or_404(pk, number)
     statements = implications.before_meeting(public_paper.meeting, public_paper.pin.edition) if public_paper.pin else []
     submission = public_paper.agenda_item.submission if public_paper.pin and public_paper.agenda_item else None
-    decisions = decision_list.public_decisions().filter(agenda_item=public_paper.agenda_item_id)
+    recorded = Decision.objects.open().exclude_replaced().filter(agenda_item=public_paper.agenda_item_id)
+    decisions = decision_selectors.list_as_corrected(
+        recorded.with_later_status().select_related("body", "confirmation")
+    )
     # Prefer a confirmed decision to an unconfirmed one.
     decision = min(decisions, key=lambda each: not each.is_settled, default=None)
     context = {

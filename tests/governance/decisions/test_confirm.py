@@ -470,7 +470,7 @@ class TestConfirmationSummary:
             "The document cannot proceed until it is met.",
             f"Effective date {format_date(today + timedelta(days=3))}",
             "Delegated authority Chair’s action between meetings, until revoked",
-            "It cannot be changed afterwards",
+            "Any later correction is published, and must be confirmed too",
         ]
         assert [part for part in parts if part not in shown] == []
         return True

@@ -88,7 +88,7 @@ def test_superseded_decision_links_to_later_one(client, send_board, kind):
     first = settle(send_board, record(send_board, item(send_board)))
     then = revisit(send_board, first, kind)
 
-    assert f'href="{then.get_absolute_url()}"' in client.get(first.get_absolute_url()).content.decode()
+    assert f'href="{then.get_absolute_url()}"' in client.get(first.get_absolute_url(), {"version": "earlier"}).text
 
 
 @pytest.mark.slow
@@ -453,7 +453,7 @@ class TestCorrection:
             send_board, wrong, CORRECTION, conditional, conditions=[required], wording="Resolved: that it be approved."
         )
 
-        assert [(error.code, error[:12]) for error in errors] == [("condition_cannot_suspend", "Condition 2:")]
+        assert errors == []
         edition.refresh_from_db()
         assert (edition.state, approval_status.public_pin(edition)) == (EditionState.IN_FORCE, submission.pin)
         assert decision_selectors.conditions() == []
@@ -516,13 +516,13 @@ class TestCorrection:
         assert "original_inquorate" in error_codes(errors)
 
     @pytest.mark.slow
-    def test_edition_in_force_lapses_if_corrected_to_rejection(self, send_board, wellbeing, edition):
+    def test_edition_in_force_is_rejected_if_corrected_to_rejection(self, send_board, wellbeing, edition):
         adoption = adopt(send_board, wellbeing, edition)
 
         revisit(wellbeing, adoption, CORRECTION, Outcome.REJECTED)
 
         edition.refresh_from_db()
-        assert edition.state == EditionState.LAPSED
+        assert edition.state == EditionState.REJECTED
         assert document_selectors.public_edition(edition) is not None
 
     def test_requires_separate_item(self, send_board, wellbeing, edition, submission):
@@ -751,12 +751,12 @@ def test_bodys_own_amendment_falls_with_its_decision(send_board, edition, submis
 
 @pytest.mark.slow
 @pytest.mark.django_db
-@pytest.mark.parametrize(("kind", "says"), [(RESCISSION, "rescinded since"), (CORRECTION, "corrected since")])
-def test_public_lists_show_rescission_or_correction(client, send_board, kind, says):
+def test_public_lists_show_rescission(client, send_board):
+    says = "rescinded since"
     first = settle(send_board, record(send_board, item(send_board)))
     assert says not in client.get("/decisions/").content.decode()
 
-    revisit(send_board, first, kind)
+    revisit(send_board, first, RESCISSION)
 
     lists = ("/decisions/", f"/meetings/{first.agenda_item.meeting_id}/", f"/bodies/{send_board.body.slug}/")
     assert [says in client.get(url).content.decode() for url in lists] == [True, True, True]

@@ -421,7 +421,7 @@ class TestAfterConfirmation:
         correction = void_by_correction(send_board, decision)
 
         assert pending_submission(edition).body == send_board.body
-        assert "the minutes corrected: entered by mistake" in officers.text(client.get("/decisions/"))
+        assert f"entered by mistake, {decision.date_text}. Corrected on" in officers.text(client.get("/decisions/"))
         assert correction not in Decision.objects.exclude_voided()
         assert decision not in Decision.objects.exclude_voided()
 

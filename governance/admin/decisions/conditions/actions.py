@@ -23,7 +23,7 @@ CONDITION = {
         to_kwargs=_discharge_kwargs,
     ),
     "re-record": GovernanceAction(
-        "Correct the sign-off",
+        "Correct",
         "Re-recorded: {about}.",
         conditions.rerecord_discharge,
         "condition",

@@ -42,7 +42,7 @@ def _get_confirmation_step(condition: Condition, discharge: Decision, by: Person
         label, url = "Confirm decision", reverse("governance_admin:decision-confirm", args=[discharge.pk])
     elif not get_blocking_errors(conditions.validate_rerecord_discharge, condition=condition, by=by):
         label, url = (
-            "Correct the sign-off",
+            "Correct",
             reverse("governance_admin:act", args=["condition", condition.pk, "re-record"]),
         )
     else:

@@ -7,7 +7,7 @@ from django import forms
 from governance.admin.base_forms import BaseActionForm, OptimisticLockForm
 from governance.admin.fields import build_file_field, textarea
 from governance.admin.meetings.forms import LaterMeetingForm
-from governance.exports.minutes import generate_draft
+from governance.exports.minutes import apply_corrections, generate_draft
 from governance.meetings.actions import minutes as minutes_actions
 from governance.models import Meeting
 
@@ -30,7 +30,7 @@ class MinutesForm(OptimisticLockForm):
 
     def configure(self, about: Meeting) -> None:
         written = minutes_actions.latest(about)
-        self.initial.setdefault("text", written.text if written else generate_draft(about))
+        self.initial.setdefault("text", apply_corrections(about, written.text) if written else generate_draft(about))
         is_public = written is not None and not written.is_unpublished
         self.intro = (
             "The draft minutes are published, so your changes will be public as soon as you save."

@@ -1,0 +1,228 @@
+"""Correct the record of a decision, without waiting for a later meeting.
+
+An unconfirmed entry is replaced. A settled one gets a correction with the same item and date, which is
+confirmed as the original was.
+"""
+
+from dataclasses import fields, replace
+from typing import Any
+
+from django.utils import timezone
+
+from governance import permissions
+from governance.decisions.actions import base as decision_base
+from governance.decisions.actions import confirm, delegated, external, record
+from governance.exceptions import raise_if_errors
+from governance.ledger import chain, corrections
+from governance.models import Basis, Decision, Override, Person, PlannedDecision, Post
+from governance.models.decisions import OUTSIDE_A_MEETING
+from governance.models.redaction.hidden import withheld
+from governance.rules import (
+    approval_routes,
+    effective_dates,
+    exempt_information,
+    resolutions,
+    separation_of_duties,
+    voting,
+)
+from governance.rules.types import OPEN, Formalities, Mandate, NewCondition, Privacy, Resolution, Votes, model_fields
+from governance.states import GRANTING, Outcome
+from signpost.errors import ErrorDetail
+
+# The facts about how a decision was taken, which a correction repeats.
+_KEPT_FIELDS = (
+    *("body", "agenda_item", "submission", "pin", "title", "source"),
+    *("basis", "authorised_by", "authority", "decided_by", "quorum", "counted", "shortfalls"),
+)
+
+
+def correct_decision(*, decision: Decision, reason: str, by: Person, **changes: Any) -> Decision:
+    """Record what should have been entered, and return the new entry.
+
+    `changes` are fields of `Resolution`, such as `outcome`, `wording` and `conditions`. The others keep their values.
+    """
+    with chain.write_transaction():
+        decision = Decision.objects.select_for_update().get(pk=decision.pk)
+        raise_if_errors(validate_correct_decision(decision=decision, by=by) + corrections.validate_reason(reason))
+        resolution = replace(get_resolution(decision), correction_reason=reason.strip(), **changes)
+        if decision.is_settled:
+            return _record_correction(decision, resolution, replaces=None, by=by)
+        if decision.is_direct_correction and decision.concerns:
+            return _record_correction(decision.concerns, resolution, replaces=decision, by=by)
+        return _rerecord(decision, resolution, by=by)
+
+
+def validate_correct_decision(*, decision: Decision, by: Person) -> list[str]:
+    if errors := permissions.validate_post(by, post=Post.CLERK, body=decision.body, on=timezone.localdate()):
+        return errors
+    if decision.basis == Basis.IMPORTED:
+        return [ErrorDetail("An imported decision is corrected against its source.", code="imported_decision")]
+    if decision.original.is_text_correction:
+        return [ErrorDetail("Correct the text from the edition’s page.", code="concerns_other_decision")]
+    errors = _validate_not_redacted(decision)
+    if decision.is_settled:
+        return errors + _validate_recorder(decision, by) + _validate_still_correctable(decision)
+    if decision.is_direct_correction:
+        return errors + _validate_recorder(decision, by) + decision_base.validate_replacement(decision, by=by)
+    if decision.agenda_item:
+        return errors + record.validate_decision(agenda_item=decision.agenda_item, by=by, replaces=decision)
+    return errors + delegated.validate_rerecord(replaces=decision, by=by)
+
+
+def get_resolution(decision: Decision) -> Resolution:
+    """Return the content of a decision as recorded. For an entry that voids another, return the other's."""
+    decision = _get_unvoided(decision)
+    planned = PlannedDecision.objects.filter(decision__in=decision.correction_chain).first()
+    is_amended = decision.submission is not None and decision.pin_id != decision.submission.pin_id
+    values = _read_fields(Resolution, decision)
+    values["votes"] = Votes(**_read_fields(Votes, decision))
+    values["formalities"] = Formalities(planned=planned, **_read_fields(Formalities, decision))
+    values["conditions"] = [NewCondition(**_read_fields(NewCondition, each)) for each in decision.conditions.all()]
+    if decision.kind == Decision.Kind.RESOLUTION and decision.submission:
+        # Saving finds the called-in decision that it reconsiders.
+        values["concerns"] = None
+        values["amended"] = decision.pin if is_amended else None
+    return Resolution(**values)
+
+
+def list_outcomes(decision: Decision) -> list[Outcome]:
+    """Return the outcomes to which the decision can be corrected."""
+    original = decision.original
+    recorded = Outcome(decision.outcome)
+    if original.kind == Decision.Kind.DISCHARGE and original.outcome in GRANTING:
+        return list(dict.fromkeys([recorded, Outcome.REJECTED]))
+    if original.is_settled and original.kind != Decision.Kind.RESOLUTION:
+        return [recorded]
+    submission = original.submission
+    stage = approval_routes.stage(submission.passage, submission.stage) if submission else None
+    # Attendance can still change while a decision is unconfirmed, so recording it checks the quorum again.
+    quorum_met = original.quorum.get("met") if original.is_settled else None
+    outcomes = approval_routes.allowed_outcomes(stage, quorum_met=quorum_met)
+    if original.is_settled and original.basis in OUTSIDE_A_MEETING:
+        outcomes.append(Outcome.ENTERED_BY_MISTAKE)
+    return outcomes
+
+
+def find_unconfirmed_correction(decision: Decision) -> Decision | None:
+    return decision.later.unconfirmed().filter(kind=Decision.Kind.CORRECTION).first()
+
+
+def _read_fields(value_type: Any, row: Any) -> dict[str, Any]:
+    return {field.name: getattr(row, field.name) for field in fields(value_type) if hasattr(row, field.name)}
+
+
+def _get_unvoided(decision: Decision) -> Decision:
+    return decision.replaces if decision.is_mistake and decision.replaces else decision
+
+
+def _get_privacy(decision: Decision) -> Privacy:
+    return Privacy(**_read_fields(Privacy, decision)) if decision.is_kept_private else OPEN
+
+
+def _rerecord(decision: Decision, resolution: Resolution, *, by: Person) -> Decision:
+    if decision.agenda_item:
+        return record.record_decision(agenda_item=decision.agenda_item, resolution=resolution, replaces=decision, by=by)
+    taken = _get_unvoided(decision)
+    return delegated.rerecord_decision(
+        replaces=decision,
+        mandate=Mandate(clause=taken.authority, **_read_fields(Mandate, taken)),
+        resolution=resolution,
+        title=decision.title,
+        privacy=_get_privacy(decision),
+        by=by,
+    )
+
+
+def _record_correction(wrong: Decision, resolution: Resolution, *, replaces: Decision | None, by: Person) -> Decision:
+    resolution = replace(resolution, kind=Decision.Kind.CORRECTION, concerns=wrong)
+    raise_if_errors(_validate_content(wrong, resolution))
+    kept = {name: getattr(wrong, name) for name in _KEPT_FIELDS}
+    correction = Decision(replaces=replaces, **kept, **model_fields(_get_privacy(wrong)))
+    planned = resolution.formalities.planned
+    if planned and planned.decision in wrong.correction_chain:
+        # The forward plan keeps its link, which leads to the correction once that is confirmed.
+        resolution = replace(resolution, formalities=replace(resolution.formalities, planned=None))
+    if not wrong.is_external:
+        return decision_base.save_decision(decision=correction, resolution=resolution, by=by)
+    keeps_text_condition = any(condition.changes_text for condition in resolution.conditions)
+    if resolution.outcome in GRANTING and not keeps_text_condition:
+        raise_if_errors(confirm.validate_plan_can_be_released(wrong))
+    return external.save_and_apply(decision=correction, resolution=resolution, by=by)
+
+
+def _validate_recorder(decision: Decision, by: Person) -> list[str]:
+    if decision.is_external:
+        return external.validate_independent(by, decision.pin)
+    errors = separation_of_duties.validate_duty(
+        by, duty=Override.Duty.RECORD, pin=decision.pin, item=decision.agenda_item
+    )
+    if decision.decided_by_id == by.pk:
+        message = "You took this decision, so another officer must correct it."
+        errors.append(ErrorDetail(message, code="recorder_is_decision_maker"))
+    return errors
+
+
+def _validate_still_correctable(decision: Decision) -> list[str]:
+    if decision.is_mistake or not Decision.objects.still_valid().contains(decision):
+        message = "This record has since been corrected, rescinded, voided or referred back."
+        return [ErrorDetail(message, code="earlier_decision_superseded")]
+    if find_unconfirmed_correction(decision):
+        message = "A correction is awaiting confirmation. Open that correction to change it."
+        return [ErrorDetail(message, code="correction_pending")]
+    if _is_too_far_from_private_decision(decision):
+        message = "This relates to a decision taken in private. Correct it in private at a later meeting."
+        return [ErrorDetail(message, code="exempt_decision_in_public_item")]
+    return []
+
+
+def _is_too_far_from_private_decision(decision: Decision) -> bool:
+    """Return whether a correction would inherit its privacy from further back than `CONCERNS_PREFIXES` looks."""
+    nearest = filter(None, (decision, decision.concerns))
+    is_covered = any(exempt_information.was_taken_in_private(each) for each in nearest)
+    return exempt_information.is_private_decision(decision) and not is_covered
+
+
+def is_redacted(decision: Decision) -> bool:
+    hidden = withheld()
+    subjects = {*hidden.parts, *hidden.erased}
+    if not subjects:
+        return False
+    return any(chain.subject_of(row) in subjects for row in (decision, *decision.conditions.all()))
+
+
+def _validate_not_redacted(decision: Decision) -> list[str]:
+    if not is_redacted(decision):
+        return []
+    message = "Part of this record is withheld or erased. A correction would publish that text again."
+    return [ErrorDetail(message, code="partly_redacted")]
+
+
+def _validate_content(wrong: Decision, resolution: Resolution) -> list[str]:
+    errors = resolutions.validate_wording(resolution)
+    if resolution.outcome not in list_outcomes(wrong):
+        errors.append(resolutions.outcome_not_allowed_error(wrong.body, resolution.outcome))
+    if resolution.outcome != wrong.outcome and effective_dates.is_suspended(wrong):
+        message = "This decision has been called in, so its outcome cannot change until the call-in is resolved."
+        errors.append(ErrorDetail(message, code="decision_called_in"))
+    if exempt_information.was_taken_in_private(wrong) and not resolution.public_wording.strip():
+        errors.append(ErrorDetail("Enter a public summary of the resolution.", code="public_wording_required"))
+    errors += resolutions.validate_dates(resolution)
+    errors += resolutions.validate_postponement(wrong, resolution.effective_on)
+    errors += resolutions.validate_delegation(resolution)
+    errors += resolutions.validate_conditions(resolution)
+    errors += decision_base.validate_text_conditions(wrong.submission, resolution)
+    errors += record.validate_edition_can_follow(resolution)
+    if wrong.is_external or resolution.outcome == Outcome.ENTERED_BY_MISTAKE:
+        return errors
+    return errors + resolutions.validate_formalities(wrong.body, resolution) + _validate_votes(wrong, resolution)
+
+
+def _validate_votes(wrong: Decision, resolution: Resolution) -> list[str]:
+    votes = resolution.votes
+    if wrong.agenda_item:
+        return voting.validate_votes(item=wrong.agenda_item, votes=votes, outcome=resolution.outcome)
+    if wrong.basis == Basis.WRITTEN_PROCEDURE:
+        return voting.validate_written_votes(
+            body=wrong.body, votes=votes, outcome=resolution.outcome, on=resolution.decided_on
+        )
+    return []

@@ -1,0 +1,250 @@
+"""A clerk corrects a decision without a later meeting. The edition and the public pages follow."""
+
+import re
+
+import pytest
+from django.urls import reverse
+from django.utils import timezone
+
+from cms.integrations import decision_search
+from governance.admin.record_urls import get_detail_url, get_item_url
+from governance.audit import integrity
+from governance.bodies.actions import appointments
+from governance.decisions.actions import confirm, correct, external, send_changes
+from governance.documents import approval_status
+from governance.exports import decision_notice, minutes, written_minutes
+from governance.imports.actions import historic
+from governance.meetings.actions import private_session
+from governance.models import Access, Basis, Body, Condition, Decision, LedgerPayload, Post
+from governance.reports import sections
+from governance.rules.types import Privacy, Resolution
+from governance.states import EditionState, Outcome
+from signpost.dates import format_date
+from signpost.exports.outline import as_text
+from tests.factories import governance as making
+from tests.governance.support import officers
+from tests.governance.support.rejections import assert_rejected
+
+REASON = "I chose the wrong outcome."
+
+
+@pytest.fixture(scope="module")
+def module_data(submitted_edition_data):
+    return submitted_edition_data
+
+
+def enter(board, decision, outcome, **changes):
+    changes = {"conditions": []} | making.required_fields(outcome) | changes
+    return correct.correct_decision(decision=decision, outcome=outcome, reason=REASON, by=board.clerk, **changes)
+
+
+def fix(board, decision, outcome, **changes):
+    return making.settle(board, enter(board, decision, outcome, **changes))
+
+
+def state_of(edition):
+    edition.refresh_from_db()
+    return edition.state
+
+
+def test_correction_waits_for_the_chair(client, send_board, wellbeing, edition):
+    wrong = making.decide(send_board, edition, Outcome.REJECTED)
+    assert_rejected("reason_required", correct.correct_decision, decision=wrong, reason=" ", by=send_board.clerk)
+    assert correct.validate_correct_decision(decision=wrong, by=send_board.lead)
+
+    correction = enter(send_board, wrong, Outcome.APPROVED)
+
+    assert state_of(edition) == EditionState.REJECTED
+    assert [each["id"] for each in client.get("/decisions.json").json()["decisions"]] == [wrong.pk]
+    assert_rejected("confirmer_is_recorder", confirm.confirm_decision, decision=correction, by=send_board.clerk)
+    assert_rejected("correction_pending", enter, board=send_board, decision=wrong, outcome=Outcome.DEFERRED)
+    fix(send_board, correction, Outcome.APPROVED, wording="That it be approved.")
+    assert making.pending_submission(edition).body == wellbeing.body
+    assert LedgerPayload.objects.filter(canonical__contains=REASON).count() == 2
+    assert integrity.verify().is_whole
+
+
+def test_edition_follows_corrections_back_and_forth(send_board, wellbeing, edition):
+    deferred = fix(send_board, making.decide(send_board, edition), Outcome.DEFERRED)
+    assert making.pending_submission(edition).body == send_board.body
+
+    fix(send_board, deferred, Outcome.APPROVED)
+
+    making.decide(wellbeing, edition)
+    assert edition.state == EditionState.IN_FORCE
+
+
+def test_edition_in_force_returns_to_the_board_and_the_previous_one_is_restored(send_board, wellbeing, edition):
+    previous = making.adopted(send_board, wellbeing, slug="2020")
+    making.decide(send_board, edition)
+
+    fix(wellbeing, making.decide(wellbeing, edition), Outcome.DEFERRED)
+
+    assert state_of(previous) == EditionState.IN_FORCE
+    assert state_of(edition) == EditionState.IN_GOVERNANCE
+    assert not edition.page.live
+    making.decide(wellbeing, edition)
+    assert edition.state == EditionState.IN_FORCE
+
+
+@pytest.mark.parametrize(("approvals", "mistaken"), [(1, 0), (2, 0), (2, 1)])
+def test_forgotten_condition_recalls_the_edition_until_it_is_changed(
+    send_board, wellbeing, edition, approvals, mistaken
+):
+    boards = [send_board, wellbeing]
+    decisions = [making.decide(board, edition) for board in boards[:approvals]]
+    board = boards[mistaken]
+    change = making.condition(changes_text=True, discharging=Condition.Discharging.CHAIR)
+
+    held = fix(board, decisions[mistaken], Outcome.APPROVED_WITH_CONDITIONS, conditions=[change])
+
+    assert state_of(edition) == EditionState.IN_GOVERNANCE
+    assert not approval_status.is_locked_for_approval(edition.page)
+    making.write(edition, "Every child can travel to school.", author=send_board.lead)
+    changed = send_changes.send_for_sign_off(decision=held, by=send_board.lead)
+    reworded = fix(board, held, Outcome.APPROVED_WITH_CONDITIONS, conditions=[change], wording="Approved if changed.")
+    making.settle(board, making.record_discharge(board, reworded.conditions.get()))
+    if board == send_board:
+        making.decide(wellbeing, edition)
+    assert state_of(edition) == EditionState.IN_FORCE
+    assert approval_status.public_pin(edition) == changed
+
+
+def test_wrong_sign_off_takes_the_edition_out_of_force(send_board, wellbeing, edition):
+    making.decide(send_board, edition)
+    owed = making.condition(suspensive=True, discharging=Condition.Discharging.CHAIR)
+    approval = making.decide(wellbeing, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[owed])
+    sign_off = making.settle(wellbeing, making.record_discharge(wellbeing, approval.conditions.get()))
+
+    fix(wellbeing, sign_off, Outcome.REJECTED)
+
+    assert state_of(edition) == EditionState.IN_GOVERNANCE
+    making.settle(wellbeing, making.record_discharge(wellbeing, approval.conditions.get()))
+    assert state_of(edition) == EditionState.IN_FORCE
+
+
+def test_edition_adopted_by_a_correction_stays_readable_once_superseded(send_board, wellbeing, edition):
+    making.decide(send_board, edition)
+    correction = fix(wellbeing, making.decide(wellbeing, edition, Outcome.REJECTED), Outcome.APPROVED)
+
+    making.adopted(send_board, wellbeing, slug="2030")
+
+    assert state_of(edition) == EditionState.SUPERSEDED
+    assert approval_status.public_pin(edition) == correction.pin
+    too_late = {"outcome": Outcome.APPROVED_WITH_CONDITIONS, "conditions": [making.condition(suspensive=True)]}
+    assert_rejected("condition_cannot_suspend", enter, board=wellbeing, decision=correction, **too_late)
+
+
+@pytest.mark.parametrize("when", ["unconfirmed", "confirmed", "later meeting"])
+def test_public_record_has_the_right_outcome_on_the_meetings_date(
+    client, send_board, wellbeing, edition, submission, when
+):
+    item = making.item(send_board, submission, days_ago=5)
+    wrong = making.record(send_board, item, Outcome.REJECTED, wording="That it be rejected.")
+    if when != "unconfirmed":
+        wrong = making.settle(send_board, wrong)
+    making.minutes(send_board, item.meeting, f"{minutes.generate_draft(item.meeting)}\nMembers thanked the author.")
+
+    if when == "later meeting":
+        values = {"kind": Decision.Kind.CORRECTION, "concerns": wrong, "reasons": REASON}
+        making.settle(send_board, making.record(send_board, making.item(send_board), **values))
+    else:
+        fix(send_board, wrong, Outcome.APPROVED, wording=making.WORDING)
+
+    [listed] = client.get("/decisions.json").json()["decisions"]
+    assert listed["meeting_date"] == wrong.decided_on.isoformat()
+    assert "Corrected on" in client.get("/decisions.csv").text
+    assert not list(decision_search.documents_of([f"decision:{wrong.pk}"]))
+    making.decide(wellbeing, edition)
+    today = timezone.localdate()
+    urls = ["/decisions/", f"/meetings/{item.meeting_id}/", wrong.get_absolute_url(), edition.get_absolute_url()]
+    texts = [officers.words(client.get(url, follow=True)) for url in urls]
+    texts.append(officers.words(client.get(f"/bodies/{send_board.body.slug}/")))
+    texts.append(sections.approvals(edition, today))
+    assert all(wrong.date_text in text for text in texts)
+    written = as_text(minutes.minutes(item.meeting))
+    assert "Members thanked the author." in written
+    assert REASON not in written
+    for text in (*texts, written, as_text(decision_notice.notice(item.meeting))):
+        assert "rejected" not in text.lower()
+        assert "approved" in text.lower()
+        assert f"orrected on {format_date(today)}" in text
+
+
+def test_minutes_change_only_under_the_corrected_item():
+    values = {"number": "2", "title": "Plan", "old_lines": [], "old_labels": ["Lost"], "new_lines": ["Carried"]}
+
+    edited = written_minutes.replace_decision(
+        "# 1. Plan B\nLost\n# 2. Plan\n# Debate\nLost, sadly\n# 3. C\nLost", **values
+    )
+
+    assert edited == "# 1. Plan B\nLost\n# 2. Plan\n# Debate\nCarried\n# 3. C\nLost"
+    assert "Carried" in written_minutes.replace_decision("Minutes with no headings.", **values)
+
+
+def test_private_decision_between_meetings_stays_private_until_opened(client, send_board):
+    decision = making.decide_between_meetings(
+        body=send_board.body,
+        basis=Basis.CHAIRS_ACTION,
+        decided_by=send_board.chair,
+        clause="Part 3",
+        title="Contract",
+        outcome=Outcome.REJECTED,
+        wording="Secret terms.",
+        decided_on=timezone.localdate(),
+        privacy=Privacy(access=Access.NOT_FOR_PUBLICATION, closed_reason="It is commercial."),
+        public_title="A contract",
+        public_wording="It was considered.",
+        by=send_board.clerk,
+    )
+    for outcome in (Outcome.NOTED, Outcome.DEFERRED, Outcome.NOTED, Outcome.APPROVED):
+        decision = fix(send_board, decision, outcome)
+
+    assert not Decision.objects.open().exists()
+    assert [each["outcome"] for each in client.get("/decisions.json").json()["in_part"]] == [Outcome.APPROVED]
+    private_session.make_decision_public(decision=decision, reason="It is signed.", by=send_board.clerk)
+    assert list(Decision.objects.open().latest_versions()) == [decision]
+
+
+def test_decision_from_another_record_is_corrected_at_once(send_board):
+    board = making.board("Joint Committee", official_record=Body.OfficialRecord.EXTERNAL)
+    edition = making.draft(send_board, slug="2030")
+    submission = making.submit(edition, making.route(board), send_board)
+    resolution = Resolution(outcome=Outcome.APPROVED, wording=making.WORDING, decided_on=timezone.localdate())
+    wrong = external.record_external_decision(
+        body=board.body, submission=submission, resolution=resolution, by=board.clerk
+    )
+    appointments.appoint(
+        person=send_board.lead, body=board.body, post=Post.CLERK, valid_from=making.LONG_AGO, by=making.BY
+    )
+    assert_rejected("recorder_is_lead", correct.correct_decision, decision=wrong, reason=REASON, by=send_board.lead)
+
+    held = enter(board, wrong, Outcome.APPROVED_WITH_CONDITIONS, conditions=[making.condition(changes_text=True)])
+
+    assert state_of(edition) == EditionState.IN_GOVERNANCE
+    assert list(Decision.objects.open().latest_versions()) == [held]
+    enter(board, enter(board, held, Outcome.DEFERRED), Outcome.APPROVED)
+    assert state_of(edition) == EditionState.IN_FORCE
+
+
+def test_one_button_opens_a_prefilled_form_that_needs_a_change(send_board, edition):
+    clerk = officers.signed_in(send_board.clerk, role=officers.GROUPS["clerk"])
+    wrong = making.decide(send_board, edition, Outcome.APPROVED_WITH_CONDITIONS)
+    imported = historic.record_imported_decision(
+        body=send_board.body, title="Old", outcome=Outcome.NOTED, source="Minutes", by=send_board.clerk
+    )
+    for page in (get_detail_url(wrong), get_item_url(wrong.agenda_item), get_detail_url(imported)):
+        assert len(re.findall(r"/decision/[^>]*>Correct</a>", clerk.get(page).text)) == 1
+    url = reverse("governance_admin:act", args=["decision", wrong.pk, "correct-record"])
+    form = clerk.get(url).context["form"]
+    fields = [field for part in (form, form.conditions.management_form, *form.subforms) for field in part]
+    data = {field.html_name: field.value() for field in fields if field.value()} | {"reason": REASON}
+
+    assert clerk.post(url, data).context["form"].has_error("__all__", "nothing_changed")
+    data["outcome"] = Outcome.DEFERRED
+    assert clerk.post(url, data).context["form"].has_error("wording", "wording_contradicts_outcome")
+    response = clerk.post(url, data | {"wording": "That it be deferred."})
+
+    correction = wrong.later.get()
+    assert response.url == get_detail_url(correction)
+    assert not correction.conditions.exists()
