@@ -11,7 +11,7 @@ from django.template.defaultfilters import pluralize
 
 from governance.documents import implications
 from governance.meetings import papers
-from governance.models import AgendaItem, Basis, Decision, Implication, Meeting, Submission
+from governance.models import AgendaItem, Basis, Decision, Implication, Meeting, PlannedDecision, Submission
 from governance.rules import attendance, notice_periods, resolutions
 from governance.rules.types import Formalities
 
@@ -28,7 +28,7 @@ def find_for_item(item: AgendaItem) -> list[str]:
 
 def find_for_decision(decision: Decision) -> list[str]:
     """Check a recorded decision again, for a correction to its meeting. Another body's own record is not judged."""
-    if decision.basis != Basis.MEETING or decision.agenda_item is None or decision.body.is_recorded_elsewhere:
+    if decision.basis != Basis.MEETING or decision.agenda_item is None:
         return []
     return find_for_item(decision.agenda_item) + _find_short_key_notice(decision)
 
@@ -38,7 +38,7 @@ def _find_short_key_notice(decision: Decision) -> list[str]:
     if not decision.is_key or decision.decided_on is None or decision.outcome in resolutions.STILL_TO_DECIDE:
         return []
     formalities = Formalities(
-        planned=getattr(decision, "planned", None),
+        planned=PlannedDecision.objects.filter(decision__agenda_item=decision.agenda_item_id).first(),
         urgency=Decision.Urgency(decision.urgency),
         urgency_agreed_by=decision.urgency_agreed_by,
     )

@@ -12,9 +12,9 @@ from django.urls import reverse
 from django.utils import timezone
 from simple_history.models import HistoricalRecords
 
+from governance.lib.corrected_fields import CorrectedDateField, CorrectedJSONField
 from governance.models.base import AppendOnly, GovernedQuerySet, Ledgered
 from governance.models.bodies import Body, Membership, Person, Terms
-from governance.models.corrected_fields import CorrectedDateField, CorrectedJSONField
 from governance.models.files import KeptFile
 from governance.models.ledger import LedgerEntry
 from governance.models.meetings import AgendaItem

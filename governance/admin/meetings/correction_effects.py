@@ -13,7 +13,7 @@ from governance.meetings import papers
 from governance.models import Decision, Meeting, Person
 from governance.rules import attendance, effective_dates, terms_of_reference
 from governance.states import TO_COME, EditionState
-from signpost.dates import format_date, format_date_time
+from signpost.dates import format_date, format_date_time, format_weekday_date
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,8 +42,8 @@ def find_effects(meeting: Meeting, *, starts_at: datetime, place: str, reason: s
 
 
 def _list_facts(meeting: Meeting) -> Iterator[tuple[str, str]]:
-    yield "Meeting date", meeting.date_stated or format_date(attendance.day_of(meeting))
-    if not meeting.body.is_recorded_elsewhere:
+    yield "Meeting date", meeting.date_stated or format_weekday_date(attendance.day_of(meeting))
+    if not meeting.is_external:
         yield from _list_notice_facts(meeting)
     if meeting.state in TO_COME and (count := attendance.members_with_apologies(meeting).count()):
         yield "Apologies", str(count)
@@ -60,7 +60,7 @@ def _list_notice_facts(meeting: Meeting) -> Iterator[tuple[str, str]]:
     notice = papers.notice(meeting)
     if notice.is_published:
         verdict = "too short" if notice.is_late else "in time"
-        yield "Notice", f"{notice.given} of {notice.days} clear days ({verdict})"
+        yield f"Clear days’ notice ({notice.days} required)", f"{notice.given} ({verdict})"
     elif meeting.state in TO_COME:
         yield "Papers due", format_date(notice.due_on)
 

@@ -49,6 +49,8 @@ def validate_meeting_correction(
     *, meeting: Meeting, by: Person, starts_at: datetime | None = None, place: str | None = None
 ) -> list[str]:
     errors = _validate_officer(meeting, by)
+    if meeting.state == MeetingState.DISCARDED:
+        errors.append(ErrorDetail("This meeting has been discarded.", code="meeting_discarded"))
     if starts_at == meeting.starts_at and place == meeting.place:
         errors.append(corrections.NOTHING_CHANGED)
     if errors or starts_at is None or starts_at == meeting.starts_at:

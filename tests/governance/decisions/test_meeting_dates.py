@@ -152,8 +152,14 @@ def test_meeting_recorded_elsewhere_is_corrected_by_those_who_entered_it(send_bo
     with raises_code(ActionError, "not_clerk"):
         move(decision, send_board.lead, days=1)
 
-    meeting = move(decision, cabinet.clerk, days=1)
+    client = officers.signed_in(cabinet.clerk, role="Governance officer")
+    url = reverse("governance_admin:act", args=["meeting", meeting.pk, "edit"])
+    assert url in client.get(reverse("governance_admin:meeting", args=[meeting.pk])).text
+    data = {"day": timezone.localdate(), "reason": "Wrong day."}
+    form = client.post(url, data).context["form"]
+    client.post(url, data | {"reviewed": form.cleaned_data["starts_at"].isoformat()})
 
+    meeting.refresh_from_db()
     decision.refresh_from_db()
     assert (decision.decided_on, decision.shortfalls) == (timezone.localdate(), [])
     assert effective_dates.window(decision) == call_in_window(meeting.starts_at, days=5, cut_off=None)

@@ -6,6 +6,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from governance.decisions.actions.meeting_dates import correct_meeting
 from governance.forward_plan import actions as forward_plan_actions
 from governance.models import CallIn, Decision, PlannedDecision
 from governance.rules.types import Formalities
@@ -65,6 +66,18 @@ def decision_errors(executive, formalities, **resolved):
 
 def test_key_decision_with_28_clear_days_is_valid(executive):
     assert decision_errors(executive, Formalities(is_key=True, planned=noticed_entry(executive, 29))) == []
+
+
+def test_corrected_date_that_shortens_key_notice_is_a_shortfall(executive):
+    formalities = Formalities(is_key=True, planned=noticed_entry(executive, 29))
+    decision = record(executive, item(executive), formalities=formalities, **WHY)
+    meeting = decision.agenda_item.meeting
+
+    earlier = meeting.starts_at - timedelta(days=3)
+    correct_meeting(meeting=meeting, starts_at=earlier, place="", reason="Wrong day.", by=executive.clerk)
+
+    decision.refresh_from_db()
+    assert "key decision" in decision.shortfalls[-1]
 
 
 def test_planned_key_decision_must_be_recorded_as_key(executive):
