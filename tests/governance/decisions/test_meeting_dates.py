@@ -10,6 +10,7 @@ from django.utils import timezone
 from governance import verify
 from governance.audit import integrity
 from governance.decisions.actions import publish
+from governance.decisions.actions.correct import correct_decision
 from governance.decisions.actions.external import record_external_decision
 from governance.decisions.actions.meeting_dates import correct_meeting
 from governance.exceptions import ActionError
@@ -163,6 +164,18 @@ def test_meeting_recorded_elsewhere_is_corrected_by_those_who_entered_it(send_bo
     decision.refresh_from_db()
     assert (decision.decided_on, decision.shortfalls) == (timezone.localdate(), [])
     assert effective_dates.window(decision) == call_in_window(meeting.starts_at, days=5, cut_off=None)
+
+
+def test_corrected_decision_follows_its_meeting(send_board, edition, decision):
+    move(decision, send_board.clerk, days=-1)
+    correction = correct_decision(decision=decision, wording="Agreed in full.", reason="Misheard.", by=send_board.clerk)
+    making.settle(send_board, correction)
+
+    move(decision, send_board.clerk, days=-1)
+
+    edition.refresh_from_db()
+    days = {edition.effective_on, *Decision.objects.values_list("decided_on", flat=True)}
+    assert days == {decision.decided_on - timedelta(days=2)}
 
 
 def test_refusals(send_board, decision):
