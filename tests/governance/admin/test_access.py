@@ -186,6 +186,7 @@ def test_the_auditor_reads_every_screen(admin_url_map):
         "confirm",
         "disposal-request",
         "disposal-approve",
+        "discard-edits",
     )
 
     for name, url in admin_url_map.items():
