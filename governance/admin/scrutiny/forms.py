@@ -5,7 +5,7 @@ from datetime import date
 from django import forms
 from django.utils import timezone
 
-from governance.admin.base_forms import ActionModelForm, BaseActionForm, PrefilledForm
+from governance.admin.base_forms import ActionModelForm, BaseActionForm, BaseCorrectionForm, PrefilledForm
 from governance.admin.fields import DayInput, PlanActionField, raise_errors, set_queryset, textarea
 from governance.models import AgendaItem, Body, MeetingAction, Terms
 from governance.scrutiny.actions import questions, recommendations
@@ -73,3 +73,7 @@ class AnswerRecommendationForm(PrefilledForm):
 
     def current_state(self) -> str:
         return str(self.about.answer)
+
+
+class CorrectResponseForm(BaseCorrectionForm, AnswerRecommendationForm):
+    """For a responder, who may have no access to the Governance section."""

@@ -143,6 +143,13 @@ def awaiting_responder(person: Person, on: date) -> QuerySet[MeetingAction]:
     return _unanswered(Q(asked_of__in=posts.values("body")))
 
 
+def answered_for_responder(person: Person, on: date) -> QuerySet[MeetingAction]:
+    """Return the answered recommendations for which `person` is the responder, until scrutiny closes them."""
+    posts = person.appointments.on(on).filter(post=Post.RESPONDER)
+    still_open = MeetingAction.objects.filter(asked_of__in=posts.values("body"), state=MeetingAction.State.OPEN)
+    return still_open.exclude(answered_on=None)
+
+
 def _unanswered(addressees: Q) -> QuerySet[MeetingAction]:
     waiting = MeetingAction.objects.filter(addressees, state=MeetingAction.State.OPEN, answered_on=None)
     return waiting.select_related("body", "asked_of").order_by(F("due_on").asc(nulls_last=True), "pk")

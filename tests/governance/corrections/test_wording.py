@@ -14,7 +14,7 @@ from governance.exports import action_sheet, agenda
 from governance.exports import minutes as minutes_export
 from governance.ledger import corrections
 from governance.meetings.actions import action_items, minutes
-from governance.models import LedgerPayload, LegalKind
+from governance.models import Appointment, LedgerPayload, LegalKind, Post
 from governance.redaction import actions as redaction_actions
 from governance.scrutiny.actions import recommendations
 from signpost.exports.outline import as_text
@@ -143,7 +143,14 @@ def test_executive_corrects_only_its_response(client, db):
 
     assert refusal(correct, made, cabinet.clerk, text="Do nothing") == ["response_only"]
     assert refusal(correct, made, cabinet.clerk, answered_on=today + timedelta(days=1)) == ["date_out_of_range"]
-    correct(made, cabinet.clerk, answer="Accepted.")
+
+    making.save_without_ledger(
+        Appointment(person=cabinet.chair, post=Post.RESPONDER, body=cabinet.body, valid_from=today)
+    )
+    responder = officers.signed_in(cabinet.chair, role="Responder")
+    own_page = reverse("governance_admin:own-papers")
+    assert f"?correct={made.pk}" in responder.get(own_page).text
+    responder.post(f"{own_page}?correct={made.pk}", {"answer": "Accepted.", "answered_on": today, "reason": "Typo."})
 
     page = client.get(reverse("governance:scrutiny")).text
     assert "Accepted." in page

@@ -19,6 +19,7 @@ from governance.bodies.actions import registers
 from governance.documents.actions import editions
 from governance.ledger.actors import Command
 from governance.models import Body, Document, Edition
+from governance.signals import draft_discarded
 from governance.states import EditionState
 from localoffer.coverage.selectors import get_checklist
 from localoffer.exceptions import ActionError
@@ -276,6 +277,10 @@ def test_report_becomes_a_draft_edition() -> None:
         assert " ".join(value.split()) in draft_text or value == "value"
     with raises_code(ActionError, "draft_exists"):
         create_report_draft(report, by=get_user())
+
+    draft_discarded.send(sender=Edition, page=edition.page)
+    report.refresh_from_db()
+    assert report.page is None
 
 
 def test_draft_requires_a_governance_document() -> None:

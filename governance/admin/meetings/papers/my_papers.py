@@ -21,8 +21,10 @@ from wagtail.admin.ui.components import Component
 
 from governance.admin.base import READ_ONLY_MESSAGE, get_current_person, render_admin, run_action
 from governance.admin.base_forms import BaseActionForm
+from governance.admin.form_pages import post_data, process_form
 from governance.admin.meetings.action_items.forms import ProgressForm
-from governance.admin.scrutiny.forms import AnswerRecommendationForm
+from governance.admin.scrutiny.forms import AnswerRecommendationForm, CorrectResponseForm
+from governance.corrections.actions import wording
 from governance.meetings.actions import action_items
 from governance.models import CLOSED, Appointment, Body, Meeting, MeetingAction, Membership, Paper, Person, Post
 from governance.models.redaction.reader import stored_value
@@ -62,6 +64,8 @@ class MyPapersPanel(Component):
 def own_papers(request: HttpRequest) -> HttpResponse:
     """List the user's papers and actions. A POST saves a progress update or a response."""
     by = get_current_person(request)
+    if by and request.GET.get("correct", "").isdecimal():
+        return _correct_response(request, by)
     posted_form = _get_posted_form(request, by) if request.method == "POST" else None
     if posted_form and by and posted_form.is_valid():
         save = recommendations.answer if posted_form.about.asked_of else action_items.report_progress
@@ -82,6 +86,23 @@ def own_papers(request: HttpRequest) -> HttpResponse:
             for each in _meetings(bodies)
         ],
         actions=list(_build_action_forms(by, posted_form)) if by else [],
+        answered=recommendations.answered_for_responder(by, timezone.localdate()) if by else [],
+    )
+
+
+def _correct_response(request: HttpRequest, by: Person) -> HttpResponse:
+    answered = recommendations.answered_for_responder(by, timezone.localdate())
+    action = get_object_or_404(answered, pk=request.GET["correct"])
+    return process_form(
+        request,
+        CorrectResponseForm(post_data(request), about=action),
+        partial(wording.correct_action, action=action, by=by),
+        title="Correct",
+        crumbs=[(get_title(request.user), request.path)],
+        blocking_errors=[],
+        success="Correction saved.",
+        button=CorrectResponseForm.button,
+        about=(action.text, request.path),
     )
 
 
