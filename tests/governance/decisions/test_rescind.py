@@ -523,7 +523,7 @@ class TestCorrection:
 
         edition.refresh_from_db()
         assert edition.state == EditionState.REJECTED
-        assert document_selectors.public_edition(edition) is not None
+        assert document_selectors.public_edition(edition) is None
 
     def test_requires_separate_item(self, send_board, wellbeing, edition, submission):
         first = decide(send_board, edition)

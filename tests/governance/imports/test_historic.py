@@ -8,6 +8,7 @@ from django.utils import timezone
 from governance.audit import integrity
 from governance.exceptions import ActionError
 from governance.imports.actions import historic
+from governance.ledger import corrections
 from governance.models import Decision
 from governance.public import selectors as public_selectors
 from governance.redaction import actions as redaction_actions
@@ -100,7 +101,8 @@ def test_correction_replaces_decision_and_keeps_both(client, old, send_board):
     )
 
     assert Decision.objects.count() == 2
-    assert [step.detail for step in public_selectors.get_route_steps(old)] == ["Noted"]
+    note = corrections.format_note(timezone.localdate())
+    assert [step.detail for step in public_selectors.get_route_steps(old)] == [f"Noted. {note}"]
     assert client.get(f"/decisions/{wrong.pk}/").url == f"/decisions/{right.pk}/"
     assert [each["id"] for each in client.get("/decisions.json").json()["decisions"]] == [right.pk]
     assert error_codes(historic.validate_correct_imported_decision(decision=wrong, by=send_board.clerk)) == [
