@@ -19,7 +19,7 @@ from django.db import connection, models, transaction
 from django.utils import timezone
 from django.utils.text import capfirst
 
-from governance.exceptions import ActionError
+from governance.exceptions import ActionError, raise_if_errors
 from governance.ledger import registry, visibility
 from governance.ledger.actors import Actor, actor_reference, declare_actor, person_of
 from governance.ledger.canonical_json import canonical, digest
@@ -47,10 +47,14 @@ __all__ = [
     "head",
     "matches_ledger",
     "prefetch_payloads",
+    "save_correction",
     "save_with_entry",
     "subject_of",
     "write_transaction",
 ]
+
+CORRECTED = "record.corrected"
+CORRECTED_IN_PUBLIC = "record.corrected_in_public"
 
 # An arbitrary advisory lock ID shared by all writers.
 _LOCK = 0x5167_6E70
@@ -101,6 +105,19 @@ def _build_payload(row: models.Model, why: str = "") -> dict[str, Any]:
     if why:
         payload["why"] = why
     return payload
+
+
+def save_correction(row: Row, *, reason: str, was_public: bool, by: Actor) -> Row:
+    """Save a changed row inside the caller's transaction. Raise `ActionError` if there is no reason."""
+    raise_if_errors(validate_correction_reason(reason))
+    action = CORRECTED_IN_PUBLIC if was_public else CORRECTED
+    return save_with_entry(row, action=action, by=by, why=reason.strip())
+
+
+def validate_correction_reason(reason: str) -> list[str]:
+    if reason.strip():
+        return []
+    return [ErrorDetail("Enter a reason for the correction.", code="reason_required")]
 
 
 @contextmanager

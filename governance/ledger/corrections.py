@@ -10,23 +10,19 @@ from typing import Any
 from django.db.models import Model
 from django.utils import timezone
 
-from governance.exceptions import ActionError, raise_if_errors
+from governance.exceptions import ActionError
 from governance.ledger import chain
-from governance.ledger.actors import Actor
 from governance.models import LedgerEntry
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
-CORRECTED = "record.corrected"
-CORRECTED_IN_PUBLIC = "record.corrected_in_public"
+# Only `chain` writes to the ledger. Its names for corrections are offered here with the rest.
+save_correction = chain.save_correction
+validate_reason = chain.validate_correction_reason
+CORRECTED = chain.CORRECTED
+CORRECTED_IN_PUBLIC = chain.CORRECTED_IN_PUBLIC
+
 NOTHING_CHANGED = ErrorDetail("You have not changed anything. Enter the correct details.", code="nothing_changed")
-
-
-def save_correction(row: chain.Row, *, reason: str, was_public: bool, by: Actor) -> chain.Row:
-    """Save a changed row inside the caller's transaction. Raise `ActionError` if there is no reason."""
-    raise_if_errors(validate_reason(reason))
-    action = CORRECTED_IN_PUBLIC if was_public else CORRECTED
-    return chain.save_with_entry(row, action=action, by=by, why=reason.strip())
 
 
 def apply_values(row: Model, values: dict[str, Any]) -> set[str]:
@@ -50,12 +46,6 @@ def validate_wording(text: str) -> list[str]:
     if text.strip():
         return []
     return [ErrorDetail("Enter the correct wording.", code="text_required")]
-
-
-def validate_reason(reason: str) -> list[str]:
-    if reason.strip():
-        return []
-    return [ErrorDetail("Enter a reason for the correction.", code="reason_required")]
 
 
 def get_public_corrections(rows: Iterable[chain.Row]) -> dict[chain.Row, date]:

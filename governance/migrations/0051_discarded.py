@@ -2,7 +2,7 @@
 
 from django.db import migrations, models
 
-from signpost.database.migration_batches import AlterState
+from signpost.database import migration_batches
 
 
 class Migration(migrations.Migration):
@@ -22,7 +22,7 @@ class Migration(migrations.Migration):
             name='is_discarded',
             field=models.BooleanField(default=False, verbose_name='discarded'),
         ),
-        AlterState(state_operations=[
+        migration_batches.AlterState(state_operations=[
             migrations.AlterField(
                 model_name='edition',
                 name='state',

@@ -21,7 +21,7 @@ APPS = ("cms", "governance", "localoffer", "search")
 WRITES = {"save", "create", "update", "delete", "get_or_create", "update_or_create", "bulk_create", "bulk_update"}
 # The one module that saves governed rows. Every action calls it.
 LEDGER = GOVERNANCE / "ledger" / "chain.py"
-LEDGER_WRITE = re.compile(r"\b(?:ledger_)?chain\.(save_with_entry|append|write_transaction)\(")
+LEDGER_WRITE = re.compile(r"\b(?:ledger_)?chain\.(save_with_entry|append|write_transaction)\(|\.save_correction\(")
 
 
 def is_action_module(path):
