@@ -19,6 +19,7 @@ from cms.demo.governance import (
     engagement,
     evidence,
     executive,
+    external,
     indicators,
     meetings,
     oversight,
@@ -129,6 +130,7 @@ def _load_records(report: Callable[[str], None]) -> None:
         meetings.load(real_today)
         scrutiny.load(real_today)
         reform.load(real_today)
+        external.load(real_today)
         accounts.record_auditors_invitation()
     report("evidence")
     evidence.load()

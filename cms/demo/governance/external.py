@@ -1,0 +1,37 @@
+"""An invented NHS committee that another team runs, with a decision whose minutes are still to come."""
+
+from datetime import date, timedelta
+
+from cms.demo.dates import as_of, weekday
+from cms.demo.governance.boards import COMMAND, INVENTED, SINCE, moment
+from governance.bodies.actions import appointments, registers
+from governance.decisions.actions import external
+from governance.models import Body, LegalKind, Person, Post
+from governance.rules.types import Resolution
+from governance.states import Outcome
+
+
+def load(today: date) -> None:
+    """Run after `documents.load()`. Nobody is appointed to the committee, so the partnership's clerk acts for it."""
+    board = Body.objects.get(slug="send-and-ap-partnership-board")
+    clerk = Person.objects.get(appointments__post=Post.CLERK, appointments__body=board)
+    committee = Body(
+        name="NHS Commissioning Committee",
+        slug="nhs-commissioning-committee",
+        about=f"Decides what the NHS spends on children’s services. {INVENTED}.",
+        official_record=Body.OfficialRecord.EXTERNAL,
+    )
+    decided_on = weekday(today - timedelta(weeks=5))
+    with as_of(moment(decided_on)):
+        registers.save_record(row=committee, by=COMMAND)
+        appointments.agree_terms(body=committee, legal_kind=LegalKind.ORGANISATION, valid_from=SINCE, by=COMMAND)
+        stages = [{"body": body, "accepts": [Outcome.APPROVED]} for body in (board, committee)]
+        registers.create_route(name="Partnership Board, then NHS Commissioning Committee", stages=stages, by=COMMAND)
+        resolution = Resolution(
+            outcome=Outcome.APPROVED,
+            wording=f"That the NHS pay its share of the pooled budget for another year. ({INVENTED}.)",
+            decided_on=decided_on,
+        )
+        external.record_external_decision(
+            body=committee, title="NHS share of the pooled budget", resolution=resolution, by=clerk
+        )
