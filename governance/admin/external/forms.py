@@ -91,7 +91,8 @@ class TheirDecisionForm(BaseActionForm):
     )
     decided_on = forms.DateField(widget=DayInput(), label="Date of decision")
     outcome = forms.TypedChoiceField(
-        coerce=Outcome, help_text="For “approved subject to a change”, choose “Approved with conditions”."
+        coerce=Outcome,
+        help_text="For “approved subject to a change”, choose “Approved with conditions” and open Conditions below.",
     )
     wording = forms.CharField(widget=textarea(4), label="Resolution", help_text="Copy the wording from their record.")
     public_wording = forms.CharField(widget=textarea(2), label="Public summary of the resolution")

@@ -192,7 +192,8 @@ def _start(published: moderngov.PublishedMeeting, body: Body, source: str, *, ac
         meeting = matches.find_entered_meeting(published, body) or Meeting(body=body)
         meeting.starts_at = published.starts_at
         meeting.place = published.place
-        meeting.state = _choose_state(published)
+        if meeting.state != MeetingState.REPORTED:
+            meeting.state = _choose_state(published)
         meeting.source = source[:300] or f"Modern.gov, meeting {published.id}"
         meeting.modern_gov_id = published.id
         meeting.official_record_url = meeting.official_record_url or _build_meeting_url(body, published.id)

@@ -233,6 +233,9 @@ def unlist_item(*, item: AgendaItem, reason: str, by: Actor) -> None:
         item.recommendation = ""
         chain.save_with_entry(item, action="item.amended", by=by, why=reason)
         return
+    if _is_only_business(item):
+        item.meeting.state = MeetingState.DISCARDED
+        chain.save_with_entry(item.meeting, action="meeting.discarded", by=by, why=reason)
     item.state = ItemState.TAKEN_OFF
     chain.save_with_entry(item, action="item.taken_off", by=by, why=reason)
 

@@ -168,7 +168,7 @@ def test_sent_draft_can_be_taken_back(case):
     submit.return_to_draft(edition=case.edition, reason="Not ready.", by=case.lead)
 
     assert get_state(case) == EditionState.DRAFTING
-    assert not item.meeting.agenda.exists()
+    assert not case.body.meetings.exists()
 
 
 def test_only_an_independent_clerk_records(case):
@@ -244,6 +244,7 @@ def test_import_moves_the_matched_draft_on(case, sent_for):
     result = import_meeting(published=published, body=case.body, chosen=chosen, by=case.clerk)
 
     assert get_state(case) == EditionState.IN_FORCE
+    assert case.body.meetings.get() == result.meeting
     assert (result.items, case.body.decisions.get().agenda_item.display_number) == (2, "4a")
 
 
