@@ -104,4 +104,16 @@ MEETING = {
     ),
 }
 
-ACTIONS = {"edition": EDITION, "body": BODY, "meeting": MEETING}
+ITEM = {
+    "correct-title": GovernanceAction(
+        "Correct",
+        "Correction saved.",
+        external_meetings.correct_item_title,
+        "agenda_item",
+        external_meetings.validate_title_correction,
+        form=forms.CorrectTitleForm,
+        button="Save correction",
+    ),
+}
+
+ACTIONS = {"item": ITEM, "edition": EDITION, "body": BODY, "meeting": MEETING}

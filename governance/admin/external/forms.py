@@ -60,6 +60,10 @@ class ScrutinyItemForm(BaseActionForm):
     title = forms.CharField(max_length=255, label="Agenda item", help_text="This is published.")
 
 
+class CorrectTitleForm(BaseCorrectionForm):
+    title = forms.CharField(max_length=255, label="Agenda item")
+
+
 class MinutesLinkForm(BaseActionForm):
     address = _build_link_field()
     signed = _build_copy_field()

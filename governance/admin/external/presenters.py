@@ -18,7 +18,7 @@ from governance.redaction import permissions as redaction_permissions
 from governance.rules import attendance
 from signpost.dates import format_weekday_date
 
-ITEM_ACTIONS = ("outcome", "recommend", "make-exempt", "make-public")
+ITEM_ACTIONS = ("correct-title", "correct-recommendation", "outcome", "recommend", "make-exempt", "make-public")
 
 
 def get_next_steps(submission: Submission, by: Person | None) -> Iterator[AvailableAction]:

@@ -110,6 +110,22 @@ def validate_scrutiny_item(*, body: Body, by: Person) -> list[str]:
     return permissions.validate_post(by, post=Post.CLERK, body=body, on=timezone.localdate())
 
 
+def correct_item_title(*, agenda_item: AgendaItem, title: str, reason: str, by: Person) -> AgendaItem:
+    with chain.write_transaction():
+        item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
+        raise_if_errors(validate_title_correction(agenda_item=item, by=by))
+        corrections.apply_values(item, {"title": title})
+        return corrections.save_correction(
+            item, reason=reason, was_public=not exempt_information.is_private(item), by=by
+        )
+
+
+def validate_title_correction(*, agenda_item: AgendaItem, by: Person) -> list[str]:
+    if not agenda_item.meeting.is_external or agenda_item.submission_id or agenda_item.modern_gov_id:
+        return [ErrorDetail("This title was not typed in from another team’s record.", code="title_not_entered")]
+    return permissions.validate_post(by, post=Post.CLERK, body=agenda_item.meeting.body, on=timezone.localdate())
+
+
 def record_past_meeting(*, body: Body, day: date, by: Person) -> Meeting:
     if day > timezone.localdate():
         raise_if_errors([ErrorDetail("The date cannot be in the future.", code="date_in_future")])

@@ -115,7 +115,9 @@ def _items(meeting: Meeting) -> list[PublicItem]:
     if any(map(exempt_information.is_private, agenda)):
         decided += Decision.objects.open_in_part().filter(agenda_item__meeting=meeting)
     scrutiny = scrutiny_selectors.list_meeting_items(meeting) if meeting.has_met else []
-    corrected = corrections.get_public_corrections(item for item in agenda if item.recommendation)
+    corrected = corrections.get_public_corrections(
+        item for item in agenda if item.recommendation or meeting.is_external
+    )
     return [_item(item, readable, current_papers, decided, scrutiny, corrected.get(item)) for item in agenda]
 
 

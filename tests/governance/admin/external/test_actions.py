@@ -229,6 +229,8 @@ def test_scrutiny_business_needs_no_draft():
     )
 
     item = body.meetings.get().agenda.get()
+    submit_action(clerk, "item", item, "correct-title", title="Waiting lists", reason="Mistyped.")
+    assert item.meeting.agenda.get().title == "Waiting lists"
     assert questions.validate_question(agenda_item=item, by=person) == []
     assert recommendations.validate_recommendation(agenda_item=item, by=person) == []
     assert reverse("scrutiny_admin:add", args=[item.pk]) in officers.text(clerk.get(reverse("scrutiny_admin:index")))
