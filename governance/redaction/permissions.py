@@ -24,7 +24,6 @@ from django.utils import timezone
 from governance.ledger import visibility
 from governance.ledger.serializers import subject_of
 from governance.models import (
-    COUNCIL_WIDE,
     Appointment,
     Body,
     Edition,
@@ -32,7 +31,6 @@ from governance.models import (
     MeetingAction,
     Membership,
     Person,
-    Post,
     Withholding,
 )
 from governance.models.redaction.columns import PUBLIC_TEXT_COLUMNS, SLUG_COLUMN
@@ -139,15 +137,13 @@ def _draft_pages(subjects: Collection[str]) -> frozenset[int]:
 
 def _get_bodies(user_id: int, on: date) -> frozenset[int] | None:
     """Return the IDs of the bodies where the user holds a post or a seat, or None for a council-wide post."""
-    posts = set(Appointment.objects.on(on).filter(person__user=user_id).values_list("body", "post"))
-    if any(post in COUNCIL_WIDE for _, post in posts):
+    posts = Appointment.objects.on(on).filter(person__user=user_id).order_by()
+    seats = Membership.objects.on(on).filter(person__user=user_id).order_by()
+    covered = Body.objects.filter(covered_by_partnership(posts, on)).order_by()
+    bodies = frozenset(posts.values_list("body", flat=True).union(seats.values_list("body"), covered.values_list("pk")))
+    if None in bodies:  # Only a council-wide post has no body.
         return None
-    seats = Membership.objects.on(on).filter(person__user=user_id)
-    applies = Q(pk__in=seats.values("body"))
-    if any(post == Post.CLERK for _, post in posts):
-        applies |= covered_by_partnership(Appointment.objects.on(on).filter(person__user=user_id), on)
-    others = Body.objects.filter(applies).values_list("pk", flat=True)
-    return frozenset([*(body for body, _ in posts if body), *others])
+    return bodies
 
 
 class OfficerRedactor(Redactor):

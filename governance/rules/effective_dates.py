@@ -78,10 +78,17 @@ def validate_can_be_called_in(decision: Decision) -> list[str]:
     return []
 
 
+def get_notice(decision: Decision) -> DecisionNotice | None:
+    """Return the decision's notice. Another team's date is typed in, so a correction of the same item can replace it."""
+    if decision.is_external and decision.agenda_item_id:
+        return DecisionNotice.objects.filter(decision__agenda_item=decision.agenda_item_id).order_by("pk").last()
+    return DecisionNotice.objects.filter(decision=decision).first()
+
+
 def window(decision: Decision) -> CallInWindow | None:
     """Return the call-in period, or None if the decision is unpublished or cannot be called in."""
     decision = granted_by(decision)
-    notice = DecisionNotice.objects.filter(decision=decision).first()
+    notice = get_notice(decision)
     if notice is None or (rule := _terms(decision)) is None or validate_can_be_called_in(decision):
         return None
     # A corrected meeting can be later than the date of publication that was copied from another body's record.

@@ -1,20 +1,16 @@
 """Tasks about bodies that keep their own record."""
 
 from collections.abc import Iterator
-from datetime import date, timedelta
 
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.admin.dashboard.tasks import LOOK_BACK, Task, TaskSource
+from governance.admin.dashboard.tasks import Task, TaskSource
 from governance.decisions.actions import external
 from governance.meetings.actions import external as external_meetings
-from governance.models import Basis, Body, Meeting, Person, Submission
+from governance.models import Body, Person, Submission
 from governance.rules import attendance
 from governance.states import ON_AN_AGENDA, SubmissionState
-
-# The time allowed for the other team to publish its minutes.
-MINUTES_WITHIN = timedelta(days=28)
 
 
 def send_tasks(led: list[Body]) -> TaskSource:
@@ -50,22 +46,3 @@ def decision_tasks(bodies: list[Body], clerk: Person) -> TaskSource:
             yield Task(attendance.day_of(sent.meeting), sentence, "Record their decision", submission, url)
 
     return TaskSource(submissions, build)
-
-
-def minutes_tasks(bodies: list[Body], on: date) -> TaskSource:
-    meetings = Meeting.objects.filter(
-        body__in=bodies,
-        body__official_record=Body.OfficialRecord.EXTERNAL,
-        items__decisions__basis=Basis.EXTERNAL,
-        official_record_url="",
-        minutes=None,
-        starts_at__date__gte=on - LOOK_BACK,
-    )
-
-    def build() -> Iterator[Task]:
-        for meeting in meetings.select_related("body").distinct():
-            sentence = f"Add a link to the minutes when they are published: {meeting}"
-            url = reverse("governance_admin:act", args=["meeting", meeting.pk, "add-minutes"])
-            yield Task(attendance.day_of(meeting) + MINUTES_WITHIN, sentence, "Add the minutes", meeting, url)
-
-    return TaskSource(meetings, build)

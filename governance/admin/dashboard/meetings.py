@@ -4,7 +4,8 @@ from collections.abc import Iterator
 from datetime import date, timedelta
 from itertools import groupby
 
-from django.db.models import F, OuterRef, Q, Subquery
+from django.db.models import Exists, F, OuterRef, Q, Subquery
+from django.urls import reverse
 from django.utils import timezone
 
 from governance.admin.dashboard.tasks import LOOK_AHEAD, LOOK_BACK, Task, TaskSource
@@ -16,7 +17,9 @@ from governance.meetings.actions import papers, schedule
 from governance.models import (
     CLOSED,
     AgendaItem,
+    Basis,
     Body,
+    Decision,
     Meeting,
     Minutes,
     Paper,
@@ -28,6 +31,8 @@ from governance.states import HAS_MET, MeetingState, SubmissionState
 
 # Time allowed for writing the minutes before they become a task.
 MINUTES_GRACE_PERIOD = timedelta(days=7)
+# Time allowed for another team to publish its minutes.
+THEIR_MINUTES_WITHIN = timedelta(days=28)
 
 
 def meeting_tasks(bodies: list[Body]) -> TaskSource:
@@ -91,18 +96,26 @@ def _needs_relisting(item: AgendaItem) -> bool:
 
 
 def unwritten_minutes_tasks(bodies: list[Body]) -> TaskSource:
-    """Find meetings whose minutes are still to be written."""
+    """Find meetings whose minutes are still to be written or, if another team writes them, linked to."""
+    now = timezone.now()
+    to_write = Q(
+        body__official_record=Body.OfficialRecord.HERE, state__in=HAS_MET, starts_at__lte=now - MINUTES_GRACE_PERIOD
+    )
+    decided_elsewhere = Decision.objects.filter(agenda_item__meeting=OuterRef("pk"), basis=Basis.EXTERNAL)
+    to_link = Q(Exists(decided_elsewhere), body__official_record=Body.OfficialRecord.EXTERNAL, official_record_url="")
     unwritten = Meeting.objects.filter(
-        body__in=bodies,
-        body__official_record=Body.OfficialRecord.HERE,
-        state__in=HAS_MET,
-        minutes=None,
-        starts_at__range=(timezone.now() - LOOK_BACK, timezone.now() - MINUTES_GRACE_PERIOD),
+        to_write | to_link, body__in=bodies, minutes=None, starts_at__gte=now - LOOK_BACK
     )
 
     def build() -> Iterator[Task]:
         for meeting in unwritten.select_related("body").order_by("starts_at"):
-            yield Task(timezone.localdate(meeting.starts_at), f"Write the minutes: {meeting}", "Write", meeting)
+            day = timezone.localdate(meeting.starts_at)
+            if meeting.is_external:
+                sentence = f"Add a link to the minutes when they are published: {meeting}"
+                url = reverse("governance_admin:act", args=["meeting", meeting.pk, "add-minutes"])
+                yield Task(day + THEIR_MINUTES_WITHIN, sentence, "Add the minutes", meeting, url)
+            else:
+                yield Task(day, f"Write the minutes: {meeting}", "Write", meeting)
 
     return TaskSource(unwritten, build)
 

@@ -62,7 +62,6 @@ def _clerk_sources(bodies: list[Body], clerk: Person, on: date) -> list[TaskSour
     minuted_elsewhere = [body for body in bodies if body.has_minutes_elsewhere]
     return [
         external.decision_tasks(minuted_elsewhere, clerk),
-        external.minutes_tasks(minuted_elsewhere, on),
         meetings.meeting_tasks(run_here),
         meetings.tabled_paper_tasks(bodies),
         meetings.called_off_meeting_tasks(run_here),

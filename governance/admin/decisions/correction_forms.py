@@ -6,9 +6,11 @@ from typing import Any
 
 from django import forms
 from django.urls import reverse
+from django.utils import timezone
 
 from governance.admin.base_forms import BaseCorrectionForm
 from governance.admin.decisions import resolution_wording
+from governance.admin.external.forms import build_publication_field
 from governance.admin.fields import set_choices, set_queryset
 from governance.admin.meetings.agenda.decision_forms import (
     ConditionFormSet,
@@ -19,7 +21,7 @@ from governance.admin.meetings.agenda.decision_forms import (
 )
 from governance.decisions.actions import correct
 from governance.models import Basis, Decision, PlannedDecision
-from governance.rules import approval_routes, exempt_information
+from governance.rules import approval_routes, effective_dates, exempt_information
 from governance.states import CONDITIONAL, ConditionState, Outcome
 
 _VOTE_FIELDS = ("votes_for", "votes_against", "abstentions")
@@ -41,6 +43,8 @@ class CorrectDecisionForm(BaseCorrectionForm):
         set_choices(self, "outcome", [(each.value, _get_label(about, each)) for each in correct.list_outcomes(about)])
         if "planned" in self.fields:
             set_queryset(self, "planned", about.body.planned_decisions.filter(state=PlannedDecision.State.PLANNED))
+        if about.is_external:
+            self._add_external_fields(about)
         self.suggestions = _get_suggestions(about)
         self.suggestions.attach(self)
         self.conditions = ConditionFormSet(
@@ -55,6 +59,14 @@ class CorrectDecisionForm(BaseCorrectionForm):
                 "If you reword a condition that has been met, it must be signed off again. An edition that waited for "
                 "it will wait again, even if it is in force."
             )
+
+    def _add_external_fields(self, about: Decision) -> None:
+        if about.submission_id is None and about.agenda_item_id:
+            self.fields["title"] = forms.CharField(max_length=255)
+            self.initial["title"] = about.title
+        if notice := effective_dates.get_notice(about):
+            self.fields["published_on"] = build_publication_field(required=True)
+            self.initial["published_on"] = timezone.localdate(notice.published_at)
 
     @property
     def subforms(self) -> list[forms.Form]:

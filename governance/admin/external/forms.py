@@ -31,7 +31,7 @@ def _build_copy_field() -> forms.FileField:
     return build_file_field(required=False, label="Or a copy of the minutes", help_text="A copy is not published.")
 
 
-def _build_publication_field(*, required: bool) -> forms.DateField:
+def build_publication_field(*, required: bool) -> forms.DateField:
     return forms.DateField(
         required=required,
         widget=DayInput(),
@@ -79,7 +79,7 @@ class CorrectMinutesLinkForm(MinutesLinkForm, BaseCorrectionForm):
 class PublishForm(BaseActionForm):
     def configure(self, about: Decision) -> None:
         if about.is_external:
-            self.fields["published_on"] = _build_publication_field(required=True)
+            self.fields["published_on"] = build_publication_field(required=True)
 
 
 class TheirDecisionForm(BaseActionForm):
@@ -103,7 +103,7 @@ class TheirDecisionForm(BaseActionForm):
     reasons = forms.CharField(
         required=False, widget=textarea(2), help_text="Needed if it was referred back or withdrawn."
     )
-    published_on = _build_publication_field(required=False)
+    published_on = build_publication_field(required=False)
     address = _build_link_field("If they are not out yet, leave this blank. You will get a task.")
     signed = _build_copy_field()
 

@@ -5,13 +5,14 @@ confirmed as the original was.
 """
 
 from dataclasses import fields, replace
+from datetime import date
 from typing import Any
 
 from django.utils import timezone
 
 from governance import permissions
 from governance.decisions.actions import base as decision_base
-from governance.decisions.actions import confirm, delegated, external, record
+from governance.decisions.actions import confirm, delegated, external, publish, record
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain, corrections
 from governance.models import Basis, Decision, Override, Person, PlannedDecision, Post
@@ -36,17 +37,23 @@ _KEPT_FIELDS = (
 )
 
 
-def correct_decision(*, decision: Decision, reason: str, by: Person, **changes: Any) -> Decision:
+def correct_decision(
+    *, decision: Decision, reason: str, by: Person, title: str = "", published_on: date | None = None, **changes: Any
+) -> Decision:
     """Record what should have been entered, and return the new entry.
 
     `changes` are fields of `Resolution`, such as `outcome`, `wording` and `conditions`. The others keep their values.
+    `title` and `published_on` are for a decision taken from a body's own record.
     """
     with chain.write_transaction():
         decision = Decision.objects.select_for_update().get(pk=decision.pk)
         raise_if_errors(validate_correct_decision(decision=decision, by=by) + corrections.validate_reason(reason))
         resolution = replace(get_resolution(decision), correction_reason=reason.strip(), **changes)
         if decision.is_settled:
-            return _record_correction(decision, resolution, replaces=None, by=by)
+            correction = _record_correction(decision, resolution, replaces=None, title=title, by=by)
+            if published_on and correction.is_external:
+                publish.correct_publication_date(correction=correction, published_on=published_on, by=by)
+            return correction
         if decision.is_direct_correction and decision.concerns:
             return _record_correction(decision.concerns, resolution, replaces=decision, by=by)
         return _rerecord(decision, resolution, by=by)
@@ -133,7 +140,9 @@ def _rerecord(decision: Decision, resolution: Resolution, *, by: Person) -> Deci
     )
 
 
-def _record_correction(wrong: Decision, resolution: Resolution, *, replaces: Decision | None, by: Person) -> Decision:
+def _record_correction(
+    wrong: Decision, resolution: Resolution, *, replaces: Decision | None, by: Person, title: str = ""
+) -> Decision:
     resolution = replace(resolution, kind=Decision.Kind.CORRECTION, concerns=wrong)
     raise_if_errors(_validate_content(wrong, resolution))
     kept = {name: getattr(wrong, name) for name in _KEPT_FIELDS}
@@ -147,6 +156,7 @@ def _record_correction(wrong: Decision, resolution: Resolution, *, replaces: Dec
     keeps_text_condition = any(condition.changes_text for condition in resolution.conditions)
     if resolution.outcome in GRANTING and not keeps_text_condition:
         raise_if_errors(confirm.validate_plan_can_be_released(wrong))
+    correction.title = title or wrong.title
     return external.save_and_apply(decision=correction, resolution=resolution, by=by)
 
 

@@ -8,9 +8,10 @@ from governance import permissions
 from governance.approvals.actions import adopt
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
-from governance.models import Decision, DecisionNotice, Person, Post
+from governance.models import Decision, DecisionNotice, Edition, Person, Post
 from governance.rules import effective_dates, exempt_information
 from governance.signals import record_changed
+from governance.states import EditionState
 from signpost.dates import format_date_time
 from signpost.errors import ErrorDetail
 
@@ -23,16 +24,33 @@ def publish_notice(*, decision: Decision, by: Person, published_on: date | None 
     with chain.write_transaction():
         decision = Decision.objects.select_for_update().get(pk=decision.pk)
         raise_if_errors(validate_publication(decision=decision, by=by))
-        published_at = timezone.now()
-        if published_on and decision.is_external:
-            raise_if_errors(_validate_publication_date(decision, published_on))
-            published_at = timezone.make_aware(datetime.combine(published_on, time.min))
-        notice = DecisionNotice(decision=decision, published_at=published_at, published_by=by)
-        chain.save_with_entry(notice, action="decision.published", by=by)
-        if decision.submission:
-            adopt.update_effective_date(edition=decision.submission.passage.edition, by=by)
-        record_changed.send(sender=Decision, pk=decision.pk)
-        return notice
+        return _save_notice(decision, published_on, by=by)
+
+
+def _save_notice(decision: Decision, published_on: date | None, *, by: Person) -> DecisionNotice:
+    published_at = timezone.now()
+    if published_on and decision.is_external:
+        raise_if_errors(_validate_publication_date(decision, published_on))
+        published_at = timezone.make_aware(datetime.combine(published_on, time.min))
+    notice = DecisionNotice(decision=decision, published_at=published_at, published_by=by)
+    chain.save_with_entry(notice, action="decision.published", by=by)
+    if decision.submission:
+        adopt.update_effective_date(edition=decision.submission.passage.edition, by=by)
+    record_changed.send(sender=Decision, pk=decision.pk)
+    return notice
+
+
+def correct_publication_date(*, correction: Decision, published_on: date, by: Person) -> None:
+    """Restart the call-in period from another team's corrected date, and move the edition's start to match."""
+    notice = effective_dates.get_notice(correction)
+    if notice is None or timezone.localdate(notice.published_at) == published_on:
+        return
+    if effective_dates.validate_can_be_called_in(correction):
+        return
+    _save_notice(correction, published_on, by=by)
+    in_force = Edition.objects.filter(passages__submissions__decisions=correction, state=EditionState.IN_FORCE).first()
+    if in_force and in_force.latest_passage and (start := adopt.effective_date(in_force.latest_passage)):
+        adopt.correct_effective_date(edition=in_force, effective_on=start, by=by)
 
 
 def validate_publication(*, decision: Decision, by: Person) -> list[str]:

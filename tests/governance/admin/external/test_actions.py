@@ -9,11 +9,12 @@ from django.utils import timezone
 from django.utils.text import slugify
 
 from governance.admin.dashboard import todo
+from governance.admin.decisions.correction_forms import CorrectDecisionForm
 from governance.admin.imports.forms import MatchForm
 from governance.admin.record_urls import get_detail_url
 from governance.approvals.actions import submit
 from governance.bodies.actions import appointments, registers
-from governance.decisions.actions import external, send_changes
+from governance.decisions.actions import correct, external, send_changes
 from governance.documents import approval_status
 from governance.exceptions import ActionError
 from governance.imports.actions.meetings import import_meeting
@@ -205,10 +206,20 @@ def test_call_in_is_heard_by_external_scrutiny(result, state):
 def test_call_in_period_runs_from_their_publication():
     case = submit_to(create_body("Cabinet Member", LegalKind.INDIVIDUAL_MEMBER, call_in_days=5))
 
-    record(case, offset=-30, published_on=day(-29))
+    decision = record(case, offset=-30, published_on=day(-29))
 
     assert get_state(case) == EditionState.IN_FORCE
     assert day(-24) < case.edition.effective_on < day(-14)
+
+    form = CorrectDecisionForm(
+        {"outcome": "approved", "wording": decision.wording, "published_on": day(), "reason": "Wrong month."},
+        about=decision,
+    )
+    assert form.errors == {}
+    correct.correct_decision(decision=decision, by=case.clerk, **form.cleaned_data)
+
+    assert get_state(case) == EditionState.ADOPTED
+    assert case.edition.effective_on > day(5)
 
 
 def test_scrutiny_business_needs_no_draft():
@@ -229,6 +240,8 @@ def test_scrutiny_business_needs_no_draft():
     )
 
     item = body.meetings.get().agenda.get()
+    corrected = correct.correct_decision(decision=item.decisions.get(), title="Waits", reason="Mistyped.", by=person)
+    assert corrected.title == "Waits"
     submit_action(clerk, "item", item, "correct-title", title="Waiting lists", reason="Mistyped.")
     assert item.meeting.agenda.get().title == "Waiting lists"
     assert questions.validate_question(agenda_item=item, by=person) == []
