@@ -93,9 +93,12 @@ def for_decision(
     if holds is None:
         holds = Decision.objects.still_valid().filter(pk=decision.pk).exists()
     later = _later_decisions(decision)
+    published_at = rows.published_at
+    if decision.is_external and (notice := effective_dates.get_notice(decision)):
+        published_at = notice.published_at
     return FollowUp(
         decision=decision,
-        published_at=rows.published_at,
+        published_at=published_at,
         effective_on=effective_dates.starts_on(decision) if holds and decision.decided_on else None,
         window=effective_dates.window(decision) if rows.published_at else None,
         call_ins=rows.call_ins,

@@ -14,6 +14,7 @@ from governance.admin.imports.forms import MatchForm
 from governance.admin.record_urls import get_detail_url
 from governance.approvals.actions import submit
 from governance.bodies.actions import appointments, registers
+from governance.decisions import follow_up
 from governance.decisions.actions import correct, external, send_changes
 from governance.documents import approval_status
 from governance.exceptions import ActionError
@@ -216,8 +217,9 @@ def test_call_in_period_runs_from_their_publication():
         about=decision,
     )
     assert form.errors == {}
-    correct.correct_decision(decision=decision, by=case.clerk, **form.cleaned_data)
+    corrected = correct.correct_decision(decision=decision, by=case.clerk, **form.cleaned_data)
 
+    assert timezone.localdate(follow_up.for_decision(corrected).published_at) == day()
     assert get_state(case) == EditionState.ADOPTED
     assert case.edition.effective_on > day(5)
 
