@@ -7,7 +7,9 @@ from datetime import date, timedelta
 from django.db.models import Exists, F, OuterRef, Prefetch, Q, QuerySet
 from django.utils import timezone
 
+from governance.ledger import chain
 from governance.models import Body, CallIn, Condition, Decision, Override, Passage
+from governance.models.redaction.hidden import withheld
 from governance.rules import exempt_information
 from governance.rules.effective_dates import UNANSWERED
 from governance.states import ConditionState, EditionState
@@ -54,6 +56,14 @@ def get_version_to_publish(decision: Decision) -> Decision:
 def list_as_corrected(recorded: Iterable[Decision]) -> list[Decision]:
     """Return the decisions recorded on an agenda item, each once and as last corrected."""
     return [get_version_to_publish(decision) for decision in recorded if not decision.is_direct_correction]
+
+
+def is_redacted(decision: Decision) -> bool:
+    hidden = withheld()
+    subjects = {*hidden.parts, *hidden.erased}
+    if not subjects:
+        return False
+    return any(chain.subject_of(row) in subjects for row in (decision, *decision.conditions.all()))
 
 
 def open_conditions() -> QuerySet[Condition]:

@@ -22,6 +22,7 @@ from governance.admin.decisions.forms import (
 )
 from governance.admin.external.forms import PublishForm
 from governance.admin.meetings.agenda.decision_forms import FormalitiesForm
+from governance.decisions import selectors
 from governance.decisions.actions import amend, confirm, correct, delegated, duty_overrides, publish
 from governance.imports.actions import historic
 from governance.meetings.actions import private_session
@@ -74,7 +75,7 @@ DECISION = {
         delegated.validate_rerecord,
         form=RerecordDecisionForm,
         # The Correct form links to this one, but is not offered for a redacted record.
-        is_listed=correct.is_redacted,
+        is_listed=selectors.is_redacted,
         to_kwargs=_between_meetings_kwargs,
     ),
     "void": GovernanceAction(

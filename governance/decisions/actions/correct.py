@@ -11,13 +11,13 @@ from typing import Any
 from django.utils import timezone
 
 from governance import permissions
+from governance.decisions import selectors
 from governance.decisions.actions import base as decision_base
 from governance.decisions.actions import confirm, delegated, external, publish, record
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain, corrections
 from governance.models import Basis, Decision, Override, Person, PlannedDecision, Post
 from governance.models.decisions import OUTSIDE_A_MEETING
-from governance.models.redaction.hidden import withheld
 from governance.rules import (
     approval_routes,
     effective_dates,
@@ -192,16 +192,8 @@ def _is_too_far_from_private_decision(decision: Decision) -> bool:
     return exempt_information.is_private_decision(decision) and not is_covered
 
 
-def is_redacted(decision: Decision) -> bool:
-    hidden = withheld()
-    subjects = {*hidden.parts, *hidden.erased}
-    if not subjects:
-        return False
-    return any(chain.subject_of(row) in subjects for row in (decision, *decision.conditions.all()))
-
-
 def _validate_not_redacted(decision: Decision) -> list[str]:
-    if not is_redacted(decision):
+    if not selectors.is_redacted(decision):
         return []
     message = "Part of this record is withheld or erased. A correction would publish that text again."
     return [ErrorDetail(message, code="partly_redacted")]
