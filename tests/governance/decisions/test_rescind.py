@@ -604,7 +604,7 @@ IN_GOVERNANCE, DRAFTING = EditionState.IN_GOVERNANCE, EditionState.DRAFTING
         (
             APPROVED,
             next_board_brings_into_force,
-            {DEFERRED: (EditionState.LAPSED, []), REJECTED: (EditionState.LAPSED, [])},
+            {DEFERRED: (IN_GOVERNANCE, [FIRST]), REJECTED: (EditionState.REJECTED, [])},
         ),
         (APPROVED, next_board_rejects, {DEFERRED: (EditionState.REJECTED, [])}),
         (APPROVED, next_board_refers_back, {DEFERRED: (DRAFTING, [])}),
