@@ -24,6 +24,7 @@ from governance.models import (
     Condition,
     Decision,
     Edition,
+    KeptFile,
     Paper,
     Pin,
     PinnedFile,
@@ -112,7 +113,7 @@ def for_paper(paper: Paper) -> Outline | None:
     return _build(report)
 
 
-def get_attachment_name(file: PinnedFile) -> str:
+def get_attachment_name(file: KeptFile | PinnedFile) -> str:
     return "Withheld" if report_files.is_withheld(file) else file.name
 
 

@@ -336,7 +336,7 @@ def _with_progress(
     key = Coalesce("action__original", "action")
     imported = SubmittedUpdate.objects.filter(published_as=OuterRef("pk"), source=SubmittedUpdate.Source.IMPORT)
     updates = ProgressUpdate.objects.filter(of_actions, is_removed=False).annotate(key=key)
-    updates = updates.annotate(is_imported=Exists(imported))
+    updates = updates.annotate(is_imported=Exists(imported))  # type: ignore[no-redef]  # the model has the default
     amendments = PlanAmendment.objects.filter(of_actions).annotate(key=key)
     if frozen_by:
         updates = updates.filter(pk__lte=frozen_by.last_update_id)

@@ -1,7 +1,7 @@
 """The pages on which a lead officer sends a correction to an approved text, and another officer checks it."""
 
 from functools import partial
-from typing import Any
+from typing import Any, cast
 
 from django import forms
 from django.core.exceptions import PermissionDenied
@@ -46,7 +46,7 @@ def correct(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     return process_form(
         request,
         SendCorrectionForm(post_data(request), about=edition, initial=initial),
-        partial(actions.send_correction, edition=edition, by=by),
+        partial(actions.send_correction, edition=edition, by=cast(Person, by)),  # None is a blocking error
         title="Correct the text",
         crumbs=_get_crumbs(edition),
         blocking_errors=get_blocking_errors(actions.validate_send, by=by, edition=edition),
