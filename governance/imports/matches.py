@@ -9,13 +9,15 @@ from django.utils import timezone
 
 from governance.exceptions import raise_if_errors
 from governance.imports.moderngov import PublishedMeeting
+from governance.ledger.serializers import subject_of
 from governance.meetings.actions import external as external_meetings
-from governance.models import OPEN_STATES, AgendaItem, Basis, Body, Meeting, Submission
+from governance.models import OPEN_STATES, AgendaItem, Basis, Body, Decision, LedgerEntry, Meeting, Submission
 from governance.states import SubmissionState
 from signpost.errors import ErrorDetail
 
 # A decision with the same title, dated this close to the meeting, is taken to have a mistyped date.
 NEARBY = timedelta(days=6)
+IMPORTED = "meeting.imported"
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,6 +28,35 @@ class Candidate:
     title: str
     item: AgendaItem | None = None
     waiting: Submission | None = None
+    # The position of the item to which an earlier import matched the draft.
+    position: int | None = None
+
+
+def find_imported_meeting(published: PublishedMeeting, body: Body) -> Meeting | None:
+    """Return this meeting if an earlier import of it was finished."""
+    meeting = body.meetings.filter(modern_gov_id=published.id).first()
+    if meeting and LedgerEntry.objects.filter(subject=subject_of(meeting), action=IMPORTED).exists():
+        return meeting
+    return None
+
+
+def find_imported_items(published: PublishedMeeting, body: Body) -> dict[int, AgendaItem]:
+    """Map positions on the agenda to the items from an earlier import, by Modern.gov's ID or else by title."""
+    meeting = find_imported_meeting(published, body)
+    if meeting is None:
+        return {}
+    stored = {item.modern_gov_id: item for item in meeting.agenda.exclude(modern_gov_id=None)}
+    found = {}
+    titles = get_titles(published)
+    for position, entry in enumerate(published.items, start=1):
+        if entry.id in stored:
+            found[position] = stored.pop(entry.id)
+            del titles[position]
+    for item in stored.values():
+        if same := suggest(item.display_title, titles):
+            found[same] = item
+            del titles[same]
+    return found
 
 
 def find_entered_meeting(published: PublishedMeeting, body: Body) -> Meeting | None:
@@ -39,19 +70,32 @@ def find_entered_meeting(published: PublishedMeeting, body: Body) -> Meeting | N
 def list_candidates(published: PublishedMeeting, body: Body) -> list[Candidate]:
     if published.called_off:
         return []
-    meeting = find_entered_meeting(published, body)
-    entered = list(meeting.agenda) if meeting else []
+    meeting = find_imported_meeting(published, body) or find_entered_meeting(published, body)
+    agenda = meeting.agenda if meeting else AgendaItem.objects.none()
+    positions = {item: position for position, item in find_imported_items(published, body).items()}
+    entered = [item for item in agenda if item not in positions and (item.modern_gov_id is None or is_in_use(item))]
     candidates = []
     for submission in body.submissions.filter(state__in=OPEN_STATES).select_related("passage__edition"):
-        sent = external_meetings.find_sent_item(submission)
+        listed = agenda.filter(submission=submission, decisions=None).first()
+        sent = external_meetings.find_sent_item(submission) or listed
         edition = submission.passage.edition
         key = f"draft-{submission.pk}"
         if sent and sent in entered:
             entered.remove(sent)
             candidates.append(Candidate(key, edition.title, sent, submission))
+        elif sent and sent in positions:
+            candidates.append(Candidate(key, edition.title, None, submission, positions[sent]))
         elif (sent or submission.state == SubmissionState.PROPOSED) and _could_have_seen(published, submission):
             candidates.append(Candidate(key, edition.title, None, submission))
-    return candidates + [Candidate(f"item-{item.pk}", item.title, item) for item in entered]
+    return candidates + [Candidate(f"item-{item.pk}", item.display_title, item) for item in entered]
+
+
+def is_in_use(item: AgendaItem) -> bool:
+    """Return whether a draft, a decision or any other record belongs to the item."""
+    if item.submission_id:
+        return True
+    relations = AgendaItem._meta.related_objects
+    return any(each.field.model._default_manager.filter(**{each.field.name: item}).exists() for each in relations)
 
 
 def _could_have_seen(published: PublishedMeeting, submission: Submission) -> bool:
@@ -83,10 +127,11 @@ def resolve(published: PublishedMeeting, body: Body, chosen: Mapping[str, int]) 
     `chosen` maps a candidate's key to a position, or to 0 for none. An entered item is otherwise matched by its title.
     """
     titles = get_titles(published)
-    errors = _validate_dates(published, body, titles)
+    errors = _validate_dates(published, body, titles) + _validate_moved_meeting(published, body)
+    imported = find_imported_items(published, body)
     matched: dict[int, Candidate] = {}
     for candidate in list_candidates(published, body):
-        position = chosen.get(candidate.key)
+        position = chosen.get(candidate.key, candidate.position)
         if position is None and candidate.item:
             position = suggest(candidate.title, titles)
             if position is None:
@@ -96,8 +141,36 @@ def resolve(published: PublishedMeeting, body: Body, chosen: Mapping[str, int]) 
             errors.append(ErrorDetail("You chose the same item twice. Choose it once.", code="item_matched_twice"))
         if position:
             matched[position] = candidate
+            if position in imported and position != candidate.position:
+                errors += _validate_item_is_free(imported[position], candidate)
     raise_if_errors(errors)
     return matched
+
+
+def _validate_item_is_free(item: AgendaItem, candidate: Candidate) -> list[str]:
+    """Check an item from an earlier import. A draft is linked to it, but an entered item takes its place."""
+    if item.submission_id or item.decisions.exists() or (candidate.item and is_in_use(item)):
+        message = f"Item {item.display_number} already has its own records. Choose another item for “{candidate.title}”, or “None of these”."
+        return [ErrorDetail(message, code="item_not_matchable")]
+    return []
+
+
+def _validate_moved_meeting(published: PublishedMeeting, body: Body) -> list[str]:
+    """Refuse a new date if decisions would keep the old one, or were entered separately under the new one."""
+    meeting = find_imported_meeting(published, body)
+    if meeting is None:
+        return []
+    has_moved = timezone.localdate(meeting.starts_at) != timezone.localdate(published.starts_at)
+    if has_moved and Decision.objects.filter(agenda_item__meeting=meeting).exists():
+        message = "This meeting’s decisions are recorded for a different date. Correct the meeting’s date first."
+        return [ErrorDetail(message, code="recorded_on_other_date")]
+    entered = find_entered_meeting(published, body)
+    if entered and Decision.objects.filter(agenda_item__meeting=entered).exists():
+        message = (
+            "This meeting has moved to a date for which decisions were entered by hand. Enter the others by hand too."
+        )
+        return [ErrorDetail(message, code="already_recorded")]
+    return []
 
 
 def _validate_dates(published: PublishedMeeting, body: Body, titles: Mapping[int, str]) -> list[str]:

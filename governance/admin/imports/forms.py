@@ -32,7 +32,7 @@ class MatchForm(forms.Form):
             self.fields[candidate.key] = forms.TypedChoiceField(
                 choices=choices,
                 coerce=int,
-                initial=matches.suggest(candidate.title, titles),
+                initial=candidate.position or matches.suggest(candidate.title, titles),
                 label=f"Which item is about “{candidate.title}”?",
                 help_text=help_text,
             )

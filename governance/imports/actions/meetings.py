@@ -5,7 +5,7 @@ Anything ambiguous is reported for the clerk to enter by hand.
 
 import re
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from django.db import transaction
 from django.template.defaultfilters import pluralize
@@ -23,6 +23,7 @@ from governance.lib.dates import format_moment
 from governance.meetings.actions import external as external_meetings
 from governance.meetings.actions.base import release_submission
 from governance.models import (
+    CLOSED,
     Access,
     AgendaItem,
     Attendance,
@@ -33,11 +34,12 @@ from governance.models import (
     Membership,
     Person,
     Post,
+    Submission,
 )
 from governance.rules import exempt_information
 from governance.rules.exempt_information import DEFAULT_PUBLIC_TITLE
 from governance.rules.types import Resolution
-from governance.states import ON_AN_AGENDA, MeetingState, Outcome
+from governance.states import ON_AN_AGENDA, ItemState, MeetingState, Outcome
 from signpost.errors import ErrorDetail
 from signpost.transactions import batch_transaction, batched, discard_writes
 
@@ -47,7 +49,9 @@ _TITLES = re.compile(r"\b(councillor|cllr|dr|mr|mrs|ms|miss|prof|professor|rev)\
 MAX_ROWS = 500
 # Agenda items or attendees written in one transaction.
 ROWS_PER_TRANSACTION = 40
-STARTED, IMPORTED = "meeting.import_started", "meeting.imported"
+_IMPORTED_AGAIN = "The meeting was imported again."
+STARTED = "meeting.import_started"
+IMPORTED = matches.IMPORTED
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,13 +79,14 @@ def import_meeting(
     say: Callable[[str], None] = lambda line: None,
     chosen: Mapping[str, int] | None = None,
 ) -> ImportedMeeting:
-    """Import a new meeting. `source` is the URL that it was fetched from, if any.
+    """Import a meeting, or complete one that was imported before its decisions. `source` is its URL, if any.
 
     `say` is called with one line for each thing to enter by hand. A `dry_run` saves nothing. `chosen` says which
     items are about waiting drafts or were already entered: see `matches.resolve()`.
     """
     raise_if_errors(validate_import_meeting(published=published, body=body, by=by))
-    if matches.resolve(published, body, chosen or {}) or matches.find_entered_meeting(published, body):
+    known = matches.find_imported_meeting(published, body) or matches.find_entered_meeting(published, body)
+    if known or matches.resolve(published, body, chosen or {}):
         with chain.write_transaction():
             result = _import_with_matches(published, body, source, chosen or {}, by=by, say=say)
             transaction.set_rollback(dry_run)
@@ -111,20 +116,54 @@ def _import_with_matches(
     matched = matches.resolve(published, body, chosen)
     meeting = _start(published, body, source, action=IMPORTED, by=by)
     _move_entered_items_last(meeting, published, by=by)
+    imported = _update_imported_items(meeting, published, matched, by=by)
     for position, candidate in matched.items():
         entry = published.items[position - 1]
         if item := candidate.item:
             item.number = position
             item.modern_gov_id = entry.id
-            item.title = _number_title(item.title, position, entry)
+            item.title = _number_title(item.display_title, position, entry)
             chain.save_with_entry(item, action="item.imported", by=by)
         else:
             assert candidate.waiting is not None
-            item = _create_item(meeting, position, entry, by=by)
-            external_meetings.link_item(item=item, submission=candidate.waiting, reason="Matched on import.", by=by)
+            item = imported.pop(position, None) or _create_item(meeting, position, entry, by=by)
+            if item.submission != candidate.waiting:
+                external_meetings.link_item(item=item, submission=candidate.waiting, reason="Matched on import.", by=by)
         if meeting.state == MeetingState.REPORTED:
-            _import_matched_decision(item, entry, candidate, by=by, say=say)
+            _import_matched_decision(item, entry, candidate.waiting, by=by, say=say)
+    if meeting.state == MeetingState.REPORTED:
+        for position, item in imported.items():
+            _import_matched_decision(item, published.items[position - 1], None, by=by, say=say)
+    if published.attendees and meeting.attendance.exists():
+        say("The attendance is already recorded, and is kept.")
+        published = replace(published, attendees=())
     return _import_rows(meeting, published, by=by, say=say)
+
+
+def _update_imported_items(
+    meeting: Meeting, published: moderngov.PublishedMeeting, matched: Mapping[int, matches.Candidate], *, by: Actor
+) -> dict[int, AgendaItem]:
+    """Bring an earlier import's items into line with this file. Return those that stay, by position."""
+    kept = {}
+    for position, item in matches.find_imported_items(published, meeting.body).items():
+        candidate = matched.get(position)
+        if candidate and candidate.item:
+            continue  # The item that was entered by hand takes its place.
+        if candidate is None:
+            _unlink_draft(item, by=by)
+        kept[position] = _update_item(item, position, published.items[position - 1], by=by)
+    for item in meeting.agenda.exclude(modern_gov_id=None):
+        if item not in kept.values() and not matches.is_in_use(item):
+            item.state = ItemState.TAKEN_OFF
+            chain.save_with_entry(item, action="item.taken_off", by=by, why=_IMPORTED_AGAIN)
+    return kept
+
+
+def _unlink_draft(item: AgendaItem, *, by: Actor) -> None:
+    submission = item.submission
+    if submission and submission.state in ON_AN_AGENDA and not item.decisions.exists():
+        external_meetings.unlist_item(item=item, reason=_IMPORTED_AGAIN, by=by)
+        release_submission(submission=submission, reason=_IMPORTED_AGAIN, by=by)
 
 
 def _move_entered_items_last(meeting: Meeting, published: moderngov.PublishedMeeting, *, by: Actor) -> None:
@@ -139,7 +178,7 @@ def _move_entered_items_last(meeting: Meeting, published: moderngov.PublishedMee
 def _import_matched_decision(
     item: AgendaItem,
     entry: moderngov.PublishedItem,
-    candidate: matches.Candidate,
+    waiting: Submission | None,
     *,
     by: Actor,
     say: Callable[[str], None],
@@ -152,8 +191,10 @@ def _import_matched_decision(
                 "and is kept. If that is wrong, open the decision and select Correct."
             )
         return
-    if candidate.waiting is None:
-        if entry.resolution and not exempt_information.is_private(item):
+    if waiting is None:
+        if entry.resolution and exempt_information.is_private(item):
+            say(f"Item {item.display_number} is private in Signpost, so its decision is not imported.")
+        elif entry.resolution:
             _import_decision(item, entry, by=by, say=say)
         return
     advice = f"{item}: the draft is still waiting. Select “Record their decision” in your tasks."
@@ -165,9 +206,7 @@ def _import_matched_decision(
         outcome=outcome, wording=entry.resolution, decided_on=day, minute_number=entry.minute_number[:20]
     )
     try:
-        external.record_external_decision(
-            body=item.meeting.body, submission=candidate.waiting, resolution=resolution, by=by
-        )
+        external.record_external_decision(body=item.meeting.body, submission=waiting, resolution=resolution, by=by)
     except ActionError as error:
         say(" ".join([advice, *error.reasons]))
 
@@ -187,9 +226,10 @@ def _import_in_batches(
 def _start(published: moderngov.PublishedMeeting, body: Body, source: str, *, action: str, by: Actor) -> Meeting:
     with chain.write_transaction():
         raise_if_errors(validate_import_meeting(published=published, body=body, by=by))
-        if unfinished := Meeting.objects.filter(body=body, modern_gov_id=published.id).first():
-            return unfinished
-        meeting = matches.find_entered_meeting(published, body) or Meeting(body=body)
+        existing = Meeting.objects.filter(body=body, modern_gov_id=published.id).first()
+        if existing and _can_resume(existing, published):
+            return existing
+        meeting = existing or matches.find_entered_meeting(published, body) or Meeting(body=body)
         meeting.starts_at = published.starts_at
         meeting.place = published.place
         if meeting.state != MeetingState.REPORTED:
@@ -262,6 +302,21 @@ def _can_resume(meeting: Meeting, published: moderngov.PublishedMeeting) -> bool
     return stored == [item.id for item in published.items[: len(stored)]]
 
 
+def _can_complete(published: moderngov.PublishedMeeting, body: Body) -> bool:
+    """Return whether an earlier import came before the meeting, or before a decision that this file has."""
+    meeting = matches.find_imported_meeting(published, body)
+    if meeting is None:
+        return False
+    if meeting.state != MeetingState.REPORTED:
+        return meeting.state == MeetingState.SCHEDULED
+    if _choose_state(published) != MeetingState.REPORTED:
+        return False
+    imported = matches.find_imported_items(published, body)
+    decided = {position for position, item in imported.items() if item.decisions.exists()}
+    entries = enumerate(published.items, start=1)
+    return any(resolutions.outcome_of(entry.resolution) for position, entry in entries if position not in decided)
+
+
 def validate_import_meeting(*, published: moderngov.PublishedMeeting, body: Body, by: Actor) -> list[str]:
     """Check that the meeting can be imported. A person must be the body's clerk; commands need no post."""
     reasons = []
@@ -300,7 +355,7 @@ def validate_import_meeting(*, published: moderngov.PublishedMeeting, body: Body
                 )
             )
     existing = Meeting.objects.filter(body=body, modern_gov_id=published.id).first()
-    if existing and not _can_resume(existing, published):
+    if existing and not _can_resume(existing, published) and not _can_complete(published, body):
         reasons.append(
             ErrorDetail(
                 f"Meeting {published.id} has already been imported. Enter any changes as corrections.",
@@ -325,10 +380,18 @@ def _number_title(title: str, position: int, published: moderngov.PublishedItem)
 
 
 def _create_item(meeting: Meeting, number: int, published: moderngov.PublishedItem, *, by: Actor) -> AgendaItem:
+    return _update_item(AgendaItem(meeting=meeting), number, published, by=by)
+
+
+def _update_item(item: AgendaItem, number: int, published: moderngov.PublishedItem, *, by: Actor) -> AgendaItem:
+    """Save the item as published. One that is already private keeps its title, and stays private."""
     title = DEFAULT_PUBLIC_TITLE if published.is_restricted else published.title or "Title not stated"
-    title = _number_title(title, number, published)
-    item = AgendaItem(meeting=meeting, number=number, title=title, modern_gov_id=published.id)
-    if published.is_restricted:
+    if item.access in CLOSED:
+        title = item.display_title
+    item.title = _number_title(title, number, published)
+    item.number = number
+    item.modern_gov_id = published.id
+    if published.is_restricted and item.access not in CLOSED:
         item.access, item.closed_reason = Access.EXEMPT, "The item is restricted in the official record."
     return chain.save_with_entry(item, action="item.imported", by=by)
 
