@@ -180,6 +180,12 @@ class Terms(Dated):
         LINK = "link", "The chair confirms using a one-time link"
         SHEET = "sheet", "A second officer confirms against the signed sheet"
 
+    # These apply only to meetings that are run in Signpost.
+    PROCEDURE_FIELDS = (
+        *("quorum", "quorum_rule", "deciding", "casting_vote", "substitutes"),
+        *("confirming", "papers_days", "call_in_members"),
+    )
+
     body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="terms")
     legal_kind = models.CharField("type of body", max_length=20, choices=LegalKind)
     quorum = models.CharField(max_length=15, choices=Quorum, default=Quorum.NOT_RECORDED)

@@ -27,6 +27,7 @@ from governance.models import (
     ReportingLink,
     Reviewer,
     SubmittedUpdate,
+    Terms,
     Withholding,
 )
 from governance.models.base import Ledgered
@@ -97,6 +98,8 @@ def _field_values(row: Model) -> list[tuple[str, str]]:
     values = serialize_redacted(row)
     if isinstance(row, CallIn):
         values["signatories"] = ", ".join(map(str, Person.objects.filter(pk__in=row.signatories)))
+    if isinstance(row, Terms) and row.body.is_recorded_elsewhere:
+        values = {name: value for name, value in values.items() if name not in Terms.PROCEDURE_FIELDS}
     names = field_changes.RelatedNames([(type(row), values)])
     fields = [field for field in row._meta.concrete_fields if field.attname in values]
     pairs = [(_label(field), field_changes.display_value(field, values[field.attname], names)) for field in fields]

@@ -15,6 +15,7 @@ from governance.rules.terms_of_reference import BY_KIND
 # admin.css hides fields with this attribute unless the selected type of body is subject to call-in.
 CALL_IN_ATTRS = {"data-call-in-field": True}
 CALL_IN_KINDS = tuple(kind for kind, powers in BY_KIND.items() if powers.call_in)
+_QUORUM_RULE_FIELDS = ("at_least", *(f"seat_{seat.value}" for seat in Seat))
 
 
 class LegalKindSelect(forms.Select):
@@ -84,7 +85,7 @@ class TermsForm(forms.Form):
         label="Signatures needed for a call-in",
     )
 
-    def __init__(self, *args: Any, before: Terms | None = None, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, before: Terms | None = None, body: Body | None = None, **kwargs: Any) -> None:
         """Prefill from `before`, the previous terms, since most fields stay the same."""
         super().__init__(*args, **kwargs)
         for seat in Seat:
@@ -94,6 +95,9 @@ class TermsForm(forms.Form):
             self._ignore_call_in_fields()
         if before:
             self.initial = {**_terms_initial(before), **self.initial}
+        if body and body.is_recorded_elsewhere:
+            for name in ("quorum_setting", *_QUORUM_RULE_FIELDS, *Terms.PROCEDURE_FIELDS):
+                self.fields.pop(name, None)
 
     def _ignore_call_in_fields(self) -> None:
         """Reset the hidden call-in fields, so that values left in them neither fail validation nor get saved."""
@@ -116,14 +120,13 @@ class TermsForm(forms.Form):
     @property
     def agreed(self) -> dict[str, Any]:
         """The cleaned data without the quorum rule's fields."""
-        quorum_fields = {"at_least", *(f"seat_{seat.value}" for seat in Seat)}
-        return {name: value for name, value in self.cleaned_data.items() if name not in quorum_fields}
+        return {name: value for name, value in self.cleaned_data.items() if name not in _QUORUM_RULE_FIELDS}
 
     @property
     def rule(self) -> dict[str, Any]:
         """The quorum rule in its stored format, or an empty dict if there is none."""
         values = self.cleaned_data
-        if values["quorum_setting"] != Terms.Quorum.RULE:
+        if values.get("quorum_setting") != Terms.Quorum.RULE:
             return {}
         among = [
             {"seat": seat.value, "at_least": least} for seat in Seat if (least := values.get(f"seat_{seat.value}"))
@@ -137,7 +140,7 @@ class AmendTermsForm(TermsForm, BaseActionForm):
     intro = "The correction applies to the whole period of these terms. If the body has agreed a change, add new terms of reference instead."
 
     def __init__(self, *args: Any, about: Terms, **kwargs: Any) -> None:
-        super().__init__(*args, before=about, about=about, **kwargs)
+        super().__init__(*args, before=about, body=about.body, about=about, **kwargs)
         self.initial = {**self.initial, "valid_from": about.valid_from, "valid_to": about.valid_to}
 
     def clean(self) -> dict[str, Any]:
@@ -145,7 +148,9 @@ class AmendTermsForm(TermsForm, BaseActionForm):
         if self.errors:
             return values
         agreed = self.agreed
-        agreed["quorum"], agreed["quorum_rule"] = agreed.pop("quorum_setting"), self.rule
+        if "quorum_setting" in agreed:
+            agreed["quorum"] = agreed.pop("quorum_setting")
+            agreed["quorum_rule"] = self.rule
         return {"agreed": agreed}
 
 

@@ -21,7 +21,7 @@ DATED: dict[str, Any] = {"terms": Terms, "appointment": Appointment, "membership
 def agree_terms(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     """Add new terms of reference, prefilled from the previous ones."""
     body = get_object_or_404(Body, pk=pk)
-    terms_form = TermsForm(request.POST or None, before=body.terms.order_by("valid_from").last())
+    terms_form = TermsForm(request.POST or None, body=body, before=body.terms.order_by("valid_from").last())
     return _handle_form(request, by, body, terms_form, f"New terms of reference for the {body}", _agree)
 
 
