@@ -8,7 +8,6 @@ text. The one exception is a correction after approval, which a second officer a
 from collections.abc import Iterator
 
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
-from django.db.models.functions import Coalesce
 
 from governance.ledger import chain
 from governance.models import Condition, Decision, Edition, Passage, Pin, RouteStage, TextCorrection
@@ -31,19 +30,19 @@ def get_decisions_effective_at_start() -> DecisionQuerySet:
     """Bulk version of `get_effective_decisions` for ended editions, each as at its own effective date."""
     start_field = "submission__passage__edition__effective_on"
     undone = Q(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING) | Q(kind=Decision.Kind.CORRECTION)
-    before = Decision.objects.confirmed_or_imported().filter(
-        undone, concerns=OuterRef("pk"), confirmation__confirmed_at__date__lt=OuterRef(start_field)
-    )
-    decisions = Decision.objects.confirmed_or_imported().exclude_sent_back_on_call_in()
-    corrected_since = Q(kind=Decision.Kind.CORRECTION, confirmation__confirmed_at__date__gte=F(start_field))
+    settled = Decision.objects.confirmed_or_imported().alias_settled_at()
+    before = settled.filter(undone, concerns=OuterRef("pk"), settled_at__date__lt=OuterRef(start_field))
+    decisions = settled.exclude_sent_back_on_call_in()
+    corrected_since = Q(kind=Decision.Kind.CORRECTION, settled_at__date__gte=F(start_field))
     return _as_corrected_at_adoption(decisions.exclude(corrected_since).exclude(Exists(before)))
 
 
 def _as_corrected_at_adoption(decisions: DecisionQuerySet) -> DecisionQuerySet:
     """Apply the corrections made before an edition was adopted, which can be after its effective date."""
     corrections = Decision.objects.confirmed_or_imported().filter(kind=Decision.Kind.CORRECTION, concerns__isnull=False)
-    settled_at = Coalesce("confirmation__confirmed_at", "recorded_at")
-    in_time = corrections.filter(submission__passage__edition__passages__ended_at__gte=settled_at)
+    in_time = corrections.alias_settled_at().filter(
+        submission__passage__edition__passages__ended_at__gte=F("settled_at")
+    )
     counted = Q(pk__in=decisions.values("pk")) | Q(pk__in=in_time.exclude_sent_back_on_call_in().values("pk"))
     return Decision.objects.filter(counted).exclude(pk__in=in_time.values("concerns"))
 

@@ -7,7 +7,7 @@ from typing import Any
 
 from django.db import models
 from django.db.models import Case, Exists, F, OuterRef, Q, Value, When
-from django.db.models.functions import Cast, Concat
+from django.db.models.functions import Cast, Coalesce, Concat
 from django.urls import reverse
 from django.utils import timezone
 from simple_history.models import HistoricalRecords
@@ -81,6 +81,10 @@ class DecisionQuerySet(GovernedQuerySet):
         """Return the decisions that count: those confirmed here or imported from an official record."""
         return self.exclude_replaced().filter(Q(confirmation__isnull=False) | Q(basis__in=FROM_ANOTHER_RECORD))
 
+    def alias_settled_at(self) -> "DecisionQuerySet":
+        """Alias `settled_at` on settled decisions. One from another record has no confirmation, and counts once recorded."""
+        return self.alias(settled_at=Coalesce("confirmation__confirmed_at", "recorded_at"))
+
     def exclude_unconfirmed_corrections(self) -> "DecisionQuerySet":
         is_settled = Q(confirmation__isnull=False) | Q(basis__in=FROM_ANOTHER_RECORD)
         return self.filter(is_settled | ~Q(kind=Decision.Kind.CORRECTION))
@@ -152,15 +156,15 @@ class DecisionQuerySet(GovernedQuerySet):
     def still_valid(self, *, in_force_from: date | None = None) -> "DecisionQuerySet":
         """Return settled decisions that have not been rescinded, corrected or referred back on a call-in.
 
-        With `in_force_from`, ignore rescissions and corrections confirmed on or after that date.
+        With `in_force_from`, ignore rescissions and corrections settled on or after that date.
         """
         undone = Q(kind=Decision.Kind.RESCISSION, outcome__in=GRANTING) | Q(kind=Decision.Kind.CORRECTION)
         later = Decision.objects.confirmed_or_imported().filter(undone, concerns__isnull=False)
         queryset = self.confirmed_or_imported().exclude_sent_back_on_call_in()
         if in_force_from:
-            later = later.filter(confirmation__confirmed_at__date__lt=in_force_from)
-            queryset = queryset.exclude(
-                kind=Decision.Kind.CORRECTION, confirmation__confirmed_at__date__gte=in_force_from
+            later = later.alias_settled_at().filter(settled_at__date__lt=in_force_from)
+            queryset = queryset.alias_settled_at().exclude(
+                kind=Decision.Kind.CORRECTION, settled_at__date__gte=in_force_from
             )
         return queryset.exclude(pk__in=later.values("concerns"))
 
@@ -427,7 +431,7 @@ class Decision(AppendOnly):
 
     @property
     def is_direct_correction(self) -> bool:
-        """Whether an officer corrected the record without a later meeting. It keeps the agenda item and the date."""
+        """Whether an officer corrected the record without a later meeting. It keeps the agenda item."""
         if self.kind != self.Kind.CORRECTION or self.concerns is None:
             return False
         return self.agenda_item_id == self.concerns.agenda_item_id
@@ -470,7 +474,7 @@ class Decision(AppendOnly):
 
     @cached_property
     def redated_at(self) -> datetime | None:
-        """The time of the last correction to its meeting that changed it, if any. An annotation can preload it."""
+        """The time of the last correction to its date or shortfalls, if any. An annotation can preload it."""
         return self.date_corrections.values_list("corrected_at", flat=True).last()
 
     @cached_property
@@ -485,7 +489,7 @@ class Decision(AppendOnly):
 
 
 class DateCorrection(AppendOnly):
-    """A decision's date and shortfalls after its meeting was corrected. The reason is in the meeting's ledger entry."""
+    """A decision's date and shortfalls after it or its meeting was corrected. That ledger entry has the reason."""
 
     decision = models.ForeignKey(Decision, on_delete=models.PROTECT, related_name="date_corrections")
     decided_on = models.DateField("decision date")

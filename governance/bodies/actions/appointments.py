@@ -16,6 +16,7 @@ from governance.ledger.serializers import subject_of
 from governance.models import (
     Appointment,
     Attendance,
+    Basis,
     Body,
     CallIn,
     Decision,
@@ -112,12 +113,26 @@ def amend_terms(*, mistaken: Terms, agreed: Mapping[str, Any], by: Person) -> Te
         row = Terms.objects.select_for_update().get(pk=mistaken.pk)
         raise_if_errors(validate_terms_amendment(mistaken=row, by=by))
         in_time = _timely_call_ins(row.body)
+        starts = _get_external_starts(row.body)
         for name, value in agreed.items():
             setattr(row, name, value)
         raise_if_errors(model_errors(row) + validate_terms(row))
         chain.save_with_entry(row, action="terms.amended", by=by)
         raise_if_errors(_late_call_in_errors(in_time - _timely_call_ins(row.body)))
+        if starts != _get_external_starts(row.body):
+            message = (
+                "An edition was adopted under this call-in period. To change it, end these terms and add new ones."
+            )
+            raise_if_errors([ErrorDetail(message, code="terms_in_use")])
         return row
+
+
+def _get_external_starts(body: Body) -> dict[Decision, date | None]:
+    """Map each decision from the body's own record that an edition's effective date rests on to its first day."""
+    decisions = body.decisions.still_valid().filter(
+        basis=Basis.EXTERNAL, submission__passage__edition__effective_on__isnull=False
+    )
+    return {decision: effective_dates.starts_on(decision) for decision in decisions}
 
 
 def validate_terms_amendment(*, mistaken: Terms, by: Person) -> list[str]:
@@ -154,11 +169,12 @@ def _late_call_in_errors(call_ins: Collection[CallIn]) -> list[str]:
 
 def _has_confirmed_decisions(dated: Terms | Appointment | Membership) -> bool:
     """Return whether the body has a confirmed decision dated within this period."""
-    return _confirmed_under(dated).exists()
+    return _settled_under(dated).exclude(basis=Basis.EXTERNAL).exists()
 
 
-def _confirmed_under(dated: Terms | Appointment | Membership) -> DecisionQuerySet:
-    decided = Decision.objects.filter(body=dated.body, confirmation__isnull=False, decided_on__gte=dated.valid_from)
+def _settled_under(dated: Terms | Appointment | Membership) -> DecisionQuerySet:
+    settled = Decision.objects.confirmed_or_imported().exclude(basis=Basis.IMPORTED)
+    decided = settled.filter(body=dated.body, decided_on__gte=dated.valid_from)
     return decided.filter(decided_on__lte=dated.valid_to) if dated.valid_to else decided
 
 
@@ -488,7 +504,7 @@ def validate_end_date(dated: Dated, *, on: date) -> list[str]:
                 code="end_before_start",
             )
         ]
-    if isinstance(dated, Terms) and (decided := _confirmed_under(dated).filter(decided_on__gt=on).first()):
+    if isinstance(dated, Terms) and (decided := _settled_under(dated).filter(decided_on__gt=on).first()):
         return [
             ErrorDetail(
                 f"The {dated.body} has a confirmed decision under these terms dated {format_date(decided.decided_on)}. "
