@@ -200,7 +200,7 @@ _DECISIONS = {
     "decision.imported": "imported a historic decision: {what}",
     "decision.confirmed": "confirmed a decision: {what}",
     "decision.published": "published a decision: {what}",
-    "decision.redated": "updated a decision to match its corrected meeting: {what}",
+    "decision.redated": "updated a decision to match a corrected date: {what}",
     "datecorrection.made": "recorded a corrected date: {what}",
     "decision.opened": "made an exempt decision public: {what}",
     "condition.recorded": "recorded a condition: {what}",

@@ -11,7 +11,7 @@ from django.utils import timezone
 from governance.admin.base_forms import BaseCorrectionForm
 from governance.admin.decisions import resolution_wording
 from governance.admin.external.forms import build_publication_field
-from governance.admin.fields import set_choices, set_queryset
+from governance.admin.fields import DayInput, set_choices, set_queryset
 from governance.admin.meetings.agenda.decision_forms import (
     ConditionFormSet,
     DecisionForm,
@@ -35,6 +35,9 @@ class CorrectDecisionForm(BaseCorrectionForm):
 
     def configure(self, about: Decision) -> None:
         self.recorded = correct.get_resolution(about)
+        if about.agenda_item_id is None and about.original.is_settled:
+            self.fields["decided_on"] = forms.DateField(widget=DayInput(), label="Date of decision")
+            self.initial["decided_on"] = about.decided_on
         for name in _list_field_names(about):
             self.fields[name] = deepcopy(_RECORDING_FIELDS[name])
             self.initial[name] = getattr(about, name, None)

@@ -202,10 +202,7 @@ def _validate_external_sign_off(
     if not condition.is_external:
         return []
     errors = external.validate_independent(by, version or condition.sent_version or condition.decision.pin)
-    if version and day and day < timezone.localdate(version.pinned_at):
-        message = "The changes were sent after that date. Enter the date on which they were signed off."
-        errors.append(ErrorDetail(message, code="decided_before_submission"))
-    return errors
+    return errors + external.validate_sign_off_date(version, day)
 
 
 def _validate_version_seen(condition: Condition, version: Pin, item: AgendaItem | None, day: date) -> list[str]:

@@ -21,7 +21,7 @@ from governance import emails, permissions
 from governance.approvals.actions import advance
 from governance.decisions import mandates, text_changes
 from governance.decisions.actions import base as decision_base
-from governance.decisions.actions import send_changes
+from governance.decisions.actions import meeting_dates, send_changes
 from governance.documents import amendments
 from governance.documents.actions import snapshots
 from governance.exceptions import ActionError, raise_if_errors
@@ -199,6 +199,7 @@ def _confirm(
     )
     chain.save_with_entry(confirmation, action="decision.confirmed", by=by)
     advance.apply_decision(decision=decision, by=by)
+    meeting_dates.apply_corrected_date(decision=decision, by=by)
     for changed in filter(None, (decision, decision.concerns)):
         record_changed.send(sender=Decision, pk=changed.pk)
     emails.notify_decision_confirmed(decision)

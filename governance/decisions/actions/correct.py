@@ -1,6 +1,6 @@
 """Correct the record of a decision, without waiting for a later meeting.
 
-An unconfirmed entry is replaced. A settled one gets a correction with the same item and date, which is
+An unconfirmed entry is replaced. A settled one gets a correction with the same item, which is
 confirmed as the original was.
 """
 
@@ -8,12 +8,13 @@ from dataclasses import fields, replace
 from datetime import date
 from typing import Any
 
+from django.db.models import Q
 from django.utils import timezone
 
 from governance import permissions
-from governance.decisions import selectors
+from governance.decisions import mandates, selectors
 from governance.decisions.actions import base as decision_base
-from governance.decisions.actions import confirm, delegated, external, publish, record
+from governance.decisions.actions import confirm, delegated, external, meeting_dates, publish, record
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain, corrections
 from governance.models import Basis, Decision, Override, Person, PlannedDecision, Post
@@ -122,6 +123,10 @@ def _get_unvoided(decision: Decision) -> Decision:
     return decision.replaces if decision.is_mistake and decision.replaces else decision
 
 
+def _get_mandate(decision: Decision) -> Mandate:
+    return Mandate(clause=decision.authority, **_read_fields(Mandate, decision))
+
+
 def _get_privacy(decision: Decision) -> Privacy:
     return Privacy(**_read_fields(Privacy, decision)) if decision.is_kept_private else OPEN
 
@@ -129,10 +134,9 @@ def _get_privacy(decision: Decision) -> Privacy:
 def _rerecord(decision: Decision, resolution: Resolution, *, by: Person) -> Decision:
     if decision.agenda_item:
         return record.record_decision(agenda_item=decision.agenda_item, resolution=resolution, replaces=decision, by=by)
-    taken = _get_unvoided(decision)
     return delegated.rerecord_decision(
         replaces=decision,
-        mandate=Mandate(clause=taken.authority, **_read_fields(Mandate, taken)),
+        mandate=_get_mandate(_get_unvoided(decision)),
         resolution=resolution,
         title=decision.title,
         privacy=_get_privacy(decision),
@@ -208,7 +212,7 @@ def _validate_content(wrong: Decision, resolution: Resolution) -> list[str]:
         errors.append(ErrorDetail(message, code="decision_called_in"))
     if exempt_information.was_taken_in_private(wrong) and not resolution.public_wording.strip():
         errors.append(ErrorDetail("Enter a public summary of the resolution.", code="public_wording_required"))
-    errors += resolutions.validate_dates(resolution)
+    errors += resolutions.validate_dates(resolution) or _validate_new_date(wrong, resolution.decided_on)
     errors += resolutions.validate_postponement(wrong, resolution.effective_on)
     errors += resolutions.validate_delegation(resolution)
     errors += resolutions.validate_conditions(resolution)
@@ -217,6 +221,43 @@ def _validate_content(wrong: Decision, resolution: Resolution) -> list[str]:
     if wrong.is_external or resolution.outcome == Outcome.ENTERED_BY_MISTAKE:
         return errors
     return errors + resolutions.validate_formalities(wrong.body, resolution) + _validate_votes(wrong, resolution)
+
+
+def _validate_new_date(wrong: Decision, day: date) -> list[str]:
+    if day == wrong.decided_on:
+        return []
+    if wrong.agenda_item_id:
+        return [ErrorDetail("To change the date, correct the meeting.", code="not_meeting_date")]
+    original = wrong.original
+    errors = meeting_dates.validate_decision_date(original, day) + _validate_date_order(wrong, day)
+    if wrong.is_external:
+        return errors + external.validate_sign_off_date(wrong.pin, day)
+    # The delegating resolution may have been corrected since, which says nothing against the new date.
+    unrelated = _validate_mandate_on(original, effective_dates.day_of(original))
+    return errors + [error for error in _validate_mandate_on(original, day) if error not in unrelated]
+
+
+def _validate_mandate_on(decision: Decision, day: date) -> list[str]:
+    mandate = _get_mandate(decision)
+    return mandates.validate_mandate(decision.body, mandate, on=day, text=decision.pin, concerns=decision.concerns)
+
+
+def _validate_date_order(wrong: Decision, day: date) -> list[str]:
+    """Keep the decision after the one that it refers to, and before any that rely on it."""
+    earlier = wrong.original.concerns
+    if earlier and earlier.original.decided_on and day < earlier.original.decided_on:
+        message = f"The date cannot be before the decision that this refers to, on {earlier.date_text}."
+        return [ErrorDetail(message, code="before_earlier_decision")]
+    versions = wrong.correction_chain
+    dependent = (
+        Decision.objects.exclude_replaced()
+        .exclude_voided()
+        .filter(Q(concerns__in=versions) | Q(authorised_by__in=versions))
+    )
+    if later := dependent.exclude(kind=Decision.Kind.CORRECTION).filter(decided_on__lt=day).last():
+        message = f"The date cannot be after a decision that relies on this one, on {later.date_text}."
+        return [ErrorDetail(message, code="after_later_decision")]
+    return []
 
 
 def _validate_votes(wrong: Decision, resolution: Resolution) -> list[str]:

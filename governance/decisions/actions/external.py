@@ -10,7 +10,7 @@ from governance import emails, permissions
 from governance.approvals.actions import advance
 from governance.decisions import mandates
 from governance.decisions.actions import base as decision_base
-from governance.decisions.actions import publish
+from governance.decisions.actions import meeting_dates, publish
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.meetings.actions import external as external_meetings
@@ -89,6 +89,7 @@ def save_and_apply(*, decision: Decision, resolution: Resolution, by: Person) ->
     decision.quorum = {"present": None, "members": None, "required": None, "met": None, "sentences": []}
     decision_base.save_decision(decision=decision, resolution=resolution, by=by)
     advance.apply_decision(decision=decision, by=by)
+    meeting_dates.apply_corrected_date(decision=decision, by=by)
     emails.notify_decision_confirmed(decision)
     return decision
 
@@ -112,6 +113,13 @@ def validate_independent(by: Person, pin: Pin | None) -> list[str]:
         message = "You are this draft’s lead officer, so another officer, your clerk, must record the decision."
         return [ErrorDetail(message, code="recorder_is_lead")]
     return separation_of_duties.validate_not_author(by, duty=Override.Duty.RECORD, pin=pin, item=None)
+
+
+def validate_sign_off_date(version: Pin | None, day: date | None) -> list[str]:
+    if version and day and day < timezone.localdate(version.pinned_at):
+        message = "The changes were sent after that date. Enter the date on which they were signed off."
+        return [ErrorDetail(message, code="decided_before_submission")]
+    return []
 
 
 def _validate_content(

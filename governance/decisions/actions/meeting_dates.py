@@ -1,4 +1,4 @@
-"""Correct a meeting's date, time or venue, and every date that follows from it."""
+"""Correct a meeting's date, time or venue, or the date of a decision between meetings, and every date that follows."""
 
 from datetime import date, datetime
 
@@ -36,13 +36,30 @@ def correct_meeting(*, meeting: Meeting, starts_at: datetime, place: str, reason
         day = attendance.day_of(meeting)
         for decision, found in old_shortfalls.items():
             _redate_decision(decision, day, found, by=by)
-        for edition, old_start in old_starts.items():
-            start = _calculate_start(edition)
-            if start and start != old_start:
-                adopt.correct_effective_date(edition=edition, effective_on=start, by=by)
+        _move_editions(old_starts, by=by)
         if day != old_day:
             _redate_answers(meeting, old_day, by=by)
         return meeting
+
+
+def apply_corrected_date(*, decision: Decision, by: Person) -> None:
+    """If a newly settled correction changes the date of a decision between meetings, move its earlier versions too."""
+    day = decision.decided_on
+    if decision.agenda_item_id or day is None or day == decision.original.decided_on:
+        return
+    editions = Edition.objects.filter(passages__submissions__decisions=decision, effective_on__isnull=False)
+    old_starts = {edition: _calculate_start(edition) for edition in editions}
+    for version in decision.correction_chain[1:]:
+        raise_if_errors(validate_decision_date(version, day))
+        _redate_decision(version, day, [], by=by)
+    _move_editions(old_starts, by=by)
+
+
+def _move_editions(old_starts: dict[Edition, date | None], *, by: Person) -> None:
+    for edition, old_start in old_starts.items():
+        start = _calculate_start(edition)
+        if start and start != old_start:
+            adopt.correct_effective_date(edition=edition, effective_on=start, by=by)
 
 
 def validate_meeting_correction(
@@ -59,7 +76,7 @@ def validate_meeting_correction(
         message = "This meeting has already taken place, so its date and time cannot be in the future."
         return [ErrorDetail(message, code="held_date_in_future")]
     for decision in get_dated_decisions(meeting):
-        if errors := _validate_decision_date(decision, timezone.localdate(starts_at)):
+        if errors := validate_decision_date(decision, timezone.localdate(starts_at)):
             return errors
     errors = schedule.validate_start_time(meeting.body, starts_at)
     if meeting.state == MeetingState.REPORTED:
@@ -95,20 +112,21 @@ def _has_taken_place(meeting: Meeting) -> bool:
     return meeting.state in {*HAS_MET, MeetingState.REPORTED, MeetingState.INQUORATE} or meeting.attendance.exists()
 
 
-def _validate_decision_date(decision: Decision, day: date) -> list[str]:
+def validate_decision_date(decision: Decision, day: date) -> list[str]:
+    subject = "A decision of this meeting" if decision.agenda_item_id else "This decision"
     # A new entry would vouch for a row that someone had altered.
     if not chain.matches_ledger(decision):
-        message = "A decision of this meeting does not match the audit trail. Tell the monitoring officer."
+        message = f"{subject} does not match the audit trail. Tell the monitoring officer."
         return [ErrorDetail(message, code="decision_not_in_ledger")]
     recorded_on = timezone.localdate(decision.recorded_at)
     if day > recorded_on:
-        message = f"A decision of this meeting was recorded on {format_date(recorded_on)}. Enter that date or earlier."
+        message = f"{subject} was recorded on {format_date(recorded_on)}. Enter that date or earlier."
         return [ErrorDetail(message, code="meeting_after_recording")]
     terms = terms_of_reference.in_force(decision.body, day)
     has_call_in = terms is not None and bool(terms.call_in_days)
     if not has_call_in and not effective_dates.validate_can_be_called_in(decision):
         message = (
-            f"A decision of this meeting is subject to call-in, but the {decision.body} has no call-in period for "
+            f"{subject} is subject to call-in, but the {decision.body} has no call-in period for "
             f"{format_date(day)}. Check the date, or add the terms of reference that applied then."
         )
         return [ErrorDetail(message, code="no_call_in_on_date")]

@@ -1,6 +1,7 @@
 """A clerk corrects a decision without a later meeting. The edition and the public pages follow."""
 
 import re
+from datetime import timedelta
 
 import pytest
 from django.urls import reverse
@@ -248,3 +249,30 @@ def test_one_button_opens_a_prefilled_form_that_needs_a_change(send_board, editi
     correction = wrong.later.get()
     assert response.url == get_detail_url(correction)
     assert not correction.conditions.exists()
+
+
+def test_date_between_meetings_changes_once_confirmed(send_board):
+    today = timezone.localdate()
+    earlier = today - timedelta(days=3)
+    wrong = making.decide_between_meetings(
+        body=send_board.body,
+        basis=Basis.CHAIRS_ACTION,
+        decided_by=send_board.chair,
+        clause="Part 3",
+        title="Contract",
+        outcome=Outcome.APPROVED,
+        wording="Agreed.",
+        decided_on=today,
+        by=send_board.clerk,
+    )
+    making.settle(send_board, wrong)
+    values = {"decision": wrong, "reason": REASON, "by": send_board.clerk}
+    assert_rejected(
+        "decision_maker_not_chair", correct.correct_decision, decided_on=making.LONG_AGO - timedelta(days=1), **values
+    )
+
+    correction = correct.correct_decision(decided_on=earlier, **values)
+    assert Decision.objects.get(pk=wrong.pk).decided_on == today
+
+    making.settle(send_board, correction)
+    assert Decision.objects.get(pk=correction.pk).date_text == format_date(earlier)

@@ -1,5 +1,6 @@
 """Taking a draft through bodies that another team runs, where nobody is appointed."""
 
+from dataclasses import replace
 from datetime import timedelta
 from types import SimpleNamespace
 
@@ -13,16 +14,18 @@ from governance.admin.decisions.correction_forms import CorrectDecisionForm
 from governance.admin.imports.forms import MatchForm
 from governance.admin.record_urls import get_detail_url
 from governance.approvals.actions import submit
+from governance.audit import integrity
 from governance.bodies.actions import appointments, registers
 from governance.decisions import follow_up
+from governance.decisions.actions import conditions as condition_actions
 from governance.decisions.actions import correct, external, send_changes
-from governance.documents import approval_status
+from governance.documents import amendments, approval_status
 from governance.exceptions import ActionError
 from governance.imports.actions.meetings import import_meeting
 from governance.imports.moderngov import PublishedItem, PublishedMeeting
 from governance.meetings.actions import external as external_meetings
 from governance.meetings.actions import schedule
-from governance.models import Body, CallIn, LegalKind, Post
+from governance.models import Body, CallIn, Decision, LegalKind, Post
 from governance.rules.types import Resolution
 from governance.scrutiny.actions import questions, recommendations
 from governance.states import EditionState, MeetingState, Outcome
@@ -30,6 +33,7 @@ from signpost.errors import error_codes
 from tests.factories import governance as making
 from tests.governance.admin.support.action_forms import signed_in, submit_action, today
 from tests.governance.support import officers
+from tests.governance.support.rejections import assert_rejected
 
 pytestmark = pytest.mark.django_db
 
@@ -317,3 +321,106 @@ def test_importing_a_cancellation_releases_the_draft(case):
     import_meeting(published=build_file("SEND", called_off=MeetingState.CANCELLED), body=case.body, by=case.clerk)
 
     assert "Send to the board" in list_tasks(case.lead)
+
+
+def import_agenda(case, **values):
+    items = (PublishedItem(2, "1", "SEND"), PublishedItem(3, "2", "Dropped"), PublishedItem(4, "3", "Budget"))
+    agenda = PublishedMeeting(345, None, timezone.now() + timedelta(minutes=1), items=items)
+    return import_meeting(published=agenda, body=case.body, by=case.clerk, **values).meeting
+
+
+def build_minutes():
+    published = build_file("SEND")
+    budget = PublishedItem(9, "5", "Budget", resolution="That the report be noted.")
+    return replace(published, items=(*published.items, budget))
+
+
+@pytest.mark.parametrize(
+    ("first_match", "meanwhile", "suggested"),
+    [(0, None, None), (1, None, 2), (3, None, 3), (0, send, None), (0, record, None), (1, record, None)],
+)
+def test_second_import_completes_an_agenda(case, first_match, meanwhile, suggested):
+    meeting = import_agenda(case, chosen={f"draft-{case.submission.pk}": first_match})
+    if meanwhile:
+        meanwhile(case)
+    values = {"published": build_minutes(), "body": case.body}
+    form = MatchForm(None, **values)
+    assert all(field.initial == suggested for field in form)
+
+    import_meeting(chosen=dict.fromkeys(form.fields, 2), by=case.clerk, **values)
+
+    assert get_state(case) == EditionState.IN_FORCE
+    assert case.body.meetings.get().state == MeetingState.REPORTED
+    assert [(item.display_number, item.decisions.count()) for item in meeting.agenda] == [("1", 0), ("4a", 1), ("5", 1)]
+    assert_rejected("already_imported", import_meeting, by=case.clerk, **values)
+
+
+def test_second_import_releases_a_draft_that_was_not_discussed(case):
+    key = f"draft-{case.submission.pk}"
+    import_agenda(case, chosen={key: 1})
+
+    import_meeting(published=build_minutes(), body=case.body, chosen={key: 0}, by=case.clerk)
+
+    assert "Send to the board" in list_tasks(case.lead)
+
+
+def test_date_of_a_sign_off_is_corrected(case, client):
+    outcome = Outcome.APPROVED_WITH_CONDITIONS
+    resolution = Resolution(outcome=outcome, wording="Agreed.", decided_on=day(-9), **making.required_fields(outcome))
+    decision = external.record_external_decision(
+        body=case.body, submission=case.submission, resolution=resolution, by=case.clerk
+    )
+    sign_off = condition_actions.discharge_condition(
+        condition=decision.conditions.get(), wording="Met.", evidence="Email.", decided_on=day(), by=case.clerk
+    )
+    values = {"reason": "Wrong day.", "by": case.clerk}
+    assert_rejected(
+        "before_earlier_decision", correct.correct_decision, decision=sign_off, decided_on=day(-10), **values
+    )
+    assert_rejected("not_meeting_date", correct.correct_decision, decision=decision, decided_on=day(-10), **values)
+
+    form = CorrectDecisionForm(
+        {"outcome": "approved", "wording": "Met.", "decided_on": day(-2), "reason": "Wrong day."}, about=sign_off
+    )
+    assert form.errors == {}
+    correct.correct_decision(decision=sign_off, by=case.clerk, **form.cleaned_data)
+
+    corrected = decision.conditions.get().discharge
+    assert [each.decided_on for each in corrected.correction_chain] == [day(-2), day(-2)]
+    assert corrected.date_text in officers.text(client.get(decision.get_absolute_url()))
+    assert get_state(case) == EditionState.IN_FORCE
+    assert approval_status.public_pin(case.edition)
+    assert integrity.verify().is_whole
+
+
+def test_terms_leave_out_meeting_procedure(case):
+    clerk = signed_in(case.clerk, "Governance officer")
+    terms = case.body.terms.get()
+    add_url = reverse("governance_admin:terms-new", args=[case.body.pk])
+    for url in (add_url, reverse("governance_admin:record", args=["terms", terms.pk])):
+        page = officers.text(clerk.get(url)).lower()
+        assert [words for words in ("quorum", "notice period", "sign-off method") if words in page] == []
+
+    submit_action(clerk, "terms", terms, "edit", legal_kind=terms.legal_kind, valid_from=day(-9), valid_to=day(-1))
+    clerk.post(add_url, {"legal_kind": terms.legal_kind, "valid_from": day()})
+
+    assert [each.valid_from for each in case.body.terms.all()] == [day(-9), day()]
+
+
+def test_call_in_period_is_fixed_once_an_edition_rests_on_it():
+    case = submit_to(create_body("Cabinet Member", LegalKind.INDIVIDUAL_MEMBER))
+    record(case)
+    values = {"mistaken": case.body.terms.get(), "by": case.clerk}
+
+    assert_rejected("terms_in_use", appointments.amend_terms, agreed={"call_in_days": 5}, **values)
+    assert_rejected("end_before_decision", appointments.end, dated=case.body.terms.get(), on=day(-1), by=case.clerk)
+    assert appointments.amend_terms(agreed={"clause": "Part 3"}, **values).clause == "Part 3"
+
+
+def test_correction_counts_from_when_it_was_recorded(case):
+    decision = record(case, offset=-3)
+    correction = correct.correct_decision(decision=decision, wording="Agreed.", reason="Mistyped.", by=case.clerk)
+
+    assert Decision.objects.still_valid(in_force_from=day()).get() == decision
+    assert Decision.objects.still_valid(in_force_from=day(1)).get() == correction
+    assert amendments.get_decisions_effective_at_start().get() == decision
