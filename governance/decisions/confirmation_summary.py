@@ -1,11 +1,14 @@
 """The summary that is read before confirming a decision, whether by link or signed in."""
 
+import json
 from collections.abc import Iterator
 
 from governance.decisions import shortfalls
+from governance.ledger import chain
 from governance.lib.dates import format_moment
-from governance.models import Basis, Condition, Decision
+from governance.models import Basis, Condition, Decision, LedgerEntry
 from governance.models.decisions import OUTSIDE_A_MEETING
+from governance.models.redaction.reader import redaction_notice
 from governance.rules import attendance, exempt_information, voting
 from signpost.dates import format_date
 
@@ -45,6 +48,8 @@ def _earlier_decision_rows(decision: Decision) -> Iterator[tuple[str, str]]:
         yield "Decision type", f"{decision.get_kind_display()}. This relates to {was}."
     if earlier and decision.is_direct_correction and earlier.wording != decision.wording:
         yield "Wording before this correction", earlier.wording
+    if reason := _get_correction_reason(decision):
+        yield "Reason for correction", reason
     if condition := Condition.objects.filter(discharge=decision).first():
         yield f"Condition {condition.number}", condition.text
     if decision.unchanged_reason:
@@ -52,6 +57,16 @@ def _earlier_decision_rows(decision: Decision) -> Iterator[tuple[str, str]]:
             "Text unchanged",
             f"The condition asked for a change, but none was made. Reason: {decision.unchanged_reason}",
         )
+
+
+def _get_correction_reason(decision: Decision) -> str:
+    """Return the reason from the ledger, or a notice if the entry is withheld or erased."""
+    if not decision.is_direct_correction and decision.replaces_id is None:
+        return ""
+    subject = chain.subject_of(decision)
+    entries = LedgerEntry.objects.filter(subject=subject, action="decision.recorded")
+    payload = entries.values_list("payload__canonical", flat=True).first() or "{}"
+    return redaction_notice(subject, payload) or str(json.loads(payload).get("why", ""))
 
 
 def _privacy_reason(decision: Decision) -> str:

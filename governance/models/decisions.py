@@ -5,6 +5,7 @@ from datetime import date, datetime
 from functools import cached_property
 from typing import Any
 
+from django.apps import apps
 from django.db import models
 from django.db.models import Case, Exists, F, OuterRef, Q, Value, When
 from django.db.models.functions import Cast, Coalesce, Concat
@@ -341,6 +342,28 @@ class Decision(AppendOnly):
         """The body's name on the decision date, or on the recording date if that is unknown."""
         return self.body.name_on(self.decided_on or timezone.localdate(self.recorded_at))
 
+    @cached_property
+    def signer(self) -> str:
+        """Either "chair" or "officer" for a condition's sign-off that the body left to one of them, otherwise ""."""
+        original = self.original
+        if original.kind != self.Kind.DISCHARGE:
+            return ""
+        if original.is_external:
+            # A condition that is found not to be met drops its link to the sign-off.
+            versions = apps.get_model("governance", "Condition").history.filter(discharge_id=original.pk)
+            return versions.exclude(discharging="body").values_list("discharging", flat=True).first() or ""
+        return {Basis.CHAIRS_ACTION: "chair", Basis.DELEGATED: "officer"}.get(Basis(original.basis), "")
+
+    @property
+    def decision_maker(self) -> str:
+        """The body's name, or the role of the person who signed off a condition for it."""
+        match self.signer:
+            case "chair":
+                return f"The chair of the {self.body_name}"
+            case "officer":
+                return f"An officer acting for the {self.body_name}"
+        return self.body_name
+
     @property
     def date_text(self) -> str:
         """The date as precisely as it is known, such as “4 June 2024” or “June 2024”, or "" if it is not.
@@ -476,6 +499,12 @@ class Decision(AppendOnly):
     def redated_at(self) -> datetime | None:
         """The time of the last correction to its date or shortfalls, if any. An annotation can preload it."""
         return self.date_corrections.values_list("corrected_at", flat=True).last()
+
+    @property
+    def last_corrected_on(self) -> date | None:
+        """The date of the last correction to either its content or its meeting."""
+        redated_on = timezone.localdate(self.redated_at) if self.redated_at else None
+        return max(filter(None, (redated_on, self.corrected_on)), default=None)
 
     @cached_property
     def later_status(self) -> str:

@@ -178,8 +178,10 @@ def _round_submissions(passage: Passage) -> QuerySet[Submission]:
     """Return the round's submissions, preceded by those from an earlier round whose approvals still count."""
     if passage.change not in approval_status.CONTINUING:
         return passage.submissions.all()
-    counting = [decision.submission_id for decision in approval_status.acceptances(passage).values()]
-    submissions = Submission.objects.filter(Q(passage=passage) | Q(pk__in=counting))
+    accepted = approval_status.acceptances(passage)
+    counting = [decision.submission_id for decision in accepted.values()]
+    needless = Q(state=SubmissionState.WITHDRAWN, stage__in=list(accepted))
+    submissions = Submission.objects.filter((Q(passage=passage) & ~needless) | Q(pk__in=counting))
     return submissions.order_by("passage__number", "stage")
 
 

@@ -1,11 +1,11 @@
-"""An invented NHS committee that another team runs, with a decision whose minutes are still to come."""
+"""An invented NHS committee that another team runs, with a corrected decision whose minutes are still to come."""
 
 from datetime import date, timedelta
 
 from cms.demo.dates import as_of, weekday
 from cms.demo.governance.boards import COMMAND, INVENTED, SINCE, moment
 from governance.bodies.actions import appointments, registers
-from governance.decisions.actions import external
+from governance.decisions.actions import correct, external
 from governance.models import Body, LegalKind, Person, Post
 from governance.rules.types import Resolution
 from governance.states import Outcome
@@ -29,9 +29,12 @@ def load(today: date) -> None:
         registers.create_route(name="Partnership Board, then NHS Commissioning Committee", stages=stages, by=COMMAND)
         resolution = Resolution(
             outcome=Outcome.APPROVED,
-            wording=f"That the NHS pay its share of the pooled budget for another year. ({INVENTED}.)",
+            wording=f"That the NHS pay its share of the pooled budget for another month. ({INVENTED}.)",
             decided_on=decided_on,
         )
-        external.record_external_decision(
+        decision = external.record_external_decision(
             body=committee, title="NHS share of the pooled budget", resolution=resolution, by=clerk
         )
+    with as_of(moment(decided_on + timedelta(weeks=1))):
+        wording = resolution.wording.replace("month", "year")
+        correct.correct_decision(decision=decision, wording=wording, reason="The period was copied wrongly.", by=clerk)

@@ -8,6 +8,7 @@ from cms.demo.governance.boards import moment
 from cms.demo.governance.documents import record_health_inequalities
 from governance.approvals.actions import submit
 from governance.bodies.actions import registers
+from governance.corrections.actions import wording
 from governance.decisions.actions import conditions, confirm, meeting_dates
 from governance.documents.actions import editions, implications, reviews
 from governance.exports.minutes import generate_draft
@@ -105,11 +106,13 @@ def _assign_actions(meeting: Meeting, clerk: Person, today: date) -> None:
     member, owner = (Person.objects.get(user__email=f"{who}@example.org") for who in ("member", "owner"))
     for text, assignee, owner_title, due_on in (
         ("Ask the youth forum what they think of the draft", member, "Voluntary sector", today - timedelta(weeks=1)),
-        ("Send the draft to the head teachers’ group", owner, "Head of SEND", today + timedelta(weeks=2)),
+        ("Send the draft to the governors’ group", owner, "Head of SEND", today + timedelta(weeks=2)),
     ):
-        action_items.assign_action(
+        action = action_items.assign_action(
             agenda_item=strategy, text=text, owner=assignee, owner_title=owner_title, due_on=due_on, by=clerk
         )
+    corrected = "Send the draft to the head teachers’ group"
+    wording.correct_action(action=action, text=corrected, reason="It named the wrong group.", by=clerk)
 
 
 def _add_planned_items(board: Body, cabinet: Body, clerk: Person, today: date) -> None:

@@ -13,10 +13,10 @@ from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.ledger.serializers import subject_of
-from governance.models import Decision, Edition, LedgerEntry, Passage
+from governance.models import Condition, Decision, Edition, LedgerEntry, Passage
 from governance.rules import approval_routes, effective_dates
 from governance.signals import record_changed
-from governance.states import EditionState
+from governance.states import ConditionState, EditionState
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
@@ -65,6 +65,7 @@ def validate_adoption(*, passage: Passage) -> list[str]:
 def effective_date(passage: Passage) -> date | None:
     """Return the date that the route sets after the last decision, but no earlier than every decision takes effect.
 
+    Nor is it earlier than the sign-off of a condition that had to be met first.
     Return None while a decision awaits publication for call-in, or has been called in.
     """
     decided = [decision for decision in approval_status.acceptances(passage).values() if decision.decided_on]
@@ -74,7 +75,21 @@ def effective_date(passage: Passage) -> date | None:
     by_route = approval_routes.effective_date(
         approval_routes.stages(passage), decided_on=max(effective_dates.first_day(decision) for decision in decided)
     )
-    return max(by_route, *(day for day in starts if day))
+    signed_off = [day for decision in decided for day in _list_sign_off_dates(decision)]
+    return max(by_route, *(day for day in starts if day), *signed_off)
+
+
+def _list_sign_off_dates(decision: Decision) -> list[date]:
+    """Return the dates on which its suspensive conditions were met, which may be before it was corrected."""
+    required = [condition for condition in decision.conditions.all() if condition.suspensive]
+    if not required:
+        return []
+    met = Condition.objects.filter(decision__in=decision.correction_chain, state=ConditionState.MET)
+    return [
+        effective_dates.first_day(condition.discharge)
+        for condition in met.select_related("discharge")
+        if condition.discharge and any(condition.says(each.text) for each in required)
+    ]
 
 
 def update_effective_date(*, edition: Edition, by: Actor) -> Edition:

@@ -301,6 +301,10 @@ def _apply_correction(original: Decision, corrected: Decision, *, by: Actor) -> 
         and original.agenda_item
     ):
         _add_to_work_programme(original.agenda_item, by=by)
+    if repeated := _find_needless_round(corrected):
+        _withdraw_open_submissions(repeated, by=by, why=f"A decision of the {corrected.body} was corrected.")
+        _advance_to_next_stage(repeated, corrected, by=by)
+        return
     passage = _dependent_passage(original)
     if passage is None or original.submission is None:
         return
@@ -320,6 +324,20 @@ def _apply_correction(original: Decision, corrected: Decision, *, by: Actor) -> 
             workflow.sync_workflow(passage.edition)
     elif (had_advanced, ended) != (advances, ends):
         _apply_changed_outcome(passage, original, corrected, went_on=had_advanced, goes_on=advances, by=by)
+
+
+def _find_needless_round(corrected: Decision) -> Passage | None:
+    """Return a later round that is asking the body for an approval which, as corrected, it has already given."""
+    submission = corrected.submission
+    if submission is None:
+        return None
+    latest = submission.passage.edition.latest_passage
+    if latest is None or latest == submission.passage or latest.change != Passage.Change.AGAIN:
+        return None
+    waiting = latest.submissions.filter(stage=submission.stage, state__in=OPEN_STATES, decisions=None)
+    if waiting.exists() and approval_status.acceptances(latest).get(submission.stage) == corrected:
+        return latest
+    return None
 
 
 def can_return_to_stage(decision: Decision) -> bool:

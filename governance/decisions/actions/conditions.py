@@ -43,6 +43,7 @@ def discharge_condition(
     replaces: Decision | None = None,
     shortfall_reason: str = "",
     unchanged_reason: str = "",
+    correction_reason: str = "",
 ) -> Decision:
     """Record that a condition is met or, with `Outcome.REJECTED`, that it is not.
 
@@ -88,6 +89,7 @@ def discharge_condition(
             amended=amended,
             shortfall_reason=shortfall_reason,
             unchanged_reason=unchanged_reason.strip() if is_unchanged else "",
+            correction_reason=correction_reason,
         )
         title = f"Condition {condition.number}: {original.title}"[:255]
         if condition.is_external:

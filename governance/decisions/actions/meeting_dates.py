@@ -92,8 +92,9 @@ def get_dated_decisions(meeting: Meeting) -> QuerySet[Decision]:
 
 
 def get_dated_editions(meeting: Meeting) -> QuerySet[Edition]:
-    """Return the editions with an effective date that the meeting decided on, or heard a call-in about."""
-    decisions = Decision.objects.filter(Q(agenda_item__meeting=meeting) | Q(call_ins__heard_at=meeting))
+    """Return the editions whose effective date can depend on the meeting's decisions, call-ins or sign-offs."""
+    signed_off = Q(later__kind=Decision.Kind.DISCHARGE, later__agenda_item__meeting=meeting)
+    decisions = Decision.objects.filter(Q(agenda_item__meeting=meeting) | Q(call_ins__heard_at=meeting) | signed_off)
     return Edition.objects.filter(pk__in=decisions.values("submission__passage__edition"), effective_on__isnull=False)
 
 

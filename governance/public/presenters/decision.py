@@ -199,7 +199,7 @@ def format_heading(decision: Decision, condition_count: int) -> str:
         title = decision.submission.passage.edition.title
     else:
         title = decision.title
-    return f"{decision.body_name} {_describe_outcome(decision, condition_count)}: {title}"
+    return f"{decision.decision_maker} {_describe_outcome(decision, condition_count)}: {title}"
 
 
 def _describe_outcome(decision: Decision, condition_count: int) -> str:

@@ -7,6 +7,7 @@ from django.utils import timezone
 from cms.demo.governance.plans import reform
 from cms.models import User
 from governance.audit import integrity
+from governance.ledger import corrections
 from governance.models import (
     Access,
     Appointment,
@@ -14,6 +15,7 @@ from governance.models import (
     Body,
     Decision,
     Meeting,
+    MeetingAction,
     PlanAmendment,
     PlanYear,
     Post,
@@ -35,6 +37,11 @@ def test_clerk_can_import_a_meeting(demonstration, client):
     assert "Schools Forum" in text
     assert Body.objects.get(official_record=Body.OfficialRecord.ELSEWHERE).slug == "schools-forum"
     assert client.get("/bodies/schools-forum/").status_code == 200
+
+
+def test_demo_has_a_corrected_decision_and_action(demonstration):
+    assert Decision.objects.latest_versions().get(body__slug="nhs-commissioning-committee").corrected_on
+    assert corrections.get_public_corrections(MeetingAction.objects.all())
 
 
 def test_scrutiny_has_an_officer_of_its_own(demonstration):

@@ -4,6 +4,7 @@ import re
 from datetime import timedelta
 
 import pytest
+import time_machine
 from django.urls import reverse
 from django.utils import timezone
 
@@ -11,12 +12,15 @@ from cms.integrations import decision_search
 from governance.admin.record_urls import get_detail_url, get_item_url
 from governance.audit import integrity
 from governance.bodies.actions import appointments
-from governance.decisions.actions import confirm, correct, external, send_changes
+from governance.decisions.actions import conditions, confirm, correct, external, meeting_dates, send_changes
+from governance.decisions.confirmation_summary import build_summary
 from governance.documents import approval_status
 from governance.exports import decision_notice, minutes, written_minutes
 from governance.imports.actions import historic
 from governance.meetings.actions import private_session
 from governance.models import Access, Basis, Body, Condition, Decision, LedgerPayload, Post
+from governance.public.selectors import get_route_steps
+from governance.redaction.actions import withhold
 from governance.reports import sections
 from governance.rules.types import Privacy, Resolution
 from governance.states import EditionState, Outcome
@@ -55,6 +59,7 @@ def test_correction_waits_for_the_chair(client, send_board, wellbeing, edition):
 
     correction = enter(send_board, wrong, Outcome.APPROVED)
 
+    assert ("Reason for correction", REASON) in build_summary(correction)
     assert state_of(edition) == EditionState.REJECTED
     assert [each["id"] for each in client.get("/decisions.json").json()["decisions"]] == [wrong.pk]
     assert_rejected("confirmer_is_recorder", confirm.confirm_decision, decision=correction, by=send_board.clerk)
@@ -65,6 +70,17 @@ def test_correction_waits_for_the_chair(client, send_board, wellbeing, edition):
     assert integrity.verify().is_whole
 
 
+def test_chair_is_not_shown_a_withheld_reason(send_board, edition):
+    correction = enter(send_board, making.decide(send_board, edition), Outcome.DEFERRED)
+    chair = officers.signed_in(send_board.chair, role=officers.GROUPS["chair"])
+    url = reverse("governance_admin:act", args=["decision", correction.pk, "confirm"])
+    assert REASON in chair.get(url).text
+
+    withhold(subject=correction, ground="personal", by=making.council_officer(Post.MONITORING_OFFICER))
+
+    assert REASON not in chair.get(url).text
+
+
 def test_edition_follows_corrections_back_and_forth(send_board, wellbeing, edition):
     deferred = fix(send_board, making.decide(send_board, edition), Outcome.DEFERRED)
     assert making.pending_submission(edition).body == send_board.body
@@ -73,6 +89,60 @@ def test_edition_follows_corrections_back_and_forth(send_board, wellbeing, editi
 
     making.decide(wellbeing, edition)
     assert edition.state == EditionState.IN_FORCE
+
+
+def test_undoing_a_correction_restores_both_approvals(send_board, wellbeing, edition):
+    first = making.decide(send_board, edition)
+    making.decide(wellbeing, edition)
+    start = edition.effective_on
+
+    for _ in range(2):
+        deferred = fix(send_board, first, Outcome.DEFERRED)
+        assert state_of(edition) == EditionState.IN_GOVERNANCE
+        first = fix(send_board, deferred, Outcome.APPROVED)
+
+        assert state_of(edition) == EditionState.IN_FORCE
+        assert edition.effective_on == start
+        assert approval_status.public_pin(edition) == first.pin
+        assert [step.detail.split(".")[0] for step in get_route_steps(edition)[:2]] == ["Approved", "Approved"]
+
+
+def test_edition_starts_on_the_sign_off_that_it_waited_for(send_board, wellbeing, edition):
+    making.decide(send_board, edition)
+    owed = [making.condition(suspensive=True)]
+    approval = making.decide(wellbeing, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=owed)
+
+    with time_machine.travel(timezone.now() + timedelta(days=30)):
+        item = making.item(wellbeing)
+        day = timezone.localdate(item.meeting.starts_at)
+        said = {"wording": "Met.", "evidence": "A letter.", "shortfall_reason": "Urgent.", "decided_on": day}
+        sign_off = conditions.discharge_condition(
+            condition=approval.conditions.get(), agenda_item=item, by=wellbeing.clerk, **said
+        )
+        making.settle(wellbeing, sign_off)
+        edition.refresh_from_db()
+        assert edition.effective_on == day
+        assert sign_off.decision_maker == wellbeing.body.name
+
+        fix(wellbeing, approval, approval.outcome, conditions=owed, wording="Approved if met.")
+        earlier = item.meeting.starts_at - timedelta(days=2)
+        meeting_dates.correct_meeting(
+            meeting=item.meeting, starts_at=earlier, place="Hall", reason=REASON, by=wellbeing.clerk
+        )
+        edition.refresh_from_db()
+        assert edition.effective_on == timezone.localdate(earlier)
+
+
+def test_correction_note_follows_the_date_and_outcome(client, send_board, edition):
+    clerk = officers.signed_in(send_board.clerk, role=officers.GROUPS["clerk"])
+    right = fix(send_board, making.decide(send_board, edition, Outcome.DEFERRED), Outcome.APPROVED)
+
+    assert f"{right.date_text}: Approved. Corrected on" in clerk.get(get_detail_url(edition)).text
+    assert f"{right.date_text}: approved. Corrected on" in officers.words(client.get(f"/decisions/{right.pk}/text/"))
+    right.redated_at = timezone.now() - timedelta(days=3)
+    assert right.last_corrected_on == right.corrected_on
+    right.redated_at = timezone.now() + timedelta(days=3)
+    assert right.last_corrected_on == timezone.localdate(right.redated_at)
 
 
 def test_edition_in_force_returns_to_the_board_and_the_previous_one_is_restored(send_board, wellbeing, edition):

@@ -64,7 +64,8 @@ def test_a_chairs_sign_off_is_not_published_as_the_boards_consideration(client, 
 
     page = client.get(decision.get_absolute_url()).text
 
-    assert "A decision on a later version</a> was made outside a meeting." in page
+    assert f"The chair of the {send_board.body} <a" in page
+    assert "made a decision on a later version</a>." in page
     assert "considered a later version" not in page
 
 

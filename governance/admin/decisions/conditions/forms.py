@@ -7,7 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.html import format_html
 
-from governance.admin.base_forms import BaseActionForm
+from governance.admin.base_forms import BaseActionForm, BaseCorrectionForm, correction_reason_field
 from governance.admin.decisions import resolution_wording
 from governance.admin.decisions.conditions.presenters import describe_signer
 from governance.admin.documents.implication_forms import ImplicationReviewMixin
@@ -169,6 +169,9 @@ class DischargeForm(BaseActionForm):
 
 class RerecordDischargeForm(DischargeForm):
     """Prefilled from the discharge that is being re-recorded."""
+
+    button = BaseCorrectionForm.button
+    correction_reason = correction_reason_field()
 
     def configure(self, about: Condition) -> None:
         super().configure(about)

@@ -57,6 +57,7 @@ def test_a_condition_is_discharged(send_board, wellbeing, edition, submission, c
         is_met=Outcome.APPROVED,
         wording="Met, by the letter of 3 March.",
         evidence="The letter of 3 March.",
+        correction_reason="The date was missing.",
         decided_by=send_board.chair.pk,
         decided_on=today(),
     )

@@ -12,6 +12,7 @@ from governance.admin.dashboard import todo
 from governance.admin.meetings.agenda.decision_forms import ConditionForm
 from governance.decisions import text_changes
 from governance.decisions.actions import amend, conditions, confirm, send_changes
+from governance.decisions.confirmation_summary import build_summary
 from governance.documents import draft_diff
 from governance.models import Condition, Decision
 from governance.plan.actions import content
@@ -134,9 +135,11 @@ def test_a_signer_who_is_not_satisfied_returns_the_task_to_the_lead(
     form = clerk.post(again, sign_off_data(cast, clerk, again, is_met="rejected")).context["form"]
     assert form.has_error("wording", "wording_contradicts_outcome")
     assert form.has_error("evidence", "wording_contradicts_outcome")
+    assert form.has_error("correction_reason", "required")
     refusal = {"is_met": "rejected", "wording": form["wording"].value(), "evidence": "It leaves out taxis."}
-    clerk.post(again, sign_off_data(cast, clerk, again, **refusal))
+    clerk.post(again, sign_off_data(cast, clerk, again, correction_reason="I misread it.", **refusal))
     finding = decision.conditions.get().discharge
+    assert ("Reason for correction", "I misread it.") in build_summary(finding)
     with django_capture_on_commit_callbacks(execute=True):
         confirm.confirm_decision(decision=finding, by=cast.chair)
 
