@@ -3,16 +3,18 @@
 import json
 from collections.abc import Iterator
 
-from governance.decisions import shortfalls
+from governance.decisions import selectors, shortfalls
 from governance.ledger import chain
 from governance.lib.dates import format_moment
 from governance.models import Basis, Condition, Decision, LedgerEntry
 from governance.models.decisions import OUTSIDE_A_MEETING
-from governance.models.redaction.reader import redaction_notice
+from governance.models.redaction.reader import public_redactor
+from governance.models.redaction.related_rows import repeat_scopes
 from governance.rules import attendance, exempt_information, voting
 from signpost.dates import format_date
 
 NOT_RECORDED = "Not recorded"
+_WITHHELD = "Withheld"
 
 
 def build_summary(decision: Decision) -> list[tuple[str, str]]:
@@ -60,13 +62,18 @@ def _earlier_decision_rows(decision: Decision) -> Iterator[tuple[str, str]]:
 
 
 def _get_correction_reason(decision: Decision) -> str:
-    """Return the reason from the ledger, or a notice if the entry is withheld or erased."""
+    """Return the reason from the ledger, unless it could reveal redacted text. A link has no reader's rights."""
     if not decision.is_direct_correction and decision.replaces_id is None:
         return ""
+    if any(selectors.is_redacted(each) for each in (*decision.correction_chain, decision.replaces) if each):
+        return _WITHHELD
     subject = chain.subject_of(decision)
     entries = LedgerEntry.objects.filter(subject=subject, action="decision.recorded")
     payload = entries.values_list("payload__canonical", flat=True).first() or "{}"
-    return redaction_notice(subject, payload) or str(json.loads(payload).get("why", ""))
+    reason: str = json.loads(payload).get("why", "")
+    if any(each.is_repeated_in(reason, lambda: repeat_scopes(subject)) for each in public_redactor().hidden.copies):
+        return _WITHHELD
+    return reason
 
 
 def _privacy_reason(decision: Decision) -> str:

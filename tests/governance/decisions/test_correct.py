@@ -79,6 +79,7 @@ def test_chair_is_not_shown_a_withheld_reason(send_board, edition):
     withhold(subject=correction, ground="personal", by=making.council_officer(Post.MONITORING_OFFICER))
 
     assert REASON not in chair.get(url).text
+    assert REASON not in str(build_summary(correction))
 
 
 def test_edition_follows_corrections_back_and_forth(send_board, wellbeing, edition):
