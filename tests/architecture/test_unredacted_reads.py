@@ -55,6 +55,7 @@ CHECKED = {
     ),
     "applies redactions itself": (
         "governance/audit/descriptions.py:_load_payloads",
+        "governance/decisions/confirmation_summary.py:_get_correction_reason",
         "governance/models/decisions.py:made_private",
     ),
 }
