@@ -115,6 +115,11 @@ def _changes(year: PlanYear, plan: Plan) -> Worksheet:
         for each in selectors.amendments_in(plan)
     ]
     rows += [
+        (each.corrected_on, each.action.reference, each.action.title, "Wording corrected", "")
+        for each in _all_actions(plan)
+        if each.corrected_on
+    ]
+    rows += [
         (each.edition.effective_on, "", "Whole plan", "Revised edition came into force", each.revision_reason)
         for each in selectors.revisions_of(year)
         if each.original_id and each.pk <= year.pk and each.edition.effective_on

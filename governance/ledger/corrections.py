@@ -7,7 +7,8 @@ from collections.abc import Iterable
 from datetime import date, datetime
 from typing import Any
 
-from django.db.models import Model
+from django.db.models import CharField, DateTimeField, Model, OuterRef, Subquery, Value
+from django.db.models.functions import Cast, Concat, TruncDate
 from django.utils import timezone
 
 from governance.exceptions import ActionError
@@ -60,6 +61,14 @@ def get_public_corrections(rows: Iterable[chain.Row]) -> dict[chain.Row, date]:
 
 def get_corrected_on(row: Model) -> date | None:
     return get_public_corrections([row]).get(row)
+
+
+def corrected_on_subquery(model: type[Model]) -> Subquery:
+    """Return `get_corrected_on()` as an annotation, for rows that must load without another query."""
+    subject = Concat(Value(f"{model._meta.model_name}:"), OuterRef("pk"), output_field=CharField())
+    entries = LedgerEntry.objects.filter(subject=subject, action=CORRECTED_IN_PUBLIC).order_by("-seq")
+    dated = entries.annotate(day=TruncDate(Cast("at", DateTimeField())))
+    return Subquery(dated.values("day")[:1])
 
 
 def format_note(corrected_on: date | None) -> str:

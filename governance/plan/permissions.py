@@ -61,7 +61,7 @@ def validate_unlocked(edition: Edition) -> list[str]:
     return [
         ErrorDetail(
             "This plan has been approved. Actions can be added, rescheduled or withdrawn, with a reason. "
-            "Any other change needs a revised edition.",
+            "To fix a typo in an action, open it and select Correct. Any other change needs a revised edition.",
             code="plan_approved",
         )
     ]

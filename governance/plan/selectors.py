@@ -15,6 +15,7 @@ from django.db.models.functions import Coalesce
 from django.utils import timezone
 
 from governance.documents import approval_status
+from governance.ledger import corrections
 from governance.lib.due_dates import Due, DuePeriod, describe_due
 from governance.models import (
     Ambition,
@@ -55,6 +56,7 @@ class ActionProgress:
     milestones: list[Milestone]
     as_at: date
     amendments: list[PlanAmendment] = field(default_factory=list)
+    corrected_on: date | None = None
 
     @property
     def due(self) -> Due:
@@ -331,7 +333,8 @@ def _with_progress(
     queryset: QuerySet[PlanAction], as_at: date | None, frozen_by: ReportingRound | None = None
 ) -> list[ActionProgress]:
     as_at = as_at or timezone.localdate()
-    by_key = {action.key: ActionProgress(action, [], [], as_at) for action in queryset}
+    rows = queryset.annotate(corrected_on=corrections.corrected_on_subquery(PlanAction))
+    by_key = {action.key: ActionProgress(action, [], [], as_at, corrected_on=action.corrected_on) for action in rows}
     of_actions = _any_version("action", by_key) & Q(dated__lte=as_at)
     key = Coalesce("action__original", "action")
     imported = SubmittedUpdate.objects.filter(published_as=OuterRef("pk"), source=SubmittedUpdate.Source.IMPORT)

@@ -13,6 +13,7 @@ from django.db.models import QuerySet
 from django.template.loader import render_to_string
 from django.utils.safestring import SafeString, mark_safe
 
+from governance.ledger.corrections import CORRECTED, CORRECTED_IN_PUBLIC
 from governance.models import Ambition, Measure, Milestone, PlanAction, PlanYear, Priority
 from governance.models.redaction.reader import unredacted
 from governance.plan.measures import build_trajectory, describe_revision, list_earlier_measures, list_measures
@@ -54,6 +55,8 @@ def _read(page_id: int | None, *, for_display: bool) -> Row | None:
         *("pk", "number", *PlanAction.APPROVED_FIELDS),
         *(["details", "due_text"] if for_display else []),
     )
+    if not for_display:
+        _undo_corrections({action["pk"]: action for group in actions.values() for action in group})
     measures = _read_measures(plan, for_display=for_display)
     priorities = _group(Priority.objects.filter(year=year), "year", "pk", "number", "title", "description", "origin")[
         year
@@ -66,6 +69,17 @@ def _read(page_id: int | None, *, for_display: bool) -> Row | None:
     ambitions = [each.text for each in Ambition.objects.filter(year=year, is_removed=False)]
     fields = ("start_year", "title", "first_day", "last_day", "summary", "revision_reason")
     return {name: getattr(plan, name) for name in fields} | {"ambitions": ambitions, "priorities": priorities}
+
+
+def _undo_corrections(actions: dict[int, Row]) -> None:
+    """Put back the wording that was approved, so that a plan with a corrected typo still matches its snapshot."""
+    versions = PlanAction.history.filter(id__in=actions, history_change_reason__in=(CORRECTED, CORRECTED_IN_PUBLIC))
+    for version in versions.order_by("-history_id"):
+        action = actions[version.id]
+        before = PlanAction.history.filter(id=version.id, history_id__lt=version.history_id).latest("history_id")
+        for name in PlanAction.APPROVED_FIELDS:
+            if action[name] == getattr(version, name):
+                action[name] = getattr(before, name)
 
 
 def _read_measures(plan: PlanYear, *, for_display: bool) -> dict[int, list[Row]]:

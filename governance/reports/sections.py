@@ -12,6 +12,7 @@ from django.utils.text import get_text_list
 
 from governance.indicators.charts import render_chart
 from governance.indicators.series import Series
+from governance.ledger import corrections
 from governance.models import Decision, Document, Edition, Indicator, PlanYear
 from governance.plan.selectors import NO_UPDATE, STATUS_LABELS, ActionProgress, PriorityProgress, Status
 from governance.reports import selectors
@@ -110,7 +111,7 @@ def status_table(plan: Sequence[PriorityProgress]) -> Table:
 
 
 def action_name(progress: ActionProgress) -> str:
-    return f"{progress.action.reference} {progress.action.title}"
+    return corrections.add_note(f"{progress.action.reference} {progress.action.title}", progress.corrected_on)
 
 
 def responsible(progress: ActionProgress) -> str:

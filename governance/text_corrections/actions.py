@@ -18,6 +18,9 @@ State = TextCorrection.State
 _NOT_APPROVED = ErrorDetail(
     "Only an approved text that is in force, or waiting to come into force, can be corrected.", code="not_correctable"
 )
+_NOT_HELD = ErrorDetail(
+    "Signpost does not hold the text of this edition. Correct it where it is published.", code="text_not_held"
+)
 _NOT_EDITED = ErrorDetail("You have not changed anything. Edit the text first.", code="nothing_changed")
 _NO_CHECKER = ErrorDetail(
     "No other officer can check this correction. Appoint a clerk or lead officer who can sign in and has not edited it.",
@@ -50,6 +53,8 @@ def send_correction(*, edition: Edition, reason: str, by: Person) -> TextCorrect
 
 
 def validate_send(*, edition: Edition, by: Person) -> list[str]:
+    if edition.page_id is None:
+        return [_NOT_HELD]
     return validate_lead_officer(edition, by) or _validate_correctable(find_correctable_text(edition))
 
 

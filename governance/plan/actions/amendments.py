@@ -1,21 +1,28 @@
-"""Add, reschedule, withdraw and reinstate actions of an approved plan. Each change is a record of its own."""
+"""Add, reschedule, withdraw, reinstate and correct actions of an approved plan. Its snapshot never changes."""
 
 from datetime import date
 from typing import Any
 
 from django.utils import timezone
 
-from governance.exceptions import raise_if_errors
-from governance.ledger import chain
+from governance.documents import approval_status
+from governance.exceptions import ActionError, raise_if_errors
+from governance.ledger import chain, corrections
 from governance.ledger.actors import Actor
 from governance.lib.due_dates import Due
 from governance.models import Decision, PlanAction, PlanAmendment, Priority
 from governance.plan import selectors, validators
 from governance.plan.actions import content
 from governance.plan.permissions import validate_plan_amender
+from governance.states import EditionState
 from signpost.errors import ErrorDetail
 
 Kind = PlanAmendment.Kind
+
+CORRECTABLE_FIELDS = ("title", "description", "success_measure", "organisation", "owner_title")
+MEANING_NOT_CONFIRMED = ErrorDetail(
+    "Confirm that the meaning is unchanged. A change of meaning needs a revised edition.", code="meaning_not_confirmed"
+)
 
 
 def add_action(
@@ -64,6 +71,39 @@ def withdraw_action(
 def reinstate_action(*, action: PlanAction, reason: str, by: Actor, decision: Decision | None = None) -> PlanAmendment:
     """Bring a withdrawn action back, with its progress. The withdrawal stays on the record."""
     return _amend(action, Kind.REINSTATED, reason, by, decision, None)
+
+
+def correct_action(
+    *, action: PlanAction, is_meaning_unchanged: bool, reason: str, by: Actor, **values: str
+) -> PlanAction:
+    """Correct a typo in any of the `CORRECTABLE_FIELDS`."""
+    if unknown := values.keys() - set(CORRECTABLE_FIELDS):
+        raise ValueError(f"These fields cannot be corrected: {', '.join(sorted(unknown))}")
+    with chain.write_transaction():
+        action = selectors.actions().get(pk=action.pk)
+        year = action.priority.year
+        raise_if_errors(validate_plan_amender(year=year, by=by))
+        if not is_meaning_unchanged:
+            raise ActionError([MEANING_NOT_CONFIRMED])
+        before = {name: getattr(action, name) for name in values}
+        changed = corrections.apply_values(action, values)
+        raise_if_errors(validators.validate_fields(action))
+        corrections.save_correction(action, reason=reason, was_public=approval_status.is_public(year.edition), by=by)
+        _correct_draft_revision(action, {name: before[name] for name in changed}, reason, by)
+        return action
+
+
+def _correct_draft_revision(action: PlanAction, mistakes: dict[str, str], reason: str, by: Actor) -> None:
+    """Stop a draft revised edition from bringing the typo back. Wording that it has changed is left alone."""
+    revised = selectors.pending_revision(action.priority.year)
+    if revised is None or revised.edition.state != EditionState.DRAFTING:
+        return
+    for copy in action.versions().filter(priority__year=revised):
+        names = [name for name, text in mistakes.items() if not corrections.is_different(getattr(copy, name), text)]
+        for name in names:
+            setattr(copy, name, getattr(action, name))
+        if names:
+            chain.save_with_entry(copy, action="planaction.changed", by=by, why=reason.strip())
 
 
 def validate_amendment(*, action: PlanAction, kind: str, by: Actor) -> list[str]:

@@ -7,6 +7,7 @@ from datetime import date
 from django.contrib.humanize.templatetags.humanize import apnumber
 from django.template.defaultfilters import pluralize
 
+from governance.ledger import corrections
 from governance.models import Citation, PlanYear, Priority
 from governance.models.redaction.matching import ORIGIN_OPENING
 from governance.models.redaction.reader import stored_value
@@ -58,7 +59,9 @@ def progress(year: PlanYear, as_at: date) -> Iterator[GeneratedParagraph]:
 def _describe_position(actions: Sequence[ActionProgress]) -> str:
     totals = sections.describe_totals(actions)
     off_track = [
-        f"Action {each.action.reference}: {each.action.title}" for each in actions if each.status == Status.RED
+        corrections.add_note(f"Action {each.action.reference}: {each.action.title}", each.corrected_on)
+        for each in actions
+        if each.status == Status.RED
     ]
     if not off_track:
         return totals

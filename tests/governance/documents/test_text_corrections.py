@@ -215,3 +215,9 @@ def test_correction_stored_as_a_decision_is_not_shown_as_one(
     assert verify.compare_with_entry(record, record["entry"]) + verify.check_text(record) == []
     for officer in (send_board.lead, wellbeing.clerk):
         assert not {"amend", "correct"} & {each.name for each in registry.get_available("decision", approved, officer)}
+
+
+def test_says_when_the_text_is_not_held(send_board, edition):
+    edition.page = None
+
+    assert [error.code for error in actions.validate_send(edition=edition, by=send_board.lead)] == ["text_not_held"]

@@ -21,7 +21,9 @@ from governance.plan import measures, selectors
 from governance.plan.actions import amendments, content, progress, revisions
 from governance.plan.blocks import PlanPriorityBlock
 from governance.redaction.actions import withhold
+from governance.reports import sections
 from governance.rules.types import Privacy
+from signpost.dates import format_date
 from tests.errors import raises_code
 from tests.factories.governance import council_officer
 from tests.governance.support import approval_rounds, plans
@@ -236,3 +238,39 @@ def test_a_revised_target_is_shown_beside_the_first_one(cast, client, plan, why)
     waits.is_public = False
     save_indicator(indicator=waits, by=cast.lead)
     assert "first approved as" not in client.get(eased.edition.get_absolute_url()).text
+
+
+def correct(plan, why, **values):
+    defaults = {"title": "Offer internships", "is_meaning_unchanged": True}
+    return amendments.correct_action(action=plan.action, **(defaults | why | values))
+
+
+def test_a_corrected_action_has_a_note_and_leaves_the_snapshot_alone(client, plan, why):
+    correct(plan, why, title="Offer internship")
+    correct(plan, why)
+
+    note = f"Corrected on {format_date(timezone.localdate())}"
+    page = client.get(plan.priority.get_absolute_url()).text
+    assert "Offer internships" in page
+    assert note in page
+    assert sections.action_name(current().actions[0]) == f"1.1 Offer internships ({note})"
+    assert plan.action.title in client.get(plan.year.edition.get_absolute_url()).text
+    report = integrity.verify()
+    assert (report.problems, report.differences) == ((), ())
+
+
+def test_a_correction_needs_the_lead_to_confirm_the_meaning(cast, plan, why):
+    with raises_code(ActionError, "meaning_not_confirmed"):
+        correct(plan, why, is_meaning_unchanged=False)
+    with raises_code(ActionError, "not_lead_officer"):
+        correct(plan, why, by=cast.clerk)
+
+
+def test_a_correction_reaches_a_revision_unless_it_was_reworded(cast, plan, why):
+    copy = revisions.start_revision(year=plan.year, **why).priorities.get().actions.get()
+    content.edit_item(item=copy, changes={"description": "Reworded."}, by=cast.lead)
+
+    correct(plan, why, description="Corrected.")
+
+    copy.refresh_from_db()
+    assert (copy.title, copy.description) == ("Offer internships", "Reworded.")

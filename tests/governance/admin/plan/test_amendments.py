@@ -28,3 +28,18 @@ def test_the_lead_amends_the_plan_from_its_pages(lead, plan):
 
     assert f"Rescheduled from Ongoing to December {plan.year.start_year}" in page.text
     assert [each.decision for each in PlanAmendment.objects.all()] == [decision, None, None, None]
+
+
+def test_the_lead_corrects_an_action_from_its_page(lead, plan):
+    url = reverse("plan_amendments_admin:correct", args=[plan.action.pk])
+    assert url in lead.get(reverse("plan_admin:action", args=[plan.action.pk])).text
+    unchanged = lead.get(url).context["form"].initial | {"reason": "Typo"}
+    changed = unchanged | {"title": "Offer internships"}
+    confirmed = {"is_meaning_unchanged": "on"}
+
+    assert "You have not changed anything" in lead.post(url, unchanged | confirmed).text
+    assert lead.post(url, changed).context["form"].has_error("is_meaning_unchanged", "required")
+    page = lead.post(url, changed | confirmed, follow=True)
+
+    assert page.context["action"].title == "Offer internships"
+    assert "Corrected on" in page.text
