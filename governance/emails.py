@@ -12,9 +12,11 @@ from django.utils import timezone
 
 from governance import permissions
 from governance.models import Condition, Decision, Edition, Paper, Person, Post, Submission, Terms
-from governance.rules import effective_dates, separation_of_duties, terms_of_reference
-from governance.states import GRANTING, ConditionState
+from governance.rules import effective_dates, exempt_information, separation_of_duties, terms_of_reference
+from governance.states import GRANTING, ConditionState, EditionState, SubmissionState
 from signpost.mail import send_notification
+
+_MAKE_CHANGES = "The text must change before it can go forward. Make the changes and send them for sign-off:"
 
 
 def notify_submitted(submission: Submission) -> None:
@@ -59,27 +61,71 @@ def notify_removed_from_agenda(submission: Submission) -> None:
     _notify_leads(submission.passage.edition, f"Edition removed from an agenda of the {submission.body}", message)
 
 
-def notify_decision_confirmed(decision: Decision) -> None:
+def notify_decision_confirmed(decision: Decision, *, state_before: str = "") -> None:
     """Email the lead officers of the edition that the decision, or the condition that it signs off, is about."""
+    if corrected := _find_corrected_edition(decision):
+        _notify_corrected(decision, corrected, state_before)
+        return
     is_discharge = decision.kind == Decision.Kind.DISCHARGE
     original = decision.concerns if is_discharge and decision.concerns else decision
     if original.submission is None:
         return
     edition, body = original.submission.passage.edition, decision.body_name
-    to_change = original.conditions.filter(changes_text=True, state=ConditionState.OPEN, sent_version=None)
     if is_discharge:
         subject = f"A condition set by the {body} is {'met' if decision.outcome in GRANTING else 'not met'}"
     elif decision.is_external:
         subject = f"A decision of the {body} has been recorded"
     else:
         subject = f"A decision of the {body} is confirmed"
-    if to_change.exists() and original.submission.passage.ended_at is None:
-        message = "The text must change before it can go forward. Make the changes and send them for sign-off:"
-        _notify_leads(edition, subject, message, path=_changes_path(original))
+    if _needs_changes(original):
+        _notify_leads(edition, subject, _MAKE_CHANGES, path=_changes_path(original))
     else:
         _notify_leads(
             edition, subject, "This is about a document that you lead. Read the decision and what happens next:"
         )
+
+
+def get_edition_state(decision: Decision) -> str:
+    """Return the stored state of the edition that a correction affects, or "" for any other decision."""
+    edition = _find_corrected_edition(decision)
+    return edition.state if edition else ""
+
+
+def _find_corrected_edition(decision: Decision) -> Edition | None:
+    if decision.kind != Decision.Kind.CORRECTION:
+        return None
+    original = decision.original
+    if original.kind == Decision.Kind.DISCHARGE and original.concerns:
+        original = original.concerns.original
+    if original.submission_id is None:
+        return None
+    return Edition.objects.get(passages__submissions=original.submission_id)
+
+
+def _notify_corrected(correction: Decision, edition: Edition, state_before: str) -> None:
+    sentences = ["The clerk has corrected the record of a decision about a document that you lead."]
+    if state_before == EditionState.IN_FORCE and edition.state != state_before:
+        sentences.append("The edition is no longer in force.")
+    adverb = "still" if edition.state == state_before else "now"
+    sentences.append(f"The edition’s status is {adverb} “{edition.get_state_display()}”.")
+    waiting = (SubmissionState.PROPOSED, SubmissionState.SCHEDULED)
+    if submission := Submission.objects.filter(passage__edition=edition, state__in=waiting).first():
+        sentences.append(f"It is waiting for a decision of the {submission.body}.")
+    if exempt_information.is_private_decision(correction):
+        sentences = sentences[:1]  # the status would reveal the outcome
+    if _needs_changes(correction):
+        sentences.append(_MAKE_CHANGES)
+        path = _changes_path(correction)
+    else:
+        sentences.append("Read the correction and what happens next:")
+        path = ""
+    subject = f"The record of a decision of the {correction.body_name} has been corrected"
+    _notify_leads(edition, subject, " ".join(sentences), path=path)
+
+
+def _needs_changes(decision: Decision) -> bool:
+    to_change = decision.conditions.filter(changes_text=True, state=ConditionState.OPEN, sent_version=None)
+    return to_change.filter(decision__submission__isnull=False, decision__submission__passage__ended_at=None).exists()
 
 
 def notify_changes_sent(decision: Decision, conditions: Iterable[Condition]) -> None:

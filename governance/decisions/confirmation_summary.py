@@ -11,6 +11,7 @@ from governance.models.decisions import OUTSIDE_A_MEETING
 from governance.models.redaction.reader import public_redactor
 from governance.models.redaction.related_rows import repeat_scopes
 from governance.rules import attendance, exempt_information, voting
+from governance.states import ConditionState
 from signpost.dates import format_date
 
 NOT_RECORDED = "Not recorded"
@@ -94,6 +95,8 @@ def _describe_condition(condition: Condition) -> str:
     )
     change = "It needs a change to the text." if condition.changes_text else "It needs no change to the text."
     about_text = f"{change} {effect}" if condition.decision.pin_id else effect
+    if condition.state == ConditionState.MET:
+        about_text = "It has been met, and will not be signed off again."
     return f"{condition.text.rstrip('.')}. Owner: {owner}{due}. Signed off by: {discharger}. {about_text}"
 
 

@@ -3,6 +3,7 @@
 It is passed on to other people, so build it inside `as_the_public()`, whoever asks for it.
 """
 
+import json
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
@@ -155,6 +156,17 @@ def _purpose(report: _Report, body: str) -> Iterator[Part]:
     later = [each["body_name"] for number, each in stages.items() if number > submission.stage]
     if later:
         yield Paragraph(f"It is then due to go to the {', then the '.join(later)}.")
+    yield from paragraphs(_get_summary(report.pin), label="Summary of the draft")
+
+
+def _get_summary(pin: Pin) -> str:
+    """Return the summary as submitted, unless the snapshot has been redacted."""
+    if pin.is_withheld:
+        return ""
+    try:
+        return str(json.loads(pin.content).get("summary", ""))
+    except ValueError:  # erased or damaged
+        return ""
 
 
 def _get_earlier_decisions(submission: Submission, meeting_on: date | None) -> DecisionQuerySet:

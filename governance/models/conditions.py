@@ -67,6 +67,12 @@ class Condition(Ledgered):
         """Whether it is signed off outside Signpost, so that nobody confirms the clerk's record of that."""
         return self.decision.is_external or self.decision.body.is_recorded_elsewhere
 
+    def copy_sign_off(self, previous: "Condition") -> None:
+        """Take the status and evidence of the condition that this one replaces in a correction."""
+        self.state = previous.state
+        self.evidence = previous.evidence
+        self.evidence_file = previous.evidence_file
+
     def says(self, text: str) -> bool:
         """Return whether `text` matches the condition's text after normalisation."""
         return normalize_text(self.text).strip(" .") == normalize_text(text).strip(" .")

@@ -45,6 +45,7 @@ class NewCondition:
     """A condition to record with a decision.
 
     One that `changes_text` is always suspensive, or the unchanged text would go forward.
+    In a correction, `rewords` is a met condition whose sign-off still applies to this wording.
     """
 
     text: str
@@ -55,6 +56,7 @@ class NewCondition:
     discharging: str = Condition.Discharging.BODY
     discharger: Person | None = None
     changes_text: bool = False
+    rewords: Condition | None = None
 
     def __post_init__(self) -> None:
         object.__setattr__(self, "suspensive", self.suspensive or self.changes_text)
@@ -125,7 +127,10 @@ OPEN = Privacy()
 
 # Attributes that do not map directly to a model field of the same name.
 _PARTS = frozenset(
-    {"votes", "formalities", "conditions", "planned", "concerns", "condition", "amended", "clause", "correction_reason"}
+    {
+        *("votes", "formalities", "conditions", "planned", "concerns", "condition", "amended", "clause"),
+        *("correction_reason", "rewords"),
+    }
 )
 
 

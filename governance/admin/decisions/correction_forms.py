@@ -57,11 +57,9 @@ class CorrectDecisionForm(BaseCorrectionForm):
             initial=get_conditions_initial(about),
             form_kwargs={"has_text": about.submission_id is not None},
         )
-        if about.conditions.filter(state=ConditionState.MET).exists():
-            self.warning = (
-                "If you reword a condition that has been met, it must be signed off again. An edition that waited for "
-                "it will wait again, even if it is in force."
-            )
+        for row, condition in zip(self.conditions.initial_forms, about.conditions.all(), strict=False):
+            if condition.state == ConditionState.MET:
+                row.ask_if_still_met(condition)
 
     def _add_external_fields(self, about: Decision) -> None:
         if about.submission_id is None and about.agenda_item_id:

@@ -18,7 +18,7 @@ from governance.redaction import permissions as redaction_permissions
 from governance.rules import attendance
 from signpost.dates import format_weekday_date
 
-ITEM_ACTIONS = ("correct-title", "correct-recommendation", "outcome", "recommend", "make-exempt", "make-public")
+ITEM_ACTIONS = ("outcome", "recommend", "make-exempt", "make-public")
 
 
 def get_next_steps(submission: Submission, by: Person | None) -> Iterator[AvailableAction]:
@@ -53,7 +53,13 @@ def get_meeting_context(request: HttpRequest, meeting: Meeting, by: Person | Non
     items = []
     for item in meeting.agenda.select_related("submission__passage__edition").prefetch_related("actions"):
         follow_ups = [(each, action_registry.get_available("action", each, by)) for each in item.actions.all()]
-        items.append((item, decisions.get(item.pk), _get_item_actions(item, by), follow_ups))
+        decision = decisions.get(item.pk)
+        correct = {"title": action_registry.get_available("item", item, by, names=("correct-title",))}
+        if decision:
+            correct["decision"] = action_registry.get_available(
+                "decision", decision, by, names=("correct-record", "edit")
+            )
+        items.append((item, decision, correct, _get_item_actions(item, by), follow_ups))
     return {
         "meeting": meeting,
         "corrected_on": corrections.get_corrected_on(meeting),

@@ -413,11 +413,27 @@ def _snapshot_to_reconsider(original: Decision, passage: Passage) -> Pin | None:
 def _carry_over_met_conditions(original: Decision, corrected: Decision, *, by: Actor) -> None:
     """Keep conditions met, so that correcting the minutes does not unpublish a text that is in force."""
     met = list(original.conditions.filter(state=ConditionState.MET))
-    for condition in corrected.conditions.filter(state=ConditionState.OPEN):
-        if previous := next((candidate for candidate in met if candidate.says(condition.text)), None):
-            condition.state = ConditionState.MET
-            condition.evidence, condition.evidence_file = previous.evidence, previous.evidence_file
-            chain.save_with_entry(condition, action="condition.met", by=by)
+    reworded = []
+    for condition in corrected.conditions.exclude(state=ConditionState.LAPSED):
+        if previous := next((each for each in met if each.says(condition.text)), None):
+            met.remove(previous)
+            _move_sign_off(previous, condition, by=by)
+        elif condition.state == ConditionState.MET:
+            reworded.append(condition)
+    # A reworded condition was recorded with a copy of the evidence.
+    for condition in reworded:
+        if previous := next((each for each in met if each.evidence == condition.evidence), None):
+            met.remove(previous)
+            _move_sign_off(previous, condition, by=by)
+
+
+def _move_sign_off(previous: Condition, condition: Condition, *, by: Actor) -> None:
+    condition.copy_sign_off(previous)
+    condition.sent_version = previous.sent_version
+    condition.discharge = previous.discharge
+    previous.discharge = None
+    chain.save_with_entry(previous, action="condition.recorded", by=by)
+    chain.save_with_entry(condition, action="condition.met", by=by)
 
 
 def _carry_over_sent_versions(original: Decision, corrected: Decision, *, by: Actor) -> None:
@@ -439,6 +455,8 @@ def _reassess_condition(original: Decision, corrected: Decision | None, *, by: A
     condition.discharge = corrected if stays_met else None
     condition.sent_version = condition.sent_version if stays_met else None
     condition.state = ConditionState.MET if stays_met else ConditionState.OPEN
+    if not stays_met:
+        _reopen_reworded_conditions(condition.decision, by=by)
     chain.save_with_entry(condition, action="condition.met" if stays_met else "condition.reopened", by=by)
     submission = condition.decision.submission
     if submission is None:
@@ -448,6 +466,13 @@ def _reassess_condition(original: Decision, corrected: Decision | None, *, by: A
         workflow.sync_workflow(submission.passage.edition)
     elif submission.passage.ended_at is not None:
         _republish(submission.passage.edition)
+
+
+def _reopen_reworded_conditions(decision: Decision, *, by: Actor) -> None:
+    """Stop an unconfirmed correction from relying on a sign-off that has been taken back."""
+    for condition in Condition.objects.filter(decision__in=decision.later.unconfirmed(), state=ConditionState.MET):
+        condition.state = ConditionState.OPEN
+        chain.save_with_entry(condition, action="condition.reopened", by=by)
 
 
 def _is_accepted(decision: Decision) -> bool:

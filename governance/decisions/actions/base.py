@@ -31,9 +31,10 @@ def save_decision(*, decision: Decision, resolution: Resolution, by: Person) -> 
     action = "decision.struck_out" if decision.is_mistake else "decision.recorded"
     chain.save_with_entry(decision, action=action, by=by, why=resolution.correction_reason)
     for number, new in enumerate(resolution.conditions, start=1):
-        chain.save_with_entry(
-            Condition(decision=decision, number=number, **model_fields(new)), action="condition.recorded", by=by
-        )
+        row = Condition(decision=decision, number=number, **model_fields(new))
+        if new.rewords:
+            row.copy_sign_off(new.rewords)
+        chain.save_with_entry(row, action="condition.recorded", by=by)
     if decision.replaces:
         for old in decision.replaces.conditions.filter(state=ConditionState.OPEN):
             old.state = ConditionState.LAPSED

@@ -198,11 +198,12 @@ def _confirm(
         sheet_sha256=sheet.sha256 if sheet else "",
     )
     chain.save_with_entry(confirmation, action="decision.confirmed", by=by)
+    state_before = emails.get_edition_state(decision)
     advance.apply_decision(decision=decision, by=by)
     meeting_dates.apply_corrected_date(decision=decision, by=by)
     for changed in filter(None, (decision, decision.concerns)):
         record_changed.send(sender=Decision, pk=changed.pk)
-    emails.notify_decision_confirmed(decision)
+    emails.notify_decision_confirmed(decision, state_before=state_before)
     return confirmation
 
 

@@ -17,7 +17,7 @@ from governance.decisions.actions import base as decision_base
 from governance.decisions.actions import confirm, delegated, external, meeting_dates, publish, record
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain, corrections
-from governance.models import Basis, Decision, Override, Person, PlannedDecision, Post
+from governance.models import Basis, Condition, Decision, Override, Person, PlannedDecision, Post
 from governance.models.decisions import OUTSIDE_A_MEETING
 from governance.rules import (
     approval_routes,
@@ -28,7 +28,7 @@ from governance.rules import (
     voting,
 )
 from governance.rules.types import OPEN, Formalities, Mandate, NewCondition, Privacy, Resolution, Votes, model_fields
-from governance.states import GRANTING, Outcome
+from governance.states import GRANTING, ConditionState, Outcome
 from signpost.errors import ErrorDetail
 
 # The facts about how a decision was taken, which a correction repeats.
@@ -85,7 +85,7 @@ def get_resolution(decision: Decision) -> Resolution:
     values = _read_fields(Resolution, decision)
     values["votes"] = Votes(**_read_fields(Votes, decision))
     values["formalities"] = Formalities(planned=planned, **_read_fields(Formalities, decision))
-    values["conditions"] = [NewCondition(**_read_fields(NewCondition, each)) for each in decision.conditions.all()]
+    values["conditions"] = [_copy_condition(each) for each in decision.conditions.all()]
     if decision.kind == Decision.Kind.RESOLUTION and decision.submission:
         # Saving finds the called-in decision that it reconsiders.
         values["concerns"] = None
@@ -113,6 +113,11 @@ def list_outcomes(decision: Decision) -> list[Outcome]:
 
 def find_unconfirmed_correction(decision: Decision) -> Decision | None:
     return decision.later.unconfirmed().filter(kind=Decision.Kind.CORRECTION).first()
+
+
+def _copy_condition(condition: Condition) -> NewCondition:
+    met = condition if condition.state == ConditionState.MET else None
+    return NewCondition(rewords=met, **_read_fields(NewCondition, condition))
 
 
 def _read_fields(value_type: Any, row: Any) -> dict[str, Any]:

@@ -88,9 +88,10 @@ def save_and_apply(*, decision: Decision, resolution: Resolution, by: Person) ->
     decision.basis = Basis.EXTERNAL
     decision.quorum = {"present": None, "members": None, "required": None, "met": None, "sentences": []}
     decision_base.save_decision(decision=decision, resolution=resolution, by=by)
+    state_before = emails.get_edition_state(decision)
     advance.apply_decision(decision=decision, by=by)
     meeting_dates.apply_corrected_date(decision=decision, by=by)
-    emails.notify_decision_confirmed(decision)
+    emails.notify_decision_confirmed(decision, state_before=state_before)
     return decision
 
 

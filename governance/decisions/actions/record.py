@@ -216,7 +216,7 @@ def _validate_no_new_suspension(resolution: Resolution) -> list[str]:
             code="condition_cannot_suspend",
         )
         for number, new in enumerate(resolution.conditions, start=1)
-        if new.suspensive and not any(condition.says(new.text) for condition in met)
+        if new.suspensive and not new.rewords and not any(condition.says(new.text) for condition in met)
     ]
 
 

@@ -63,9 +63,10 @@ def document(request: HttpRequest, document: str) -> HttpResponse:
 @require_safe
 def edition(request: HttpRequest, document: str, edition: str) -> HttpResponse:
     """Show the adopted text. Return 404 until every board has approved it and its effective date has come."""
-    public = document_selectors.public_edition(_edition(document, edition))
+    found = _edition(document, edition)
+    public = document_selectors.public_edition(found)
     if public is None:
-        raise Http404
+        return _redirect_if_once_public(found)
     route = public_selectors.get_route_steps(public.edition, public)
     kind = None if public.edition.is_withheld else public.edition.document.kind
     context = {
@@ -86,7 +87,7 @@ def approved_text(request: HttpRequest, document: str, edition: str) -> HttpResp
     found = _edition(document, edition)
     current = approval_status.public_pin(found)
     if current is None:
-        raise Http404
+        return _redirect_if_once_public(found)
     approved = correction_selectors.get_approved_version(current)
     if approved == current or current.is_withheld:
         return redirect(found)
@@ -96,8 +97,11 @@ def approved_text(request: HttpRequest, document: str, edition: str) -> HttpResp
 @require_safe
 def download(request: HttpRequest, document: str, edition: str, form: str) -> HttpResponse:
     """Send the adopted text as a Word file or PDF."""
-    public = document_selectors.public_edition(_edition(document, edition))
-    outline = edition_export.for_public(public) if public else None
+    found = _edition(document, edition)
+    public = document_selectors.public_edition(found)
+    if public is None:
+        return _redirect_if_once_public(found)
+    outline = edition_export.for_public(public)
     if outline is None:
         raise Http404
     return file_response(request, outline, form, cached=True)
@@ -112,6 +116,15 @@ def file(request: HttpRequest, document: str, edition: str, sha256: str, name: s
         if candidate.name == name and approval_status.is_readable(candidate.pin):
             return serve_file(candidate)
     raise Http404
+
+
+def _redirect_if_once_public(edition: Edition) -> HttpResponse:
+    """Send a link to an edition that was taken out of force to its document. Raise Http404 for any other edition."""
+    was_in_force = edition.history.filter(state=EditionState.IN_FORCE).exists()
+    is_taken_out = was_in_force and edition.state != EditionState.IN_FORCE
+    if not is_taken_out or not visibility.public_documents().contains(edition.document):
+        raise Http404
+    return redirect(edition.document)
 
 
 def _drafts_in_development(document: Document) -> list[tuple[Edition, tuple[public_selectors.Step, ...]]]:

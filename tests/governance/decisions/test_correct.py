@@ -322,6 +322,50 @@ def test_one_button_opens_a_prefilled_form_that_needs_a_change(send_board, editi
     assert not correction.conditions.exists()
 
 
+def test_lead_and_old_links_follow_an_edition_out_of_force(
+    client, send_board, wellbeing, edition, mailoutbox, django_capture_on_commit_callbacks
+):
+    making.decide(send_board, edition)
+    assert client.get(edition.get_absolute_url()).status_code == 404
+    wrong = making.decide(wellbeing, edition)
+
+    with django_capture_on_commit_callbacks(execute=True):
+        fix(wellbeing, wrong, Outcome.DEFERRED)
+
+    [email] = [each for each in mailoutbox if "has been corrected" in each.subject]
+    assert "no longer in force" in email.body
+    assert f"waiting for a decision of the {wellbeing.body}" in email.body
+    assert client.get(edition.get_absolute_url()).url == edition.document.get_absolute_url()
+
+
+@pytest.mark.parametrize(("answer", "state"), [("yes", EditionState.IN_FORCE), ("no", EditionState.IN_GOVERNANCE)])
+def test_clerk_says_whether_a_reworded_condition_is_still_met(send_board, wellbeing, edition, answer, state):
+    making.decide(send_board, edition)
+    change = making.condition(changes_text=True, discharging=Condition.Discharging.CHAIR)
+    wrong = making.decide(wellbeing, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[change])
+    making.write(edition, "Every child can travel to school.", author=send_board.lead)
+    changed = send_changes.send_for_sign_off(decision=wrong, by=send_board.lead)
+    sign_off = making.settle(wellbeing, making.record_discharge(wellbeing, wrong.conditions.get()))
+    clerk = officers.signed_in(wellbeing.clerk, role=officers.GROUPS["clerk"])
+    url = reverse("governance_admin:act", args=["decision", wrong.pk, "correct-record"])
+    form = clerk.get(url).context["form"]
+    fields = [field for part in (form, form.conditions.management_form, *form.subforms) for field in part]
+    data = {field.html_name: field.value() for field in fields if field.value()}
+    data |= {"reason": "Typo.", "condition-0-text": "Add transport."}
+
+    assert clerk.post(url, data).context["form"].subforms[0].has_error("still_met", "required")
+    clerk.post(url, data | {"condition-0-still_met": answer})
+    correction = making.settle(wellbeing, correct.find_unconfirmed_correction(wrong))
+
+    assert state_of(edition) == state
+    assert correction.conditions.get().text == "Add transport."
+    assert integrity.verify().is_whole
+    if answer == "yes":
+        assert approval_status.public_pin(edition) == changed
+        fix(wellbeing, sign_off, Outcome.REJECTED)
+        assert state_of(edition) == EditionState.IN_GOVERNANCE
+
+
 def test_date_between_meetings_changes_once_confirmed(send_board):
     today = timezone.localdate()
     earlier = today - timedelta(days=3)

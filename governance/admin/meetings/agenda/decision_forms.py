@@ -264,8 +264,34 @@ class ConditionForm(forms.Form):
         super().__init__(*args, **kwargs)
         if not has_text:
             del self.fields["changes_text"]
+        self.met: Condition | None = None
+        self.rewords: Condition | None = None
+
+    def ask_if_still_met(self, met: Condition) -> None:
+        self.met = met
+        self.fields["still_met"] = forms.ChoiceField(
+            choices=[("", "Choose"), ("yes", "Yes, the meaning is the same"), ("no", "No, it needs a new sign-off")],
+            required=False,
+            label="If you have reworded it, is it still met?",
+            help_text="If it needs a new sign-off, an edition that waited for it waits again, even one in force.",
+        )
+        self.order_fields(["text", "still_met"])
+
+    def _check_still_met(self, met: Condition) -> None:
+        answer = self.cleaned_data.pop("still_met", "")
+        text = self.cleaned_data.get("text", "")
+        if answer == "yes" or (met.says(text) and not answer):
+            self.rewords = met
+        elif text and not answer:
+            message = "Select whether the reworded condition is still met."
+            self.add_error("still_met", forms.ValidationError(message, code="required"))
+        elif met.says(text) and met.decision.is_settled:
+            message = "You have not reworded this condition. If it was not met, correct its sign-off instead."
+            self.add_error("still_met", forms.ValidationError(message, code="not_reworded"))
 
     def clean(self) -> dict[str, Any]:
+        if self.met:
+            self._check_still_met(self.met)
         # A browser always sends the field. A client that does not know it means that the text stays the same.
         if self.data.get(self.add_prefix("changes_text")) == "" and not self.is_empty:
             message = "Select whether this condition needs a change to the text."
@@ -281,7 +307,8 @@ class ConditionForm(forms.Form):
     def condition(self) -> NewCondition:
         discharging = self.cleaned_data["discharging"] or Condition.Discharging.BODY
         changes_text = self.cleaned_data.get("changes_text") == "yes"
-        return NewCondition(**self.cleaned_data | {"discharging": discharging, "changes_text": changes_text})
+        values = self.cleaned_data | {"discharging": discharging, "changes_text": changes_text}
+        return NewCondition(rewords=self.rewords, **values)
 
 
 _ConditionForms: Any = forms.formset_factory(ConditionForm, max_num=50, absolute_max=50)

@@ -87,6 +87,15 @@ def build_file(title, resolution="That the strategy be approved.", **values):
     return PublishedMeeting(345, None, timezone.now(), items=items, **values)
 
 
+def test_the_button_beside_a_decision_corrects_it(case):
+    decision = record(case)
+
+    page = signed_in(case.clerk, "Governance officer").get(get_detail_url(decision.agenda_item.meeting)).text
+
+    line = page.partition("<p>Decision:")[2].partition("</p>")[0]
+    assert reverse("governance_admin:act", args=["decision", decision.pk, "correct-record"]) in line
+
+
 def test_approval_subject_to_a_change_comes_into_force(case, client):
     lead = signed_in(case.lead, "Lead officer")
     clerk = signed_in(case.clerk, "Governance officer")
