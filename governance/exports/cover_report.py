@@ -34,6 +34,7 @@ from governance.models import (
     Workshop,
 )
 from governance.models.decisions import DecisionQuerySet
+from governance.models.redaction.reader import stored_value
 from governance.redaction import report_files
 from governance.rules import exempt_information
 from governance.states import ConditionState, Outcome, SubmissionState
@@ -161,7 +162,7 @@ def _purpose(report: _Report, body: str) -> Iterator[Part]:
 
 def _get_summary(pin: Pin) -> str:
     """Return the summary as submitted, unless the snapshot has been redacted."""
-    if pin.is_withheld:
+    if pin.is_withheld or pin.html != stored_value(pin, "html"):
         return ""
     try:
         return str(json.loads(pin.content).get("summary", ""))

@@ -28,7 +28,10 @@ class MatchForm(forms.Form):
         for candidate in matches.list_candidates(published, body):
             help_text = "This is already recorded for that day, so the item that you choose is not added again."
             if candidate.waiting:
-                help_text = "This draft is waiting for a decision. The item’s outcome will apply to it."
+                help_text = (
+                    "This draft is waiting for a decision. A clear outcome will apply to it. "
+                    "If the outcome is unclear or has conditions, you will get a task to record it."
+                )
             self.fields[candidate.key] = forms.TypedChoiceField(
                 choices=choices,
                 coerce=int,

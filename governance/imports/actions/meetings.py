@@ -198,7 +198,13 @@ def _import_matched_decision(
             _import_decision(item, entry, by=by, say=say)
         return
     advice = f"{item}: the draft is still waiting. Select “Record their decision” in your tasks."
-    if outcome is None or not isinstance(by, Person):
+    if not entry.resolution:
+        say(f"{advice} The file has no resolution for this item.")
+        return
+    if outcome is None:
+        say(f"{advice} The outcome is unclear or has conditions. The resolution to copy is: “{entry.resolution}”")
+        return
+    if not isinstance(by, Person):
         say(advice)
         return
     day = timezone.localdate(item.meeting.starts_at)

@@ -10,7 +10,8 @@ for (const wording of document.querySelectorAll("textarea[data-suggestions]")) {
     if (!outcome.value) return;
     if (outcome.value === "approved_with_conditions") wording.form.querySelector("[data-conditions]")?.setAttribute("open", "");
     const current = wording.value.trim().split(/\s+/).join(" ");
-    if (current && !known.includes(current)) {
+    const isKept = current === byOutcome[outcome.value]?.trim().split(/\s+/).join(" ");
+    if (current && (isKept || !known.includes(current))) {
       status.textContent = "Check that your wording matches this outcome.";
       return;
     }

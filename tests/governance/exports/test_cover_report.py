@@ -61,12 +61,14 @@ def test_the_report_has_earlier_decisions_implications_and_appendices(cast, edit
     assert "Earlier decisions" not in download(cast, submission=decision.submission)
 
 
-def test_the_report_has_the_summary_of_the_draft(cast):
+def test_the_report_has_the_summary_of_the_draft(cast, monitoring):
     edition = approval_rounds.draft(cast)
     making.write(edition, "Help comes sooner.", author=cast.lead)
     approval_rounds.submit(cast, edition)
 
     assert "Summary of the draft: Help comes sooner." in download(cast)
+    withhold(subject=latest().pin, ground=Withholding.Ground.PERSONAL, by=monitoring)
+    assert "Help comes sooner." not in download(cast)
 
 
 def test_the_draft_and_its_attachments_can_be_downloaded(cast, edition):

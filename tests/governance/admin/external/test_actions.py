@@ -293,6 +293,17 @@ def test_unclear_import_waits_for_the_clerk_of_an_older_body():
     assert record(case).agenda_item.modern_gov_id == 2
 
 
+def test_import_says_why_a_draft_still_waits(case):
+    wording = "That it be approved, subject to a change."
+    chosen = {f"draft-{case.submission.pk}": 2}
+    said = []
+
+    import_meeting(published=build_file("SEND", wording), body=case.body, chosen=chosen, say=said.append, by=case.clerk)
+
+    assert "has conditions" in said[0]
+    assert wording in said[0]
+
+
 def test_import_keeps_a_decision_recorded_by_hand(case):
     decision = record(case, Outcome.DEFERRED)
     published = build_file("Report of the Director")
