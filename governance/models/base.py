@@ -58,10 +58,9 @@ GovernedManager = models.Manager.from_queryset(GovernedQuerySet)
 class UndiscardedManager(GovernedManager):
     """Leave out the rows that match the model's `DISCARDED` filter. `_base_manager` and foreign keys reach them."""
 
-    model: Any
-
     def get_queryset(self) -> Any:
-        return super().get_queryset().exclude(self.model.DISCARDED)
+        model: Any = self.model
+        return super().get_queryset().exclude(model.DISCARDED)
 
 
 class Ledgered(models.Model):

@@ -367,7 +367,7 @@ def test_access_rights_use_a_fixed_number_of_queries(committee, item):
 
     assert for_more == for_little == 36
     # Each user's posts are queried, and so are the table versions outside a request. The private rows are cached.
-    assert once_more == 5
+    assert once_more == 4
 
 
 @pytest.mark.only_on("postgresql", reason="SQLite compiles no question")
