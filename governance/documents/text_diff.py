@@ -118,7 +118,9 @@ def since_last(decisions: DecisionQuerySet, pin: Pin) -> Difference | None:
         edition__state__in=approval_status.BEGUN,
     )
     on_text = Q(pin__edition=pin.edition_id) | Q(pin__edition__in=earlier.values("edition"))
-    made = decisions.exclude_voided().filter(on_text).select_related("pin").order_by("-pin__edition_id", "-pk")
+    made = (
+        decisions.exclude_voided().filter(on_text).select_related("pin").order_by("-pin__edition_id", "-pin_id", "-pk")
+    )
     last = made.exclude(outcome=Outcome.DEFERRED).first() or made.first()
     return between(last.pin, pin, since=last) if last and last.pin else None
 

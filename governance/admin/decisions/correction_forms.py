@@ -43,7 +43,8 @@ class CorrectDecisionForm(BaseCorrectionForm):
             self.initial[name] = getattr(about, name, None)
         self.fields["reasons"].label = "Reasons for the decision"
         self.fields["reasons"].help_text = "These are part of the decision. Remove any that no longer fit the outcome."
-        set_choices(self, "outcome", [(each.value, _get_label(about, each)) for each in correct.list_outcomes(about)])
+        outcomes = correct.list_outcomes(about)
+        set_choices(self, "outcome", [(each.value, _get_label(about, each)) for each in outcomes])
         if "planned" in self.fields:
             set_queryset(self, "planned", about.body.planned_decisions.filter(state=PlannedDecision.State.PLANNED))
         if about.is_external:
@@ -53,7 +54,7 @@ class CorrectDecisionForm(BaseCorrectionForm):
         self.conditions = ConditionFormSet(
             self.data,
             prefix="condition",
-            more=3,
+            more=3 if CONDITIONAL.intersection(outcomes) else 0,
             initial=get_conditions_initial(about),
             form_kwargs={"has_text": about.submission_id is not None},
         )

@@ -47,7 +47,8 @@ def apply_corrected_date(*, decision: Decision, by: Person) -> None:
     day = decision.decided_on
     if decision.agenda_item_id or day is None or day == decision.original.decided_on:
         return
-    editions = Edition.objects.filter(passages__submissions__decisions=decision, effective_on__isnull=False)
+    # A sign-off reaches its edition through the decision that set the condition.
+    editions = _get_editions(Decision.objects.filter(Q(pk=decision.pk) | Q(later=decision.original)))
     old_starts = {edition: _calculate_start(edition) for edition in editions}
     for version in decision.correction_chain[1:]:
         raise_if_errors(validate_decision_date(version, day))
@@ -95,6 +96,10 @@ def get_dated_editions(meeting: Meeting) -> QuerySet[Edition]:
     """Return the editions whose effective date can depend on the meeting's decisions, call-ins or sign-offs."""
     signed_off = Q(later__kind=Decision.Kind.DISCHARGE, later__agenda_item__meeting=meeting)
     decisions = Decision.objects.filter(Q(agenda_item__meeting=meeting) | Q(call_ins__heard_at=meeting) | signed_off)
+    return _get_editions(decisions)
+
+
+def _get_editions(decisions: QuerySet[Decision]) -> QuerySet[Edition]:
     return Edition.objects.filter(pk__in=decisions.values("submission__passage__edition"), effective_on__isnull=False)
 
 

@@ -223,7 +223,9 @@ def build_page(decision: Decision) -> DecisionPage:
     edition = decision.submission.passage.edition if decision.submission else None
     in_force = document_selectors.get_in_force(_load_adopted_editions(edition.document_id), today) if edition else None
     outline = _load_route_outline(edition.pk) if edition else None
-    others = _list_ids_on_other_versions(decision) if outline is None or outline.snapshot_count > 1 else []
+    # Compare versions, not decisions: a correction is a newer row about an older version.
+    version_id = decision.pin_id or 0
+    others = _list_other_version_ids(decision) if outline is None or outline.snapshot_count > 1 else []
     interests, considered = _load_item_details(item_id, today) if item_id else ((), ())
     rows = _load_related_rows(effective_dates.granted_by(decision).pk, decision.agenda_item_id)
     holds = getattr(decision, "is_still_valid", None)
@@ -237,8 +239,8 @@ def build_page(decision: Decision) -> DecisionPage:
         aftermath=aftermath,
         agreed=voting.describe_vote(decision.get_version_at(item_id)),
         interests=interests,
-        difference=_changes_since_previous(decision) if any(pk < decision.pk for pk in others) else None,
-        on_a_later_text=_next_on_later_version(decision) if any(pk > decision.pk for pk in others) else None,
+        difference=_changes_since_previous(decision) if any(pk < version_id for pk in others) else None,
+        on_a_later_text=_next_on_later_version(decision) if any(pk > version_id for pk in others) else None,
         papers=considered,
         notes=tuple(note for version in decision.correction_chain for note in _load_notes(version.pk)),
         assumption=outline.passage.assumption if outline and outline.passage else "",
@@ -322,26 +324,26 @@ def _describe_route_progress(route: Sequence[Step]) -> str:
     return f"The document is now with the {step.title}."
 
 
-def _list_ids_on_other_versions(decision: Decision) -> list[int]:
-    """Return the body's decisions, public or not, on the edition's other versions. Usually there are none."""
+def _list_other_version_ids(decision: Decision) -> list[int]:
+    """Return the edition's other versions that the body decided on, in public or not. Usually there are none."""
     if decision.pin is None:
         return []
     of_edition = Decision.objects.filter(body=decision.body_id, pin__edition=decision.pin.edition_id)
-    return [pk for pk, pin_id in of_edition.values_list("pk", "pin") if pin_id != decision.pin_id]
+    return list(of_edition.exclude(pin=decision.pin).values_list("pin", flat=True))
 
 
 def _changes_since_previous(decision: Decision) -> Difference | None:
     """Return None for the body's first decision on the edition, or if the text has not changed."""
     if decision.pin is None:
         return None
-    return text_diff.since_last(_decisions_on_other_versions(decision).filter(pk__lt=decision.pk), decision.pin)
+    return text_diff.since_last(_decisions_on_other_versions(decision).filter(pin__lt=decision.pin.pk), decision.pin)
 
 
 def _next_on_later_version(decision: Decision) -> Decision | None:
     if decision.pin is None:
         return None
     of_edition = _decisions_on_other_versions(decision).filter(pin__edition=decision.pin.edition_id)
-    return of_edition.exclude_text_corrections().filter(pk__gt=decision.pk).order_by("pk").first()
+    return of_edition.exclude_text_corrections().filter(pin__gt=decision.pin.pk).order_by("pk").first()
 
 
 def _decisions_on_other_versions(decision: Decision) -> DecisionQuerySet:

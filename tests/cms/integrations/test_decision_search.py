@@ -30,6 +30,6 @@ def test_family_query_excludes_decisions():
 def test_the_kind_decision_lists_every_public_decision():
     result = run_search(kind="decision")
 
-    assert {hit.id for hit in result.hits} == {
-        f"decision:{decision.pk}" for decision in Decision.objects.exclude(access__in=CLOSED)
-    }
+    # A corrected decision is listed once, as its correction.
+    public = Decision.objects.exclude(access__in=CLOSED).exclude(later__kind=Decision.Kind.CORRECTION)
+    assert {hit.id for hit in result.hits} == {f"decision:{decision.pk}" for decision in public}

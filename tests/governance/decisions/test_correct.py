@@ -19,6 +19,7 @@ from governance.exports import decision_notice, minutes, written_minutes
 from governance.imports.actions import historic
 from governance.meetings.actions import private_session
 from governance.models import Access, Basis, Body, Condition, Decision, LedgerPayload, Post
+from governance.public.presenters.decision import build_page
 from governance.public.selectors import get_route_steps
 from governance.redaction.actions import withhold
 from governance.reports import sections
@@ -362,6 +363,9 @@ def test_clerk_says_whether_a_reworded_condition_is_still_met(send_board, wellbe
     assert integrity.verify().is_whole
     if answer == "yes":
         assert approval_status.public_pin(edition) == changed
+        assert build_page(correction).on_a_later_text == sign_off
+        assert build_page(correction).difference is None
+        assert build_page(sign_off).on_a_later_text is None
         fix(wellbeing, sign_off, Outcome.REJECTED)
         assert state_of(edition) == EditionState.IN_GOVERNANCE
 

@@ -45,7 +45,7 @@ class DischargeForm(BaseActionForm):
         required=False,
         widget=textarea(2),
         label="Evidence",
-        help_text="How the condition was met or, if it was not, what is still needed. Leave out private information.",
+        help_text="How the condition was met or, if it was not, what is still needed. This is published with the sign-off, so leave out private information.",
     )
     evidence_file = DocumentField(required=False, label="Evidence file")
     unchanged_reason = forms.CharField(

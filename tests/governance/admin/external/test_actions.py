@@ -389,7 +389,8 @@ def test_second_import_releases_a_draft_that_was_not_discussed(case):
 
 def test_date_of_a_sign_off_is_corrected(case, client):
     outcome = Outcome.APPROVED_WITH_CONDITIONS
-    resolution = Resolution(outcome=outcome, wording="Agreed.", decided_on=day(-9), **making.required_fields(outcome))
+    owed = [making.condition(suspensive=True)]
+    resolution = Resolution(outcome=outcome, wording="Agreed.", decided_on=day(-9), conditions=owed)
     decision = external.record_external_decision(
         body=case.body, submission=case.submission, resolution=resolution, by=case.clerk
     )
@@ -406,7 +407,10 @@ def test_date_of_a_sign_off_is_corrected(case, client):
         {"outcome": "approved", "wording": "Met.", "decided_on": day(-2), "reason": "Wrong day."}, about=sign_off
     )
     assert form.errors == {}
+    assert not form.subforms
     correct.correct_decision(decision=sign_off, by=case.clerk, **form.cleaned_data)
+    case.edition.refresh_from_db()
+    assert case.edition.effective_on == day(-2)
 
     corrected = decision.conditions.get().discharge
     assert [each.decided_on for each in corrected.correction_chain] == [day(-2), day(-2)]
