@@ -8,6 +8,8 @@ from django.db import connection
 # Every listing has these URLs, so a sample of each is enough.
 PER_LISTING = ("/calendar.ics", "/providers/claim/")
 SAMPLE_SIZE = 10
+# Other queries only filter a page. This one leads to another: a decision before it was corrected.
+EARLIER_VERSION = "version=earlier"
 
 
 class QueryCounter:
@@ -42,8 +44,10 @@ def _is_sampled(path, seen):
 
 
 def _public_path(url):
-    """Return the URL's path without its query, or None for external, static and admin URLs."""
+    """Return the URL's path without its filters, or None for external, static and admin URLs."""
     parts = urlsplit(url)
     if parts.scheme or parts.netloc or not parts.path.startswith("/") or parts.path.startswith(("/static/", "/admin/")):
         return None
+    if parts.query == EARLIER_VERSION:
+        return url
     return parts.path

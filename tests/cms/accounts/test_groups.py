@@ -15,7 +15,9 @@ from django.urls import reverse
 from wagtail.models import Page, Revision
 
 from cms.models import StrategyPage
-from governance.models import CLOSED, AgendaItem, Edition, Meeting
+from governance import verify
+from governance.ledger import chain
+from governance.models import CLOSED, AgendaItem, Edition, LedgerEntry, Meeting
 from governance.packs.tasks import build_pack
 from governance.packs.volumes import list_volumes
 from governance.states import EditionState
@@ -219,6 +221,7 @@ def test_auditor_cannot_change_anything(demonstration):
         for volume in list_volumes(meeting):
             build_pack.call(meeting_id=meeting.pk, slug=volume.slug)
     before, urls = site_digests(), get_admin_urls(page)
+    last_entry = chain.head()
     assert len(urls) > 250
 
     for name, url in urls.items():
@@ -240,7 +243,11 @@ def test_auditor_cannot_change_anything(demonstration):
     assert {table for table in before if before[table] != after[table]} <= {
         "wagtailimages_rendition",
         "cms_tableversion",
+        "governance_ledgerentry",
+        "governance_ledgerpayload",
     }
+    # The ledger can only grow. It gains the fingerprint of the inspection pack that was downloaded, and nothing else.
+    assert [entry.action for entry in LedgerEntry.objects.filter(seq__gt=last_entry.seq)] == [verify.PACK_ACTION]
 
 
 def forms_on(response) -> Iterator[dict[str, str]]:
