@@ -1,1 +1,1 @@
-"""Put right wrong wording, and records that were made by accident."""
+"""Correct wording, and discard records that were made by accident."""

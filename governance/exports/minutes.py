@@ -205,7 +205,7 @@ def _decision(decision: Decision, item: AgendaItem) -> Iterator[Part]:
 
 
 def _corrected_actions(written: Minutes | None) -> Iterator[Part]:
-    """Yield the actions corrected since the minutes were written, unless the minutes were put right unpublished."""
+    """Yield the actions corrected since the minutes were written, unless their text was updated before publication."""
     if written is None or not written.text.strip():
         return
     actions = MeetingAction.objects.public().filter(agenda_item__meeting=written.meeting_id)

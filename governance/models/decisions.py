@@ -64,6 +64,7 @@ def taken_in_private(way: str = "") -> Q:
     return kept_private(way) | Q(**{f"{way}agenda_item__access__in": CLOSED})
 
 
+_SETTLED = Q(confirmation__isnull=False) | Q(basis__in=FROM_ANOTHER_RECORD)
 # A clerical correction that is stored as a decision. See `Decision.is_text_correction`.
 _TEXT_CORRECTION = Q(kind="resolution", pin__isnull=False, submission__isnull=True, concerns__isnull=False)
 
@@ -80,15 +81,14 @@ class DecisionQuerySet(GovernedQuerySet):
 
     def confirmed_or_imported(self) -> "DecisionQuerySet":
         """Return the decisions that count: those confirmed here or imported from an official record."""
-        return self.exclude_replaced().filter(Q(confirmation__isnull=False) | Q(basis__in=FROM_ANOTHER_RECORD))
+        return self.exclude_replaced().filter(_SETTLED)
 
     def alias_settled_at(self) -> "DecisionQuerySet":
         """Alias `settled_at` on settled decisions. One from another record has no confirmation, and counts once recorded."""
         return self.alias(settled_at=Coalesce("confirmation__confirmed_at", "recorded_at"))
 
     def exclude_unconfirmed_corrections(self) -> "DecisionQuerySet":
-        is_settled = Q(confirmation__isnull=False) | Q(basis__in=FROM_ANOTHER_RECORD)
-        return self.filter(is_settled | ~Q(kind=Decision.Kind.CORRECTION))
+        return self.filter(_SETTLED | ~Q(kind=Decision.Kind.CORRECTION))
 
     def latest_versions(self) -> "DecisionQuerySet":
         """Return one row for each decision: its last confirmed correction among these rows, or else itself.

@@ -152,7 +152,8 @@ def download(request: HttpRequest, pk: int, form: str) -> HttpResponse:
 
 @read_only_view
 def edition(request: HttpRequest, pk: int) -> HttpResponse:
-    edition, by = get_edition(pk), get_current_person(request)
+    edition = get_edition(pk)
+    by = get_current_person(request)
     others = _get_actions(edition, by)
     workshop = approval_selectors.workshop_for(edition)
     waiting = Submission.objects.filter(passage__edition=edition, state__in=OPEN_STATES).select_related("body").last()

@@ -9,15 +9,14 @@ from datetime import date
 from typing import Any
 
 from django.db.models import Q
-from django.utils import timezone
 
-from governance import permissions
 from governance.decisions import mandates, selectors
 from governance.decisions.actions import base as decision_base
 from governance.decisions.actions import confirm, delegated, external, meeting_dates, publish, record
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain, corrections
-from governance.models import Basis, Condition, Decision, Override, Person, PlannedDecision, Post
+from governance.meetings.actions.base import validate_clerk
+from governance.models import Basis, Condition, Decision, Override, Person, PlannedDecision
 from governance.models.decisions import OUTSIDE_A_MEETING
 from governance.rules import (
     approval_routes,
@@ -61,7 +60,7 @@ def correct_decision(
 
 
 def validate_correct_decision(*, decision: Decision, by: Person) -> list[str]:
-    if errors := permissions.validate_post(by, post=Post.CLERK, body=decision.body, on=timezone.localdate()):
+    if errors := validate_clerk(body=decision.body, by=by):
         return errors
     if decision.basis == Basis.IMPORTED:
         return [ErrorDetail("An imported decision is corrected against its source.", code="imported_decision")]

@@ -15,6 +15,7 @@ from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.meetings.actions import external as external_meetings
 from governance.meetings.actions import minutes
+from governance.meetings.actions.base import validate_clerk
 from governance.models import (
     CLOSED,
     OPEN_STATES,
@@ -96,7 +97,7 @@ def save_and_apply(*, decision: Decision, resolution: Resolution, by: Person) ->
 
 
 def validate_external_decision(*, body: Body, by: Person, submission: Submission | None = None) -> list[str]:
-    errors = permissions.validate_post(by, post=Post.CLERK, body=body, on=timezone.localdate())
+    errors = validate_clerk(body=body, by=by)
     if submission is None:
         if not body.is_recorded_elsewhere:
             errors.append(ErrorDetail(f"The meetings of the {body} are run in Signpost.", code="record_kept_here"))
@@ -186,10 +187,7 @@ def _get_or_create_item(
         reason = MOVED if submission.state in ON_AN_AGENDA else ""
         return external_meetings.list_submission(submission=submission, day=day, reason=reason, by=by)
     meeting = external_meetings.get_or_create_meeting(body=body, day=day, by=by)
-    if (
-        listed := meeting.agenda.filter(title__iexact=title, submission=None, decisions=None)
-        .exclude(access__in=CLOSED)
-        .first()
-    ):
+    undecided = meeting.agenda.filter(submission=None, decisions=None).exclude(access__in=CLOSED)
+    if listed := undecided.filter(title__iexact=title).first():
         return listed
     return chain.save_with_entry(external_meetings.build_item(meeting, title), action="item.listed", by=by)

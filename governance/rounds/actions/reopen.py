@@ -32,7 +32,7 @@ def validate_reopen(*, round: ReportingRound, by: Actor, reason: str | None = No
         return errors
     if round.closed_on is None:
         return [ErrorDetail("This round is already open.", code="round_already_open")]
-    # Closing it again would take in the later round's updates.
+    # Closing it again would include the later round's updates.
     if later := selectors.list_rounds(round.year).filter(pk__gt=round.pk).last():
         message = f"Only the latest round can be reopened. Make the change in “{later}”."
         return [ErrorDetail(message, code="later_round")]

@@ -209,7 +209,8 @@ def _relative(stream: TokenStream, today: date) -> DateMatches:
     for match, span in stream.find(_RELATIVE):
         if match["unit"] == "month":
             step = int(match["which"] == "next")
-            first, last = first_of_month(today, step), first_of_month(today, step + 1) - DAY
+            first = first_of_month(today, step)
+            last = first_of_month(today, step + 1) - DAY
         elif "week" in match[0] or "fortnight" in match[0]:
             weeks = int(match["which"] == "next") if match["which"] else _COUNTS.get(match["weeks"], 2)
             first = _monday(today) + weeks * WEEK
