@@ -114,6 +114,22 @@ def test_frequency(load, day, frequency, byday):
     assert (schedule.season == "term_time") == ("term" in frequency)
 
 
+def test_a_dated_row_is_not_weekly(load):
+    (warning,) = load(
+        "Name,Day,Date,Time\n"
+        "Panto,Saturday,12/12/2026,2-4pm\n"
+        "Panto,Saturday,19/12/2026,2-4pm\n"
+        "Party,Saturday,12 December,2-4pm\n"
+        "Swim,Saturday,Ongoing,2-4pm\n"
+    )
+
+    panto, party, swim = Service.objects.order_by("name")
+    assert {str(each.valid_to) for each in panto.schedules.all()} == {"2026-12-12", "2026-12-19"}
+    assert party.schedules.values_list("byday", "description").get() == ("", "Saturday 12 December")
+    assert warning.startswith("row 4: Times:")
+    assert swim.schedules.get().byday == "SA"
+
+
 def test_morning_or_evening_is_shown_as_text(load):
     (warning,) = load("Name,Day,Start time,End time\nHeron,Friday,7:00,9:00\n")
 
@@ -125,6 +141,8 @@ def test_morning_or_evening_is_shown_as_text(load):
     ("headings", "fields"),
     [
         ("Club,Start,Finish,Public email address", "name,opens,closes,email"),
+        ("Date,Club,Day", ",name,day"),
+        ("Event date,Club,Day,Date", "date,name,day,"),
         ("Title,Service name,Email", ",name,email"),
         ("School name,Name,Activity,Email", ",name,,email"),
         ("Name,Email,Service name,Phone", "skip,skip,name,phone"),

@@ -2,8 +2,9 @@
 
 import re
 from collections.abc import Collection, Iterable, Mapping
+from itertools import pairwise, permutations
 
-from localoffer.imports.formats.table.columns import FIELDS, KEEP, OTHER_HEADINGS, REPEATABLE, SKIP
+from localoffer.imports.formats.table.columns import FIELDS, KEEP, OTHER_HEADINGS, REPEATABLE, SESSION, SKIP
 from localoffer.imports.values.access import parse_feature, tidy_question
 from signpost.tables.headings import heading_key
 
@@ -53,7 +54,20 @@ def guess_mapping(headings: Iterable[str], saved: Mapping[str, str] | None = Non
         if mapping[heading] == KEEP and code not in taken:
             mapping[heading] = code
             taken |= {code} - REPEATABLE - {"terms"}
+    if "date" not in taken:
+        session_date = _find_session_date(headings, mapping)
+        if session_date in unchosen:
+            mapping[session_date] = "date"
     return {heading: mapping[heading] for heading in headings}
+
+
+def _find_session_date(headings: list[str], mapping: Mapping[str, str]) -> str | None:
+    """Return a plain “Date” heading that is next to a day or time. Elsewhere it may be when the row was added."""
+    for pair in pairwise(headings):
+        for heading, neighbour in permutations(pair):
+            if _key(heading) in ("date", "dates") and mapping[neighbour] in SESSION:
+                return heading
+    return None
 
 
 def guess_loosely(heading: str) -> str:

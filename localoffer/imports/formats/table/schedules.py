@@ -35,6 +35,7 @@ FULL_DATE = re.compile(
     r"\b(?:on )?(?P<date>\d{4}-\d\d-\d\d|\d\d?(?P<mark>[/.-])\d\d?(?P=mark)(?:20)?\d\d"
     r"|\d\d?(?:st|nd|rd|th)?[ -][a-z]{3,9},?[ -]20\d\d)\b"
 )
+NO_DATE = PLACEHOLDERS | {"ongoing", "weekly", "every week", "all year", "all year round"}
 ONE_OFF = re.compile(r"one[ -]off(?: event)?|once(?: only)?", re.IGNORECASE)
 
 
@@ -43,6 +44,9 @@ def read_schedules(entry: Entry) -> list[Schedule]:
         entry.fields.get(code, "") for code in ("day", "times", "opens", "closes", "frequency")
     )
     day = _tidy_days(day)
+    date = entry.fields.get("date", "")
+    if date.casefold() not in NO_DATE:
+        day = f"{day} {date}".strip()
     if not (times or opens or closes) and _holds_times(frequency, day):
         times = frequency
         frequency = ""

@@ -10,7 +10,7 @@ from django.core.exceptions import ValidationError
 from localoffer.imports.formats.base import join_lines
 from localoffer.imports.formats.table import cells
 from localoffer.imports.formats.table.access import build_facts, find_own_statements
-from localoffer.imports.formats.table.columns import PLAIN_FIELDS
+from localoffer.imports.formats.table.columns import PLAIN_FIELDS, SESSION
 from localoffer.imports.formats.table.entry import AGES, PLACE, Entry
 from localoffer.imports.formats.table.schedules import read_schedules
 from localoffer.imports.formats.table.status import select_by_status
@@ -23,7 +23,6 @@ from localoffer.lib.values.prices import parse_price
 from localoffer.listing_fields import nest_by_api_path
 
 LISTS = re.compile(r"\s*[;|]\s*|\s*,\s*|\n+")
-SESSION = ("times", "day", "opens", "closes", "frequency")
 
 
 class TableRow(dict[str, Any]):
