@@ -8,7 +8,7 @@ from localoffer.imports.types import Listing
 from localoffer.listings.cards import format_times
 from localoffer.listings.sessions import ACTIVITY_KINDS, is_local
 from localoffer.models import Contact, Kind, Location, LocationType, Schedule, Status
-from localoffer.models.services.choices import PUBLIC_STATUSES
+from localoffer.models.services.choices import PUBLIC_STATUSES, Delivery
 from localoffer.schedules.holiday_schemes import can_be_holiday_scheme, is_holiday_only
 from localoffer.schedules.occurrences import last_day, occurrences_of
 from localoffer.schedules.school_calendar import school_calendar
@@ -31,6 +31,7 @@ class Facts:
     has_contact: bool = False
     has_contact_after_consent: bool = False
     hidden_contacts: int = 0
+    is_online: bool = False
 
     def find_gaps(self, *, has_consent: bool = False) -> list[str]:
         """Return which of "topic", "place", "dates" and "contact" the listing lacks."""
@@ -43,10 +44,12 @@ class Facts:
         return [name for name, value in present.items() if not value]
 
     def count_problems(self) -> int:
-        """Count the gaps that matter. Only activities and events need dates."""
+        """Count the gaps that matter. Only activities and events need dates, and an online one needs no place."""
         gaps = set(self.find_gaps())
         if self.kind not in ACTIVITY_KINDS:
             gaps.discard("dates")
+        if self.is_online:
+            gaps.discard("place")
         return len(gaps) + (not self.is_public)
 
 
@@ -75,6 +78,7 @@ class FactFinder:
             topics=[names[term] for term in listing.terms or () if term[0] == "topic"],
             suggested_topics=[names["topic", code] for code in listing.suggestion.topics],
             place=self._describe_place(venues),
+            is_online=not venues and Delivery.ONLINE in listing.values.get("delivery", ()),
         )
         if status == Status.ACTIVE:
             facts.dates = self._describe_dates(timetable)

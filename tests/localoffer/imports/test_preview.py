@@ -171,6 +171,14 @@ def test_a_listed_club_at_another_venue_or_on_another_day_is_added(old, new):
     assert row.choice == Choice.TAKE
 
 
+def test_an_online_club_is_not_marked_as_having_no_place(editor):
+    plan = plan_table("1,Gaming Club,,Zoom,Monday 4pm-5pm,01632 960680,5-11")
+
+    page = editor.get(reverse("imports:plan", args=[plan.pk]))
+
+    assert "<td>Online</td>" in page.text
+
+
 def test_problems_come_first(editor):
     plan_table(f"{FIRST}\n2,No phone,CV1 1AA,Hall,,,\n3,,CV1 1AA,Hall,,,")
 

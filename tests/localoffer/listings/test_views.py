@@ -258,6 +258,12 @@ def test_confidential_venue_shows_only_its_area(client):
         assert secret not in shown
 
 
+def test_an_unnamed_venue_is_not_headed_by_a_bare_postcode(client):
+    soup = page(client, publish_listing(service_at_locations=[at("CV6 1AA", 52.428, -1.508, "")]))
+
+    assert text(soup.select_one(".listing__place h3")) == "Venue: CV6"
+
+
 def test_places_each_have_their_own_times(client):
     places = [at("CV6 1AA", 52.428, -1.508, "North Hall"), at("CV3 1AA", 52.39, -1.48, "South Hall")]
     for place, day in zip(places, ("MO", "TU"), strict=True):
