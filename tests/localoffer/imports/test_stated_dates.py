@@ -204,3 +204,21 @@ def test_date_in_a_table_is_a_one_off(fields: dict[str, str]) -> None:
 )
 def test_unclear_date_in_a_table_is_not_a_one_off(fields: dict[str, str]) -> None:
     assert not any("valid_to" in schedule for schedule in read_schedules(Entry(2, fields)))
+
+
+@pytest.mark.parametrize(
+    ("day", "written", "expected"),
+    [
+        ("Sat.", "16/01/2027", (None, "2027-01-16", "2027-01-16")),
+        ("Every Wednesday", "2027-01-06", ("WE", "2027-01-06", None)),
+        ("Monday", "From 11/01/2027", ("MO", "2027-01-11", None)),
+        ("Monday", "Until 22 March 2027", ("MO", None, "2027-03-22")),
+        ("Mon-Wed", "15/02/2027 - 17/02/2027", ("MO,TU,WE", "2027-02-15", "2027-02-17")),
+        ("Mon-Wed", "15/02/2027 - 17/02/2026", (None, None, None)),
+        ("", "15/02/2027 - 17/03/2027", (None, None, None)),
+    ],
+)
+def test_date_column_limits_the_days(day, written, expected):
+    (schedule,) = read_schedules(Entry(2, {"day": day, "date": written, "times": "2-4pm"}))
+
+    assert tuple(map(schedule.get, ("byday", "valid_from", "valid_to"))) == expected

@@ -130,6 +130,24 @@ def test_a_dated_row_is_not_weekly(load):
     assert swim.schedules.get().byday == "SA"
 
 
+def test_cancelled_in_place_of_a_date_is_not_published(load):
+    load("Name,Day,Date\nChoir,Wednesday,Cancelled\nSwim,Friday,\n")
+
+    assert list(published()) == ["Swim"]
+
+
+def test_a_date_on_another_weekday_is_reported(load):
+    warnings = load("Name,Day,Date\nPanto,Saturday,2027-01-08\n")
+
+    assert "“8 January 2027” is a Friday" in warnings[0]
+
+
+def test_a_dash_is_not_a_venue_name(load):
+    load("Name,Venue,Address,Postcode\nSwim,-,9 Park Road,CV1 1AA\n")
+
+    assert Service.objects.get().places.get().location.name == ""
+
+
 def test_morning_or_evening_is_shown_as_text(load):
     (warning,) = load("Name,Day,Start time,End time\nHeron,Friday,7:00,9:00\n")
 

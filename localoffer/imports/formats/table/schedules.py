@@ -3,10 +3,12 @@
 import re
 
 from localoffer.imports.formats.table.cells import PLACEHOLDERS, split_list
+from localoffer.imports.formats.table.dates import FULL_DATE, parse_period, parse_single_date
 from localoffer.imports.formats.table.entry import Entry
 from localoffer.imports.values.hours import parse_start_and_end
 from localoffer.imports.values.sessions import SEASON, Schedule, parse_sessions
 from localoffer.lib.parsers import parse_days
+from signpost.dates import format_date
 from signpost.tables.dates import parse_uk_date
 
 # Words that mean a session does not run every week, so its day alone would show dates on which nothing runs.
@@ -30,11 +32,7 @@ NIGHT_OUT = re.compile(
 )
 DAY_NAME = r"(?:mon(?!th)|tue|wed|thu|fri|sat|sun)[a-z]*"
 DAYS_IN_TEXT = re.compile(rf"\b(?:{DAY_NAME}(?: ?(?:-|–|to) ?{DAY_NAME})?|weekdays?|weekends?)", re.IGNORECASE)
-# After a month's name the year needs four digits, because “12 December 10-12” ends in times.
-FULL_DATE = re.compile(
-    r"\b(?:on )?(?P<date>\d{4}-\d\d-\d\d|\d\d?(?P<mark>[/.-])\d\d?(?P=mark)(?:20)?\d\d"
-    r"|\d\d?(?:st|nd|rd|th)?[ -][a-z]{3,9},?[ -]20\d\d)\b"
-)
+REPEATED_DAY = re.compile(r"\bevery\b|\bweekly\b|days\b", re.IGNORECASE)
 NO_DATE = PLACEHOLDERS | {"ongoing", "weekly", "every week", "all year", "all year round"}
 ONE_OFF = re.compile(r"one[ -]off(?: event)?|once(?: only)?", re.IGNORECASE)
 
@@ -45,16 +43,42 @@ def read_schedules(entry: Entry) -> list[Schedule]:
     )
     day = _tidy_days(day)
     date = entry.fields.get("date", "")
-    if date.casefold() not in NO_DATE:
-        day = f"{day} {date}".strip()
+    if date.casefold() in NO_DATE:
+        date = ""
     if not (times or opens or closes) and _holds_times(frequency, day):
         times = frequency
         frequency = ""
     written_hours = " to ".join(filter(None, (opens, closes)))
     may_be_one_off = frequency.casefold() in PLACEHOLDERS or ONE_OFF.fullmatch(frequency)
-    if may_be_one_off and (one_off := _read_one_off(entry, f"{day} {times} {written_hours}")):
+    if may_be_one_off and (one_off := _read_one_off(entry, f"{day} {date} {times} {written_hours}")):
         return [one_off]
+    if date:
+        if period := _read_period(date, day, times, frequency):
+            return [schedule | period for schedule in _read_recurring(entry, day, times, written_hours, frequency)]
+        day = _add_date(entry, day, date)
     return _read_recurring(entry, day, times, written_hours, frequency)
+
+
+def _read_period(date: str, day: str, times: str, frequency: str) -> Schedule | None:
+    """Read when a repeating session starts and ends. Beside “Mondays”, a single date is the start."""
+    sessions, _ = _read_sessions(day, times)
+    if not _weekdays(sessions):
+        return None
+    start = parse_single_date(date)
+    if start and REPEATED_DAY.search(f"{day} {times} {frequency}"):
+        return {"valid_from": start.isoformat()}
+    return parse_period(date)
+
+
+def _add_date(entry: Entry, day: str, date: str) -> str:
+    """Join a day cell and a date cell as text, and warn if they disagree."""
+    if single := parse_single_date(date):
+        date = format_date(single)
+        weekday = f"{single:%A}"
+        named = _weekdays(parse_sessions(day))
+        if named and weekday[:2].upper() not in {code[-2:] for code in named}:
+            entry.warn("Date", f"“{date}” is a {weekday}, but the row says “{day}”. Correct one of them")
+    return f"{day} {date}".strip()
 
 
 def _read_recurring(entry: Entry, day: str, times: str, written_hours: str, frequency: str) -> list[Schedule]:
@@ -84,6 +108,8 @@ def _read_recurring(entry: Entry, day: str, times: str, written_hours: str, freq
         unread = _add_days(day, "\n".join(filter(None, unread)))
     if description := "\n".join(filter(None, unread)):
         advice = ". Check that each time has the right am or pm" if description == written_hours else ""
+        if not advice and "date" in entry.fields:
+            advice = ". Write days and dates in full, such as Saturday 23 January 2027"
         if not NO_TIMETABLE.fullmatch(description):
             entry.warn(
                 "Times", f"“{description[:60]}” could not be read as days and times, so it is shown as written{advice}"
@@ -105,7 +131,7 @@ def _read_one_off(entry: Entry, text: str) -> Schedule | None:
     schedule = dict.fromkeys(("dtstart", "valid_from", "valid_to"), day.isoformat())
     weekday = f"{day:%A}".casefold()
     words = re.findall(r"[^\s,]+", text.replace(match[0], " "))
-    hours = " ".join(word for word in words if not weekday.startswith(word)).strip(" :-–")
+    hours = " ".join(word for word in words if not weekday.startswith(word.rstrip("."))).strip(" :-–")
     if not hours:
         return schedule
     sessions = parse_sessions(hours)

@@ -221,7 +221,7 @@ def _build_location(entry: Entry, source: str) -> dict[str, Any]:
     }
     location: dict[str, Any] = {
         "id": str(venue_id),
-        "name": fields["place"] or None,
+        "name": None if fields["place"].casefold() in cells.NO_ADDRESS else fields["place"],
         "location_type": "physical",
         "addresses": [address],
         "mask_exact_address": False,

@@ -2,6 +2,7 @@
 
 import re
 
+from localoffer.imports.formats.table.columns import SESSION
 from localoffer.imports.formats.table.entry import Entry
 from localoffer.models import Status
 from signpost.tables.headings import normalise_heading
@@ -24,6 +25,7 @@ WITHHOLDING_NOTE = re.compile(
     r"\W*(?P<note>(?:do not|don['’]t) publish(?: yet)?|not for publication|no longer running) *(?:$|[.!*,;–-])",
     re.IGNORECASE,
 )
+CANCELLED = re.compile(r"\W*(?P<note>cancell?ed|postponed)\W*", re.IGNORECASE)
 NOTES_HEADING = re.compile(r"note|comment", re.IGNORECASE)
 
 
@@ -53,6 +55,7 @@ def _find_withholding_note(entry: Entry) -> str:
     notes = [text for heading, text in entry.rest.items() if NOTES_HEADING.search(heading)]
     matches = [WITHHOLDING_NOTE.match(text) for text in (entry.fields.get("description", ""), *notes)]
     matches.append(CLOSED_NAME.search(entry.fields.get("name", "")))
+    matches.extend(map(CANCELLED.fullmatch, entry.values(SESSION)))
     return next((match["note"] for match in matches if match), "")
 
 
