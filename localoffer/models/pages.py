@@ -83,7 +83,7 @@ class GuideIndexPage(PageApprovalMixin, Page):
 
 class GuideKind(models.TextChoices):
     GUIDE = "guide", "Guide"
-    APPLY = "apply", "Form"
+    APPLY = "apply", "How to apply"
     CONTACT = "contact", "Team or person"
 
 
