@@ -9,7 +9,6 @@ from localoffer.imports.values.hours import parse_start_and_end
 from localoffer.imports.values.sessions import SEASON, Schedule, parse_sessions
 from localoffer.lib.parsers import parse_days
 from signpost.dates import format_date
-from signpost.tables.dates import parse_uk_date
 
 # Words that mean a session does not run every week, so its day alone would show dates on which nothing runs.
 NOT_WEEKLY = re.compile(
@@ -124,9 +123,8 @@ def _read_one_off(entry: Entry, text: str) -> Schedule | None:
     match = FULL_DATE.search(text)
     if match is None or text[: match.start()].endswith("from "):
         return None
-    try:
-        day = parse_uk_date(match["date"])
-    except ValueError:
+    day = parse_single_date(match["date"])
+    if day is None:
         return None
     schedule = dict.fromkeys(("dtstart", "valid_from", "valid_to"), day.isoformat())
     weekday = f"{day:%A}".casefold()
