@@ -9,7 +9,6 @@ from django.db.models import Q, QuerySet
 from django.db.models.functions import Coalesce
 from django.http import HttpRequest
 from django.utils import timezone
-from wagtail.models import Page
 
 from cms.models import AlertBanner
 from localoffer.models import GuidePage, Service, ServiceTerm, Term, TopicPage
@@ -26,26 +25,29 @@ class _Scope:
     topic_page_ids: tuple[int, ...]
     search_filters: frozenset[tuple[str, str]]
 
-    def covers(self, request: HttpRequest, page: object) -> bool:
-        if isinstance(page, Page):
-            return page.translation_key in self.page_keys
-        match = request.resolver_match
-        if match and match.view_name == "localoffer:service":
-            return match.kwargs["slug"] in _load_listing_slugs(self.term_ids, self.topic_page_ids)
-        if match and match.view_name == "localoffer:search":
-            return any(code in request.GET.getlist(facet) for facet, code in self.search_filters)
-        return False
-
 
 def get_alert_banners(request: HttpRequest | None, page: object) -> list[AlertBanner]:
     """Return the banners to show now. Error pages call this too, perhaps without a request or a database."""
     if request is None:
         return []
     try:
-        banners = [each for each in _load_banners() if each.is_site_wide or _load_scope(each.pk).covers(request, page)]
+        banners = [each for each in _load_banners() if each.is_site_wide or _covers(each, request, page)]
     except DatabaseError:
         return []
     return [banner for banner in banners if banner.is_showing]
+
+
+def _covers(banner: AlertBanner, request: HttpRequest, page: object) -> bool:
+    """Return whether the banner's topics cover the page. Most kinds of page have no topic, and need no query."""
+    if isinstance(page, TopicPage | GuidePage):
+        return page.translation_key in _load_scope(banner.pk).page_keys
+    match = request.resolver_match
+    if match and match.view_name == "localoffer:service":
+        scope = _load_scope(banner.pk)
+        return match.kwargs["slug"] in _load_listing_slugs(scope.term_ids, scope.topic_page_ids)
+    if match and match.view_name == "localoffer:search":
+        return any(code in request.GET.getlist(facet) for facet, code in _load_scope(banner.pk).search_filters)
+    return False
 
 
 @cache_until_changed

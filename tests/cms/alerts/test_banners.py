@@ -155,8 +155,18 @@ def test_only_links_to_nothing_on_this_site_are_dead(settings):
 def test_a_change_to_listings_does_not_reload_the_pages_of_a_topic(rf, home, banner):
     banner.topics.add(Term.objects.get(vocabulary__code="topic", code="travel-and-transport"))
     import_services([a_service("Taxi")], source="test")
-    get_alert_banners(rf.get("/"), home)
+    guide = add_guide("Buses")
+    get_alert_banners(rf.get("/"), guide)
     Service.objects.update(description="Changed")
+
+    with CaptureQueriesContext(connection) as queries:
+        get_alert_banners(rf.get("/"), guide)
+
+    assert not [query for query in queries if "localoffer_" in query["sql"]]
+
+
+def test_the_home_page_does_not_load_the_pages_of_a_topic(rf, home, banner):
+    banner.topics.add(Term.objects.get(vocabulary__code="topic", code="travel-and-transport"))
 
     with CaptureQueriesContext(connection) as queries:
         get_alert_banners(rf.get("/"), home)
