@@ -34,22 +34,20 @@ class Facts:
     is_online: bool = False
 
     def find_gaps(self, *, has_consent: bool = False) -> list[str]:
-        """Return which of "topic", "place", "dates" and "contact" the listing lacks."""
+        """Return which of "topic", "place", "dates" and "contact" the listing lacks. Online counts as a place."""
         present = {
             "topic": self.topics or self.suggested_topics,
-            "place": self.place,
+            "place": self.place or self.is_online,
             "dates": self.dates,
             "contact": self.has_contact_after_consent if has_consent else self.has_contact,
         }
         return [name for name, value in present.items() if not value]
 
     def count_problems(self) -> int:
-        """Count the gaps that matter. Only activities and events need dates, and an online one needs no place."""
+        """Count the gaps that matter. Only activities and events need dates."""
         gaps = set(self.find_gaps())
         if self.kind not in ACTIVITY_KINDS:
             gaps.discard("dates")
-        if self.is_online:
-            gaps.discard("place")
         return len(gaps) + (not self.is_public)
 
 

@@ -126,7 +126,7 @@ def test_the_headline_is_what_gets_published(name, tmp_path):
         "topic": public.filter(
             pk__in=ServiceTerm.objects.filter(term__vocabulary__code="topic").values("service")
         ).count(),
-        "place": sum(any(at.location.get_distance_point() for at in each.places.all()) for each in shown),
+        "place": sum(map(has_place, shown)),
         "dates": len(dated),
         "contact": sum(map(is_reachable, shown)),
     }
@@ -135,6 +135,11 @@ def test_the_headline_is_what_gets_published(name, tmp_path):
     assert headline.hidden_contacts == Contact.objects.filter(is_personal=True, agreed_on=None).count()
     again = populate_plan(create_plan(source=source, place=plan.place, accepts_suggestions=True))
     assert (again.added, again.changed, again.categories) == (0, 0, {})
+
+
+def has_place(service):
+    venues = [at.location for at in service.places.all()]
+    return any(venue.get_distance_point() for venue in venues) if venues else "online" in service.delivery
 
 
 def is_reachable(service):
@@ -177,6 +182,7 @@ def test_an_online_club_is_not_marked_as_having_no_place(editor):
     page = editor.get(reverse("imports:plan", args=[plan.pk]))
 
     assert "<td>Online</td>" in page.text
+    assert "without=place" not in page.text
 
 
 def test_problems_come_first(editor):
