@@ -11,6 +11,7 @@ from uuid import UUID
 from localoffer.imports.exceptions import BrokenRow, SourceWarning
 from localoffer.imports.formats import outpost_csv
 from localoffer.imports.formats.table.columns import CODES, KEEP, KNOWN_HEADINGS
+from localoffer.imports.formats.table.dates import find_dates, put_days_first
 from localoffer.imports.formats.table.earlier_ids import EarlierIds
 from localoffer.imports.formats.table.entry import Cells, Entry
 from localoffer.imports.formats.table.mapping import (
@@ -26,6 +27,7 @@ from localoffer.imports.formats.warnings import ignore, warn
 from localoffer.imports.schools.columns import find_missing
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.tables.cells import UNIT, is_error_value, normalise_text
+from signpost.tables.dates import MONTH_FIRST_WARNING, date_parser
 from signpost.tables.headings import heading_key, unique_headings
 from signpost.tables.mapping import sample_values
 from signpost.tables.reader import OLD_EXCEL_SIGNATURE, ZIP_SIGNATURE, Row, Table, describe_hidden, open_table
@@ -65,6 +67,7 @@ def rows(file: IO[bytes], *, source: str, columns: Mapping[str, str]) -> Iterato
     The whole table is read first, so an unreadable one yields no rows. Raises UnreadableInputError.
     """
     broken: list[BrokenRow] = []
+    dates: list[tuple[int, str]] = []
 
     def reject(line: int, message: str) -> None:
         broken.append(BrokenRow(message.removeprefix(f"Line {line} "), line=line))
@@ -84,24 +87,34 @@ def rows(file: IO[bytes], *, source: str, columns: Mapping[str, str]) -> Iterato
                 else:
                     entry = reader.read(cells, units)
                     spool.add(entry.group_key, entry)
+                    dates.extend(find_dates(entry))
         if not spool.offsets and not broken:
             raise UnreadableInputError("it has headings but no rows", code="no_rows")
+        groups = spool.groups()
+        if date_parser(dates, from_workbook=table.is_workbook).month_first:
+            groups = map(put_days_first, groups)
+            yield SourceWarning(MONTH_FIRST_WARNING)
         yield from broken
         yield from map(SourceWarning, table.warnings)
         if hidden_lines := set(table.hidden_lines):
             yield SourceWarning(describe_hidden(table.hidden_lines))
         if mapping is None or reader is None:
-            yield from outpost_csv.read_services((cells for (cells,) in spool.groups()), headings)
+            yield from outpost_csv.read_services((cells for (cells,) in groups), headings)
             return
-        for heading in [heading for heading in mapping if mapping[heading] not in CODES]:
-            ignore(f"{heading} (column)")
+        _report_unused_columns(mapping)
         earlier_ids = EarlierIds(mapping, source)
         venues = choose_venues(reader.addresses, source)
-        for entries in spool.groups():
+        for entries in groups:
             earlier_ids.restore(entries)
             _share_venues(entries, venues, source)
             reader.add_venue_access(entries)
             yield from build_visible_services(entries, source, hidden_lines)
+
+
+def _report_unused_columns(mapping: Mapping[str, str]) -> None:
+    for heading, code in mapping.items():
+        if code not in CODES:
+            ignore(f"{heading} (column)")
 
 
 def _share_venues(entries: list[Entry], venues: Mapping[Address, tuple[UUID, Address]], source: str) -> None:

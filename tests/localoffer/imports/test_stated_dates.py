@@ -211,6 +211,8 @@ def test_unclear_date_in_a_table_is_not_a_one_off(fields: dict[str, str]) -> Non
     [
         ("Sat.", "16/01/2027", (None, "2027-01-16", "2027-01-16")),
         ("Every Wednesday", "2027-01-06", ("WE", "2027-01-06", None)),
+        ("Mondays", "11/01/2027", ("MO", "2027-01-11", None)),
+        ("Monday, school holidays", "15/02/2027", (None, None, None)),
         ("Monday", "From 11/01/2027", ("MO", "2027-01-11", None)),
         ("Monday", "Until 22 March 2027", ("MO", None, "2027-03-22")),
         ("Mon-Wed", "15/02/2027 - 17/02/2027", ("MO,TU,WE", "2027-02-15", "2027-02-17")),

@@ -130,6 +130,39 @@ def test_a_dated_row_is_not_weekly(load):
     assert swim.schedules.get().byday == "SA"
 
 
+@pytest.mark.parametrize(
+    ("cells", "expected"),
+    [
+        ("Mon-Wed,15/02/2027,17/02/2027", ("MO,TU,WE", "2027-02-15", "2027-02-17")),
+        ("Mon-Wed,15-Feb-27,17/02/2027 00:00", ("MO,TU,WE", "2027-02-15", "2027-02-17")),
+        (",15/02/2027,15 Feb 2027", ("", "2027-02-15", "2027-02-15")),
+        ("Mondays,15/02/2027,15/02/2027", ("MO", "2027-02-15", "2027-02-15")),
+        ("Monday,15/02/2027,Ongoing", ("MO", "2027-02-15", "None")),
+        ("Monday,,22/03/2027", ("MO", "None", "2027-03-22")),
+    ],
+)
+def test_start_and_end_dates_limit_a_session(load, cells, expected):
+    warnings = load(f"Name,Time,Day,Start date,End date\nCamp,10am-3pm,{cells}\n")
+
+    schedule = Service.objects.get().schedules.get()
+    assert (schedule.byday, str(schedule.valid_from), str(schedule.valid_to)) == expected
+    assert not warnings
+
+
+def test_one_month_first_date_decides_the_others(load):
+    (warning,) = load("Name,Event date\nDisco,3/4/2027\nPicnic,6/18/2027\n")
+
+    assert str(Service.objects.get(name="Disco").schedules.get().valid_to) == "2027-03-04"
+    assert "month first" in warning
+
+
+def test_an_unmapped_date_is_reported_for_a_repeating_session(load):
+    warnings = load("Date,Club,Day\n12/12/2026,Panto,Saturday\n12/12/2026,Helpline,\n")
+
+    (warning,) = (line for line in warnings if line.startswith("row"))
+    assert warning.startswith("row 2: Date: “12/12/2026” is not used, so the session repeats.")
+
+
 def test_cancelled_in_place_of_a_date_is_not_published(load):
     load("Name,Day,Date\nChoir,Wednesday,Cancelled\nSwim,Friday,\n")
 

@@ -42,7 +42,9 @@ FIELDS = (
     Field("fees", "Cost", ("cost", "costs", "price", "fee", "fees", "charges", "what it costs")),
     Field("times", "Opening times (text)", ("when", "times", "opening times", "opening hours", "time", "session times", "sessions", "day and time", "days and times", "hours", "when in words")),
     Field("day", "Day of the week", ("day", "days", "weekday", "day of week")),
-    Field("date", "Date of a single session", ("event date", "date of event", "session date", "date of session", "activity date")),
+    Field("date", "Session dates", ("event date", "date of event", "session date", "date of session", "activity date")),
+    Field("start_date", "Start date", ("start date", "date from", "from date", "first date", "starts on", "event start date")),
+    Field("end_date", "End date", ("end date", "finish date", "date to", "to date", "last date", "ends on", "event end date")),
     Field("opens", "Start time", ("start time", "start", "opens", "opens at", "from time", "starts", "starts at")),
     Field("closes", "End time", ("end time", "finish time", "end", "finish", "closes", "closes at", "to time", "ends", "finishes", "ends at")),
     Field("frequency", "Frequency, such as “Monthly”", ("frequency", "freq", "session frequency", "meeting frequency", "how often", "how often do you meet", "how often does it run", "repeats", "recurrence")),
@@ -80,7 +82,10 @@ CODES = {field.code for field in FIELDS}
 # Mappings for a column that is stored but not published, and one that is not imported (such as personal data).
 KEEP, SKIP = "", "skip"
 # The fields that say when a session runs.
-SESSION = ("times", "day", "date", "opens", "closes", "frequency")
+DATES = ("date", "start_date", "end_date")
+SESSION = ("times", "day", *DATES, "opens", "closes", "frequency")
+# Headings that may mean when a session runs, or when the row was added.
+PLAIN_DATES = {"date", "dates"}
 # Fields that are often spread over several columns.
 REPEATABLE = {"address", "phone", "email", "status", "accessibility", "old_url"}
 # Headings that help to find the heading row. The words left out are also common values, under “Type” or “Status”.

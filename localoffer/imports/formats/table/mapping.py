@@ -4,7 +4,15 @@ import re
 from collections.abc import Collection, Iterable, Mapping
 from itertools import pairwise, permutations
 
-from localoffer.imports.formats.table.columns import FIELDS, KEEP, OTHER_HEADINGS, REPEATABLE, SESSION, SKIP
+from localoffer.imports.formats.table.columns import (
+    FIELDS,
+    KEEP,
+    OTHER_HEADINGS,
+    PLAIN_DATES,
+    REPEATABLE,
+    SESSION,
+    SKIP,
+)
 from localoffer.imports.values.access import parse_feature, tidy_question
 from signpost.tables.headings import heading_key
 
@@ -65,7 +73,7 @@ def _find_session_date(headings: list[str], mapping: Mapping[str, str]) -> str |
     """Return a plain “Date” heading that is next to a day or time. Elsewhere it may be when the row was added."""
     for pair in pairwise(headings):
         for heading, neighbour in permutations(pair):
-            if _key(heading) in ("date", "dates") and mapping[neighbour] in SESSION:
+            if _key(heading) in PLAIN_DATES and mapping[neighbour] in SESSION:
                 return heading
     return None
 

@@ -3,12 +3,17 @@
 import re
 
 from localoffer.imports.formats.table.cells import PLACEHOLDERS, split_list
-from localoffer.imports.formats.table.dates import FULL_DATE, parse_period, parse_single_date
+from localoffer.imports.formats.table.dates import (
+    FULL_DATE,
+    parse_period,
+    parse_single_date,
+    read_date_cell,
+    read_date_columns,
+)
 from localoffer.imports.formats.table.entry import Entry
 from localoffer.imports.values.hours import parse_start_and_end
 from localoffer.imports.values.sessions import SEASON, Schedule, parse_sessions
 from localoffer.lib.parsers import parse_days
-from signpost.dates import format_date
 
 # Words that mean a session does not run every week, so its day alone would show dates on which nothing runs.
 NOT_WEEKLY = re.compile(
@@ -31,8 +36,7 @@ NIGHT_OUT = re.compile(
 )
 DAY_NAME = r"(?:mon(?!th)|tue|wed|thu|fri|sat|sun)[a-z]*"
 DAYS_IN_TEXT = re.compile(rf"\b(?:{DAY_NAME}(?: ?(?:-|–|to) ?{DAY_NAME})?|weekdays?|weekends?)", re.IGNORECASE)
-REPEATED_DAY = re.compile(r"\bevery\b|\bweekly\b|days\b", re.IGNORECASE)
-NO_DATE = PLACEHOLDERS | {"ongoing", "weekly", "every week", "all year", "all year round"}
+REPEATED_DAY = re.compile(rf"\b(?:every|weekly|weekdays|weekends|{DAY_NAME}days)\b", re.IGNORECASE)
 ONE_OFF = re.compile(r"one[ -]off(?: event)?|once(?: only)?", re.IGNORECASE)
 
 
@@ -41,9 +45,7 @@ def read_schedules(entry: Entry) -> list[Schedule]:
         entry.fields.get(code, "") for code in ("day", "times", "opens", "closes", "frequency")
     )
     day = _tidy_days(day)
-    date = entry.fields.get("date", "")
-    if date.casefold() in NO_DATE:
-        date = ""
+    date = read_date_columns(entry)
     if not (times or opens or closes) and _holds_times(frequency, day):
         times = frequency
         frequency = ""
@@ -52,27 +54,33 @@ def read_schedules(entry: Entry) -> list[Schedule]:
     if may_be_one_off and (one_off := _read_one_off(entry, f"{day} {date} {times} {written_hours}")):
         return [one_off]
     if date:
-        if period := _read_period(date, day, times, frequency):
+        if period := _read_period(entry, date, day, times, frequency):
             return [schedule | period for schedule in _read_recurring(entry, day, times, written_hours, frequency)]
         day = _add_date(entry, day, date)
-    return _read_recurring(entry, day, times, written_hours, frequency)
+    schedules = _read_recurring(entry, day, times, written_hours, frequency)
+    if entry.unmapped_date and _weekdays(schedules):
+        entry.warn(
+            "Date",
+            f"“{entry.unmapped_date[:60]}” is not used, so the session repeats. "
+            "If that is when it runs, map the column to Session dates",
+        )
+    return schedules
 
 
-def _read_period(date: str, day: str, times: str, frequency: str) -> Schedule | None:
+def _read_period(entry: Entry, date: str, day: str, times: str, frequency: str) -> Schedule | None:
     """Read when a repeating session starts and ends. Beside “Mondays”, a single date is the start."""
     sessions, _ = _read_sessions(day, times)
     if not _weekdays(sessions):
         return None
-    start = parse_single_date(date)
-    if start and REPEATED_DAY.search(f"{day} {times} {frequency}"):
-        return {"valid_from": start.isoformat()}
+    if parse_single_date(date) and REPEATED_DAY.search(f"{day} {times} {frequency}"):
+        has_end = bool(read_date_cell(entry, "end_date"))
+        date = f"{date} to {date}" if has_end else f"From {date}"
     return parse_period(date)
 
 
 def _add_date(entry: Entry, day: str, date: str) -> str:
     """Join a day cell and a date cell as text, and warn if they disagree."""
     if single := parse_single_date(date):
-        date = format_date(single)
         weekday = f"{single:%A}"
         named = _weekdays(parse_sessions(day))
         if named and weekday[:2].upper() not in {code[-2:] for code in named}:
@@ -107,7 +115,7 @@ def _read_recurring(entry: Entry, day: str, times: str, written_hours: str, freq
         unread = _add_days(day, "\n".join(filter(None, unread)))
     if description := "\n".join(filter(None, unread)):
         advice = ". Check that each time has the right am or pm" if description == written_hours else ""
-        if not advice and "date" in entry.fields:
+        if not advice and read_date_columns(entry):
             advice = ". Write days and dates in full, such as Saturday 23 January 2027"
         if not NO_TIMETABLE.fullmatch(description):
             entry.warn(

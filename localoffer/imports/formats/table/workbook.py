@@ -16,7 +16,7 @@ from localoffer.imports.values.contacts import PLACEHOLDERS
 from localoffer.models import SourceRecord
 
 # These identify a listing or keep it from being published wrongly, so they count even when hidden.
-ALWAYS_READ = {"id", "name", "secret", "status", "date", "frequency"}
+ALWAYS_READ = {"id", "name", "secret", "status", "date", "start_date", "end_date", "frequency"}
 ADDRESS = {"address", "postcode"}
 PRIVATE_HEADING = re.compile(r"confidential|private|secret|hide|sensitive|not publish", re.IGNORECASE)
 
