@@ -19,6 +19,8 @@ class SiteImport(models.Model):
 
     # A URL, an uploaded file's name, or a path that was given to the command.
     source = models.TextField()
+    # Where saved pages were on the old site, if that was given.
+    folder_url = models.TextField(blank=True)
     is_upload = models.BooleanField(default=False)
     # Names the uploaded file on disk.
     uuid = models.UUIDField(default=uuid4, editable=False)

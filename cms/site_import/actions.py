@@ -25,7 +25,8 @@ def start_import(*, parent: Page, by: Any, address: str = "", upload: "File[byte
         if upload is None:
             site_import.source = clean_address(address)
         else:
-            site_import.source = clean_address(address) if address else clean_title(upload.name or "ZIP file")
+            site_import.source = clean_title(upload.name or "ZIP file")
+            site_import.folder_url = clean_address(address) if address else ""
             stored_copies.save_upload(site_import, upload)
         site_import.save()
     finally:

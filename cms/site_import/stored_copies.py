@@ -9,7 +9,6 @@ from django.utils import timezone
 
 from cms.models import SiteImport
 from cms.site_import import sources
-from cms.site_import.sources.addresses import resolve_url
 from signpost.transactions import update_in_batches
 
 # In DATA_DIR. Web machines share `imports`, and backups include it.
@@ -34,11 +33,10 @@ def delete_upload(site_import: SiteImport) -> None:
 
 def open_source(site_import: SiteImport) -> sources.Source:
     """Raises UnreadableInputError."""
-    if site_import.is_upload:
-        # The source is the file's name unless the editor gave a URL too.
-        folder_url = resolve_url("", site_import.source)
-        return sources.open_source(_get_upload_path(site_import), folder_url=folder_url)
-    return sources.open_source(site_import.source if site_import.is_from_web else Path(site_import.source))
+    if site_import.is_from_web:
+        return sources.open_source(site_import.source)
+    path = _get_upload_path(site_import) if site_import.is_upload else Path(site_import.source)
+    return sources.open_source(path, folder_url=site_import.folder_url)
 
 
 def delete_expired() -> int:

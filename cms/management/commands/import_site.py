@@ -26,6 +26,7 @@ class Command(QuickStartCommand):
     def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument("source", help="the URL of a section or a sitemap, or a folder or ZIP file of saved pages")
         parser.add_argument("--parent", required=True, metavar="PATH", help="the parent page's path, such as /")
+        parser.add_argument("--address", default="", metavar="URL", help="where the saved pages were on the old site")
         parser.add_argument("--publish", action="store_true", help="publish the unedited drafts and add redirects")
         parser.add_argument("--area", default="", metavar="CSS", help="a selector for the content of each page")
         parser.add_argument("--remove", default="", metavar="CSS", help="a selector for parts to leave out")
@@ -38,7 +39,11 @@ class Command(QuickStartCommand):
             validate_selector(options["area"])
             validate_selector(options["remove"])
             site_import = SiteImport.objects.create(
-                parent=find_parent(parent), source=_locate(source), area=options["area"], remove=options["remove"]
+                parent=find_parent(parent),
+                source=_locate(source),
+                folder_url=clean_address(options["address"]) if options["address"] else "",
+                area=options["area"],
+                remove=options["remove"],
             )
             with show_steps("Importing", options["verbosity"]) as show:
                 _run(site_import, Progress(site_import, show), publish=publish)

@@ -288,6 +288,16 @@ def test_zip_with_an_address_redirects_from_that_address(editor):
     assert Redirect.objects.get().old_path == "/family/send/buses.html"
 
 
+def test_command_takes_the_address_of_a_folder(editor, tmp_path):
+    folder = tmp_path / "saved"
+    folder.mkdir()
+    (folder / "buses.html").write_text("<main><h1>School buses</h1><p>We can help with travel.</p></main>")
+
+    call_command("import_site", str(folder), "--parent", "/", "--address", "old.example.org/family/send", "--publish")
+
+    assert Redirect.objects.get().old_path == "/family/send/buses.html"
+
+
 def test_discarding_deletes_the_drafts_files_and_upload(editor, settings):
     site_import = publish(draft(editor))
     for old_page in site_import.pages.all():
