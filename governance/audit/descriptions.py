@@ -7,7 +7,7 @@ from datetime import datetime
 from typing import Any, cast
 
 from django.contrib.auth import get_user_model
-from django.db.models import Model
+from django.db.models import Model, prefetch_related_objects
 
 from governance.audit.event_text import EVENT_TEXT
 from governance.audit.field_changes import FieldChange, Line, RelatedNames, diff_rows
@@ -128,12 +128,15 @@ def _rows(listed: list[LedgerEntry]) -> dict[str, Model]:
             pks_by_model[name].add(int(pk))
     subjects: list[type[Model]] = [*ledger_registry.recorded_models(), ConsultationComment, Reviewer, SubmittedUpdate]
     models = {str(model._meta.model_name): model for model in subjects}
-    return {
+    rows = {
         f"{name}:{row.pk}": row
         for name, pks in pks_by_model.items()
         if name in models
         for row in models[name]._base_manager.filter(pk__in=pks).select_related()
     }
+    # select_related() leaves out optional relations.
+    prefetch_related_objects([row for row in rows.values() if isinstance(row, Appointment)], "body")
+    return rows
 
 
 def actor_names(listed: list[LedgerEntry]) -> dict[str, str]:
