@@ -29,7 +29,7 @@ from localoffer.models import (
     ServiceAtLocation,
     Tier,
 )
-from localoffer.schedules.descriptions import describe_pattern, describe_season, is_upcoming, one_off_day
+from localoffer.schedules.descriptions import describe_pattern, describe_season, future_start, is_upcoming, one_off_day
 from localoffer.schedules.occurrences import last_day
 from localoffer.schedules.timetable import get_cancellations
 from search import geography
@@ -190,7 +190,7 @@ def format_times(timetable: Collection[Schedule], on: date) -> str:
     if ended := last_day(timetable, on):
         return f"Last day: {format_date(ended)}"
     in_order = sorted(timetable, key=lambda schedule: one_off_day(schedule) or date.min)
-    labels = [_format_schedule(schedule) for schedule in in_order if is_upcoming(schedule, on)]
+    labels = [_format_schedule(schedule, on) for schedule in in_order if is_upcoming(schedule, on)]
     shown = list(dict.fromkeys(filter(None, labels)))
     return "; ".join(shown[:PATTERNS_SHOWN]) + (" and other times" if len(shown) > PATTERNS_SHOWN else "")
 
@@ -201,7 +201,7 @@ def format_cancellations(service: Service, on: date, places: Collection[ServiceA
     return "; ".join(days[:CANCELLED_SHOWN]) + (" and other days" if len(days) > CANCELLED_SHOWN else "")
 
 
-def _format_schedule(schedule: Schedule) -> str:
+def _format_schedule(schedule: Schedule, on: date) -> str:
     once = one_off_day(schedule)
     days = format_weekday_day_month(once) if once else describe_pattern(schedule)
     hours = (
@@ -212,6 +212,10 @@ def _format_schedule(schedule: Schedule) -> str:
     if not days and (not hours or schedule.valid_from or schedule.dtstart):
         return ""  # a run of consecutive days is shown under the next dates
     text = ", ".join(filter(None, (days, hours, describe_season(schedule))))
+    if not once and (start := future_start(schedule, on)):
+        text += f", from {format_date(start)}"
+        if schedule.valid_to:
+            text += f" to {format_date(schedule.valid_to)}"
     return text[:1].upper() + text[1:]
 
 

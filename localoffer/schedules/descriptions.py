@@ -30,6 +30,11 @@ def one_off_day(schedule: Timetable) -> date | None:
     return schedule.valid_from if schedule.valid_from and schedule.valid_from == schedule.valid_to else None
 
 
+def future_start(schedule: Timetable, on: date) -> date | None:
+    """Return the schedule's start date if that is after `on`."""
+    return schedule.valid_from if schedule.valid_from and schedule.valid_from > on else None
+
+
 def is_upcoming(schedule: Timetable, on: date) -> bool:
     """Return whether the schedule has not ended by `on` and is not a cancelled one-off."""
     once = one_off_day(schedule)

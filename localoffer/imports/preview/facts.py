@@ -9,6 +9,7 @@ from localoffer.listings.cards import format_times
 from localoffer.listings.sessions import ACTIVITY_KINDS, is_local
 from localoffer.models import Contact, Kind, Location, LocationType, Schedule, Status
 from localoffer.models.services.choices import PUBLIC_STATUSES, Delivery
+from localoffer.schedules.descriptions import future_start
 from localoffer.schedules.holiday_schemes import can_be_holiday_scheme, is_holiday_only
 from localoffer.schedules.occurrences import last_day, occurrences_of
 from localoffer.schedules.school_calendar import school_calendar
@@ -102,10 +103,14 @@ class FactFinder:
         return ", ".join(dict.fromkeys(names))
 
     def _describe_dates(self, timetable: list[Schedule]) -> str:
-        upcoming = [each for each in timetable if occurrences_of(each, on=self.today, calendar=self.calendar)]
+        upcoming = list(filter(self._has_dates, timetable))
         if not upcoming:
             return ""
         return format_times(upcoming, self.today) or "Upcoming dates"
+
+    def _has_dates(self, schedule: Schedule) -> bool:
+        first = future_start(schedule, self.today) or self.today
+        return bool(occurrences_of(schedule, on=first, calendar=self.calendar))
 
 
 def _is_known_postcode(postcode: str) -> bool:

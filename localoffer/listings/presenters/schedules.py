@@ -7,7 +7,7 @@ from datetime import date, datetime, time
 from localoffer.listings.cards import SCHOOL_DATES
 from localoffer.listings.presenters.text import without_repeats
 from localoffer.models import Schedule
-from localoffer.schedules.descriptions import describe_pattern, describe_season, is_upcoming, one_off_day
+from localoffer.schedules.descriptions import describe_pattern, describe_season, future_start, is_upcoming, one_off_day
 from localoffer.schedules.occurrences import SchoolCalendar, occurrences_of
 from signpost.caching.expiry import has_passed
 
@@ -25,6 +25,7 @@ class Time:
     words: tuple[str, ...]
     timetable: str = ""
     places: tuple[str, ...] = ()  # set if the listing has several venues
+    first_day: date | None = None  # set until the pattern starts
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,15 +44,16 @@ def present_times(timetable: Iterable[tuple[Schedule, str]], today: date) -> tup
     places: dict[Time, dict[str, None]] = {}
     for item, place in timetable:
         if is_upcoming(item, today):
-            places.setdefault(_present_time(item), {})[place] = None
+            places.setdefault(_present_time(item, today), {})[place] = None
     return tuple(replace(item, places=tuple(filter(None, names))) for item, names in places.items())
 
 
-def _present_time(schedule: Schedule) -> Time:
+def _present_time(schedule: Schedule, today: date) -> Time:
     texts = without_repeats(schedule.description, schedule.notes)
     return Time(
         pattern=describe_pattern(schedule),
         day=one_off_day(schedule),
+        first_day=None if one_off_day(schedule) else future_start(schedule, today),
         last_day=schedule.valid_to if schedule.valid_to != schedule.valid_from else None,
         opens=schedule.opens_at,
         closes=schedule.closes_at,

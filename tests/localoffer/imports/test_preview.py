@@ -185,6 +185,16 @@ def test_an_online_club_is_not_marked_as_having_no_place(editor):
     assert "without=place" not in page.text
 
 
+def test_a_distant_run_shows_its_dates(editor, tmp_path):
+    path = tmp_path / "camps.csv"
+    path.write_text("Name,Days,Time,Start date,End date\nCamp,Mon-Fri,10-3,11/02/2041,15/02/2041\n")
+    plan = populate_plan(create_plan(source=Source.objects.create(name="Camps"), place=str(path)))
+
+    page = editor.get(reverse("imports:plan", args=[plan.pk]))
+
+    assert "<td>Every weekday, 10am to 3pm, from 11 February 2041 to 15 February 2041</td>" in page.text
+
+
 def test_problems_come_first(editor):
     plan_table(f"{FIRST}\n2,No phone,CV1 1AA,Hall,,,\n3,,CV1 1AA,Hall,,,")
 

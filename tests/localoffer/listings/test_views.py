@@ -185,6 +185,15 @@ def test_external_links_send_no_referrer(client):
     assert all({"noopener", "noreferrer"} <= set(link["rel"]) for link in outside)
 
 
+@pytest.mark.parametrize(("start", "words"), [("2027-02-15", "from 15 February 2027 to"), ("2026-02-16", "until")])
+def test_times_give_a_start_date_until_it_has_passed(client, start, words):
+    schedule = {"freq": "WEEKLY", "byday": "MO", "valid_from": start, "valid_to": "2027-03-22"}
+
+    soup = page(client, publish_listing(schedules=[schedule]))
+
+    assert f"Every Monday, {words} 22 March 2027" in text(soup)
+
+
 def test_next_dates_and_cancellations_are_shown(client):
     soup = page(client, publish_listing(**FULL))
 
