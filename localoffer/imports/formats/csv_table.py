@@ -45,6 +45,9 @@ OWN_EXPORT_MESSAGE = (
 )
 REMAP_ADVICE = "To change this, upload the file in the admin and map its columns"
 JSON_START = re.compile(rb'\s*(?:\[\s*)?\{\s*["}]|\s*\[\s*\]\s*$')
+HOLIDAY_SUBHEADING = re.compile(
+    r"(?:(?:\w+ )?half.term|easter|summer|christmas)(?: holidays?)?(?: 20\d\d)?:?", re.IGNORECASE
+)
 OUTPOST_PRIVACY_HEADING = re.compile(r"visible|approved|mask|status", re.IGNORECASE)
 
 
@@ -191,6 +194,8 @@ def _data_rows(
         if position == 0 and all(map(UNIT.fullmatch, filled)):
             units.update(zip(headings, cells, strict=True))
             kind = "units"
+        elif len(filled) == 1 and HOLIDAY_SUBHEADING.fullmatch(filled[0]):
+            kind = "a subheading"
         elif not (kind := table.describe_non_data(row)):
             yield cells
             continue

@@ -6,24 +6,12 @@ from django.urls import reverse
 
 from localoffer.imports.formats.table.mapping import guess_mapping
 from localoffer.models import Service, Source
-from tests.localoffer.support.feeds import run
 
 pytestmark = pytest.mark.django_db
 FORM = (
     "Timestamp,Name,Email address,Name of service,Contact email\n"
     "01/09/2026 10:00,Ada Example,ada.home@example.org,Otter Swim,swim@example.org\n"
 )
-
-
-@pytest.fixture
-def load(tmp_path):
-    def load(text, encoding="utf-8"):
-        """Import a table and return its warnings."""
-        (tmp_path / "clubs.csv").write_text(text, encoding)
-        output, _ = run("import_services", tmp_path / "clubs.csv", verbosity=2)
-        return [line.removeprefix("warning ") for line in output if line.startswith("warning")]
-
-    return load
 
 
 def published():
@@ -112,67 +100,6 @@ def test_frequency(load, day, frequency, byday):
     assert (schedule.byday, bool(warnings)) == (byday, not byday)
     assert schedule.description == ("" if byday else f"Saturday, 10am-12pm, {frequency}")
     assert (schedule.season == "term_time") == ("term" in frequency)
-
-
-def test_a_dated_row_is_not_weekly(load):
-    (warning,) = load(
-        "Name,Day,Date,Time\n"
-        "Panto,Saturday,12/12/2026,2-4pm\n"
-        "Panto,Saturday,19/12/2026,2-4pm\n"
-        "Party,Saturday,12 December,2-4pm\n"
-        "Swim,Saturday,Ongoing,2-4pm\n"
-    )
-
-    panto, party, swim = Service.objects.order_by("name")
-    assert {str(each.valid_to) for each in panto.schedules.all()} == {"2026-12-12", "2026-12-19"}
-    assert party.schedules.values_list("byday", "description").get() == ("", "Saturday 12 December")
-    assert warning.startswith("row 4: Times:")
-    assert swim.schedules.get().byday == "SA"
-
-
-@pytest.mark.parametrize(
-    ("cells", "expected"),
-    [
-        ("Mon-Wed,15/02/2027,17/02/2027", ("MO,TU,WE", "2027-02-15", "2027-02-17")),
-        ("Mon-Wed,15-Feb-27,17/02/2027 00:00", ("MO,TU,WE", "2027-02-15", "2027-02-17")),
-        (",15/02/2027,15 Feb 2027", ("", "2027-02-15", "2027-02-15")),
-        ("Mondays,15/02/2027,15/02/2027", ("MO", "2027-02-15", "2027-02-15")),
-        ("Monday,15/02/2027,Ongoing", ("MO", "2027-02-15", "None")),
-        ("Monday,,22/03/2027", ("MO", "None", "2027-03-22")),
-    ],
-)
-def test_start_and_end_dates_limit_a_session(load, cells, expected):
-    warnings = load(f"Name,Time,Day,Start date,End date\nCamp,10am-3pm,{cells}\n")
-
-    schedule = Service.objects.get().schedules.get()
-    assert (schedule.byday, str(schedule.valid_from), str(schedule.valid_to)) == expected
-    assert not warnings
-
-
-def test_one_month_first_date_decides_the_others(load):
-    (warning,) = load("Name,Event date\nDisco,3/4/2027\nPicnic,6/18/2027\n")
-
-    assert str(Service.objects.get(name="Disco").schedules.get().valid_to) == "2027-03-04"
-    assert "month first" in warning
-
-
-def test_an_unmapped_date_is_reported_for_a_repeating_session(load):
-    warnings = load("Date,Club,Day\n12/12/2026,Panto,Saturday\n12/12/2026,Helpline,\n")
-
-    (warning,) = (line for line in warnings if line.startswith("row"))
-    assert warning.startswith("row 2: Date: “12/12/2026” is not used, so the session repeats.")
-
-
-def test_cancelled_in_place_of_a_date_is_not_published(load):
-    load("Name,Day,Date\nChoir,Wednesday,Cancelled\nSwim,Friday,\n")
-
-    assert list(published()) == ["Swim"]
-
-
-def test_a_date_on_another_weekday_is_reported(load):
-    warnings = load("Name,Day,Date\nPanto,Saturday,2027-01-08\n")
-
-    assert "“8 January 2027” is a Friday" in warnings[0]
 
 
 def test_a_dash_is_not_a_venue_name(load):

@@ -2,14 +2,16 @@
 
 import re
 from collections.abc import Iterator
-from datetime import date
+from datetime import date, timedelta
 
 from localoffer.imports.formats.table.cells import PLACEHOLDERS
-from localoffer.imports.formats.table.columns import DATES
+from localoffer.imports.formats.table.columns import DATES, PLAIN_DATES
 from localoffer.imports.formats.table.entry import Entry
 from localoffer.imports.values.sessions import Schedule
+from search.lib.dates import today
 from signpost.dates import format_date
 from signpost.tables.dates import LOCAL_TIME, parse_uk_date
+from signpost.tables.headings import heading_key
 
 # After a month's name the year needs four digits, because “12 December 10-12” ends in times.
 FULL_DATE = re.compile(
@@ -22,10 +24,16 @@ PERIODS = {
     re.compile(r"(?:until|ends) DATE"): ("valid_to",),
     re.compile(r"(?:from )?DATE ?(?:-|–|to|until) ?DATE"): ("valid_from", "valid_to"),
 }
-NO_DATE = PLACEHOLDERS | {"ongoing", "on-going", "no end date", "weekly", "every week", "all year", "all year round"}
+ONGOING = {"ongoing", "on-going", "no end date", "31/12/9999", "9999-12-31", "weekly", "every week", "all year", "all year round"}  # fmt: skip
+NO_DATE = PLACEHOLDERS | ONGOING
+# Future dates under these headings are about the record, not its sessions.
+ADMIN_HEADING = re.compile(r"review|check|expir|renew|due|deadline|insur|dbs", re.IGNORECASE)
+BREAK_NOTE = re.compile(r"\b(?:not running|no sessions?|closed on|cancell?ed)\b", re.IGNORECASE)
 # Exports often add this to a date that has no time.
 MIDNIGHT = re.compile(r"[ T]0?0:00(?::00)?$")
 DAY_AND_MONTH = re.compile(r"^(\d\d?)([/.-])(\d\d?)\b")
+# Long enough for the summer holidays.
+LONGEST_EVENT = timedelta(weeks=8)
 
 
 def find_dates(entry: Entry) -> Iterator[tuple[int, str]]:
@@ -55,6 +63,9 @@ def read_date_columns(entry: Entry) -> str:
     if start == end:
         return start
     if start and end:
+        # Two times on one day.
+        if day := FULL_DATE.match(start):
+            end = end.removeprefix(f"{day[0]} ")
         return f"{start} to {end}"
     if end:
         return f"Until {end}"
@@ -97,3 +108,49 @@ def parse_period(text: str) -> Schedule | None:
         if pattern.fullmatch(wording):
             return dict(zip(fields, days, strict=True))
     return None
+
+
+def is_short_run(schedule: Schedule) -> bool:
+    if "valid_from" not in schedule or "valid_to" not in schedule:
+        return False
+    return date.fromisoformat(schedule["valid_to"]) - date.fromisoformat(schedule["valid_from"]) <= LONGEST_EVENT
+
+
+def find_lone_start(entry: Entry) -> str:
+    """Return a future start date if the row does not say whether the session ends."""
+    start = read_date_cell(entry, "start_date")
+    has_other_date = read_date_cell(entry, "date") or read_date_cell(entry, "end_date")
+    is_ongoing = entry.fields.get("end_date", "").casefold() in ONGOING
+    return start if _is_future_date(start) and not (has_other_date or is_ongoing) else ""
+
+
+def _is_future_date(text: str) -> bool:
+    day = parse_single_date(text)
+    return day is not None and day >= today()
+
+
+def warn_about_unused_dates(entry: Entry) -> None:
+    """Report the unpublished cells that may say when a repeating session does not run."""
+    for label, text in entry.rest.items():
+        heading = label.removesuffix(" (column)")
+        is_date = heading_key(heading) in PLAIN_DATES or (_is_future_date(text) and not ADMIN_HEADING.search(heading))
+        if is_date and not read_date_columns(entry):
+            entry.warn(
+                heading,
+                f"“{text[:60]}” is not used, so the session repeats. "
+                "If that is when it runs, map the column to Session dates, Start date or End date",
+            )
+        elif note := BREAK_NOTE.search(text):
+            entry.warn(heading, f"this says “{note[0]}”, but is not used. Add any cancelled dates to the listing")
+
+
+def suggest_correction(text: str, *, has_days: bool) -> str:
+    """Say how to correct a row's dates, or return "" if they are not at fault."""
+    if parse_single_date(text):
+        return ""
+    if parse_period(text):
+        return "" if has_days else "Add the days of the week, such as Mon-Fri"
+    first, _, last = text.partition(" to ")
+    if parse_period(f"{last} to {first}"):
+        return "The end date is before the start date"
+    return "Write one date in each cell, with its day, month and year"

@@ -6,12 +6,11 @@ from dataclasses import dataclass, field
 from typing import Self
 from uuid import UUID
 
-from localoffer.imports.formats.table.columns import CODES, PLAIN_DATES, SKIP
+from localoffer.imports.formats.table.columns import CODES, SKIP
 from localoffer.imports.formats.warnings import warn
 from localoffer.imports.term_mapping import key
 from localoffer.imports.values.access import Statement, parse_access, parse_column
 from localoffer.models.locations import format_postcode
-from signpost.tables.headings import heading_key
 
 AGES = ("ages", "minimum_age", "maximum_age")
 PLACE = ("place", "address", "city", "postcode")
@@ -48,8 +47,6 @@ class Entry:
     rest: dict[str, str] = field(default_factory=dict)
     # The organisation, if the name was left blank.
     default_name: str = ""
-    # The cell under a plain “Date” heading that is not mapped to a field.
-    unmapped_date: str = ""
     # The source ID that an earlier import gave the row, if it is not the one that the fields give.
     earlier_id: str = ""
     venue_id: UUID | None = None
@@ -72,13 +69,13 @@ class Entry:
             elif cell and code in CODES:
                 is_months = code in AGES and "month" in f"{heading} {units.get(heading)}".lower()
                 text = f"{cell} months" if is_months and BARE_AGES.fullmatch(cell) else cell
+                if code in ("opens", "closes") and cell.endswith(".3"):
+                    text = f"{cell}0"  # A spreadsheet stores a typed “10.30” as 10.3.
                 if code == "status" and CLOSED_HEADING.match(heading):
                     text = entry._read_closed(heading, cell)
                 entry.fields[code] = f"{entry.fields[code]}\n{text}" if code in entry.fields else text
             elif cell and code != SKIP:
                 entry.rest[f"{heading} (column)"] = cell
-                if heading_key(heading) in PLAIN_DATES:
-                    entry.unmapped_date = cell
         return entry
 
     def _read_closed(self, heading: str, cell: str) -> str:

@@ -3,12 +3,16 @@
 import re
 
 from localoffer.imports.formats.table.cells import PLACEHOLDERS, split_list
+from localoffer.imports.formats.table.columns import SESSION
 from localoffer.imports.formats.table.dates import (
     FULL_DATE,
+    find_lone_start,
     parse_period,
     parse_single_date,
     read_date_cell,
     read_date_columns,
+    suggest_correction,
+    warn_about_unused_dates,
 )
 from localoffer.imports.formats.table.entry import Entry
 from localoffer.imports.values.hours import parse_start_and_end
@@ -41,11 +45,24 @@ ONE_OFF = re.compile(r"one[ -]off(?: event)?|once(?: only)?", re.IGNORECASE)
 
 
 def read_schedules(entry: Entry) -> list[Schedule]:
+    schedules = _read_row(entry)
+    if _weekdays(schedules):
+        warn_about_unused_dates(entry)
+        start = find_lone_start(entry)
+        if start and not any(map(REPEATED_DAY.search, entry.values(SESSION))):
+            entry.warn(
+                "End date",
+                f"there is none, so the session repeats from {start}. For one day, give that date as the end too",
+            )
+    return schedules
+
+
+def _read_row(entry: Entry) -> list[Schedule]:
     day, times, opens, closes, frequency = (
         entry.fields.get(code, "") for code in ("day", "times", "opens", "closes", "frequency")
     )
     day = _tidy_days(day)
-    date = read_date_columns(entry)
+    date = _read_dates(entry)
     if not (times or opens or closes) and _holds_times(frequency, day):
         times = frequency
         frequency = ""
@@ -57,14 +74,15 @@ def read_schedules(entry: Entry) -> list[Schedule]:
         if period := _read_period(entry, date, day, times, frequency):
             return [schedule | period for schedule in _read_recurring(entry, day, times, written_hours, frequency)]
         day = _add_date(entry, day, date)
-    schedules = _read_recurring(entry, day, times, written_hours, frequency)
-    if entry.unmapped_date and _weekdays(schedules):
-        entry.warn(
-            "Date",
-            f"“{entry.unmapped_date[:60]}” is not used, so the session repeats. "
-            "If that is when it runs, map the column to Session dates",
-        )
-    return schedules
+    return _read_recurring(entry, day, times, written_hours, frequency)
+
+
+def _read_dates(entry: Entry) -> str:
+    """With nothing to say that the session repeats, a lone start is its only date."""
+    start = find_lone_start(entry)
+    if start and not ("frequency" in entry.fields or _has_days(entry)):
+        return start
+    return read_date_columns(entry)
 
 
 def _read_period(entry: Entry, date: str, day: str, times: str, frequency: str) -> Schedule | None:
@@ -114,15 +132,26 @@ def _read_recurring(entry: Entry, day: str, times: str, written_hours: str, freq
         unread.remove(day)
         unread = _add_days(day, "\n".join(filter(None, unread)))
     if description := "\n".join(filter(None, unread)):
-        advice = ". Check that each time has the right am or pm" if description == written_hours else ""
-        if not advice and read_date_columns(entry):
-            advice = ". Write days and dates in full, such as Saturday 23 January 2027"
+        advice = _advise(entry, description, written_hours)
         if not NO_TIMETABLE.fullmatch(description):
-            entry.warn(
-                "Times", f"“{description[:60]}” could not be read as days and times, so it is shown as written{advice}"
-            )
+            reason = f"“{description[:60]}” could not be read as days and times, so it is shown as written"
+            entry.warn("Times", f"{reason}. {advice}" if advice else reason)
         schedules = [schedule | {"description": description} for schedule in schedules or [{}]]
     return schedules
+
+
+def _advise(entry: Entry, unread: str, written_hours: str) -> str:
+    """Say how to correct the text that could not be read, if the cause is known."""
+    if FULL_DATE.search(written_hours):
+        return "Map these columns to Start date and End date"
+    if unread == written_hours:
+        return "Check that each time has the right am or pm"
+    date = _read_dates(entry)
+    return suggest_correction(date, has_days=_has_days(entry)) if date else ""
+
+
+def _has_days(entry: Entry) -> bool:
+    return "day" in entry.fields or any(map(DAYS_IN_TEXT.search, entry.values(("times", "frequency"))))
 
 
 def _read_one_off(entry: Entry, text: str) -> Schedule | None:

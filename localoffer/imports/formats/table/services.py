@@ -11,6 +11,7 @@ from localoffer.imports.formats.base import join_lines
 from localoffer.imports.formats.table import cells
 from localoffer.imports.formats.table.access import build_facts, find_own_statements
 from localoffer.imports.formats.table.columns import PLAIN_FIELDS, SESSION
+from localoffer.imports.formats.table.dates import is_short_run
 from localoffer.imports.formats.table.entry import AGES, PLACE, Entry
 from localoffer.imports.formats.table.schedules import read_schedules
 from localoffer.imports.formats.table.status import select_by_status
@@ -84,7 +85,7 @@ def _build_service(entries: list[Entry], source: str, status: str) -> TableRow:
     if any(map(cells.is_online, entries)):
         delivery = ["in_person", "online"] if "service_at_locations" in service else ["online"]
         service.setdefault("send", {})["delivery"] = delivery
-    if _has_only_single_dates(service) and not _distinct(entries, "kind"):
+    if _has_only_short_runs(service) and not _distinct(entries, "kind"):
         # Only an event leaves search once its dates have passed.
         service.setdefault("send", {})["kind"] = "event"
     for organisation in _distinct(entries, "organisation")[:1]:
@@ -99,10 +100,10 @@ def _build_service(entries: list[Entry], source: str, status: str) -> TableRow:
     return service
 
 
-def _has_only_single_dates(service: TableRow) -> bool:
+def _has_only_short_runs(service: TableRow) -> bool:
     owners = (service, *service.get("service_at_locations", ()))
     schedules = [schedule for owner in owners for schedule in owner.get("schedules", ())]
-    return bool(schedules) and all("valid_to" in schedule for schedule in schedules)
+    return bool(schedules) and all(map(is_short_run, schedules))
 
 
 def _read_fees(entries: list[Entry]) -> str:

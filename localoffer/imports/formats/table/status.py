@@ -55,7 +55,7 @@ def _find_withholding_note(entry: Entry) -> str:
     notes = [text for heading, text in entry.rest.items() if NOTES_HEADING.search(heading)]
     matches = [WITHHOLDING_NOTE.match(text) for text in (entry.fields.get("description", ""), *notes)]
     matches.append(CLOSED_NAME.search(entry.fields.get("name", "")))
-    matches.extend(map(CANCELLED.fullmatch, entry.values(SESSION)))
+    matches.extend(map(CANCELLED.fullmatch, (*entry.values(SESSION), *notes)))
     return next((match["note"] for match in matches if match), "")
 
 

@@ -1,0 +1,122 @@
+"""The date columns of a table of services."""
+
+from datetime import date
+
+import pytest
+
+from localoffer.models import Service
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture(autouse=True)
+def today(settings):
+    settings.TODAY = date(2026, 11, 2)
+
+
+def test_a_dated_row_is_not_weekly(load):
+    (warning,) = load(
+        "Name,Day,Date,Time\n"
+        "Panto,Saturday,12/12/2026,2-4pm\n"
+        "Panto,Saturday,19/12/2026,2-4pm\n"
+        "Party,Saturday,12 December,2-4pm\n"
+        "Swim,Saturday,Ongoing,2-4pm\n"
+    )
+
+    panto, party, swim = Service.objects.order_by("name")
+    assert {str(each.valid_to) for each in panto.schedules.all()} == {"2026-12-12", "2026-12-19"}
+    assert party.schedules.values_list("byday", "description").get() == ("", "Saturday 12 December")
+    assert warning.startswith("row 4: Times:")
+    assert swim.schedules.get().byday == "SA"
+
+
+@pytest.mark.parametrize(
+    ("cells", "expected"),
+    [
+        ("Mon-Wed,15/02/2027,17/02/2027", ("MO,TU,WE", "2027-02-15", "2027-02-17")),
+        ("Mon-Wed,15-Feb-27,17/02/2027 00:00", ("MO,TU,WE", "2027-02-15", "2027-02-17")),
+        (",15/02/2027,15 Feb 2027", ("", "2027-02-15", "2027-02-15")),
+        ("Mondays,15/02/2027,15/02/2027", ("MO", "2027-02-15", "2027-02-15")),
+        ("Monday,15/02/2027,Ongoing", ("MO", "2027-02-15", "None")),
+        (",Monday 15th February 2027,", ("", "2027-02-15", "2027-02-15")),
+        ("Monday,15/02/2027,31/12/9999", ("MO", "2027-02-15", "None")),
+        ("Monday,,22/03/2027", ("MO", "None", "2027-03-22")),
+    ],
+)
+def test_start_and_end_dates_limit_a_session(load, cells, expected):
+    warnings = load(f"Name,Time,Day,Start date,End date\nCamp,10am-3pm,{cells}\n")
+
+    schedule = Service.objects.get().schedules.get()
+    assert (schedule.byday, str(schedule.valid_from), str(schedule.valid_to)) == expected
+    assert not warnings
+
+
+def test_one_month_first_date_decides_the_others(load):
+    (warning,) = load("Name,Event date\nDisco,3/4/2027\nPicnic,6/18/2027\n")
+
+    assert str(Service.objects.get(name="Disco").schedules.get().valid_to) == "2027-03-04"
+    assert "month first" in warning
+
+
+def test_an_unmapped_date_is_reported_for_a_repeating_session(load):
+    warnings = load("Date,Club,Day\n12/12/2026,Panto,Saturday\n12/12/2026,Helpline,\n")
+
+    (warning,) = (line for line in warnings if line.startswith("row"))
+    assert warning.startswith("row 2: Date: “12/12/2026” is not used, so the session repeats.")
+
+
+def test_cancelled_in_place_of_a_date_is_not_published(load):
+    load("Name,Day,Date\nChoir,Wednesday,Cancelled\nSwim,Friday,\n")
+
+    assert [each.name for each in Service.objects.published()] == ["Swim"]
+
+
+def test_a_date_on_another_weekday_is_reported(load):
+    warnings = load("Name,Day,Date\nPanto,Saturday,2027-01-08\n")
+
+    assert "“8 January 2027” is a Friday" in warnings[0]
+
+
+@pytest.mark.parametrize(
+    ("headings", "cells", "advice"),
+    [
+        ("Day,Start date,End date", "Tuesday,16/02/2027,", "the session repeats from 16 February 2027"),
+        ("Day,Start date,End date", ",15/02/2027,17/02/2027", "Add the days of the week"),
+        ("Day,Start date,End date", "Monday,15/02/2027,19/02/2026", "The end date is before the start date"),
+        ("Day,Start date,End date", "Monday,15 Feb,22 Feb", "with its day, month and year"),
+        ("Day,Start,Finish", "Monday,15/02/2027,22/02/2027", "Map these columns to Start date and End date"),
+        ("Day,Review due,From", "Monday,01/06/2027,15/02/2027", "From: “15/02/2027” is not used"),
+        ("Day,Notes", "Monday,Not running on 29 March", "Add any cancelled dates"),
+        ("Day,Notes", "Monday,CANCELLED", "so it is not published"),
+    ],
+)
+def test_a_warning_names_the_cause(load, headings, cells, advice):
+    warnings = load(f"Name,Time,{headings}\nCamp,10am-3pm,{cells}\n")
+
+    assert advice in warnings[0]
+
+
+@pytest.mark.parametrize(
+    "table",
+    [
+        "Event,Start date,End date\nTalk,02/02/2027 10:30,02/02/2027 12:30\n",
+        "Name,Date,Start time,End time\nTalk,02/02/2027,10.3,12.3\n",
+    ],
+)
+def test_times_as_spreadsheets_store_them(load, table):
+    load(table)
+
+    schedule = Service.objects.get().schedules.get()
+    assert f"{schedule.valid_to} {schedule.opens_at} {schedule.closes_at}" == "2027-02-02 10:30:00 12:30:00"
+
+
+def test_only_a_short_run_is_an_event(load):
+    load("Name,Days,Start date,End date\nCamp,Mon-Fri,15/02/2027,19/02/2027\nAdvice,Mon-Fri,01/04/2024,31/03/2028\n")
+
+    assert dict(Service.objects.values_list("name", "kind")) == {"Camp": "event", "Advice": "service"}
+
+
+def test_a_holiday_subheading_is_not_a_listing(load):
+    load("Name,Day\nFEBRUARY HALF TERM,\nEaster Camp,\n")
+
+    assert Service.objects.get().name == "Easter Camp"
