@@ -1,5 +1,6 @@
 """The site's rules for django-allauth."""
 
+from datetime import timedelta
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -21,7 +22,11 @@ class AccountAdapter(DefaultAccountAdapter):
         """Use SITE_URL for the site's name and every link. allauth takes both from the request's Host header."""
         links = {key: settings.SITE_URL + urlsplit(url).path for key, url in context.items() if key.endswith("_url")}
         host = urlsplit(settings.SITE_URL).netloc
-        super().send_mail(template_prefix, email, {**context, **links, "current_site": {"name": host, "domain": host}})
+        site = {
+            "current_site": {"name": host, "domain": host},
+            "password_link_days": timedelta(seconds=settings.PASSWORD_RESET_TIMEOUT).days,
+        }
+        super().send_mail(template_prefix, email, context | links | site)
 
     def confirm_email(self, request: HttpRequest, email_address: EmailAddress) -> bool:
         """Make the confirmed address the account's address, and record the change."""

@@ -50,7 +50,9 @@ def test_password_sign_in_leads_through_set_up_to_the_admin(client, administrato
     response = client.post("/account/login/", {"login": administrator.email, "password": password}, follow=True)
 
     assert response.request["PATH_INFO"] == SET_UP
-    assert add_app(client).request["PATH_INFO"] == "/account/2fa/recovery-codes/"
+    codes_page = add_app(client)
+    assert codes_page.request["PATH_INFO"] == "/account/2fa/recovery-codes/"
+    assert "Save these codes" in codes_page.text
     assert client.get("/admin/").status_code == 200
 
 

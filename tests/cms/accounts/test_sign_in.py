@@ -87,6 +87,7 @@ def test_totp_code_completes_sign_in(client, administrator, password):
 def test_a_recovery_code_works_once(client, second_factor, administrator, password):
     code = second_factor.get_unused_codes()[0]
     _sign_in(client, password)
+    assert "enter a recovery code" in client.get(reverse("mfa_authenticate")).text
     client.post(reverse("mfa_authenticate"), {"code": code})
     assert _can_access_admin(client)
 
@@ -95,6 +96,13 @@ def test_a_recovery_code_works_once(client, second_factor, administrator, passwo
     client.post(reverse("mfa_authenticate"), {"code": code})
 
     assert not _can_access_admin(client)
+
+
+def test_password_reset_email_says_when_its_link_expires(client, administrator):
+    client.post("/account/password/reset/", {"email": administrator.email})
+
+    assert mail.outbox[0].subject.endswith("Reset your password")
+    assert "expires in 3 days" in mail.outbox[0].body
 
 
 @pytest.mark.usefixtures("second_factor")
