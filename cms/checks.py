@@ -37,6 +37,7 @@ def _check_crisis_contacts(contacts: Iterable[CrisisContact]) -> Iterator[str]:
     if errors:
         yield "The crisis contacts may be out of date."
         yield from errors
+        yield "To list every contact and number, run: signpost crisis_contacts"
         yield "Compare each number with the organisation's own website, then run: signpost crisis_contacts --confirmed-by EMAIL"
 
 

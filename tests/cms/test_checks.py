@@ -133,6 +133,7 @@ def test_set_up_reports_launch_blockers(settings, monkeypatch, capsys):
 
     output = capsys.readouterr().out
     assert "Childline: nobody has confirmed this number yet." in output
+    assert "To list every contact" in output
     assert "signpost crisis_contacts --confirmed-by EMAIL" in output
 
 
