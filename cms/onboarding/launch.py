@@ -12,7 +12,8 @@ from cms.onboarding.questions import Question
 from cms.starter.permissions import can_manage as can_manage_pages
 from cms.starter.selectors import get_progress
 from localoffer.coverage.selectors import REPORT_ROWS, STATEMENT_ROWS, CoverageStatus, get_checklist
-from localoffer.models import OfferSettings, Service
+from localoffer.feedback.safeguarding import has_safeguarding_mailbox
+from localoffer.models import Service
 from localoffer.schools.selectors import has_schools
 from localoffer.shared_contacts.selectors import get_missing_contacts
 from localoffer.shared_contacts.standard import LOCAL_OFFER_TEAM
@@ -60,7 +61,7 @@ def _get_staff_steps(user: User) -> list[Step]:
             "Enter the safeguarding team’s email address",
             "It is used when a message suggests that someone is in danger.",
             reverse("wagtailsettings:edit", args=["localoffer", "offersettings"]),
-            is_done=OfferSettings.objects.exclude(safeguarding_email="").exists(),
+            is_done=has_safeguarding_mailbox(),
             can_open=user.has_perm("localoffer.change_offersettings"),
         ),
     ]

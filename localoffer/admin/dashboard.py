@@ -13,6 +13,7 @@ from wagtail.admin.ui.components import Component
 from localoffer.admin import todo
 from localoffer.admin.task_labels import LABELS
 from localoffer.coverage.selectors import CoverageStatus, get_checklist
+from localoffer.feedback.safeguarding import has_safeguarding_mailbox
 from localoffer.imports.actions.plan import UNDECIDED
 from localoffer.models import Comment, ImportPlan, PaperRequest, SafeguardingAlert
 from localoffer.models.feedback import READ_TODAY
@@ -132,6 +133,9 @@ def _provider_lines(today: date) -> Iterator[_KeyedLine]:
 def _editor_lines(today: date) -> Iterator[_KeyedLine]:
     for page_id, description in todo.find_moved_pages():
         yield "moved-page", 1, "page", description, reverse("wagtailadmin_pages:edit", args=[page_id])
+    if not has_safeguarding_mailbox():
+        description = "to add, for messages that suggest someone is in danger"
+        yield "safeguarding-mailbox", 1, "email address", description, reverse("wagtailsettings:edit", args=SETTINGS)
     for duty in todo.find_unassigned_roles():
         yield "role", 1, "role", f"with nobody assigned: {duty}", reverse("wagtailsettings:edit", args=SETTINGS)
     for description, count in todo.count_call_tasks():

@@ -18,6 +18,7 @@ LABELS = {
     "messages": (Group.URGENT, "Read messages that may be a concern", "Read messages"),
     "crisis-contacts": (Group.DUE_SOON, "Check the helpline numbers", "Check contacts"),
     "local-numbers": (Group.URGENT, "Add the council’s urgent numbers", "Add numbers"),
+    "safeguarding-mailbox": (Group.URGENT, "Add the safeguarding mailbox", "Add mailbox"),
     "changes:index?to_do=waiting": (Group.DUE_SOON, "Review changes to listings", "Review changes"),
     "changes:index?to_do=seen": (Group.HOUSEKEEPING, "Check changes that are already live", "Check changes"),
     _NEW_LISTINGS: (Group.DUE_SOON, "Approve new clubs and services", "Review listings"),

@@ -18,6 +18,7 @@ from localoffer.models.feedback import READ_TODAY, READ_TODAY_STATUSES
 from localoffer.permissions import users_with_permission
 
 READ_DISCLOSURE = "read_disclosure"
+NO_MAILBOX = "This site has no safeguarding mailbox, so you must pass any concern to the safeguarding team yourself."
 
 # Sent with `alert` and `by`, in the transaction in which a moderator refers an alert or undoes that.
 alert_referred = Signal()
@@ -158,7 +159,17 @@ def _email_moderators(subject: str, message: str, path: str) -> None:
 
 def _email_alert(address: str, instruction: str) -> None:
     message = f"A message sent through the website may be a safeguarding concern. {instruction}"
-    notify(address, "Urgent: please read a safeguarding alert", message, reverse("safeguarding-alerts"))
+    _email_urgently(address, "Urgent: please read a safeguarding alert", message, reverse("safeguarding-alerts"))
+
+
+def has_safeguarding_mailbox() -> bool:
+    return OfferSettings.objects.exclude(safeguarding_email="").exists()
+
+
+def _email_urgently(address: str, subject: str, message: str, path: str) -> None:
+    if not has_safeguarding_mailbox():
+        message = f"{NO_MAILBOX}\n\n{message}"
+    notify(address, subject, message, path)
 
 
 def _get_safeguarding_emails(rules: OfferSettings) -> list[str]:
@@ -170,4 +181,4 @@ def _get_team_emails() -> list[str]:
 
 
 def _email_comment(address: str, comment: Comment, message: str) -> None:
-    notify(address, "Urgent: please read a comment", message, f"/admin/comment/{comment.pk}/")
+    _email_urgently(address, "Urgent: please read a comment", message, f"/admin/comment/{comment.pk}/")

@@ -23,6 +23,7 @@ from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.views import BaseAdminView, ToDoFilter, WorkListViewSet
 from localoffer.exceptions import ActionError
 from localoffer.feedback.actions import respond
+from localoffer.feedback.admin.safeguarding import confirm_referral
 from localoffer.feedback.forms import AnswerForm, AssignForm, ChangeForm, ConfirmationForm, DeclineForm
 from localoffer.models import Comment, CommentState
 from localoffer.models.feedback import CommentQuerySet
@@ -227,7 +228,10 @@ class CommentActionView(CommentMixin, FormView):
         except ActionError as error:
             form.add_error(None, forms.ValidationError(str(error), code=error.code))
             return self.form_invalid(form)
-        messages.success(self.request, self.act.success_message)
+        if self.act is ACTIONS["refer"]:
+            confirm_referral(self.request, self.act.success_message)
+        else:
+            messages.success(self.request, self.act.success_message)
         comment = get_readable_comments(self.request.user).filter(pk=self.object.pk).first()
         if comment and comment.needs_call:
             messages.warning(

@@ -11,7 +11,14 @@ from wagtail.admin import messages
 from wagtail.admin.menu import MenuItem
 
 from localoffer.admin_base.views import BaseAdminView
-from localoffer.feedback.safeguarding import READ_DISCLOSURE, acknowledge_alert, refer_alert, undo_referral
+from localoffer.feedback.safeguarding import (
+    NO_MAILBOX,
+    READ_DISCLOSURE,
+    acknowledge_alert,
+    has_safeguarding_mailbox,
+    refer_alert,
+    undo_referral,
+)
 from localoffer.models import Claim, SafeguardingAlert
 from localoffer.models.feedback import READ_TODAY
 
@@ -47,7 +54,7 @@ class AlertListView(BaseAdminView, ListView):
         if pk.isdecimal() and (alert := SafeguardingAlert.objects.filter(pk=pk).first()):
             if "refer" in request.POST:
                 refer_alert(alert=alert, by=self.user)
-                messages.success(request, "The safeguarding team has been notified. Leave the alert for them to read.")
+                confirm_referral(request, "The safeguarding team has been notified. Leave the alert for them to read.")
                 return redirect("safeguarding-alerts")
             if "undo" in request.POST:
                 undo_referral(alert=alert, by=self.user)
@@ -59,3 +66,10 @@ class AlertListView(BaseAdminView, ListView):
             acknowledge_alert(alert=alert, by=self.user)
             messages.success(request, "The alert has been marked as read and deleted.")
         return redirect("safeguarding-alerts")
+
+
+def confirm_referral(request: HttpRequest, success_message: str) -> None:
+    if has_safeguarding_mailbox():
+        messages.success(request, success_message)
+    else:
+        messages.warning(request, f"The referral has been recorded. {NO_MAILBOX}")

@@ -316,7 +316,14 @@ def test_dashboard_tasks_link_to_filtered_lists(editor: Client, sunbeams: Servic
     create_guide(review_by=dates.today() - timedelta(days=1))
     create_guide(review_by=dates.today())
 
-    site_wide = ("coverage", "crisis contact", "urgent help number", "school term", "with nobody assigned")
+    site_wide = (
+        "coverage",
+        "crisis contact",
+        "urgent help number",
+        "school term",
+        "with nobody assigned",
+        "email address to add",
+    )
     lines = {
         line: url for line, url in dashboard_links(editor).items() if not any(phrase in line for phrase in site_wide)
     }

@@ -347,6 +347,36 @@ def test_the_receipt_reveals_only_an_automatic_referral(client, moderator):
     assert "safeguarding team" not in client.get(by_staff.get_own_url()).text
 
 
+def test_without_a_mailbox_nobody_is_told_that_the_team_has_it(client, django_capture_on_commit_callbacks):
+    OfferSettings.objects.update(safeguarding_email="")
+
+    with django_capture_on_commit_callbacks(execute=True):
+        comment = create_comment(EMERGENCY)
+
+    assert "passed your message to a member of staff" in client.get(comment.get_own_url()).text
+    (urgent,) = (message for message in mail.outbox if message.subject.startswith("Urgent"))
+    assert "to the safeguarding team yourself" in urgent.body
+
+
+def test_staff_who_refer_are_told_that_there_is_no_mailbox(client, moderator):
+    OfferSettings.objects.update(safeguarding_email="")
+    comment = create_comment(POSSIBLE)
+    client.force_login(moderator)
+
+    page = client.post(f"/admin/comment/{comment.pk}/refer/", follow=True)
+
+    assert "to the safeguarding team yourself" in page.text
+    assert "team has been notified" not in page.text
+
+
+def test_a_missing_mailbox_is_a_task(admin_client):
+    assert "Add the safeguarding mailbox" not in admin_client.get("/admin/").text
+
+    OfferSettings.objects.update(safeguarding_email="")
+
+    assert "Add the safeguarding mailbox" in admin_client.get("/admin/").text
+
+
 def test_an_unread_referral_shows_when_its_hours_began(moderator):
     comment = create_comment(EMERGENCY)
 
