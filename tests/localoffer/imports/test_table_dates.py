@@ -40,6 +40,9 @@ def test_a_dated_row_is_not_weekly(load):
         ("Monday,15/02/2027,Ongoing", ("MO", "2027-02-15", "None")),
         (",Monday 15th February 2027,", ("", "2027-02-15", "2027-02-15")),
         ("Monday,15/02/2027,31/12/9999", ("MO", "2027-02-15", "None")),
+        (",03/10/2026,", ("", "2026-10-03", "2026-10-03")),
+        ("Every Monday,15/02/2027,", ("MO", "2027-02-15", "None")),
+        ("Monday,01/04/2019,", ("MO", "2019-04-01", "None")),
         ("Monday,,22/03/2027", ("MO", "None", "2027-03-22")),
     ],
 )
@@ -100,6 +103,7 @@ def test_a_warning_names_the_cause(load, headings, cells, advice):
     "table",
     [
         "Event,Start date,End date\nTalk,02/02/2027 10:30,02/02/2027 12:30\n",
+        "Name,Day,Frequency,Start date,Time\nTalk,Tuesday,One-off,02/02/2027,10.30-12.30\n",
         "Name,Date,Start time,End time\nTalk,02/02/2027,10.3,12.3\n",
     ],
 )

@@ -34,6 +34,8 @@ MIDNIGHT = re.compile(r"[ T]0?0:00(?::00)?$")
 DAY_AND_MONTH = re.compile(r"^(\d\d?)([/.-])(\d\d?)\b")
 # Long enough for the summer holidays.
 LONGEST_EVENT = timedelta(weeks=8)
+# An older start date is when a service opened, not the day of an event.
+RECENT = timedelta(days=365)
 
 
 def find_dates(entry: Entry) -> Iterator[tuple[int, str]]:
@@ -117,23 +119,25 @@ def is_short_run(schedule: Schedule) -> bool:
 
 
 def find_lone_start(entry: Entry) -> str:
-    """Return a future start date if the row does not say whether the session ends."""
+    """Return a recent or future start date if the row does not say whether the session ends."""
     start = read_date_cell(entry, "start_date")
     has_other_date = read_date_cell(entry, "date") or read_date_cell(entry, "end_date")
     is_ongoing = entry.fields.get("end_date", "").casefold() in ONGOING
-    return start if _is_future_date(start) and not (has_other_date or is_ongoing) else ""
+    is_current = _is_on_or_after(start, today() - RECENT)
+    return start if is_current and not (has_other_date or is_ongoing) else ""
 
 
-def _is_future_date(text: str) -> bool:
+def _is_on_or_after(text: str, earliest: date) -> bool:
     day = parse_single_date(text)
-    return day is not None and day >= today()
+    return day is not None and day >= earliest
 
 
 def warn_about_unused_dates(entry: Entry) -> None:
     """Report the unpublished cells that may say when a repeating session does not run."""
     for label, text in entry.rest.items():
         heading = label.removesuffix(" (column)")
-        is_date = heading_key(heading) in PLAIN_DATES or (_is_future_date(text) and not ADMIN_HEADING.search(heading))
+        is_upcoming = _is_on_or_after(text, today()) and not ADMIN_HEADING.search(heading)
+        is_date = is_upcoming or heading_key(heading) in PLAIN_DATES
         if is_date and not read_date_columns(entry):
             entry.warn(
                 heading,

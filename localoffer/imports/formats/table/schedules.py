@@ -80,9 +80,12 @@ def _read_row(entry: Entry) -> list[Schedule]:
 def _read_dates(entry: Entry) -> str:
     """With nothing to say that the session repeats, a lone start is its only date."""
     start = find_lone_start(entry)
-    if start and not ("frequency" in entry.fields or _has_days(entry)):
-        return start
-    return read_date_columns(entry)
+    if not start:
+        return read_date_columns(entry)
+    frequency = entry.fields.get("frequency", "")
+    has_hours = "times" in entry.fields or "opens" in entry.fields
+    has_only_hours = has_hours and not frequency and not _has_days(entry)
+    return start if has_only_hours or ONE_OFF.fullmatch(frequency) else read_date_columns(entry)
 
 
 def _read_period(entry: Entry, date: str, day: str, times: str, frequency: str) -> Schedule | None:
