@@ -1,6 +1,5 @@
 """The site's rules for django-allauth."""
 
-from datetime import timedelta
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -11,6 +10,7 @@ from django.http import HttpRequest
 from django.urls import reverse
 
 from cms.accounts.audit import track_changes
+from cms.accounts.emails import get_password_link_days
 from cms.accounts.sign_in import session
 
 
@@ -24,7 +24,7 @@ class AccountAdapter(DefaultAccountAdapter):
         host = urlsplit(settings.SITE_URL).netloc
         site = {
             "current_site": {"name": host, "domain": host},
-            "password_link_days": timedelta(seconds=settings.PASSWORD_RESET_TIMEOUT).days,
+            "password_link_days": get_password_link_days(),
         }
         super().send_mail(template_prefix, email, context | links | site)
 

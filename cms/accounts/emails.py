@@ -31,6 +31,11 @@ def make_password_link(user: User) -> str:
     return settings.SITE_URL + reverse("account_reset_password_from_key", kwargs=key)
 
 
+def get_password_link_days() -> int:
+    """Return how many days a password link lasts."""
+    return settings.PASSWORD_RESET_TIMEOUT // (24 * 60 * 60)
+
+
 def send_password_link(user: User) -> bool:
     """Email a single-use link for choosing a password. Return whether the mail server accepted it.
 
@@ -38,7 +43,7 @@ def send_password_link(user: User) -> bool:
     """
     if not settings.CAN_SEND_EMAIL:
         return False
-    context = {"link": make_password_link(user), "days": settings.PASSWORD_RESET_TIMEOUT // (24 * 60 * 60)}
+    context = {"link": make_password_link(user), "days": get_password_link_days()}
     connection = get_delivery_connection()
     if user.has_usable_password():
         return _send(user.email, "Reset your Signpost password", "password_link", context, connection)

@@ -2,12 +2,11 @@
 
 from typing import Any
 
-from django.conf import settings
 from django.core.management.base import CommandError, CommandParser
 from django.db import transaction
 
 from cms.accounts.audit import record_sign_in_change
-from cms.accounts.emails import make_password_link
+from cms.accounts.emails import get_password_link_days, make_password_link
 from cms.accounts.monitoring import combine_emails
 from cms.accounts.sign_in.recovery import COMMAND, reset_second_factor, unlink_identity
 from cms.models import User
@@ -43,5 +42,5 @@ class Command(QuickStartCommand):
             self.stdout.write("The link was removed." if was_linked else "The account has no single sign-on link.")
         if password:
             record_sign_in_change(user, "account.password_link", "Password link printed", by=COMMAND)
-            days = settings.PASSWORD_RESET_TIMEOUT // (24 * 60 * 60)
+            days = get_password_link_days()
             self.stdout.write(f"This link works once, within {days} days.\n{make_password_link(user)}")

@@ -11,6 +11,7 @@ from django.urls import reverse
 
 import search.indexing.actions
 from cms import checks
+from cms.accounts.emails import get_password_link_days
 from cms.bootstrap.administrator import create_first_administrator
 from cms.bootstrap.area import configure_area
 from cms.bootstrap.reserved_pages import move_reserved_pages
@@ -66,7 +67,7 @@ class Command(BaseCommand):
             if stored.neighbours:
                 self.stdout.write(f"These include its neighbours: {', '.join(stored.neighbours)}.")
         if link:
-            days = settings.PASSWORD_RESET_TIMEOUT // (24 * 60 * 60)
+            days = get_password_link_days()
             self.stdout.write(f"To sign in as {admin_email}, open this link within {days} days. It works once.\n{link}")
         elif admin_email:
             self.stdout.write(f"{admin_email} can already sign in at {settings.SITE_URL}{reverse('account_login')}")
