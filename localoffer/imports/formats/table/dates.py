@@ -121,10 +121,11 @@ def is_short_run(schedule: Schedule) -> bool:
 def find_lone_start(entry: Entry) -> str:
     """Return a recent or future start date if the row does not say whether the session ends."""
     start = read_date_cell(entry, "start_date")
+    if not _is_on_or_after(start, today() - RECENT):
+        return ""
     has_other_date = read_date_cell(entry, "date") or read_date_cell(entry, "end_date")
     is_ongoing = entry.fields.get("end_date", "").casefold() in ONGOING
-    is_current = _is_on_or_after(start, today() - RECENT)
-    return start if is_current and not (has_other_date or is_ongoing) else ""
+    return "" if has_other_date or is_ongoing else start
 
 
 def _is_on_or_after(text: str, earliest: date) -> bool:

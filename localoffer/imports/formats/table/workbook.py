@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterator, Mapping
 
 from localoffer.imports.exceptions import HiddenRow
 from localoffer.imports.formats.table.access import VenueAccess
-from localoffer.imports.formats.table.columns import CODES, PLAIN_FIELDS, SKIP
+from localoffer.imports.formats.table.columns import CODES, DATES, PLAIN_FIELDS, SKIP
 from localoffer.imports.formats.table.confidential import mark_confidential
 from localoffer.imports.formats.table.entry import PLACE, YES, Cells, Entry
 from localoffer.imports.formats.table.old_urls import OldUrlReader
@@ -16,7 +16,7 @@ from localoffer.imports.values.contacts import PLACEHOLDERS
 from localoffer.models import SourceRecord
 
 # These identify a listing or keep it from being published wrongly, so they count even when hidden.
-ALWAYS_READ = {"id", "name", "secret", "status", "date", "start_date", "end_date", "frequency"}
+ALWAYS_READ = {"id", "name", "secret", "status", *DATES, "frequency"}
 ADDRESS = {"address", "postcode"}
 PRIVATE_HEADING = re.compile(r"confidential|private|secret|hide|sensitive|not publish", re.IGNORECASE)
 
