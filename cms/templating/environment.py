@@ -26,7 +26,6 @@ from cms.translations import selectors as translations
 from governance.files import snapshot_html
 from governance.public import glossary, open_consultations
 from governance.public import sections as governance_sections
-from localoffer.feedback.safeguarding import has_safeguarding_mailbox
 from localoffer.feedback.selectors import get_latest_change
 from localoffer.listings.related import get_listings_for_guide
 from localoffer.listings.sessions import has_sessions
@@ -153,7 +152,6 @@ def environment(**options: Any) -> Environment:
         "topic_content": topic_selectors.get_topic_content,
         "topic_pages": topic_selectors.get_topic_pages,
         "has_sessions": has_sessions,
-        "has_safeguarding_mailbox": has_safeguarding_mailbox,
         "has_schools": has_schools,
         "section_links": topic_selectors.get_filled_sections,
         "young_people_services": young_people.get_services,

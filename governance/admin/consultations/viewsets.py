@@ -31,7 +31,7 @@ REFER_SCREEN = FormScreen(
     comments.refer_comment,
     title="Refer comment {row.pk} to safeguarding",
     button="Refer to safeguarding",
-    success="The comment has been referred to the safeguarding team.",
+    success="An urgent safeguarding alert has been raised. Follow your own safeguarding procedure too.",
 )
 
 

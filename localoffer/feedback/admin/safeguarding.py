@@ -47,6 +47,7 @@ class AlertListView(BaseAdminView, ListView):
         alerts = context["object_list"]
         claims = Claim.objects.filter(email__in=[alert.contact for alert in alerts])
         context["alerts"] = [(alert, [claim for claim in claims if claim.email == alert.contact]) for alert in alerts]
+        context["mailbox_warning"] = "" if has_safeguarding_mailbox() else NO_MAILBOX
         return context
 
     def post(self, request: HttpRequest) -> HttpResponse:
@@ -58,7 +59,7 @@ class AlertListView(BaseAdminView, ListView):
                 return redirect("safeguarding-alerts")
             if "undo" in request.POST:
                 undo_referral(alert=alert, by=self.user)
-                messages.success(request, "The referral has been undone, and the safeguarding team has been told.")
+                _confirm_undo(request)
                 return redirect("safeguarding-alerts")
             if "confirm" not in request.POST:
                 self.object_list = SafeguardingAlert.objects.filter(pk=alert.pk)
@@ -73,3 +74,10 @@ def confirm_referral(request: HttpRequest, success_message: str) -> None:
         messages.success(request, success_message)
     else:
         messages.warning(request, f"The referral has been recorded. {NO_MAILBOX}")
+
+
+def _confirm_undo(request: HttpRequest) -> None:
+    if has_safeguarding_mailbox():
+        messages.success(request, "The referral has been undone, and the safeguarding team has been told.")
+    else:
+        messages.warning(request, "The referral has been undone. If you passed it to the safeguarding team, tell them.")

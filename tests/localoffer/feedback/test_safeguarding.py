@@ -343,8 +343,8 @@ def test_the_receipt_reveals_only_an_automatic_referral(client, moderator):
     by_staff = create_comment(POSSIBLE)
     respond.refer(comment=by_staff, by=moderator)
 
-    assert "safeguarding team" in client.get(automatic.get_own_url()).text
-    assert "safeguarding team" not in client.get(by_staff.get_own_url()).text
+    assert "safeguarding" in client.get(automatic.get_own_url()).text
+    assert "safeguarding" not in client.get(by_staff.get_own_url()).text
 
 
 def test_without_a_mailbox_nobody_is_told_that_the_team_has_it(client, django_capture_on_commit_callbacks):
@@ -352,6 +352,7 @@ def test_without_a_mailbox_nobody_is_told_that_the_team_has_it(client, django_ca
 
     with django_capture_on_commit_callbacks(execute=True):
         comment = create_comment(EMERGENCY)
+    OfferSettings.objects.update(safeguarding_email="added-later@example.org")
 
     assert "passed your message to a member of staff" in client.get(comment.get_own_url()).text
     (urgent,) = (message for message in mail.outbox if message.subject.startswith("Urgent"))
@@ -367,6 +368,19 @@ def test_staff_who_refer_are_told_that_there_is_no_mailbox(client, moderator):
 
     assert "to the safeguarding team yourself" in page.text
     assert "team has been notified" not in page.text
+
+
+def test_without_a_mailbox_an_alert_is_not_left_for_the_team(moderator):
+    OfferSettings.objects.update(safeguarding_email="")
+    alert = SafeguardingAlert.objects.create(text=POSSIBLE, flag_reason="referred")
+    client = signed_in(moderator)
+
+    referred = client.get(ALERTS).text
+    undone = client.post(ALERTS, {"alert": alert.pk, "undo": "1"}, follow=True).text
+
+    assert "to the safeguarding team yourself" in referred
+    assert "Leave this alert" not in referred
+    assert "If you passed it to the safeguarding team, tell them" in undone
 
 
 def test_a_missing_mailbox_is_a_task(admin_client):
