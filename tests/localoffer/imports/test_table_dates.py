@@ -89,6 +89,8 @@ def test_a_date_on_another_weekday_is_reported(load):
         ("Day,Start date,End date", "Monday,15 Feb,22 Feb", "with its day, month and year"),
         ("Day,Start,Finish", "Monday,15/02/2027,22/02/2027", "Map these columns to Start date and End date"),
         ("Day,Review due,From", "Monday,01/06/2027,15/02/2027", "From: “15/02/2027” is not used"),
+        ("Day,Date,Start date,End date", "Monday,15/02/2027,04/01/2027,22/03/2027", "“15 February 2027” is not used"),
+        ("Day,Date,Start date", "Monday,15/02/2027,04/01/2027", "“4 January 2027” is not used"),
         ("Day,Notes", "Monday,Not running on 29 March", "Add any cancelled dates"),
         ("Day,Notes", "Monday,CANCELLED", "so it is not published"),
     ],

@@ -133,6 +133,18 @@ def _is_on_or_after(text: str, earliest: date) -> bool:
     return day is not None and day >= earliest
 
 
+def warn_about_conflicting_dates(entry: Entry) -> None:
+    """Report a date or start date that `read_date_columns()` leaves out."""
+    used = read_date_columns(entry)
+    dates = read_date_cell(entry, "date")
+    start = read_date_cell(entry, "start_date")
+    if dates and start and dates != start:
+        unused = start if used == dates else dates
+        entry.warn(
+            "Date", f"“{unused[:60]}” is not used, because the row also gives “{used[:60]}”. Check which is right"
+        )
+
+
 def warn_about_unused_dates(entry: Entry) -> None:
     """Report the unpublished cells that may say when a repeating session does not run."""
     for label, text in entry.rest.items():

@@ -12,6 +12,7 @@ from localoffer.imports.formats.table.dates import (
     read_date_cell,
     read_date_columns,
     suggest_correction,
+    warn_about_conflicting_dates,
     warn_about_unused_dates,
 )
 from localoffer.imports.formats.table.entry import Entry
@@ -46,6 +47,7 @@ ONE_OFF = re.compile(r"one[ -]off(?: event)?|once(?: only)?", re.IGNORECASE)
 
 def read_schedules(entry: Entry) -> list[Schedule]:
     schedules = _read_row(entry)
+    warn_about_conflicting_dates(entry)
     if _weekdays(schedules):
         warn_about_unused_dates(entry)
         start = find_lone_start(entry)
