@@ -34,3 +34,7 @@ class StrategiesPage(Page):
 
     def serve(self, request: HttpRequest, *args: object, **kwargs: object) -> HttpResponse:
         return redirect("governance:documents")
+
+    def get_sitemap_urls(self, request: HttpRequest | None = None) -> list[dict[str, Any]]:
+        """The sitemap already has the list to which this page redirects."""
+        return []

@@ -20,6 +20,7 @@ def test_the_sitemap_names_public_decisions_and_none_that_is_private(client):
 
     assert f"{public.get_absolute_url()}</loc>" in text
     assert f"{hidden.get_absolute_url()}</loc>" not in text
+    assert text.count("/strategies/</loc>") == 1
     assert "/bodies/</loc>" in text
     assert "/meetings/</loc>" in text
     assert "strategy-2026" not in text
