@@ -22,7 +22,7 @@ from localoffer.models.services.choices import NO_DIAGNOSIS
 from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.privacy.masking import get_text_masker, masked
 from localoffer.schedules.holiday_schemes import match_holiday_schemes
-from localoffer.schedules.occurrences import HORIZON, SchoolCalendar
+from localoffer.schedules.occurrences import SchoolCalendar, get_horizon
 from localoffer.schedules.session_keys import SessionKey
 from localoffer.schedules.session_notes import allows_age, is_free, parse_note
 from localoffer.schedules.slots import AgeFit, Recurrence, Slot, limit_to_locations, load_slots, merge_duplicates
@@ -247,7 +247,9 @@ def get_listing_sessions(service: Service, *, now: datetime, calendar: SchoolCal
     The list is empty if the listing is closed or reported as closed.
     """
     first = now.date()
-    slots = load_slots(get_open_listings().filter(pk=service.pk), first, first + timedelta(days=HORIZON), calendar)
+    schedules = Schedule.objects.filter(Q(service=service) | Q(service_at_location__in=service.places.all()))
+    last = first + timedelta(days=get_horizon(schedules, first))
+    slots = load_slots(get_open_listings().filter(pk=service.pk), first, last, calendar)
     return present_slots(_get_upcoming(slots, now), calendar)
 
 

@@ -7,7 +7,7 @@ from datetime import datetime
 from localoffer.lib import clusters
 from localoffer.models import Service, Status
 from localoffer.providers.editable_fields import TIMES, Value
-from localoffer.schedules.occurrences import SchoolCalendar, planned_occurrences
+from localoffer.schedules.occurrences import SchoolCalendar, get_horizon, planned_occurrences
 from search.lib import dates as date_utils
 
 MAX_DATES = 100  # more than a term of a daily club
@@ -28,11 +28,13 @@ class UpcomingDate:
 def get_upcoming_dates(service: Service, *, now: datetime, calendar: SchoolCalendar) -> list[UpcomingDate]:
     """Return the next dates of `service` (fetched `with_parts`), including cancelled ones."""
     places = clusters.parts(service, "places")
+    schedules = TIMES.parts(service)
+    days = get_horizon(schedules, now.date())
     upcoming = []
-    for schedule in TIMES.parts(service):
+    for schedule in schedules:
         place = schedule.service_at_location if schedule.service_at_location_id and len(places) > 1 else None
         name = (place.location.public_name or place.location.label) if place else ""
-        for session in planned_occurrences(schedule, on=now.date(), calendar=calendar)[:MAX_DATES]:
+        for session in planned_occurrences(schedule, on=now.date(), calendar=calendar, days=days)[:MAX_DATES]:
             if session.starts >= now:
                 code = f"{schedule.pk}:{session.starts.date().isoformat()}"
                 upcoming.append(UpcomingDate(code, schedule.pk, session.starts, name, session.is_cancelled))

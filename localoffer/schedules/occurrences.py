@@ -13,6 +13,8 @@ from dateutil import rrule
 
 LONDON = ZoneInfo("Europe/London")
 HORIZON = 90
+# Families book a summer scheme months ahead.
+MAX_DAYS_TO_START = 366
 DAYS = ("MO", "TU", "WE", "TH", "FR", "SA", "SU")
 # A safety limit that no schedule reaches within a reasonable horizon.
 MAX_OCCURRENCES = 1000
@@ -84,6 +86,17 @@ class SchoolCalendar:
         """Return whether the result of `allows()` is independent of unknown or unconfirmed term dates."""
         depends_on_terms = season in ("term_time", "school_holidays")
         return not depends_on_terms or (self.is_confirmed and self.is_term_time(day) is not None)
+
+
+def get_horizon(timetable: Iterable[Timetable], on: date) -> int:
+    """Return how many days of a listing's sessions to show, so that a schedule that starts later is included."""
+    horizon = HORIZON
+    for schedule in timetable:
+        days_to_start = ((schedule.valid_from or schedule.dtstart or on) - on).days
+        days_to_end = ((schedule.valid_to or date.max) - on).days
+        if days_to_start <= MAX_DAYS_TO_START:
+            horizon = max(horizon, min(days_to_start + HORIZON, days_to_end))
+    return horizon
 
 
 def occurrences(

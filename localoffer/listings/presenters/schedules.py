@@ -8,7 +8,7 @@ from localoffer.listings.cards import SCHOOL_DATES
 from localoffer.listings.presenters.text import without_repeats
 from localoffer.models import Schedule
 from localoffer.schedules.descriptions import describe_pattern, describe_season, future_start, is_upcoming, one_off_day
-from localoffer.schedules.occurrences import SchoolCalendar, occurrences_of
+from localoffer.schedules.occurrences import SchoolCalendar, get_horizon, occurrences_of
 from signpost.caching.expiry import has_passed
 
 
@@ -67,6 +67,8 @@ def present_sessions(
     timetable: Iterable[tuple[Schedule, str]], now: datetime, calendar: SchoolCalendar
 ) -> tuple[Session, ...]:
     """Return upcoming sessions at all venues, in date order."""
+    timetable = list(timetable)
+    days = get_horizon((schedule for schedule, _ in timetable), now.date())
     sessions = {
         Session(
             occurrence.starts,
@@ -76,7 +78,7 @@ def present_sessions(
             doubt="" if calendar.is_certain(schedule.season, occurrence.starts.date()) else SCHOOL_DATES,
         )
         for schedule, place in timetable
-        for occurrence in occurrences_of(schedule, on=now.date(), calendar=calendar)
+        for occurrence in occurrences_of(schedule, on=now.date(), calendar=calendar, days=days)
         if not has_passed(occurrence.ends or occurrence.starts, now)
     }
     return tuple(sorted(sessions, key=lambda session: (session.starts, session.place)))

@@ -247,6 +247,19 @@ def test_cancellation_is_hidden_after_the_schedule_moves_day(client):
     assert "Not on:" not in text(page(client, url))
 
 
+def test_a_summer_scheme_has_dates_in_winter(client):
+    weeks = {"valid_from": "2027-08-02", "valid_to": "2027-08-09"}
+    url = publish_listing(
+        schedules=[{"id": key("camp"), "freq": "WEEKLY", "byday": "MO", "opens_at": "10:00", **weeks}]
+    )
+
+    soup = page(client, url)
+    calendar = client.get(soup.select_one("a[href^='/'][href$='.ics']")["href"])
+
+    assert "Monday 9 August" in text(soup.find("h2", string="Next dates").find_next("ul"))
+    assert calendar.text.count("BEGIN:VEVENT") == 2
+
+
 def test_times_stay_right_when_the_clocks_change(client, settings):
     settings.TODAY = date(2027, 3, 26)
 
