@@ -49,6 +49,7 @@ def send_password_link(user: User) -> bool:
         return _send(user.email, "Reset your Signpost password", "password_link", context, connection)
     site = SiteSettings.objects.filter(site__is_default_site=True).first() or SiteSettings()
     context |= {"name": user.get_full_name(), "council": site.council_name}
+    context["single_sign_on"] = settings.OIDC_NAME if settings.OIDC_ISSUER else ""
     return _send(user.email, "Set up your Signpost account", "invitation", context, connection)
 
 

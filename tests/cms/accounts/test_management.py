@@ -111,6 +111,15 @@ def test_account_pages_use_consistent_wording(admin):
     assert "e-mail" not in client.get(reverse("account_email")).text
 
 
+def test_an_invitation_offers_single_sign_on_first(admin, settings):
+    settings.OIDC_ISSUER = "https://login.example.org"
+
+    invite(admin)
+
+    body = mail.outbox[0].body
+    assert body.index("Sign in with Microsoft") < body.index("choose your password")
+
+
 def test_an_invitation_that_cannot_be_sent_is_reported(admin, monkeypatch):
     def refuse(*args, **kwargs):
         raise ConnectionRefusedError
