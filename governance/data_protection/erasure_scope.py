@@ -327,7 +327,7 @@ def still_needed_errors(row: Model) -> list[str]:
         case Meeting():
             return _meeting_blockers(row)
         case ConsultationComment() if row.status == row.Status.HELD:
-            return [ErrorDetail("This comment is with the safeguarding team.", code="comment_held")]
+            return [ErrorDetail("This comment is held for safeguarding.", code="comment_held")]
     meeting = getattr(row, "meeting", None)
     return _meeting_blockers(meeting) if isinstance(meeting, Meeting) else []
 

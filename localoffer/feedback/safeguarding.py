@@ -7,7 +7,7 @@ from django.db import transaction
 from django.dispatch import Signal
 from django.template.defaultfilters import pluralize
 from django.urls import reverse
-from django.utils.text import Truncator
+from django.utils.text import Truncator, get_text_list
 from wagtail.log_actions import log
 
 from localoffer.emails import notify
@@ -69,8 +69,20 @@ def undo_referral(*, alert: SafeguardingAlert, by: AbstractBaseUser) -> None:
     log(instance=alert, action="localoffer.safeguarding_alert.undo_referral", user=by)
     referral_undone.send(sender=SafeguardingAlert, alert=alert, by=by)
     message = "A moderator has undone the referral of one message. Any alert that is still marked urgent needs reading:"
+    _email_undone(message, reverse("safeguarding-alerts"))
+
+
+def notify_comment_returned(comment: Comment) -> None:
+    """Tell those who were asked to read a referred comment that it is no longer referred."""
+    message = (
+        f"A moderator has ended the referral of comment {comment.pk}. Any comment on this list still needs reading:"
+    )
+    _email_undone(message, "/admin/comment/?to_do=unread")
+
+
+def _email_undone(message: str, path: str) -> None:
     for address in _get_safeguarding_emails(OfferSettings.load()):
-        notify(address, "A safeguarding referral was undone", message, reverse("safeguarding-alerts"))
+        notify(address, "A safeguarding referral was undone", message, path)
 
 
 @transaction.atomic
@@ -166,9 +178,16 @@ def has_safeguarding_mailbox() -> bool:
     return OfferSettings.objects.exclude(safeguarding_email="").exists()
 
 
+def get_mailbox_warning() -> str:
+    return "" if has_safeguarding_mailbox() else NO_MAILBOX
+
+
 def _email_urgently(address: str, subject: str, message: str, path: str) -> None:
     if not has_safeguarding_mailbox():
         message = f"{NO_MAILBOX}\n\n{message}"
+    elif (moderators := _get_team_emails()) and address not in moderators:
+        contacts = get_text_list([*moderators])
+        message = f"You need a Moderator account to read this. If you have none, contact {contacts} now.\n\n{message}"
     notify(address, subject, message, path)
 
 

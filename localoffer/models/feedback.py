@@ -36,7 +36,7 @@ class CommentState(models.TextChoices):
     WAITING = "waiting", "Awaiting response"
     ANSWERED = "answered", "Answered and published"
     NOT_PUBLISHED = "not_published", "Answered, not published"
-    REFERRED = "referred", "With the safeguarding team"
+    REFERRED = "referred", "Held for safeguarding"
     WITHDRAWN = "withdrawn", "Withdrawn"
 
 

@@ -33,8 +33,8 @@ class OfferSettings(BaseGenericSetting):
         "safeguarding mailbox",
         blank=True,
         help_text=(
-            "Gets an email immediately when a comment may be a safeguarding concern. The email does not "
-            "include the comment."
+            "Gets an email when a message suggests danger or staff refer one. Less certain concerns go to moderators. "
+            "The email has only a link, so give the people who read this mailbox the Moderator role."
         ),
     )
     providers_owner = models.ForeignKey(

@@ -202,7 +202,7 @@ def validate_mark(*, comment: ConsultationComment, by: Person) -> list[str]:
 
 def validate_refer(*, comment: ConsultationComment, by: Person) -> list[str]:
     if comment.status == Status.HELD:
-        return [ErrorDetail("This comment is with the safeguarding team.", code="comment_held")]
+        return [ErrorDetail("This comment is held for safeguarding.", code="comment_held")]
     if comment.status == Status.WITHDRAWN:
         return [ErrorDetail("The writer has withdrawn this comment.", code="comment_withdrawn")]
     return permissions.validate_partnership_officer(by)

@@ -162,7 +162,7 @@ class ConsultationComment(models.Model):
         PENDING = "pending", "Awaiting moderation"
         APPROVED = "approved", "Approved for publication"
         REJECTED = "rejected", "Not for publication"
-        HELD = "held", "With the safeguarding team"
+        HELD = "held", "Held for safeguarding"
         WITHDRAWN = "withdrawn", "Withdrawn"
         DEALT_WITH = "dealt_with", "Dealt with"
 

@@ -11,7 +11,7 @@ from wagtail.log_actions import log
 from localoffer.emails import notify
 from localoffer.exceptions import ActionError
 from localoffer.feedback.actions.submit import erase, notify_owner
-from localoffer.feedback.safeguarding import READ_DISCLOSURE, notify_safeguarding
+from localoffer.feedback.safeguarding import READ_DISCLOSURE, notify_comment_returned, notify_safeguarding
 from localoffer.lib.personal_data import find_personal_data
 from localoffer.models import Comment, CommentState, Ground, OfferSettings
 from search.lib import dates
@@ -172,6 +172,8 @@ def acknowledge(*, comment: Comment, by: AbstractBaseUser) -> None:
 def release(*, comment: Comment, by: AbstractBaseUser) -> None:
     """Return a referred comment to the ordinary queue, or erase it if it was withdrawn. Raises ActionError."""
     locked = _lock_and_validate(comment, "release", by)
+    if locked.is_unread_referral:
+        notify_comment_returned(locked)
     locked.state = CommentState.WAITING
     locked.acknowledged_on = locked.acknowledged_on or timezone.now()
     _save_and_log(locked, "release", by)

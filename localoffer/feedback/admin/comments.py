@@ -25,6 +25,7 @@ from localoffer.exceptions import ActionError
 from localoffer.feedback.actions import respond
 from localoffer.feedback.admin.safeguarding import confirm_referral
 from localoffer.feedback.forms import AnswerForm, AssignForm, ChangeForm, ConfirmationForm, DeclineForm
+from localoffer.feedback.safeguarding import get_mailbox_warning
 from localoffer.models import Comment, CommentState
 from localoffer.models.feedback import CommentQuerySet
 from search.lib import dates
@@ -72,7 +73,7 @@ ACTIONS = {
         respond.refer,
         form=ConfirmationForm,
         help_text=(
-            "Use this if a child or young person may be at risk. Only the safeguarding team will be able "
+            "Use this if a child or young person may be at risk. Only moderators will be able "
             "to read the comment. If it is already public, it is removed immediately."
         ),
     ),
@@ -165,6 +166,10 @@ class CommentMixin(BaseAdminView, SingleObjectMixin):
 
     def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
         return [(reverse(self.index_url_name), "Comments")]
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        is_referral = self.object.state == CommentState.REFERRED or self.kwargs.get("act") == "refer"
+        return super().get_context_data(mailbox_warning=get_mailbox_warning() if is_referral else "", **kwargs)
 
     def acts(self) -> list[tuple[str, str]]:
         """Return (label, URL) for each available action."""

@@ -15,6 +15,7 @@ from localoffer.feedback.safeguarding import (
     NO_MAILBOX,
     READ_DISCLOSURE,
     acknowledge_alert,
+    get_mailbox_warning,
     has_safeguarding_mailbox,
     refer_alert,
     undo_referral,
@@ -47,7 +48,7 @@ class AlertListView(BaseAdminView, ListView):
         alerts = context["object_list"]
         claims = Claim.objects.filter(email__in=[alert.contact for alert in alerts])
         context["alerts"] = [(alert, [claim for claim in claims if claim.email == alert.contact]) for alert in alerts]
-        context["mailbox_warning"] = "" if has_safeguarding_mailbox() else NO_MAILBOX
+        context["mailbox_warning"] = get_mailbox_warning()
         return context
 
     def post(self, request: HttpRequest) -> HttpResponse:

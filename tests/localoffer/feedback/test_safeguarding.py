@@ -383,6 +383,35 @@ def test_without_a_mailbox_an_alert_is_not_left_for_the_team(moderator):
     assert "If you passed it to the safeguarding team, tell them" in undone
 
 
+def test_a_missing_mailbox_is_shown_before_referring_and_on_a_referred_comment(moderator):
+    OfferSettings.objects.update(safeguarding_email="")
+    flagged = create_comment(POSSIBLE)
+    referred = create_comment(EMERGENCY)
+    staff = signed_in(moderator)
+
+    assert "team yourself" not in staff.get(f"/admin/comment/{flagged.pk}/").text
+    assert "team yourself" in staff.get(f"/admin/comment/{flagged.pk}/refer/").text
+    assert "team yourself" in staff.get(f"/admin/comment/{referred.pk}/").text
+
+
+def test_the_mailbox_is_told_who_to_contact_and_when_a_referral_ends(moderator, django_capture_on_commit_callbacks):
+    with django_capture_on_commit_callbacks(execute=True):
+        respond.release(comment=create_comment(EMERGENCY), by=moderator)
+
+    urgent, undone = (message for message in mail.outbox if message.to == ["safe@example.org"])
+    assert f"contact {moderator.email} now" in urgent.body
+    assert "undone" in undone.subject
+
+
+def test_a_withdrawn_disclosure_is_not_shown_at_the_senders_link(client):
+    comment = create_comment(PHRASE)
+
+    submit.withdraw(comment=comment)
+
+    assert PHRASE not in client.get(comment.get_own_url()).text
+    assert Comment.objects.get().words == PHRASE
+
+
 def test_a_missing_mailbox_is_a_task(admin_client):
     assert "Add the safeguarding mailbox" not in admin_client.get("/admin/").text
 
