@@ -30,6 +30,7 @@ from localoffer.taxonomy.all_needs import find_general_listings
 from search.areas.current import Area, area
 from search.documents import DAYS
 from search.lib import dates
+from search.lib.request_cache import cache_per_request
 from search.query import Near
 from signpost.caching.expiry import has_passed
 from signpost.caching.lookups import cache_until_changed
@@ -133,8 +134,7 @@ def find_slots(
     if costs := narrowed.filters.get("cost"):
         slots = _limit_to_costs(slots, costs, first)
     if codes := narrowed.filters.get("access"):
-        accessible = Location.objects.meeting_access_needs([code] for code in codes)
-        slots = list(limit_to_locations(slots, set(accessible.values_list("pk", flat=True))))
+        slots = list(limit_to_locations(slots, _find_accessible_locations(*codes)))
     if narrowed.near:
         slots = list(_add_distances(slots, narrowed.near, narrowed.miles))
     return _get_upcoming((slot for slot in slots if with_cancelled or not slot.is_cancelled), now)
@@ -328,8 +328,20 @@ def _get_general_activities() -> dict[UUID, frozenset[str]]:
     return find_general_listings(_get_open_activities())
 
 
+@cache_per_request
+def _find_accessible_locations(*codes: str) -> set[UUID]:
+    locations = Location.objects.meeting_access_needs([code] for code in codes)
+    return set(locations.values_list("pk", flat=True))
+
+
+@cache_per_request
+def _load_priced_activities() -> dict[UUID, Service]:
+    """An empty What's on page filters again for each broader selection that it suggests."""
+    return {service.pk: service for service in load_with_prices(_get_open_activities())}
+
+
 def _limit_to_costs(slots: Iterable[Slot], costs: Sequence[str], on: date) -> list[Slot]:
-    services = {service.pk: service for service in load_with_prices(_get_open_activities())}
+    services = _load_priced_activities()
     listing_codes = {pk: get_cost_codes(service, on) for pk, service in services.items()}
     return [
         slot
