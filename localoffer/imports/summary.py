@@ -51,7 +51,9 @@ def _format_place(place: PlaceRow) -> str:
 
 
 def _format_times(timetable: list[Schedule], today: date) -> str:
-    return "\n".join(filter(None, (format_times(timetable, today), *(schedule.description for schedule in timetable))))
+    times = format_times(timetable, today)
+    notes = (line for schedule in timetable for line in schedule.description.splitlines() if line not in times)
+    return "\n".join(filter(None, (times, *notes)))
 
 
 def _contact(row: Values) -> str:

@@ -37,6 +37,7 @@ from search.areas.current import area
 from search.documents import PARTLY_PREFIX
 from signpost.dates import format_date, format_time, format_weekday_day_month
 
+MAX_WRITTEN_DAYS_LENGTH = 80
 MAX_SUMMARY_LENGTH = 220
 PATTERNS_SHOWN = 2
 CANCELLED_SHOWN = 2
@@ -211,12 +212,18 @@ def _format_schedule(schedule: Schedule, on: date) -> str:
     )
     if not days and (not hours or schedule.valid_from or schedule.dtstart):
         return ""  # a run of consecutive days is shown under the next dates
-    text = ", ".join(filter(None, (days, hours, describe_season(schedule))))
+    text = ", ".join(filter(None, (days or _get_written_days(schedule), hours, describe_season(schedule))))
     if not once and (start := future_start(schedule, on)):
         text += f", from {format_date(start)}"
         if schedule.valid_to:
             text += f" to {format_date(schedule.valid_to)}"
     return text[:1].upper() + text[1:]
+
+
+def _get_written_days(schedule: Schedule) -> str:
+    """Return the first line of the description, where an import keeps the days that it could not read."""
+    line = schedule.description.partition("\n")[0].strip()
+    return line if len(line) <= MAX_WRITTEN_DAYS_LENGTH else ""
 
 
 def format_outside_area(service: Service) -> str:

@@ -48,6 +48,10 @@ REPLACEMENTS = tuple(
         (r" +", " "),
     )
 )
+DAY = r"(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*"
+# “Fri 5pm - Sun 2pm” is one stay, not two sessions.
+DAY_AND_TIME = rf"(?:{DAY} (?:at )?{CLOCK}|{CLOCK} {DAY})"
+STAY = re.compile(rf"{DAY_AND_TIME} ?- ?{DAY_AND_TIME}")
 PART_OF_DAY = re.compile(r"\b(morning|afternoon|evening|night)s?\b")
 JOINING = re.compile(r"^(?:[ ,&/:.@-]|\band\b)+|(?:[ ,&/:.@-]|\band\b)+$")
 
@@ -113,7 +117,7 @@ def _parse_clause(text: str) -> list[Schedule]:
         days = _parse_days(text)
         return [days] if days else []
     words, times = [JOINING.sub("", piece) for piece in pieces[::2]], pieces[1::2]
-    if words[0] and words[-1]:
+    if (words[0] and words[-1]) or STAY.fullmatch(text):
         return []
     pairs = list(zip(words[:-1], times, strict=True) if words[0] else zip(words[:0:-1], times[::-1], strict=True))
     schedules, day_text = [], ""

@@ -4,6 +4,7 @@ from datetime import date
 
 import pytest
 
+from localoffer.listings.cards import format_times
 from localoffer.models import Service
 
 pytestmark = pytest.mark.django_db
@@ -92,6 +93,7 @@ def test_a_date_on_another_weekday_is_reported(load):
         ("Day,Date,Start date,End date", "Monday,15/02/2027,04/01/2027,22/03/2027", "“15 February 2027” is not used"),
         ("Day,Date,Start date", "Monday,15/02/2027,04/01/2027", "“4 January 2027” is not used"),
         ("Day,Notes", "Monday,Not running on 29 March", "Add any cancelled dates"),
+        ("Day,Notes", "Monday,Not 29 March", "Add any cancelled dates"),
         ("Day,Notes", "Monday,CANCELLED", "so it is not published"),
     ],
 )
@@ -126,3 +128,15 @@ def test_a_holiday_subheading_is_not_a_listing(load):
     load("Name,Day\nFEBRUARY HALF TERM,\nEaster Camp,\n")
 
     assert Service.objects.get().name == "Easter Camp"
+
+
+def test_a_date_is_kept_beside_its_programmes_start_and_end(load):
+    load(
+        "Name,Time,Day,Date,Start date,End date\n"
+        "Swim,2-3pm,Wednesday,31/03/2027,29/03/2027,09/04/2027\n"
+        "Drama,1-3pm,,3 and 24 August,03/08/2027,24/08/2027\n"
+    )
+
+    drama, swim = (service.schedules.get() for service in Service.objects.order_by("name"))
+    assert swim.valid_from == swim.valid_to == date(2027, 3, 31)
+    assert format_times([drama], date(2026, 11, 2)) == "3 and 24 August (3 August 2027 to 24 August 2027), 1pm to 3pm"

@@ -28,7 +28,9 @@ ONGOING = {"ongoing", "on-going", "no end date", "31/12/9999", "9999-12-31", "we
 NO_DATE = PLACEHOLDERS | ONGOING
 # Future dates under these headings are about the record, not its sessions.
 ADMIN_HEADING = re.compile(r"review|check|expir|renew|due|deadline|insur|dbs", re.IGNORECASE)
-BREAK_NOTE = re.compile(r"\b(?:not running|no sessions?|closed on|cancell?ed)\b", re.IGNORECASE)
+BREAK_NOTE = re.compile(
+    r"\b(?:not running|no sessions?|closed on|cancell?ed|(?:not|except|closed) (?:on )?\d\w*[ /]\w+)\b", re.IGNORECASE
+)
 # Exports often add this to a date that has no time.
 MIDNIGHT = re.compile(r"[ T]0?0:00(?::00)?$")
 DAY_AND_MONTH = re.compile(r"^(\d\d?)([/.-])(\d\d?)\b")
@@ -64,6 +66,8 @@ def read_date_columns(entry: Entry) -> str:
     end = read_date_cell(entry, "end_date")
     if start == end:
         return start
+    if _is_within(dates, start, end):
+        return dates
     if start and end:
         # Two times on one day.
         if day := FULL_DATE.match(start):
@@ -72,6 +76,23 @@ def read_date_columns(entry: Entry) -> str:
     if end:
         return f"Until {end}"
     return dates or f"From {start}"
+
+
+def _is_within(text: str, start: str, end: str) -> bool:
+    """Return whether the text is one day of a short programme. On the first day, it may only repeat the start."""
+    day, first, last = map(parse_single_date, (text, start, end))
+    if day is None or first is None or last is None:
+        return False
+    return first < day <= last and last - first <= LONGEST_EVENT
+
+
+def read_date_note(entry: Entry) -> str:
+    """Return wording such as “Every Tuesday” from a date cell that start and end dates override."""
+    dates = read_date_cell(entry, "date")
+    is_overridden = read_date_cell(entry, "start_date") and read_date_cell(entry, "end_date")
+    if not is_overridden or parse_single_date(dates) or parse_period(dates):
+        return ""
+    return dates
 
 
 def read_date_cell(entry: Entry, code: str) -> str:
@@ -141,7 +162,8 @@ def warn_about_conflicting_dates(entry: Entry) -> None:
     if dates and start and dates != start:
         unused = start if used == dates else dates
         entry.warn(
-            "Date", f"“{unused[:60]}” is not used, because the row also gives “{used[:60]}”. Check which is right"
+            "Date",
+            f"“{unused[:60]}” is not used for the timetable, because the row also gives “{used[:60]}”. Check which is right",
         )
 
 

@@ -11,6 +11,7 @@ from localoffer.imports.formats.table.dates import (
     parse_single_date,
     read_date_cell,
     read_date_columns,
+    read_date_note,
     suggest_correction,
     warn_about_conflicting_dates,
     warn_about_unused_dates,
@@ -48,6 +49,10 @@ ONE_OFF = re.compile(r"one[ -]off(?: event)?|once(?: only)?", re.IGNORECASE)
 def read_schedules(entry: Entry) -> list[Schedule]:
     schedules = _read_row(entry)
     warn_about_conflicting_dates(entry)
+    if note := read_date_note(entry):
+        for schedule in schedules:
+            written = schedule.get("description")
+            schedule["description"] = f"{note} ({written})" if written else note
     if _weekdays(schedules):
         warn_about_unused_dates(entry)
         start = find_lone_start(entry)

@@ -57,6 +57,8 @@ def test_schedules_use_open_referral_names():
         *("", "Fortnightly on Tuesdays 4-6pm", "Every second Tuesday 4-6pm", "Monthly, Saturday 10-12", "Mon -"),
         *("Alternate Tuesdays from 6 January 2027", "Mon-Fri 9-5 except bank holidays", "Mondays by appointment"),
         *(
+            "Fri 5pm - Sun 2pm",
+            "5pm Friday-2pm Sunday",
             "Sat 7-9",
             "Sat 8-12",
             "Fri 7.00-9.00",
