@@ -31,6 +31,7 @@ from localoffer.models import (
 from localoffer.models.services.choices import NO_DIAGNOSIS
 from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.privacy.masking import masked
+from localoffer.schedules.holiday_schemes import is_holiday_only
 from localoffer.schedules.occurrences import SchoolCalendar, occurrences
 from localoffer.schedules.school_calendar import load_school_calendar, school_breaks
 from localoffer.search.schools import get_school_codes, get_school_types
@@ -196,6 +197,8 @@ def build_service_document(service: Service, calendar: SchoolCalendar, terms: Na
     inferred = _infer_codes(
         service, terms, exclude={facet for facet, values in facet_codes.items() if values != {NO_DIAGNOSIS}}
     )
+    if _is_holiday_camp(service, calendar):
+        inferred = {**inferred, "kind": frozenset({Kind.ACTIVITY.value})}
     hidden_codes = _focus(service, service.name, summary, (service.minimum_age, service.maximum_age))
     if inferred.get("need", frozenset()) - {NO_DIAGNOSIS}:
         hidden_codes["focus"] -= {ALL_NEEDS}  # Its text says whom it is for.
@@ -234,6 +237,12 @@ def build_service_document(service: Service, calendar: SchoolCalendar, terms: Na
         },
         signs=get_match_keys(service),
     )
+
+
+def _is_holiday_camp(service: Service, calendar: SchoolCalendar) -> bool:
+    """Families call an event that runs for several days of a school holiday a club."""
+    repeating = (schedule for schedule in get_schedules(service) if not schedule.is_one_off)
+    return service.kind == Kind.EVENT and any(is_holiday_only(schedule, calendar) for schedule in repeating)
 
 
 def _get_other_names(service: Service) -> list[str]:
