@@ -343,7 +343,7 @@ def test_the_receipt_reveals_only_an_automatic_referral(client, moderator):
     by_staff = create_comment(POSSIBLE)
     respond.refer(comment=by_staff, by=moderator)
 
-    assert "safeguarding" in client.get(automatic.get_own_url()).text
+    assert "as an urgent safeguarding concern" in client.get(automatic.get_own_url()).text
     assert "safeguarding" not in client.get(by_staff.get_own_url()).text
 
 
