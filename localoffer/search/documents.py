@@ -241,8 +241,10 @@ def build_service_document(service: Service, calendar: SchoolCalendar, terms: Na
 
 def _is_holiday_camp(service: Service, calendar: SchoolCalendar) -> bool:
     """Families call an event that runs for several days of a school holiday a club."""
+    if service.kind != Kind.EVENT:
+        return False
     repeating = (schedule for schedule in get_schedules(service) if not schedule.is_one_off)
-    return service.kind == Kind.EVENT and any(is_holiday_only(schedule, calendar) for schedule in repeating)
+    return any(is_holiday_only(schedule, calendar) for schedule in repeating)
 
 
 def _get_other_names(service: Service) -> list[str]:

@@ -48,9 +48,9 @@ REPLACEMENTS = tuple(
         (r" +", " "),
     )
 )
-DAY = r"(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*"
+DAY_NAME = r"(?:mon(?!th)|tue|wed|thu|fri|sat|sun)[a-z]*"
 # “Fri 5pm - Sun 2pm” is one stay, not two sessions.
-DAY_AND_TIME = rf"(?:{DAY} (?:at )?{CLOCK}|{CLOCK} {DAY})"
+DAY_AND_TIME = rf"(?:{DAY_NAME} (?:at )?{CLOCK}|{CLOCK} {DAY_NAME})"
 STAY = re.compile(rf"{DAY_AND_TIME} ?- ?{DAY_AND_TIME}")
 PART_OF_DAY = re.compile(r"\b(morning|afternoon|evening|night)s?\b")
 JOINING = re.compile(r"^(?:[ ,&/:.@-]|\band\b)+|(?:[ ,&/:.@-]|\band\b)+$")

@@ -156,10 +156,10 @@ def _is_on_or_after(text: str, earliest: date) -> bool:
 
 def warn_about_conflicting_dates(entry: Entry) -> None:
     """Report a date or start date that `read_date_columns()` leaves out."""
-    used = read_date_columns(entry)
     dates = read_date_cell(entry, "date")
     start = read_date_cell(entry, "start_date")
     if dates and start and dates != start:
+        used = read_date_columns(entry)
         unused = start if used == dates else dates
         entry.warn(
             "Date",

@@ -18,7 +18,7 @@ from localoffer.imports.formats.table.dates import (
 )
 from localoffer.imports.formats.table.entry import Entry
 from localoffer.imports.values.hours import parse_start_and_end
-from localoffer.imports.values.sessions import SEASON, Schedule, parse_sessions
+from localoffer.imports.values.sessions import DAY_NAME, SEASON, Schedule, parse_sessions
 from localoffer.lib.parsers import parse_days
 
 # Words that mean a session does not run every week, so its day alone would show dates on which nothing runs.
@@ -40,7 +40,6 @@ MAY_BE_LATE = re.compile(r"(?:[89]|10)(?:[:.]\d\d)? ?(?:-|–|to) ?(?:1[012]|[12
 NIGHT_OUT = re.compile(
     r"\b(?:club ?nights?|night ?club|nights? out|late night|evening (?:club|group|session|social)s?)\b", re.IGNORECASE
 )
-DAY_NAME = r"(?:mon(?!th)|tue|wed|thu|fri|sat|sun)[a-z]*"
 DAYS_IN_TEXT = re.compile(rf"\b(?:{DAY_NAME}(?: ?(?:-|–|to) ?{DAY_NAME})?|weekdays?|weekends?)", re.IGNORECASE)
 REPEATED_DAY = re.compile(rf"\b(?:every|weekly|weekdays|weekends|{DAY_NAME}days)\b", re.IGNORECASE)
 ONE_OFF = re.compile(r"one[ -]off(?: event)?|once(?: only)?", re.IGNORECASE)
