@@ -83,10 +83,11 @@ test-machines: $(VENV)/installed-dev ## Two web machines that share a temporary 
 test-package: $(VENV)/installed-dev ## Build the wheel, install it outside the checkout, then set up, serve and search the demo
 	$(BIN)/python -m ops.check_package
 
-# The PostgreSQL rehearsal often waits for its server, so the shorter checks run beside it.
+# Two suites run at a time, longest first, each on half the cores. Workers that share a core need about a tenth more
+# processor time, and each worker collects the tests and loads the models again.
+prove: export PYTEST_XDIST_AUTO_NUM_WORKERS ?= $(shell echo $$((($$(getconf _NPROCESSORS_ONLN) + 1) / 2)))
 prove: $(VENV)/installed-dev ## What test-all adds to test
-	@$(MAKE) --no-print-directory test-slow
-	@$(MAKE) --no-print-directory -j2 test-postgresql test-package test-machines test-cluster
+	@$(MAKE) --no-print-directory -j2 test-postgresql test-slow test-cluster test-package test-machines
 
 check: $(VENV)/installed-dev docs ## Lint, types, architecture and the manual
 	$(BIN)/ruff check .

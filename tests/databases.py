@@ -80,7 +80,7 @@ def template(kind: str, fill: Callable[[], None], *, begins_as: str = "") -> str
     STORE.mkdir(exist_ok=True)
     name = f"signpost_{kind}_{_digest()}"
     target = str(STORE / f"{name}.sqlite3") if _is_sqlite() else name
-    with (STORE / f"{name}.lock").open("w") as lock:
+    with (STORE / f"{name}.{connection.vendor}.lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if _exists(target):
             return target
