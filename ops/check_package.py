@@ -27,6 +27,8 @@ FOLDERS = {name: name for name in ("cms", "governance", "localoffer", "search", 
 }
 ADMINISTRATOR = "admin@example.org"
 TIMEOUT = 120
+# The caller's settings and PYTHONPATH must not reach the site. CI's memory options may.
+INHERITED_VARIABLES = re.compile(r"PATH|HOME|LANG|PYTHONMALLOC|MIMALLOC_\w+|GLIBC_TUNABLES")
 
 
 @contextmanager
@@ -78,8 +80,7 @@ class Site:
         with socket.create_server(("127.0.0.1", 0)) as listener:
             port = listener.getsockname()[1]
         self.url = f"http://127.0.0.1:{port}"
-        # The caller's settings and PYTHONPATH must not reach the site.
-        self.environment = {name: os.environ[name] for name in ("PATH", "HOME", "LANG") if name in os.environ}
+        self.environment = {name: value for name, value in os.environ.items() if INHERITED_VARIABLES.fullmatch(name)}
         folder.mkdir()
         (folder / ".env").write_text(f"PORT={port}\n")
 

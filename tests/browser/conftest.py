@@ -47,12 +47,16 @@ ARGUMENTS = [
     "--disable-component-update",
     "--disable-sync",
     "--no-first-run",
-    # A test leaves each page before optimising its scripts would pay.
-    "--js-flags=--no-maglev --no-turbofan --no-flush-bytecode --min-semi-space-size=32",
-    # RenderDocument makes a new frame for every page, which is slow. This replaces Playwright's list, so the rest are
+    # A test leaves each page before optimising its scripts would pay, and no core is free for background threads.
+    "--js-flags=--no-maglev --no-turbofan --no-flush-bytecode --min-semi-space-size=32 "
+    "--single-threaded --no-memory-reducer",
+    # RenderDocument makes a new frame for every page, which is slow. This replaces Playwright's list, so the next are
     # those of its features that affect a headless page.
     "--disable-features=RenderDocument,PaintHolding,AvoidUnnecessaryBeforeUnloadCheckSync,HttpsUpgrades,"
-    "AvoidCorsURLLoaderRestartOnRedirect,DestroyProfileOnBrowserClose,ThirdPartyStoragePartitioning",
+    "AvoidCorsURLLoaderRestartOnRedirect,DestroyProfileOnBrowserClose,ThirdPartyStoragePartitioning,"
+    # These take processor time, and a page cannot detect them.
+    "SpareRendererForSitePerProcess,PartitionAllocBackupRefPtr,PartitionAllocSchedulerLoopQuarantine,"
+    "PartitionAllocMemoryReclaimer,GwpAsanMalloc,GwpAsanPartitionAlloc",
 ]
 BACKEND = "allauth.account.auth_backends.AuthenticationBackend"
 # In milliseconds. Generous, so that a busy machine does not cause failures.
