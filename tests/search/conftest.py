@@ -7,7 +7,7 @@ import pytest
 from hypothesis import settings
 
 from cms.demo import area as demo_area
-from search import registry
+from search import backends, registry
 from search.areas import directory
 from search.areas.place_names import read_place_names
 from search.backends.base import Engine
@@ -29,6 +29,18 @@ def cluster_index(cluster_url) -> Iterator[ClusterEngine]:
     yield engine
     for name in engine._indices():
         engine.client.indices.delete(index=name)
+
+
+@pytest.fixture
+def switch_to_cluster(settings, monkeypatch, cluster_url, cluster_index) -> Callable[[], None]:
+    """Return a function that makes the site search this worker's cluster index."""
+
+    def switch() -> None:
+        settings.SEARCH_URL = cluster_url.split(",")
+        settings.SEARCH_INDEX = cluster_index.alias.rsplit("-", 1)[0]
+        monkeypatch.setattr(backends.engine().cluster, "client", cluster_index.client)  # It has a longer timeout.
+
+    return switch
 
 
 @dataclass(frozen=True, slots=True)

@@ -95,14 +95,13 @@ def test_both_backends_show_the_same_page_after_the_cutoff(filled):
             assert {hit.id for hit in result.hits if hit.only_fills} == request.cutoff.near_misses, query
 
 
-def test_cluster_relevance_matches_embedded(own_index, settings, cluster_url, cluster_index, monkeypatch):
+def test_cluster_relevance_matches_embedded(own_index, switch_to_cluster):
     labelled = [item for path in sorted(DATA.glob("questions_*.csv")) for item in evaluation.read_judgements(path)[0]]
     labelled = labelled[::4]
     documents = list(registry.all_documents())
     engine().replace_all(documents)
     alone = evaluation.evaluate(labelled)
-    settings.SEARCH_URL, settings.SEARCH_INDEX = cluster_url.split(","), cluster_index.alias.rsplit("-", 1)[0]
-    monkeypatch.setattr(engine().cluster, "client", cluster_index.client)  # It has a longer timeout.
+    switch_to_cluster()
     engine().replace_all(documents)
 
     on_the_cluster = evaluation.evaluate(labelled)

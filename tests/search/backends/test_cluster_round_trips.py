@@ -27,9 +27,8 @@ QUERIES = (
 
 @pytest.mark.cluster
 @pytest.mark.usefixtures("demonstration", "own_index")
-def test_search_page_makes_two_round_trips(client, monkeypatch, settings, cluster_url, cluster_index):
-    settings.SEARCH_URL, settings.SEARCH_INDEX = cluster_url.split(","), cluster_index.alias.rsplit("-", 1)[0]
-    monkeypatch.setattr(engine().cluster, "client", cluster_index.client)  # It has a longer timeout.
+def test_search_page_makes_two_round_trips(client, monkeypatch, switch_to_cluster):
+    switch_to_cluster()
     indexing_actions.rebuild()
     trips = dict.fromkeys(QUERIES, 0)
     perform_request = CompatibleTransport.perform_request
