@@ -6,6 +6,7 @@ For tests and trials only: it listens on 127.0.0.1 and has no authentication.
 """
 
 import argparse
+import fcntl
 import os
 import pwd
 import shutil
@@ -157,10 +158,13 @@ def _jars() -> Path:
     version = os.environ.get("OPENSEARCH", "")
     jars = JARS / (version or "default")
     marker = jars / "pom.xml"
-    if not marker.exists() or marker.read_bytes() != pom:
-        shutil.rmtree(jars, ignore_errors=True)
-        _maven("dependency:copy-dependencies", jars, *([f"-Dopensearch={version}"] if version else []))
-        marker.write_bytes(pom)
+    JARS.mkdir(parents=True, exist_ok=True)
+    with (JARS / "lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)  # two test suites can start a cluster at once
+        if not marker.exists() or marker.read_bytes() != pom:
+            shutil.rmtree(jars, ignore_errors=True)
+            _maven("dependency:copy-dependencies", jars, *([f"-Dopensearch={version}"] if version else []))
+            marker.write_bytes(pom)
     return jars
 
 
