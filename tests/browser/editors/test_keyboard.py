@@ -28,7 +28,8 @@ def test_edit_and_confirm_listing_by_keyboard(editor: Page) -> None:
     choose(editor.get_by_label("Overdue for a check"))
     expect(editor.get_by_text("There is 1 match")).to_be_visible()
     editor.keyboard.press("Escape")
-    editor.wait_for_load_state("networkidle")  # The list is replaced each time a filter changes.
+    # Wagtail closes the submenu 200 ms later, and moves the focus to its button.
+    expect(editor.locator(".w-drilldown__toggle", has_text="To do")).to_have_attribute("aria-expanded", "false")
     overdue = editor.locator("table.listing tbody .title a").first
     name = overdue.inner_text()
 
