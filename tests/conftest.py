@@ -140,7 +140,7 @@ def empty_site_template(django_db_blocker: pytest.FixtureRequest) -> str:
 @pytest.fixture(scope="session")
 def demonstration_template(empty_site_template: str, django_db_blocker: pytest.FixtureRequest) -> str:
     """The template database for the demo, loaded today."""
-    with django_db_blocker.unblock():
+    with django_db_blocker.unblock(), databases.preserve_files():
         return databases.template(
             f"demonstration_{timezone.localdate():%Y%m%d}",  # the demo's dates are relative to the load date
             databases.fill_demo,
@@ -169,7 +169,7 @@ def module_db(django_db_setup: None, django_db_blocker: pytest.FixtureRequest) -
 def fresh_copy(template: str, django_db_blocker: pytest.FixtureRequest) -> Iterator[None]:
     """Switch to a temporary copy of the template, in which commits are real."""
     usual = connections["default"].settings_dict["NAME"]
-    with django_db_blocker.unblock():
+    with django_db_blocker.unblock(), databases.preserve_files():
         name = databases.copy(template)
         yield
         databases.drop(name)

@@ -154,6 +154,16 @@ def copy(template_name: str, name: str = "") -> str:
 
 
 @contextmanager
+def preserve_files() -> Iterator[None]:
+    """Restore the current database's companion files on exit. Another's checkpoints would fail its ledger checks."""
+    data_dir = Path(settings.DATA_DIR)
+    with tempfile.TemporaryDirectory() as saved:
+        _copy_files(data_dir, Path(saved))
+        yield
+        _copy_files(Path(saved), data_dir)
+
+
+@contextmanager
 def rolled_back() -> Iterator[None]:
     """Run the block in a transaction and roll it back on exit.
 

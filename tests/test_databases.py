@@ -1,6 +1,9 @@
 from django.contrib.auth import get_user_model
 from django.db import connection, transaction
 
+from governance.ledger import checkpoints
+from tests.conftest import fresh_copy
+
 
 def test_commits_are_real_in_a_copy(committed):
     with transaction.atomic():
@@ -12,3 +15,10 @@ def test_commits_are_real_in_a_copy(committed):
 
 def test_each_copy_is_isolated(committed):
     assert get_user_model().objects.count() == 0
+
+
+def test_a_copy_does_not_leave_its_files_behind(committed, demonstration_template, django_db_blocker):
+    with fresh_copy(demonstration_template, django_db_blocker):
+        assert list(checkpoints.folder().glob("*"))
+
+    assert list(checkpoints.folder().glob("*")) == []
