@@ -13,7 +13,7 @@ Every engine indexes the same generated listings and runs the same queries in tu
 
 Figures are medians of per-query time ratios. They use elapsed time and, for in-process engines, also CPU time, which
 machine load does not affect. A slow peer gets fewer queries. Each index size is measured in its own process.
-Modelsearch is included up to MODELSEARCH_UP_TO listings.
+Modelsearch is included up to MODELSEARCH_UP_TO listings. QUERIES sets the most queries in each comparison.
 """
 
 import os
@@ -39,7 +39,7 @@ from django.conf import settings
 
 DOCUMENTS = (1_000, 10_000, 100_000)
 MODELSEARCH_UP_TO = int(os.environ.get("MODELSEARCH_UP_TO", "100000"))
-QUERIES = 200
+QUERIES = int(os.environ.get("QUERIES", "200"))
 SECONDS_PER_PEER = 20
 SECONDS_PER_QUERY = 20
 UPDATES = 30

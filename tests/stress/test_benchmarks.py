@@ -11,7 +11,10 @@ pytestmark = pytest.mark.slow
 
 def test_the_benchmark_of_search_measures_every_peer():
     run = [sys.executable, "-m", "benchmarks.search_engines", "300"]
-    env = {"OPENBLAS_NUM_THREADS": "1"}  # as in cms.settings
+    env = {
+        "OPENBLAS_NUM_THREADS": "1",  # as in cms.settings
+        "QUERIES": "10",  # more would only steady the timings, which this test does not read
+    }
 
     output = subprocess.run(
         run, cwd=Path(__file__).parents[2], env=env, capture_output=True, text=True, check=True
