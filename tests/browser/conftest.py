@@ -43,6 +43,7 @@ CHROMIUM = ("chromium-headless-shell", "chromium", "chromium-browser")
 ARGUMENTS = [
     "--no-sandbox",
     "--disable-gpu",
+    "--in-process-gpu",  # one process fewer to start and to pass each frame to
     "--disable-background-networking",
     "--disable-component-update",
     "--disable-sync",
