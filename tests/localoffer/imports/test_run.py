@@ -531,6 +531,7 @@ def test_batches_are_written_while_reading(monkeypatch: pytest.MonkeyPatch) -> N
 
 
 @pytest.mark.slow
+@pytest.mark.only_on("sqlite", reason="it reads a file and stores nothing")
 @pytest.mark.parametrize("name", ["feed.json", "feed.ndjson", "clubs.csv"])
 def test_memory_use_does_not_grow_with_file_size(tmp_path: Path, name: str) -> None:
     description = "Music and play for children. " * 2_000
