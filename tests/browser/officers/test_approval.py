@@ -121,7 +121,7 @@ def record(clerk: Page) -> None:
     expect(item.get_by_role("textbox", name="Resolution")).to_have_value(re.compile("be referred back"))
     item.get_by_label("Outcome").select_option("approved_with_conditions")
     expect(item.get_by_role("textbox", name="Resolution")).to_have_value(re.compile("subject to the conditions"))
-    item.get_by_label("Time considered").fill("00:10")
+    item.get_by_label("Time considered").fill(f"{timezone.localtime():%H:%M}")
     type_into(item.get_by_role("textbox", name="Resolution"), "Resolved: that the strategy be approved.")
     type_into(item.get_by_label("Reason for late or missing papers"), "The papers went out by email.")
     set_a_condition(item)
