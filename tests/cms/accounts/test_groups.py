@@ -27,15 +27,7 @@ from tests.cms.support.admin_urls import get_admin_urls
 from tests.cms.support.rendering import discard_messages, skip_rendering
 from tests.governance.support import approval_rounds, governed_page, officers
 
-sqlite_only = pytest.mark.only_on("sqlite", reason="the other cases run every query of these refusals on PostgreSQL")
-ROLES = (
-    "Editor",
-    "Lead officer",
-    pytest.param("Governance officer", marks=sqlite_only),
-    pytest.param("Chair", marks=sqlite_only),
-    pytest.param("Auditor", marks=sqlite_only),
-    pytest.param("Administrator", marks=sqlite_only),
-)
+ROLES = ("Editor", "Governance officer", "Lead officer", "Chair", "Auditor", "Administrator")
 # The (role, edition state) pairs that can edit a governed page's draft. A role that can view governance data may
 # also prepare an amendment after approval. The public always reads the snapshot.
 WRITERS = {
@@ -184,7 +176,6 @@ def _digest(model: type[models.Model]) -> str:
 
 
 @pytest.mark.slow
-@sqlite_only
 def test_an_editor_sees_nothing_of_the_governance_section(demonstration):
     client = signed_in("editor")
     page = Edition.objects.filter(state=EditionState.IN_GOVERNANCE).latest("pk").page.specific
