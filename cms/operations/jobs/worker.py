@@ -71,9 +71,8 @@ class Worker:
         self._renew_leases()
         for job in scheduler.get_due_jobs(self.jobs):
             name = f"job-{job.group or job.name}"
-            if name not in self._threads and scheduler.claim(job):
-                self._claimed_jobs.add(job.name)
-                self._start(name, partial(self._run_job, job))
+            if name not in self._threads and self._claim_job(job):
+                self._start(name, partial(self._run_group, job))
         for queue_name in filter(self.runs_queue, queue.get_ready_queues()):
             if self._tasks_left and (name := f"queue-{queue_name}") not in self._threads:
                 self._start(name, partial(self._drain, queue_name))
@@ -121,6 +120,21 @@ class Worker:
 
         self._threads[name] = threading.Thread(target=run, name=name, daemon=True)
         self._threads[name].start()
+
+    def _claim_job(self, job: Job) -> bool:
+        is_claimed = scheduler.claim(job)
+        if is_claimed:
+            self._claimed_jobs.add(job.name)
+        return is_claimed
+
+    def _run_group(self, first: Job) -> None:
+        """Run a claimed job, then the other due jobs in its group."""
+        self._run_job(first)
+        if not first.group:
+            return
+        for job in scheduler.get_due_jobs(self.jobs):
+            if job.group == first.group and not self._is_stopping and self._claim_job(job):
+                self._run_job(job)
 
     def _run_job(self, job: Job) -> None:
         try:

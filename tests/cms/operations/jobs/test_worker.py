@@ -30,8 +30,8 @@ def quick_polling(monkeypatch):
     monkeypatch.setattr("cms.operations.jobs.worker.POLL_SECONDS", 0.01)
 
 
-def make_job(name, run) -> Job:
-    return Job(name, name, Every(60), lambda: str(run()))
+def make_job(name, run, group="") -> Job:
+    return Job(name, name, Every(60), lambda: str(run()), group)
 
 
 def test_several_workers_run_each_job_and_task_once():
@@ -63,6 +63,26 @@ def test_a_long_job_and_a_failed_job_do_not_hold_up_the_others(monkeypatch):
     with pytest.raises(CommandError) as raised:
         call_command("worker", "--once")
     assert (waits, raised.value.returncode) == ([True], 1)
+
+
+def test_one_poll_runs_a_group_in_turn_until_the_worker_stops():
+    runs = []
+    jobs = [
+        make_job("first", lambda: runs.append("first"), "nightly"),
+        make_job("broken", lambda: 1 / 0, "nightly"),
+        make_job("second", lambda: runs.append("second"), "nightly"),
+        make_job("stop", lambda: worker.stop(), "nightly"),
+        make_job("late", lambda: runs.append("late"), "nightly"),
+    ]
+    worker = Worker(jobs)
+
+    worker.poll()
+    for thread in threading.enumerate():
+        if thread.name == "job-nightly":
+            thread.join()
+
+    assert runs == ["first", "second"]
+    assert [job.name for job in scheduler.get_due_jobs(jobs)] == ["late"]
 
 
 def test_an_idle_poll_only_reads():
