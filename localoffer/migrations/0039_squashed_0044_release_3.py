@@ -1,17 +1,8 @@
 """Apply the operations of release 3's migrations as one batch."""
 
-from importlib import import_module
-
 from django.db import migrations
 
 from signpost.database import migration_batches
-
-
-def read_operations(replaced):
-    operations = []
-    for app, name in replaced:
-        operations += import_module(f"{app}.migrations.{name}").Migration.operations
-    return operations
 
 
 class Migration(migrations.Migration):
@@ -26,4 +17,4 @@ class Migration(migrations.Migration):
 
     dependencies = [("localoffer", "0001_squashed_0038_release_2"), ("wagtailimages", "0027_image_description")]
 
-    operations = [migration_batches.AlterTables(state_operations=read_operations(replaces))]
+    operations = [migration_batches.squash(replaces)]
