@@ -140,7 +140,7 @@ def empty_site_template(django_db_blocker: pytest.FixtureRequest) -> str:
 @pytest.fixture(scope="session")
 def demonstration_template(empty_site_template: str, django_db_blocker: pytest.FixtureRequest) -> str:
     """The template database for the demo, loaded today."""
-    with django_db_blocker.unblock(), databases.preserve_files():
+    with django_db_blocker.unblock():
         return databases.template(
             f"demonstration_{timezone.localdate():%Y%m%d}",  # the demo's dates are relative to the load date
             databases.fill_demo,

@@ -87,16 +87,17 @@ def template(kind: str, fill: Callable[[], None], *, begins_as: str = "") -> str
         pending = target + ".making" if _is_sqlite() else f"{target}_making"
         previous = connection.settings_dict["NAME"]
         drop(pending)
-        if begins_as:
-            copy(begins_as, pending)
-        else:
-            create(pending)
-        fill()
-        if _is_sqlite():
-            with connection.cursor() as cursor:
-                cursor.execute("PRAGMA wal_checkpoint(TRUNCATE)")
-        use(previous)
-        _copy_files(Path(settings.DATA_DIR), _files_of(name))
+        with preserve_files():
+            if begins_as:
+                copy(begins_as, pending)
+            else:
+                create(pending)
+            fill()
+            if _is_sqlite():
+                with connection.cursor() as cursor:
+                    cursor.execute("PRAGMA wal_checkpoint(TRUNCATE)")
+            use(previous)
+            _copy_files(Path(settings.DATA_DIR), _files_of(name))
         if _is_sqlite():
             os.replace(pending, target)
         else:
