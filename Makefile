@@ -11,7 +11,7 @@ export PORT
 unexport PYTHONDONTWRITEBYTECODE
 
 .DEFAULT_GOAL := help
-.PHONY: help setup run dev test test-all test-quick test-slow test-postgresql test-cluster test-machines test-package prove prove-postgresql prove-sqlite check docs screenshots bench cluster lock assets
+.PHONY: help setup run dev test test-all test-quick test-slow test-postgresql test-cluster test-machines test-package prove check docs screenshots bench cluster lock assets
 
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "make %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -83,17 +83,11 @@ test-machines: $(VENV)/installed-dev ## Two web machines that share a temporary 
 test-package: $(VENV)/installed-dev ## Build the wheel, install it outside the checkout, then set up, serve and search the demo
 	$(BIN)/python -m ops.check_package
 
-# Each database's suites take about as long, and get half the cores: workers that share a core need about a tenth more
-# processor time. The short package check runs beside them, or it would leave a core idle at the end.
+# Two suites run at a time, longest first. Each gets half the cores: workers that share a core need about a tenth more
+# processor time.
 prove: export PYTEST_XDIST_AUTO_NUM_WORKERS ?= $(shell echo $$((($$(getconf _NPROCESSORS_ONLN) + 1) / 2)))
 prove: $(VENV)/installed-dev ## What test-all adds to test
-	@$(MAKE) --no-print-directory -j3 prove-postgresql prove-sqlite test-package
-
-prove-postgresql: test-postgresql
-	@$(MAKE) --no-print-directory test-machines
-
-prove-sqlite: test-slow
-	@$(MAKE) --no-print-directory test-cluster
+	@$(MAKE) --no-print-directory -j2 test-postgresql test-slow test-cluster test-package test-machines
 
 check: $(VENV)/installed-dev docs ## Lint, types, architecture and the manual
 	$(BIN)/ruff check .

@@ -99,7 +99,9 @@ def pytest_collection_modifyitems(config, items):
     items[:] = [item for item in items if item not in deselected]
     if hasattr(config, "workerinput"):  # running under xdist
         sizes = Counter(item.path for item in items)
-        items.sort(key=lambda item: (_get_rank(item), -sizes[item.path]))
+        # Files that need no database can run while another worker builds its template.
+        database_files = {item.path for item in items if _uses_database(item)}
+        items.sort(key=lambda item: (_get_rank(item), item.path in database_files, -sizes[item.path]))
 
 
 def _get_rank(item):
@@ -114,5 +116,8 @@ def _runs_on(vendor, item):
         return vendor in marker.args
     if vendor == "sqlite":
         return True
-    uses_database = item.get_closest_marker("django_db") or DATABASE_FIXTURES & set(item.fixturenames)
-    return bool(uses_database) and item.nodeid.startswith(RUN_ON_POSTGRESQL)
+    return _uses_database(item) and item.nodeid.startswith(RUN_ON_POSTGRESQL)
+
+
+def _uses_database(item):
+    return bool(item.get_closest_marker("django_db") or DATABASE_FIXTURES & set(item.fixturenames))
