@@ -50,7 +50,8 @@ class SignedInClient(Client):
         if request["REQUEST_METHOD"] != "GET":  # a sweep that reads pages must also see their messages
             discard_messages(self)
         response = super().request(**request)
-        assert SESSION_KEY in self.session, f"Signed out by {request['REQUEST_METHOD']} {request['PATH_INFO']}"
+        session = response.wsgi_request.session
+        assert SESSION_KEY in session, f"Signed out by {request['REQUEST_METHOD']} {request['PATH_INFO']}"
         return response
 
 

@@ -63,6 +63,7 @@ from governance.states import (
     SubmissionState,
 )
 from signpost.database.compiled import cache_sql, fetch_rows
+from signpost.database.prepared import fetch_prepared
 from tests.factories import governance as making
 
 TABLES: dict[str, dict[Any, frozenset[Any]]] = {
@@ -568,9 +569,7 @@ def _blocking_conditions(submission: Submission) -> QuerySet[Condition]:
 
 def read_all_rows() -> list[tuple[str, str]]:
     """Return (table, row as text) for every governance table and the related Wagtail tables."""
-    with connection.cursor() as cursor:
-        cursor.execute(_build_all_rows_query())
-        return sorted(cursor.fetchall())
+    return sorted(fetch_prepared(_build_all_rows_query(), ()))
 
 
 @cache

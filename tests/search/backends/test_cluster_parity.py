@@ -51,8 +51,9 @@ def filled(request, own_index, settings, cluster_index):
     return embedded, cluster_index
 
 
-def test_totals_and_facets_match_and_top_results_overlap(filled, record_property):
+def test_titles_totals_and_facets_match_and_top_results_overlap(filled, record_property):
     embedded, cluster = filled
+    assert embedded.titles(["school"], 4) == cluster.titles(["school"], 4)
     alike = {3: 0.0, DEEP: 0.0}
     cases = [(query, None) for query in questions()]
     cases += [(query, sort) for query in questions()[::5] for sort in ("az", "near", "soonest")]
@@ -109,9 +110,3 @@ def test_cluster_relevance_matches_embedded(own_index, switch_to_cluster):
     logger.warning(f"first three: embedded {alone.share:.1%}, cluster {on_the_cluster.share:.1%}")
     assert not engine().is_failed_over
     assert on_the_cluster.found >= alone.found - len(labelled) // 50
-
-
-def test_suggested_titles_match(filled):
-    embedded, cluster = filled
-
-    assert embedded.titles(["school"], 4) == cluster.titles(["school"], 4)

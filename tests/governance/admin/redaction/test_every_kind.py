@@ -14,6 +14,7 @@ from governance.models.redaction.columns import ERASED, SLUG_COLUMN
 from governance.models.redaction.kinds import KINDS
 from governance.models.redaction.reader import redacted
 from governance.states import EditionState
+from search.indexing import outbox
 from tests.factories.governance import BY
 from tests.governance.support import officers
 
@@ -45,6 +46,7 @@ def pick_row(kind):
 
 
 @pytest.mark.slow
+@outbox.defer_indexing()  # each redaction would index every decision again
 def test_every_public_kind_can_be_redacted_held_and_erased(demonstration):
     monitoring, protection = (
         officers._client(Person.objects.get(user__email=f"{name}@example.org").user) for name in ("monitoring", "dpo")
