@@ -3,8 +3,6 @@
 import re
 from uuid import UUID, uuid5
 
-import osgb
-
 from localoffer.imports.formats.base import derive_uuid
 from localoffer.imports.formats.row import InvalidRowError, Row
 from localoffer.imports.schools import columns
@@ -14,6 +12,7 @@ from localoffer.imports.values.phones import NATIONAL, format_national
 from localoffer.models import Kind, SchoolBase, SchoolNeed, SchoolPhase, SchoolType
 from localoffer.models.imports import SCHOOLS_SOURCE
 from localoffer.models.locations import format_postcode
+from search.areas.directory import convert_grid_reference
 from signpost.tables.headings import heading_key
 
 PHASES = {
@@ -221,5 +220,5 @@ def _read_venue(row: Row, key: UUID, name: str) -> PlaceRow:
     location["latitude"] = location["longitude"] = None
     east, north = _read_number(row, "Easting"), _read_number(row, "Northing")
     if east and north and max(east, north) < 700_000:  # in England
-        location["latitude"], location["longitude"] = (round(degrees, 6) for degrees in osgb.grid_to_ll(east, north))
+        location["latitude"], location["longitude"] = convert_grid_reference(east, north)
     return PlaceRow(id=uuid5(key, "place"), location_id=uuid5(key, "location"), location=location)
