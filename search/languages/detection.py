@@ -7,13 +7,13 @@ and is loaded only then.
 import logging
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from functools import cache
-from typing import Any
 
 from rapidfuzz.distance import OSA
 
 from search.areas.current import area
 from search.backends import local_engine
 from search.languages.dictionary import active_dictionary
+from search.languages.model import load_model
 from search.lexicon import typos, word_frequency
 from search.lib import analysis, data_files
 from search.lib.language_codes import ENGLISH, OTHER_LANGUAGES, ROMANISED
@@ -118,12 +118,12 @@ def _confirm(language: str, text: str, unlisted: Collection[str]) -> str:
 
 def classify_language(text: str) -> str | None:
     """Return the model's answer if it is confident that the text is not English."""
-    language, probability = _model().classify(text.lower())
+    language, probability = load_model().classify(text.lower())
     return language if probability >= MIN_PROBABILITY and language != ENGLISH else None
 
 
 def _choose(text: str, candidates: Collection[str]) -> str:
-    ranked = candidates if len(candidates) == 1 else (language for language, _ in _model().rank(text))
+    ranked = candidates if len(candidates) == 1 else (language for language, _ in load_model().rank(text))
     return next(language for language in ranked if language in candidates)
 
 
@@ -134,21 +134,3 @@ def common_words() -> Mapping[str, set[str]]:
     for row in data_files.rows("common_words_by_language.csv"):
         words.setdefault(row["language"], set()).update(split_words(row["words"]))
     return words
-
-
-@cache
-def _model() -> Any:
-    from py3langid.langid import MODEL_FILE, LanguageIdentifier  # noqa: PLC0415 (English queries do not need it)
-
-    model = LanguageIdentifier.from_model_file(MODEL_FILE, norm_probs=True)
-    model.set_languages([ENGLISH, *OTHER_LANGUAGES])
-    # A new identifier does not keep the weights of every other language, which take 28 MB.
-    return LanguageIdentifier(
-        model.nb_ptc,
-        model.nb_pc,
-        model.nb_classes,
-        model.tk_nextmove,
-        model.tk_output,
-        tk_row=model.tk_row,
-        norm_probs=True,
-    )

@@ -38,7 +38,7 @@ def test_other_languages_are_detected():
 
 
 def test_english_needs_no_model(monkeypatch):
-    monkeypatch.setattr(detection, "_model", lambda: pytest.fail("The model was loaded"))
+    monkeypatch.setattr(detection, "load_model", lambda: pytest.fail("The model was loaded"))
     queries = (
         "",
         "dla",
@@ -56,7 +56,7 @@ def test_english_needs_no_model(monkeypatch):
 
 
 def test_a_query_is_english_if_the_model_cannot_be_unpacked(monkeypatch):
-    monkeypatch.setattr(detection, "_model", Mock(side_effect=OSError("No space left on device")))
+    monkeypatch.setattr(detection, "load_model", Mock(side_effect=OSError("No space left on device")))
 
     assert find_language("lekarz rodzinny") == "en"
 

@@ -93,6 +93,6 @@ def test_training_messages_are_english():
 
 @pytest.mark.parametrize("text", ["Mein Mann schlägt mich und die Kinder", "ქმარი მცემს"])
 def test_a_failure_is_not_reported_as_english(monkeypatch, text):
-    monkeypatch.setattr(detection, "_model", Mock(side_effect=OSError))
+    monkeypatch.setattr(detection, "load_model", Mock(side_effect=OSError))
 
     assert detect_message_language(text) == UNDETERMINED

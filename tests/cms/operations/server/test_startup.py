@@ -81,7 +81,7 @@ def test_models_are_loaded_before_the_first_search(start, monkeypatch, tmp_path,
 
 
 def test_a_damaged_model_is_logged_and_does_not_stop_the_server(start, monkeypatch, tmp_path, caplog):
-    monkeypatch.setattr("search.languages.detection._model", (tmp_path / "missing").read_bytes)
+    monkeypatch.setattr("search.languages.detection.load_model", (tmp_path / "missing").read_bytes)
 
     start()
 
