@@ -10,13 +10,14 @@ from collections.abc import Iterator, Sequence
 from functools import cache
 from itertools import pairwise
 
+from search.crisis.classifiers import linear_model
 from search.lib import analysis
 
 NGRAM_LENGTHS = (3, 4, 5)
 # Text is scored in overlapping windows, so that a crisis is not diluted. Longer messages go to `long_text`.
 WINDOW_SIZE = 16
 WINDOW_STEP = 8
-BIAS = "(always)"
+BIAS = linear_model.BIAS
 
 
 def is_crisis(read: Sequence[str], stems: Sequence[str]) -> bool:
@@ -31,9 +32,7 @@ def max_window_score(read: Sequence[str], stems: Sequence[str]) -> float:
 
 def score(found: set[str]) -> float:
     """Score a set of features. A positive score indicates a crisis."""
-    weights = _weights()
-    feature_weights = [weight for feature in found if (weight := weights.get(feature)) is not None]
-    return weights[BIAS] + sum(feature_weights) / max(1, len(feature_weights)) ** 0.5
+    return float(_model().score(found)[0])
 
 
 def extract_features(
@@ -71,11 +70,10 @@ def concept_words() -> frozenset[str]:
 
 
 @cache
-def _weights() -> dict[str, float]:
-    return {row["feature"]: float(row["weight"]) for row in _rows("danger_weights.csv")}
+def _model() -> linear_model.LinearModel:
+    return linear_model.LinearModel(analysis.DATA / "danger_weights.csv", ["weight"])
 
 
 def _rows(name: str) -> Iterator[dict[str, str]]:
-    """Yield one row at a time. A list of them would leave 30 MB of gaps in memory, which each web worker copies."""
     with (analysis.DATA / name).open(newline="", encoding="utf-8") as file:
         yield from csv.DictReader(file)

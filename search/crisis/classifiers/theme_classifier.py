@@ -9,14 +9,12 @@ import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import cache
 
-import numpy as np
-
 from search.crisis.classifiers import classifier
+from search.crisis.classifiers.linear_model import LinearModel
 from search.lib.analysis import DATA
-from search.lib.data_files import rows
 from search.models import CrisisTheme
 from search.semantic import shared_layers
-from search.semantic.onnx_model import Floats, OnnxModel
+from search.semantic.onnx_model import OnnxModel
 
 MODEL = OnnxModel(DATA / "encoder_themes.onnx")
 WEIGHTS_FILE = "danger_theme_weights.csv"
@@ -52,9 +50,7 @@ def choose_themes(text: str, scorer: Callable[[str], Mapping[CrisisTheme, float]
 
 def score(text: str, features: set[str]) -> dict[CrisisTheme, float]:
     """Return the log-odds of each theme, in the order of THEMES."""
-    weights = _weights()
-    known = [weights[feature] for feature in sorted(features) if feature in weights]
-    linear = weights[classifier.BIAS] + np.sum(known, axis=0) / max(1, len(known)) ** 0.5
+    linear = _linear_model().score(features)
     encoded = MODEL.run(shared_layers.encode_shared(text)).max(axis=0)
     combined = LINEAR_SHARE * linear + (1 - LINEAR_SHARE) * encoded
     return dict(zip(THEMES, combined.tolist(), strict=True))
@@ -67,5 +63,5 @@ def extract_features(words: Sequence[str], stems: Sequence[str], phrase_themes: 
 
 
 @cache
-def _weights() -> dict[str, Floats]:
-    return {row["feature"]: np.array([row[theme] for theme in THEMES], np.float32) for row in rows(WEIGHTS_FILE)}
+def _linear_model() -> LinearModel:
+    return LinearModel(DATA / WEIGHTS_FILE, THEMES)
