@@ -12,7 +12,7 @@ from django.db import connections
 
 from cms.operations.server import startup
 from cms.operations.server.supervisor import Supervisor
-from search.preloading import preload_models
+from cms.operations.server.warm_up import warm_up
 
 if sys.platform == "win32":
     from cms.operations.server.waitress_server import serve
@@ -47,7 +47,7 @@ class Command(BaseCommand):
             listener = startup.listen(host, port)
         except ImproperlyConfigured as error:
             raise CommandError(str(error), returncode=2) from error
-        preload_models()
+        warm_up()
         connections.close_all()  # forked processes must not share a connection
         logging.getLogger("signpost.access").setLevel(logging.INFO)
         logging.getLogger("django.request").setLevel(logging.ERROR)  # the access log already has each 4xx response

@@ -290,6 +290,12 @@ class EmbeddedEngine:
             errors.append(f"is corrupt: {error}")
         return errors
 
+    def disconnect(self) -> None:
+        """Close this thread's connection. SQLite's locks go wrong in a process that inherits an open one."""
+        if getattr(self._threads, "identity", None):
+            self._threads.db.close()
+            self._threads.identity = None
+
     @contextmanager
     def _snapshot(self) -> Iterator[tuple[sqlite3.Connection, Columns]]:
         """Open a read transaction, and yield the connection with the columns for that snapshot."""

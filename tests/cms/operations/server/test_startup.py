@@ -4,6 +4,7 @@ import logging
 import shutil
 import socket
 
+import psutil
 import pytest
 from django.core.exceptions import ImproperlyConfigured
 from django.core.management import CommandError, call_command
@@ -12,6 +13,7 @@ from django.db.migrations.recorder import MigrationRecorder
 from cms.operations.server import startup
 from search.crisis.classifiers import long_text
 from search.semantic.onnx_model import OnnxModel
+from signpost.caching import table_versions
 
 
 @pytest.fixture(autouse=True)
@@ -59,7 +61,7 @@ def test_no_web_processes():
 
 
 @pytest.fixture
-def start(monkeypatch, caplog):
+def start(committed, monkeypatch, caplog):
     """Return a function that runs `serve` up to the point at which it would fork."""
     monkeypatch.setattr(startup, "check_set_up", lambda: None)
     monkeypatch.setattr(startup, "load_application", lambda: None)
@@ -78,6 +80,36 @@ def test_models_are_loaded_before_the_first_search(start, monkeypatch, tmp_path,
 
     assert long_text.score("he has taken an overdose") > 0
     assert caplog.text == ""
+
+
+def test_a_trial_search_stores_nothing_and_leaves_no_connection_to_be_forked(start, settings, tmp_path, caplog):
+    settings.DATA_DIR = tmp_path
+    index = tmp_path / "search.sqlite3"
+    versions = table_versions.get_versions()
+
+    start()
+
+    assert index.exists()
+    assert str(index) not in [file.path for file in psutil.Process().open_files()]
+    assert table_versions.get_versions() == versions
+    assert caplog.text == ""
+
+
+def test_a_cluster_is_not_contacted_before_the_fork(start, settings, monkeypatch, caplog):
+    settings.SEARCH_URL = ["http://127.0.0.1:9200"]
+    monkeypatch.setattr("search.backends._cluster", lambda *_: 1 / 0)
+
+    start()
+
+    assert caplog.text == ""
+
+
+def test_a_failed_trial_search_is_logged_and_does_not_stop_the_server(start, monkeypatch, caplog):
+    monkeypatch.setattr("localoffer.search.views.execute_search", lambda *_, **__: 1 / 0)
+
+    start()
+
+    assert "trial search failed" in caplog.text
 
 
 def test_a_damaged_model_is_logged_and_does_not_stop_the_server(start, monkeypatch, tmp_path, caplog):
