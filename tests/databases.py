@@ -19,6 +19,8 @@ from django.conf import settings
 from django.contrib.contenttypes.models import ContentType
 from django.db import connection, connections, transaction
 
+from search import backends
+
 ROOT = Path(__file__).resolve().parent.parent
 # A cached database is rebuilt when any of these changes, because any of them may change what set_up or demo writes.
 TEMPLATE_SOURCES = (
@@ -139,7 +141,7 @@ def _exists(name: str) -> bool:
 def copy(template_name: str, name: str = "") -> str:
     """Switch to a fresh copy of the template and return its name, which is generated unless given."""
     connections.close_all()
-    _copy_files(_files_of(template_name), Path(settings.DATA_DIR))
+    _install_files(_files_of(template_name))
     if _is_sqlite():
         name = name or str(Path(settings.DATA_DIR) / f"{uuid.uuid4().hex}.sqlite3")
         shutil.copyfile(template_name, name)
@@ -157,11 +159,10 @@ def copy(template_name: str, name: str = "") -> str:
 @contextmanager
 def preserve_files() -> Iterator[None]:
     """Restore the current database's companion files on exit. Another's checkpoints would fail its ledger checks."""
-    data_dir = Path(settings.DATA_DIR)
     with tempfile.TemporaryDirectory() as saved:
-        _copy_files(data_dir, Path(saved))
+        _copy_files(Path(settings.DATA_DIR), Path(saved))
         yield
-        _copy_files(Path(saved), data_dir)
+        _install_files(Path(saved))
 
 
 @contextmanager
@@ -183,6 +184,15 @@ def drop(name: str) -> None:
     else:
         with _maintenance() as run:
             run(f'DROP DATABASE IF EXISTS "{name}" WITH (FORCE)')
+
+
+def _install_files(source: Path) -> None:
+    """Put these companion files in DATA_DIR, and start a new search engine.
+
+    Copies of an index number their changes alike, so the old engine would mistake another test's for this one's.
+    """
+    _copy_files(source, Path(settings.DATA_DIR))
+    backends._embedded.cache_clear()
 
 
 def _copy_files(source: Path, target: Path) -> None:
