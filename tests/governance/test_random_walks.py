@@ -13,5 +13,6 @@ SUPPRESSED_CHECKS = [HealthCheck.too_slow, HealthCheck.data_too_large, HealthChe
 @pytest.mark.parametrize("machine", [RandomWalk, ExecutiveWalk])
 def test_random_walks(db, machine):
     run_state_machine_as_test(
-        machine, settings=settings(max_examples=4, stateful_step_count=10, suppress_health_check=SUPPRESSED_CHECKS)
+        machine.prepare(),
+        settings=settings(max_examples=4, stateful_step_count=10, suppress_health_check=SUPPRESSED_CHECKS),
     )

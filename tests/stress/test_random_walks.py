@@ -13,6 +13,6 @@ pytestmark = pytest.mark.slow
 @pytest.mark.parametrize("machine", [RandomWalk, ExecutiveWalk])
 def test_long_random_walks_through_the_record(db, rng, machine):
     run_state_machine_as_test(
-        seed(rng.getrandbits(32))(machine),
+        seed(rng.getrandbits(32))(machine.prepare()),
         settings=settings(max_examples=10, stateful_step_count=40, suppress_health_check=SUPPRESSED_CHECKS),
     )

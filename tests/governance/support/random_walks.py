@@ -6,8 +6,10 @@ A rejected action must change nothing. A successful one must be in the ledger an
 import json
 from collections.abc import Callable
 from contextlib import AbstractContextManager
+from copy import deepcopy
 from datetime import time, timedelta
 from functools import cache
+from types import SimpleNamespace
 from typing import Any
 
 from django.apps import apps
@@ -88,16 +90,36 @@ clocks = st.none() | st.sampled_from([time(9, 30), time(10), time(11, 15)])
 class RandomWalk(RuleBasedStateMachine):
     """Each run starts from a savepoint with two boards, a quorum rule and two drafts of one strategy."""
 
-    def __init__(self) -> None:
+    def __init__(self, rows: SimpleNamespace) -> None:
         super().__init__()
         self.beginning = transaction.savepoint()
         self.now = timezone.now().replace(hour=9, minute=0)
-        self.send, self.wellbeing = making.board(rule=QUORUM, seats=SEATS), self.last_body()
-        self.route: Route = making.route(self.send, self.wellbeing, effective_after_days=1)
-        self.drafts = [making.draft(self.send, slug=f"edition-{number}") for number in range(2)]
-        self.stranger = making.person("A stranger")
+        self.send: making.Board = rows.send
+        self.wellbeing: making.Board = rows.wellbeing
+        self.route: Route = rows.route
+        self.drafts: list[Edition] = rows.drafts
+        self.stranger: Person = rows.stranger
 
-    def last_body(self) -> making.Board:
+    @classmethod
+    def prepare(cls) -> Callable[[], "RandomWalk"]:
+        """Create the rows that every run starts from, and return a function that starts a run."""
+        rows = cls.create_rows()
+        return lambda: cls(deepcopy(rows))
+
+    @classmethod
+    def create_rows(cls) -> SimpleNamespace:
+        send = making.board(rule=QUORUM, seats=SEATS)
+        wellbeing = cls.last_body()
+        return SimpleNamespace(
+            send=send,
+            wellbeing=wellbeing,
+            route=making.route(send, wellbeing, effective_after_days=1),
+            drafts=[making.draft(send, slug=f"edition-{number}") for number in range(2)],
+            stranger=making.person("A stranger"),
+        )
+
+    @staticmethod
+    def last_body() -> making.Board:
         return making.board("Wellbeing Board")
 
     def teardown(self) -> None:
@@ -495,12 +517,20 @@ class RandomWalk(RuleBasedStateMachine):
 class ExecutiveWalk(RandomWalk):
     """A walk in which an executive decides last, so that call-ins arrive and are recorded that day or later."""
 
-    def __init__(self) -> None:
-        super().__init__()
-        self.scrutiny = making.board("Scrutiny Board", kind=LegalKind.SCRUTINY)
-        self.councillors = making.councillors("Ada", "Bayo")
+    def __init__(self, rows: SimpleNamespace) -> None:
+        super().__init__(rows)
+        self.scrutiny = rows.scrutiny
+        self.councillors = rows.councillors
 
-    def last_body(self) -> making.Board:
+    @classmethod
+    def create_rows(cls) -> SimpleNamespace:
+        rows = super().create_rows()
+        rows.scrutiny = making.board("Scrutiny Board", kind=LegalKind.SCRUTINY)
+        rows.councillors = making.councillors("Ada", "Bayo")
+        return rows
+
+    @staticmethod
+    def last_body() -> making.Board:
         return making.cabinet("Wellbeing Board")
 
     @precondition(lambda self: DecisionNotice.objects.exists())
