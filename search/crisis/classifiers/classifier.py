@@ -5,13 +5,12 @@ stems, bigrams, word classes (`data/danger_concepts.csv`) and character n-grams,
 never trained on users' queries.
 """
 
-import csv
 from collections.abc import Iterator, Sequence
 from functools import cache
 from itertools import pairwise
 
 from search.crisis.classifiers import linear_model
-from search.lib import analysis
+from search.lib import analysis, data_files
 
 NGRAM_LENGTHS = (3, 4, 5)
 # Text is scored in overlapping windows, so that a crisis is not diluted. Longer messages go to `long_text`.
@@ -58,7 +57,7 @@ def sliding_windows(read: Sequence[str], stems: Sequence[str]) -> Iterator[tuple
 def concepts() -> dict[str, frozenset[str]]:
     """Return the word classes of each stem."""
     classes: dict[str, set[str]] = {}
-    for row in _rows("danger_concepts.csv"):
+    for row in data_files.rows("danger_concepts.csv"):
         for word in row["words"].split():
             classes.setdefault(analysis.stem(word), set()).add(f"@{row['name']}")
     return {stem: frozenset(names) for stem, names in classes.items()}
@@ -66,14 +65,9 @@ def concepts() -> dict[str, frozenset[str]]:
 
 def concept_words() -> frozenset[str]:
     """Return the unstemmed words of all word classes."""
-    return frozenset(word for row in _rows("danger_concepts.csv") for word in row["words"].split())
+    return frozenset(word for row in data_files.rows("danger_concepts.csv") for word in row["words"].split())
 
 
 @cache
 def _model() -> linear_model.LinearModel:
     return linear_model.LinearModel(analysis.DATA / "danger_weights.csv", ["weight"])
-
-
-def _rows(name: str) -> Iterator[dict[str, str]]:
-    with (analysis.DATA / name).open(newline="", encoding="utf-8") as file:
-        yield from csv.DictReader(file)

@@ -14,7 +14,8 @@ class LinearModel:
     """The weights are in sorted arrays. A dictionary is four times the size, and each web worker would copy it."""
 
     def __init__(self, path: Path, outputs: Sequence[str]) -> None:
-        names, weights = [], []
+        names = []
+        weights = []
         with path.open(newline="", encoding="utf-8") as file:
             for row in csv.DictReader(file):
                 names.append(_encode(row["feature"]))
