@@ -109,11 +109,6 @@ def replace_document_link_rule(features: Any) -> None:
     features.register_converter_rule("contentstate", "document-link", DOCUMENT_LINK_RULE)
 
 
-@hooks.register("construct_admin_api", order=100)
-def register_images_endpoint(router: Any) -> None:
-    router.register_endpoint("images", media_permissions.RestrictedImagesAdminAPIViewSet)
-
-
 @hooks.register("register_admin_urls")
 def onboarding_urls() -> list[URLResolver]:
     return [path("set-up/", include("cms.onboarding.urls"))]

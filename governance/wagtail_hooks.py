@@ -1,7 +1,5 @@
 """Register the governance views, menus and permissions with the Wagtail admin."""
 
-from typing import Any
-
 from django.db.models import QuerySet
 from django.http import HttpRequest
 from django.urls import URLResolver, include, path
@@ -106,11 +104,6 @@ hooks.register("register_admin_menu_item", menu.information_governance_menu)
 @hooks.register("construct_page_chooser_queryset")
 def exclude_private_pages(pages: QuerySet, request: HttpRequest) -> QuerySet:
     return pages.exclude(pk__in=redaction_permissions.private_pages(request.user))
-
-
-@hooks.register("construct_admin_api", order=100)
-def register_documents_endpoint(router: Any) -> None:
-    router.register_endpoint("documents", attachments.RestrictedDocumentsAdminAPIViewSet)
 
 
 @hooks.register("register_log_actions")

@@ -14,7 +14,7 @@ from wagtail.admin.widgets.chooser import BaseChooser
 def _render(
     self: BaseChooser, name: str, value: Any, attrs: dict[str, Any] | None = None, renderer: Any = None
 ) -> SafeString:
-    """Match `BaseChooser.render` in Wagtail 8.0, except for the last line."""
+    """Match `BaseChooser.render` in Wagtail 8.1, except for the last line."""
     identifier = (attrs or {})["id"]
     value_data = self.get_value_data(value)
     html = mark_safe(self.render_html(name, value_data, attrs))  # noqa: S308 (rendered by Wagtail's own template)

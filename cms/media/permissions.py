@@ -10,7 +10,6 @@ from typing import Any
 from django.db.models import QuerySet
 from django.http import HttpRequest
 from wagtail.images import get_image_model, get_image_model_string
-from wagtail.images.api.admin.views import ImagesAdminAPIViewSet
 
 from cms.models import SiteSettings
 from governance.documents import attachments
@@ -66,10 +65,3 @@ class ImagePolicy(attachments.FilePolicy):
 
 def get_image_policy() -> ImagePolicy:
     return ImagePolicy(get_image_model_string(), auth_model="wagtailimages.Image", owner_field_name="uploaded_by_user")
-
-
-class RestrictedImagesAdminAPIViewSet(ImagesAdminAPIViewSet):
-    """The admin API for images, excluding those that the user may not read."""
-
-    def get_queryset(self) -> QuerySet:
-        return super().get_queryset().exclude(pk__in=get_hidden_image_ids(self.request.user))

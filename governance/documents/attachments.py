@@ -13,7 +13,6 @@ from django.db.models.functions import Cast
 from django.http import Http404, HttpRequest
 from wagtail.blocks import StreamValue
 from wagtail.documents import get_document_model, get_document_model_string
-from wagtail.documents.api.admin.views import DocumentsAdminAPIViewSet
 from wagtail.documents.models import AbstractDocument
 from wagtail.images.models import AbstractImage
 from wagtail.models import Page, ReferenceIndex, Revision
@@ -65,13 +64,6 @@ def is_hidden_from_current_user(model: type[Model], pk: int) -> bool:
     return (
         officer is not None and isinstance(model_policy, FilePolicy) and pk in model_policy.get_hidden_ids(officer.user)
     )
-
-
-class RestrictedDocumentsAdminAPIViewSet(DocumentsAdminAPIViewSet):
-    """The admin API for documents, excluding those that the user may not read."""
-
-    def get_queryset(self) -> QuerySet:
-        return super().get_queryset().exclude(pk__in=get_hidden_document_ids(self.request.user))
 
 
 def policy() -> DocumentPolicy:

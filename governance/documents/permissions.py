@@ -23,9 +23,9 @@ class GovernedPagePermissions(PagePermissionTester):
     def can_edit(self) -> bool:
         return self._can_read() and super().can_edit()
 
-    def can_copy(self) -> bool:
+    def can_copy(self, recursive: bool = False) -> bool:
         # A copy has no edition, so anyone with access to the index page could read it.
-        return self.page.pk not in redaction_permissions.restricted_pages() and super().can_copy()
+        return self.page.pk not in redaction_permissions.restricted_pages() and super().can_copy(recursive)
 
     def can_view_revisions(self) -> bool:
         return self._can_read() and super().can_view_revisions()

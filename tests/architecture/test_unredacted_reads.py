@@ -26,7 +26,7 @@ CHECKED = {
         "cms/accounts/monitoring.py:report_new_account",
         "cms/integrations/page_search.py:_get_english_title",
         "cms/operations/status/report.py:_describe_index",
-        "governance/admin/dashboard/tasks.py:collect_tasks",
+        "governance/admin/dashboard/base.py:collect_tasks",
         "governance/admin/evidence/forms.py:configure",
         "governance/audit/integrity.py:_latest_history_rows",
         "governance/documents/actions/snapshots.py:_get_editor_ids",

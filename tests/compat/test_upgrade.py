@@ -36,8 +36,9 @@ from tests.crawler import crawl
 
 pytestmark = pytest.mark.slow
 
-RELEASES = (1, 2, 3)
+RELEASES = (1, 2, 3, 4)
 only_release_1 = pytest.mark.parametrize("release", [1], indirect=True)
+before_release_4 = pytest.mark.parametrize("release", [1, 2, 3], indirect=True)
 # Queues and derived tables, which set_up may drain or rebuild.
 REBUILT = ("search_note", "wagtailsearch_", "sqlite_", "cms_tableversion", "signpost_cache")
 # set_up grants each role its permissions again, so these rows get new IDs.
@@ -110,7 +111,11 @@ def restore(folder, release=1):
 
 
 def columns_by_table(release):
-    converted = FROM_SETTINGS | CHILD_COUNTS | HASHED | REINDEXED | (CONVERTED_COLUMNS if release == 1 else set())
+    converted = FROM_SETTINGS | CHILD_COUNTS | REINDEXED
+    if release == 1:
+        converted |= CONVERTED_COLUMNS
+    if release < 4:
+        converted |= HASHED
     with connection.cursor() as cursor:
         return {
             table: [
@@ -123,17 +128,17 @@ def columns_by_table(release):
         }
 
 
-def select_column(table, column):
+def select_column(table, column, release):
     quoted = connection.ops.quote_name(column)
     corrected_rows = " OR ".join(rows for rows, columns in CORRECTED_CELLS.get(table, {}).items() if column in columns)
-    if corrected_rows:
+    if corrected_rows and release < 4:
         return f"CASE WHEN {corrected_rows} THEN NULL ELSE {quoted} END"
     return quoted
 
 
 def rows(table, columns, release):
     quote = connection.ops.quote_name
-    selected = ", ".join(select_column(table, column) for column in columns)
+    selected = ", ".join(select_column(table, column, release) for column in columns)
     query = f"SELECT {selected} FROM {quote(table)}"
     if table == "wagtailcore_revision" and release == 1:
         query += (
@@ -197,7 +202,7 @@ def test_every_row_is_unchanged(upgraded, release):
     lost = {table: list(before - rows(table, columns, release)) for table, (columns, before) in upgraded.items()}
 
     assert {table: found for table, found in lost.items() if found} == {}
-    assert upgraded["governance_pin"][1].total() == {1: 3, 2: 5, 3: 8}[release]
+    assert upgraded["governance_pin"][1].total() == {1: 3, 2: 5, 3: 8, 4: 9}[release]
 
 
 @pytest.mark.parametrize(
@@ -207,6 +212,7 @@ def test_every_row_is_unchanged(upgraded, release):
         ("anxiety-low-mood-and-camhs", ["even if the person seems well"]),
     ],
 )
+@before_release_4
 def test_only_the_unsafe_lines_of_a_page_change(upgraded, slug, phrases):
     page = Page.objects.get(slug=slug).specific
     before = str(page.live_revision.get_previous().as_object().body).splitlines()
@@ -219,6 +225,7 @@ def test_only_the_unsafe_lines_of_a_page_change(upgraded, slug, phrases):
     assert not PageLogEntry.objects.filter(action=CHECK_REQUESTED_ACTION).exists()
 
 
+@before_release_4
 def test_unedited_legal_pages_are_updated_and_keep_their_history(upgraded):
     for slug in LEGAL_SLUGS:
         page = Page.objects.get(slug=slug).specific
@@ -285,6 +292,7 @@ def test_editors_and_administrators_gain_redirects(upgraded):
     assert {group.name for group in groups} == {"Editor", "Administrator"}
 
 
+@before_release_4
 def test_sent_links_still_work_and_are_no_longer_stored(upgraded, release, sent_links, client):
     stored = "".join(str(rows(table, columns, release)) for table, (columns, _) in upgraded.items())
     keys = read_links()
@@ -302,6 +310,7 @@ def test_sent_links_still_work_and_are_no_longer_stored(upgraded, release, sent_
 
 
 @pytest.mark.only_on("postgresql", reason="it completes the rehearsal of a deployed site")
+@before_release_4  # whose demo has them all
 def test_starter_pages_are_added_without_changing_published_pages(upgraded):
     # An age page with no key guides gains them, and a draft translation needs an alias of the home page as its parent.
     published = (

@@ -7,7 +7,7 @@ from django.db.models import Exists, OuterRef
 from django.utils.formats import date_format
 
 from governance import permissions
-from governance.admin.dashboard.tasks import LOOK_AHEAD, LOOK_BACK, Task, TaskSource
+from governance.admin.dashboard.base import LOOK_AHEAD, LOOK_BACK, Task, TaskSource
 from governance.models import (
     Body,
     Terms,

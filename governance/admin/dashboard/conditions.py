@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
-from governance.admin.dashboard.tasks import Task, TaskSource
+from governance.admin.dashboard.base import Task, TaskSource
 from governance.admin.decisions.conditions import presenters
 from governance.decisions import selectors as decision_selectors
 from governance.decisions import text_changes

@@ -7,7 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance import permissions
-from governance.admin.dashboard.tasks import Task, TaskSource
+from governance.admin.dashboard.base import Task, TaskSource
 from governance.data_protection import erasure_scope
 from governance.data_protection.actions import dispose, erase
 from governance.meetings import papers

@@ -7,7 +7,7 @@ from django.db.models import Q
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.admin.dashboard.tasks import Task, TaskSource
+from governance.admin.dashboard.base import Task, TaskSource
 from governance.decisions import selectors as decision_selectors
 from governance.decisions import sign_off
 from governance.decisions.actions import confirm, duty_overrides, publish

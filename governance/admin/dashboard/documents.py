@@ -7,7 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance import permissions
-from governance.admin.dashboard.tasks import Task, TaskSource
+from governance.admin.dashboard.base import Task, TaskSource
 from governance.approvals import selectors as approval_selectors
 from governance.approvals.actions import submit
 from governance.decisions.actions import amend

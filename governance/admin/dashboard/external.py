@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.admin.dashboard.tasks import LOOK_AHEAD, Task, TaskSource
+from governance.admin.dashboard.base import LOOK_AHEAD, Task, TaskSource
 from governance.decisions.actions import external
 from governance.meetings.actions import external as external_meetings
 from governance.models import Body, Person, Submission

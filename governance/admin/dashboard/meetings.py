@@ -8,7 +8,7 @@ from django.db.models import Exists, F, OuterRef, Q, Subquery
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.admin.dashboard.tasks import LOOK_AHEAD, LOOK_BACK, Task, TaskSource
+from governance.admin.dashboard.base import LOOK_AHEAD, LOOK_BACK, Task, TaskSource
 from governance.decisions.actions import correct, record
 from governance.meetings import papers as meeting_papers
 from governance.meetings import work_programme

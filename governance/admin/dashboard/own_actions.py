@@ -6,7 +6,7 @@ from datetime import date
 from django.urls import reverse
 
 from governance.admin.dashboard import scrutiny
-from governance.admin.dashboard.tasks import LOOK_AHEAD, Task
+from governance.admin.dashboard.base import LOOK_AHEAD, Task
 from governance.models import MeetingAction, Person
 from governance.rounds import selectors as rounds
 from signpost.home.tasks import Group

@@ -6,7 +6,7 @@ from datetime import date
 from django.template.defaultfilters import pluralize
 from django.urls import reverse
 
-from governance.admin.dashboard.tasks import Task, TaskSource
+from governance.admin.dashboard.base import Task, TaskSource
 from governance.documents.approval_status import BEGUN
 from governance.models import Body, PlanYear, ReportingRound, SubmittedUpdate
 from governance.rounds import selectors

@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance import permissions
-from governance.admin.dashboard.tasks import Task, TaskSource
+from governance.admin.dashboard.base import Task, TaskSource
 from governance.meetings import work_programme
 from governance.models import AgendaItem, Body, LegalKind, Meeting, Person, Terms
 from governance.models.meetings import MET

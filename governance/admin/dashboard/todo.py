@@ -16,7 +16,7 @@ from governance.admin.dashboard import (
     rounds,
     scrutiny,
 )
-from governance.admin.dashboard.tasks import Task, TaskSource, collect_tasks
+from governance.admin.dashboard.base import Task, TaskSource, collect_tasks
 from governance.data_protection.actions import erase
 from governance.models import (
     Appointment,

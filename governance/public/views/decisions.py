@@ -153,7 +153,7 @@ def changes(request: HttpRequest, pk: int) -> HttpResponse:
     """Show the changes to the text since the same body's last decision on the edition."""
     page = decision_presenters.build_page(_get_public_or_404(pk))
     if page.difference is None:
-        raise Http404
+        return redirect(page.decision)
     if page.decision.is_text_correction:
         return redirect(page.decision, permanent=True)
     return render(request, "governance/decisions/changes.html", {"page": page})

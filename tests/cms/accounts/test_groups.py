@@ -120,7 +120,7 @@ class TestGovernedPages:
     @classmethod
     def urls(cls, shared_edition):
         by_name = get_admin_urls(approval_rounds.page_of(shared_edition))
-        page_views = ("wagtailadmin_pages:", "wagtail_bulk_action", "wagtailadmin_api:pages:")
+        page_views = ("wagtailadmin_pages:", "wagtail_bulk_action", "wagtailadmin_api:")
         return [url for name, url in by_name.items() if name.startswith(page_views)]
 
     @pytest.fixture

@@ -152,6 +152,14 @@ def test_sign_in_is_rate_limited(client, administrator, password):
     assert not _can_access_admin(client)
 
 
+def test_varying_the_host_header_does_not_avoid_the_limit(client, administrator, password):
+    for port, attempt in enumerate([*["not the password"] * 5, password], start=8001):
+        form = {"login": administrator.email, "password": attempt}
+        client.post("/account/login/", form, headers={"host": f"localhost:{port}"})
+
+    assert not _can_access_admin(client)
+
+
 def test_sign_up_is_closed(client, home):
     page = client.get("/account/signup/")
     client.post(

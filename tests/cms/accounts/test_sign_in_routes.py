@@ -80,3 +80,19 @@ def test_only_the_rate_limited_sign_in_page_accepts_a_password(administrator, pa
 
 def test_wagtails_front_end_sign_in_redirects_to_ours(client, home):
     assert client.get("/_util/login/?next=/private/").url == "/account/login/?next=/private/"
+
+
+def test_the_admin_api_offers_only_the_page_explorer():
+    """Any new endpoint must be checked for exempt drafts and files."""
+    urls = {url for url in sample_urls(get_resolver()) if url.startswith("/admin/api/")}
+
+    assert urls == {"/admin/api/", "/admin/api/explorer/1/"}
+
+
+def test_an_emailed_code_cannot_replace_a_password(client, administrator, mailoutbox):
+    client.force_login(administrator)
+
+    response = client.post("/account/reauthenticate/code/", {"email": administrator.email})
+
+    assert response.status_code in (403, 404)
+    assert mailoutbox == []

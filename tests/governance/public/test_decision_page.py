@@ -212,7 +212,9 @@ def test_decision_comes_first_and_audit_notes_are_in_closed_details(client, send
 
 
 def test_a_first_decision_has_nothing_to_compare(client, send_board, item):
-    assert client.get(f"/decisions/{making.record(send_board, item).pk}/changes/").status_code == 404
+    url = f"/decisions/{making.record(send_board, item).pk}/"
+
+    assert client.get(f"{url}changes/", follow=True).redirect_chain == [(url, 302)]
 
 
 def test_a_confirmed_decision_says_when(client, send_board, item):

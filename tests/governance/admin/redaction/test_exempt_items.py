@@ -323,8 +323,8 @@ def _iter_wagtail_urls(page: Page) -> Iterator[str]:
         yield from (reverse(name, args=[each.pk]) for each in (page.get_parent(), page))
     yield f"{reverse('wagtailadmin_pages:search')}?q=and"
     yield f"{reverse('wagtailadmin_choose_page_search')}?q=and"
-    yield f"/admin/api/main/pages/?child_of={page.get_parent().pk}"
-    yield f"/admin/api/main/pages/{page.pk}/"
+    yield f"/admin/api/explorer/{page.get_parent().pk}/"
+    yield f"/admin/api/explorer/{page.pk}/"
     for report in ("site-history", "page-types-usage", "workflow", "workflow_tasks", "locked", "aging-pages"):
         yield from (f"/admin/reports/{report}/", f"/admin/reports/{report}/?export=csv")
     yield reverse("wagtailadmin_pages:type_use", args=["cms", "strategypage"])
@@ -347,6 +347,18 @@ def test_the_lead_officer_finds_the_page_of_a_private_text(committee, item):
     lead = officers.signed_in(committee.lead, role="Lead officer")
 
     assert SECRET in answers.response_text(lead.get(f"{reverse('wagtailadmin_pages:search')}?q=and"))
+
+
+def test_the_sidebar_lists_a_private_text_only_for_those_who_can_read_it(committee, item):
+    page = item.submission.passage.edition.page
+    siblings = reverse("wagtailadmin_api:explorer", args=[page.get_parent().pk])
+    lead = officers.signed_in(committee.lead, role="Lead officer")
+    editor = officers.of_role("Editor")
+
+    assert SECRET in lead.get(siblings).text
+    assert editor.get(siblings).json()["children"] == {"count": 0, "items": []}
+    assert editor.get(reverse("wagtailadmin_api:explorer", args=[page.pk])).status_code == 404
+    assert Client().get(siblings).status_code == 302
 
 
 def test_access_rights_use_a_fixed_number_of_queries(committee, item):
