@@ -72,7 +72,7 @@ INSTALLED_APPS = [
     "wagtail.locales",
     "wagtail.sites",
     "cms.accounts.apps.UsersConfig",  # wagtail.users
-    "wagtail.snippets",
+    "cms.admin.apps.SnippetsConfig",  # wagtail.snippets
     "wagtail.documents",
     "cms.media.apps.ImagesConfig",  # wagtail.images
     "wagtail.search",

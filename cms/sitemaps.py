@@ -18,15 +18,14 @@ URLS_PER_PAGE = 500
 
 
 class PageSitemap(WagtailSitemap):
-    """Wagtail's own sitemap lists the aliases of private pages."""
+    """The English pages. Wagtail's own sitemap lists the aliases of private pages."""
 
     def items(self) -> QuerySet[Page]:
-        return super().items().exclude(private_pages_q())
+        home = self.get_wagtail_site().root_page
+        return super().items().descendant_of(home, inclusive=True).exclude(private_pages_q())
 
 
 class TranslationSitemap(WagtailSitemap):
-    """Wagtail's own sitemap covers only the English pages."""
-
     def items(self) -> QuerySet[Page]:
         return public_translations()
 
@@ -82,12 +81,17 @@ def sitemap(request: HttpRequest) -> HttpResponse:
     """List every URL while the listings and decisions each fit on one page. A larger site gets a sitemap index."""
     if any(section().paginator.num_pages > 1 for section in (ListingSitemap, DecisionSitemap)):
         return views.index(request, SITEMAPS, sitemap_url_name="sitemap-section")
-    return views.sitemap(request, SITEMAPS)
+    return _render_urls(request)
 
 
 @require_safe
 def sitemap_section(request: HttpRequest, section: str) -> HttpResponse:
-    return views.sitemap(request, SITEMAPS, section=section)
+    return _render_urls(request, section)
+
+
+def _render_urls(request: HttpRequest, section: str | None = None) -> HttpResponse:
+    # Links between languages would include the aliases that stand in for untranslated and private pages.
+    return views.sitemap(request, SITEMAPS, section=section, alternates=False)
 
 
 @require_safe

@@ -17,6 +17,7 @@ from cms.accounts.bulk_actions import BULK_ACTIONS
 from cms.accounts.home_task import add_role_tasks
 from cms.admin import dashboard, menu, page_approval, workflow_reports
 from cms.alerts.admin import AlertBannerViewSet
+from cms.compat import admin_api
 from cms.downloads import admin as download_admin
 from cms.find import admin as find_admin
 from cms.home import header, manual
@@ -92,6 +93,7 @@ hooks.register(MAIN_CONTACT_HOOK, get_main_contact)
 hooks.register("before_serve_page", routing.redirect_untranslated)
 # Last, because a response from this hook skips the permission checks in any after it.
 hooks.register("before_serve_document", media_views.serve_cleaned_document, order=1000)
+hooks.register("register_admin_urls", admin_api.get_admin_urls)
 translation_admin.limit_translate_buttons()
 for action in BULK_ACTIONS:
     # The last action registered under a name wins, so these replace Wagtail's.

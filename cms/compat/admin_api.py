@@ -1,7 +1,11 @@
-"""The viewsets that Wagtail's admin API served until Wagtail 8.1 removed it. Signpost gives them no URL."""
+"""The read-only document and image lists under /admin/api/main/, which Wagtail itself no longer serves."""
 
 from django.db.models import QuerySet
+from django.urls import URLResolver, path
+from wagtail.api.v2.router import WagtailAPIRouter
 from wagtail.documents.api.v2.views import DocumentsAPIViewSet
+from wagtail.images.api.fields import ImageRenditionField
+from wagtail.images.api.v2.serializers import ImageSerializer
 from wagtail.images.api.v2.views import ImagesAPIViewSet
 
 from cms.media.permissions import get_hidden_image_ids
@@ -13,6 +17,29 @@ class RestrictedDocumentsAdminAPIViewSet(DocumentsAPIViewSet):
         return super().get_queryset().exclude(pk__in=get_hidden_document_ids(self.request.user))
 
 
+class _ThumbnailSerializer(ImageSerializer):
+    thumbnail = ImageRenditionField("max-165x165", source="*", read_only=True)
+
+
 class RestrictedImagesAdminAPIViewSet(ImagesAPIViewSet):
+    base_serializer_class = _ThumbnailSerializer
+    body_fields = [*ImagesAPIViewSet.body_fields, "thumbnail"]
+    listing_default_fields = [*ImagesAPIViewSet.listing_default_fields, "width", "height", "thumbnail"]
+
     def get_queryset(self) -> QuerySet:
         return super().get_queryset().exclude(pk__in=get_hidden_image_ids(self.request.user))
+
+
+def register_documents_endpoint(router: WagtailAPIRouter) -> None:
+    router.register_endpoint("documents", RestrictedDocumentsAdminAPIViewSet)
+
+
+def register_images_endpoint(router: WagtailAPIRouter) -> None:
+    router.register_endpoint("images", RestrictedImagesAdminAPIViewSet)
+
+
+def get_admin_urls() -> list[URLResolver]:
+    router = WagtailAPIRouter("files_api")
+    register_documents_endpoint(router)
+    register_images_endpoint(router)
+    return [path("api/main/", router.urls)]

@@ -246,15 +246,16 @@ def test_auditor_cannot_change_anything(demonstration):
         if name.startswith(SKIPPED_URLS):
             continue
         response = client.get(url)
+        response.getvalue()  # reading a download closes its file
         assert response.status_code < 500, f"get {name}"
         with skip_rendering():
             for form in [
                 {"name": "Changed", "title": "Changed", "reason": "None", "role": "Auditor"},
                 *forms_on(response),
             ]:
-                client.post(url, form)
+                client.post(url, form).getvalue()
             for method in ("put", "patch", "delete"):
-                getattr(client, method)(url)
+                getattr(client, method)(url).getvalue()
 
     after = site_digests()
     # Viewing an image creates its thumbnail, which is only a cache.

@@ -82,11 +82,12 @@ def test_wagtails_front_end_sign_in_redirects_to_ours(client, home):
     assert client.get("/_util/login/?next=/private/").url == "/account/login/?next=/private/"
 
 
-def test_the_admin_api_offers_only_the_page_explorer():
+def test_the_admin_api_has_only_the_endpoints_checked_for_privacy():
     """Any new endpoint must be checked for exempt drafts and files."""
     urls = {url for url in sample_urls(get_resolver()) if url.startswith("/admin/api/")}
 
-    assert urls == {"/admin/api/", "/admin/api/explorer/1/"}
+    files = {f"/admin/api/main/{kind}/{end}" for kind in ("documents", "images") for end in ("", "1/", "find/")}
+    assert urls == {"/admin/api/", "/admin/api/explorer/1/", *files}
 
 
 def test_an_emailed_code_cannot_replace_a_password(client, administrator, mailoutbox):
@@ -94,5 +95,5 @@ def test_an_emailed_code_cannot_replace_a_password(client, administrator, mailou
 
     response = client.post("/account/reauthenticate/code/", {"email": administrator.email})
 
-    assert response.status_code in (403, 404)
+    assert response.url == "/account/reauthenticate/"
     assert mailoutbox == []

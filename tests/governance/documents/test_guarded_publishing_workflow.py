@@ -160,7 +160,6 @@ def test_requester_cannot_cancel_workflow(governed, root):
 
 @pytest.mark.slow
 def test_workflow_action_via_another_page_has_no_effect(governed, root):
-    """Wagtail does not check that the task belongs to the page in the URL."""
     other = HomePage.objects.get().add_child(instance=StandardPage(title="Hours", slug="hours"))
     other.save_revision()
     ordinary = Workflow.objects.create(name="Ordinary")
@@ -168,11 +167,11 @@ def test_workflow_action_via_another_page_has_no_effect(governed, root):
     ordinary.start(other, user=None)
     board = _state(governed).current_task_state
 
-    for page in (other, governed.page):
+    for page, refusals in ((other, [404]), (governed.page, [302, 403])):
         response = root.post(
             reverse("wagtailadmin_pages:workflow_action", args=[page.pk, "approve", board.pk]), {"comment": ""}
         )
-        assert response.status_code in (302, 403)
+        assert response.status_code in refusals
 
     board.refresh_from_db()
     assert board.status == TaskState.STATUS_IN_PROGRESS
