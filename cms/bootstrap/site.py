@@ -3,6 +3,7 @@
 Adds no content, and changes nothing when it is run again."""
 
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from urllib.parse import urlsplit
 
 from django.conf import settings
@@ -17,7 +18,7 @@ import localoffer.bootstrap
 import search.bootstrap
 import search.indexing.actions
 from cms.accounts.groups import create_roles
-from cms.bootstrap import static_files
+from cms.bootstrap import schema, static_files
 from cms.bootstrap.legal_pages import create_legal_pages
 from cms.bootstrap.migration_order import get_early_targets
 from cms.links.actions import index_links
@@ -31,21 +32,24 @@ Report = Callable[[str], None]
 def set_up(report: Report) -> None:
     """Prepare an empty site, calling `report` with the name of each step."""
     migrate(report)
-    report("static files")
-    static_files.collect()
-    create_initial_data(report)
+    with ThreadPoolExecutor(max_workers=1) as pool:
+        collecting = pool.submit(static_files.collect)  # compression can use another core
+        create_initial_data(report)
+        report("static files")
+        collecting.result()
     flag_date_conflicts()
     report("search index")
     search.indexing.actions.bring_up_to_date()
 
 
 def migrate(report: Report) -> None:
-    """Apply the migrations. An empty database gets those of Wagtail and the other libraries first."""
+    """Create or upgrade the tables."""
+    report("database")
+    if schema.can_load_dump():
+        schema.load_dump()
     executor = MigrationExecutor(connection)
     if not executor.loader.applied_migrations:
-        report("Wagtail's database tables")
         executor.migrate(get_early_targets(executor.loader.graph))
-    report("Signpost's database tables")
     call_command("migrate", verbosity=0, interactive=False)
 
 
