@@ -2,14 +2,18 @@
 
 import os
 import secrets
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
 from django.conf import settings
-from django.contrib.auth import get_user_model
+from django.contrib.auth.hashers import make_password
 from django.contrib.auth.models import Group
 
 from cms.accounts.audit import record_invitation
+from cms.models import User
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,24 +54,34 @@ ACCOUNTS = (
 )
 
 
-def create_accounts() -> None:
-    """Create any missing accounts, each with a random password."""
-    passwords = read_passwords()
-    for account in ACCOUNTS:
-        user, is_new = get_user_model().objects.get_or_create(
-            email=account.email, defaults={"first_name": account.first_name, "last_name": account.last_name}
-        )
-        if is_new:
-            passwords[account.email] = secrets.token_urlsafe(12)
-            user.set_password(passwords[account.email])
-            user.save()
-            user.groups.set([Group.objects.get(name=account.group)])
-    _save_passwords(passwords)
+@contextmanager
+def create_accounts() -> Iterator[None]:
+    """Create any missing accounts. Their random passwords are hashed on another core while the block runs."""
+    users = [_get_or_create_user(account) for account in ACCOUNTS]
+    passwords = {user.email: secrets.token_urlsafe(12) for user in users if not user.password}
+    with ThreadPoolExecutor(max_workers=1) as pool:
+        hashes = pool.map(make_password, passwords.values())
+        try:
+            yield
+        except BaseException:
+            pool.shutdown(cancel_futures=True)  # so that Ctrl+C need not wait for the rest
+            raise
+    _save_passwords(read_passwords() | passwords)
+    for email, hashed in zip(passwords, hashes, strict=True):
+        User.objects.filter(email=email).update(password=hashed)
+
+
+def _get_or_create_user(account: Account) -> User:
+    names = {"first_name": account.first_name, "last_name": account.last_name}
+    user, is_new = User.objects.get_or_create(email=account.email, defaults=names)
+    if is_new:
+        user.groups.set([Group.objects.get(name=account.group)])
+    return user
 
 
 def record_auditors_invitation() -> None:
     """Give the audit trail an example of an account change."""
-    users = get_user_model().objects
+    users = User.objects
     record_invitation(users.get(email="auditor@example.org"), by=users.get(email="admin@example.org"))
 
 

@@ -63,6 +63,7 @@ from localoffer.imports.actions.run import import_services
 from localoffer.models import SchoolTerm, Source
 from search.indexing import outbox
 from search.lib.dates import today
+from signpost.caching import table_versions
 from signpost.mail import mute_notifications
 from signpost.resources import package_path
 
@@ -85,9 +86,17 @@ def load(report: Callable[[str], None]) -> bool:
     # The strategy's snapshot includes a chart of this area's figures.
     site.council_area_code = area.CODE
     site.save()
-    with outbox.defer_indexing():
-        _load_records(report)
-        index_links()
+    steps = {
+        "listings": _load_directory,
+        "guides": _load_guides,
+        "comments and imports": _load_editors_work,
+        "boards, meetings and decisions": _load_governance,
+        "reports and pages": _load_pages,
+    }
+    with accounts.create_accounts(), outbox.defer_indexing(), table_versions.ignore_other_writers():
+        for name, step in steps.items():
+            report(name)
+            step()
         report("search index")
         search.indexing.actions.rebuild()  # inside the block, so that the queued changes are not indexed first
     with transaction.atomic():
@@ -104,37 +113,38 @@ def load(report: Callable[[str], None]) -> bool:
     return True
 
 
-def _load_records(report: Callable[[str], None]) -> None:
-    report("accounts")
-    accounts.create_accounts()
-    report("listings")
+# A step in one transaction saves hundreds of commits, and does not pause between batches for other writers.
+@transaction.atomic
+def _load_directory() -> None:
     _load_listings(today())
     pictures.load()
     reviews.load(today())
     taxonomy.load()
     contacts.load()
-    report("guides")
+
+
+@transaction.atomic
+def _load_guides() -> None:
     starter.load_guides(today())
     topics.load()
-    report("comments")
+
+
+def _load_editors_work() -> None:
     feedback.load(today())
-    report("provider changes")
     with mute_notifications():
         providers.load(today())
-    report("imports")
     schools.load()
     imports.load()
-    report("webhooks")
     webhooks.load()
     links.load(today())
     print_packs.load(today())
-    report("unmet needs")
     unmet_needs.load(today())
-    report("indicators")
+
+
+def _load_governance() -> None:
     indicators.load()
-    report("boards, meetings and decisions")
     real_today = timezone.localdate()  # governance always uses the real date and ignores the TODAY setting
-    with mute_notifications():
+    with mute_notifications(), transaction.atomic():
         documents.load(real_today)
         executive.load(real_today)
         oversight.load(real_today)
@@ -144,17 +154,16 @@ def _load_records(report: Callable[[str], None]) -> None:
         external.load(real_today)
         week.load(real_today)
         accounts.record_auditors_invitation()
-    report("evidence")
     evidence.load()
-    report("co-production")
     engagement.load()
     with mute_notifications():
         consultations.load(real_today)
     board_reports.load(real_today)
-    report("short breaks statement and annual report")
+
+
+def _load_pages() -> None:
     short_breaks.load(today())
     reports.load(today())
-    report("pages")
     pages.load()
     redirects.load()
     notices.load()
@@ -163,6 +172,7 @@ def _load_records(report: Callable[[str], None]) -> None:
     hidden_content.load()
     translations.load()
     completion.set_finished(finished=True, user=User.objects.get(email="editor@example.org"))
+    index_links()
 
 
 def _load_listings(day: date) -> None:

@@ -50,6 +50,16 @@ def get_versions() -> Mapping[str, str]:
 
 
 @contextmanager
+def ignore_other_writers() -> Iterator[None]:
+    """Treat a command's block like a request, which reads the versions again only after its own writes."""
+    _on_request_started()
+    try:
+        yield
+    finally:
+        _on_request_finished()
+
+
+@contextmanager
 def record_reads() -> Iterator[set[str]]:
     """Yield a set that collects the tables that the block reads."""
     recorders = _get_tracker().recorders

@@ -3,7 +3,8 @@
 from typing import Any
 
 from django.conf import settings
-from django.core.management.base import BaseCommand, CommandError
+from django.core.management import call_command
+from django.core.management.base import BaseCommand, CommandError, CommandParser
 from django.urls import reverse
 
 from cms.demo import area
@@ -17,7 +18,12 @@ from signpost.cli.progress import show_steps
 class Command(BaseCommand):
     help = "Load the demo council's listings, guides, boards, meetings, decisions and accounts. Safe to repeat."
 
-    def handle(self, *args: Any, **options: Any) -> None:
+    def add_arguments(self, parser: CommandParser) -> None:
+        parser.add_argument("--set-up", action="store_true", help="Run set_up first.")
+
+    def handle(self, *args: Any, set_up: bool = False, **options: Any) -> None:
+        if set_up:
+            call_command("set_up", stdout=self.stdout)
         if (stored := CouncilArea.objects.first()) and stored.codes != [area.CODE]:
             raise CommandError(
                 f"This site is set up for {stored}, and the demo is about {area.NAME}. Load it into a separate database.",
