@@ -11,7 +11,9 @@ export PORT
 unexport PYTHONDONTWRITEBYTECODE
 
 .DEFAULT_GOAL := help
-.PHONY: help setup run dev test test-all test-quick test-slow test-postgresql test-cluster test-machines test-package prove check docs screenshots bench cluster lock assets
+.PHONY: help bytecode setup run dev check docs screenshots bench cluster schema lock assets audit coverage
+.PHONY: test test-quick test-ci ci-sqlite ci-postgresql ci-cluster
+.PHONY: test-all prove test-slow test-postgresql test-cluster test-machines test-package
 
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "make %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -21,31 +23,40 @@ $(VENV)/created: requirements.txt
 		$(BIN)/python ops/check_python.py || { echo "Delete .venv, which that Python made, then run this again."; exit 1; }; \
 	elif command -v $(firstword $(PYTHON)) >/dev/null; then $(PYTHON) ops/check_python.py; \
 	else echo "$(PYTHON) was not found. Install Python 3.11 to 3.14, then run this again."; exit 1; fi
-	test -x $(BIN)/pip || $(PYTHON) -m venv $(VENV)
-	@touch $@
-
-$(VENV)/installed: $(VENV)/created
-	@echo "Installing the Python packages into .venv."
-	@$(BIN)/pip install --disable-pip-version-check --require-hashes -r requirements.txt
+	@test -x $(BIN)/pip || $(PYTHON) -m venv $(VENV)
 	@touch $@
 
 # The locked version of uv installs the rest, much faster than pip. It ignores pip's settings, such as a mirror, so pip
 # takes over if it fails.
 INSTALL := install --quiet --disable-pip-version-check --require-hashes
-LOCKS := -r requirements.txt -r requirements-dev.txt
+define install
+	@sed -n '/^uv==/,/# via/p' requirements-dev.txt >$(VENV)/uv.txt
+	@$(BIN)/pip $(INSTALL) -r $(VENV)/uv.txt && $(BIN)/uv pip $(INSTALL) --python $(VENV) $(1) || { \
+		echo "Trying pip instead, which takes a few minutes longer."; $(BIN)/pip $(INSTALL) $(1); }
+endef
+
+$(VENV)/installed: $(VENV)/created
+	@echo "Installing the Python packages into .venv."
+	$(call install,-r requirements.txt)
+	@touch $@
+
 $(VENV)/installed-dev: $(VENV)/created requirements-dev.txt
-	sed -n '/^uv==/,/# via/p' requirements-dev.txt >$(VENV)/uv.txt
-	$(BIN)/pip $(INSTALL) -r $(VENV)/uv.txt
-	$(BIN)/uv pip $(INSTALL) --python $(VENV) $(LOCKS) || $(BIN)/pip $(INSTALL) $(LOCKS)
-	$(BIN)/uv pip check --python $(VENV)
+	@echo "Installing the Python packages and development tools into .venv."
+	$(call install,-r requirements.txt -r requirements-dev.txt)
+	@$(BIN)/uv pip check --quiet --python $(VENV)
 	@touch $(VENV)/installed $@
+
+# `run` compiles Signpost on another core while its packages install.
+bytecode:
+	@-$(PYTHON) -m compileall -qq cms governance localoffer search signpost
 
 setup: $(VENV)/installed ## Install into .venv
 
-run: setup ## Install, set up, load the demo data once and serve it on PORT (8000)
-	@echo "Setting up the site and its demo data. The first run takes a minute or two."
-	@$(BIN)/python manage.py set_up --verbosity 2
-	@$(BIN)/python manage.py demo --verbosity 2
+run: ## Install, set up, load the demo data once and serve it on PORT (8000)
+	@echo "The first run takes 2 to 3 minutes on two cores. Later runs take about half a minute."
+	@$(MAKE) --silent -j2 setup bytecode
+	@echo "Setting up the site."
+	@$(BIN)/python manage.py demo --set-up --verbosity 2 --skip-checks
 	@echo "Starting the server."
 	@$(BIN)/python manage.py serve --port $(PORT)
 
@@ -55,23 +66,35 @@ dev: setup ## Serve with DEBUG and reload
 
 PYTEST := $(BIN)/python -m pytest -n auto
 
-test: $(VENV)/installed-dev ## Lint, types, the quick tests and one browser journey for each group of users
+test: $(VENV)/installed-dev ## Lint, types, everyday behaviour and each group of users' main job
 	@$(MAKE) --no-print-directory -j2 check test-quick
 
-test-all: test ## Everything: also the slow tests, PostgreSQL and a search cluster
+test-ci: $(VENV)/installed-dev ## What CI adds to test: other behaviour, browser journeys, PostgreSQL, a cluster and the package
+	@$(MAKE) --no-print-directory -j2 ci-sqlite ci-postgresql ci-cluster test-package
+
+test-all: test ## Everything: also the rehearsal, stress tests, search evaluation, browser sweeps and repeats on PostgreSQL
 	@$(MAKE) --no-print-directory prove
 
 test-quick: $(VENV)/installed-dev
-	$(PYTEST) -m "not slow and not cluster"
+	$(PYTEST) -m everyday
 
-test-slow: $(VENV)/installed-dev ## Sweeps, all browser tests, search evaluation, stress tests and long property runs
-	LONG_PROPERTY_RUNS=1 $(PYTEST) -m "(slow or hypothesis) and not cluster"
+ci-sqlite: $(VENV)/installed-dev
+	$(PYTEST) -m "ci and not cluster"
+
+ci-postgresql: $(VENV)/installed-dev
+	.ci/with-postgresql $(BIN)/python -m pytest -q -m "ci and not cluster"
+
+ci-cluster: $(VENV)/installed-dev
+	$(if $(TEST_SEARCH_URL),,$(PYTHON) -m ops.cluster 1) $(BIN)/python -m pytest -q -m "ci and cluster" tests/search/backends
+
+test-slow: $(VENV)/installed-dev ## Every test on SQLite that test leaves out, and long property runs
+	LONG_PROPERTY_RUNS=1 $(PYTEST) -m "(not everyday or hypothesis) and not cluster"
 
 test-postgresql: $(VENV)/installed-dev ## The tests that depend on the database, on a temporary PostgreSQL
 	.ci/with-postgresql $(PYTEST) -m "not cluster"
 
 # Java's quick compiler alone is faster for a run this short.
-test-cluster test-machines: export JAVA_TOOL_OPTIONS := -XX:TieredStopAtLevel=1
+ci-cluster test-cluster test-machines: export JAVA_TOOL_OPTIONS := -XX:TieredStopAtLevel=1
 test-cluster: $(VENV)/installed-dev ## The tests that depend on the search backend, on TEST_SEARCH_URL or a temporary OpenSearch and Elasticsearch
 	LONG_PROPERTY_RUNS=1 $(if $(TEST_SEARCH_URL),,$(PYTHON) -m ops.cluster 1) $(PYTEST) -m cluster tests/search tests/stress/test_cluster.py
 	$(if $(TEST_SEARCH_URL),,$(PYTHON) -m ops.cluster --elasticsearch 1 $(BIN)/python -m pytest -m "cluster and not painless" \
@@ -88,6 +111,12 @@ test-package: $(VENV)/installed-dev ## Build the wheel, install it outside the c
 prove: export PYTEST_XDIST_AUTO_NUM_WORKERS ?= $(shell echo $$((($$(getconf _NPROCESSORS_ONLN) + 1) / 2)))
 prove: $(VENV)/installed-dev ## What test-all adds to test
 	@$(MAKE) --no-print-directory -j2 test-postgresql test-slow test-cluster test-package test-machines
+
+coverage: $(VENV)/installed-dev ## Report the lines that the first two tiers run on SQLite, in htmlcov/. TESTS names a folder
+	$(PYTEST) -m "not release and not cluster" --cov --cov-report=html --cov-report=term:skip-covered $(TESTS)
+
+audit: $(VENV)/installed-dev ## Check the locked packages for known vulnerabilities (needs the internet)
+	$(BIN)/pip-audit --disable-pip --require-hashes -r requirements.txt
 
 check: $(VENV)/installed-dev docs ## Lint, types, architecture and the manual
 	$(BIN)/ruff check .
@@ -108,6 +137,9 @@ bench: $(VENV)/installed-dev ## Run the benchmarks
 
 cluster: ## Run a local three-node search cluster until Ctrl-C (needs Java 17 and Maven)
 	@exec $(PYTHON) -m ops.cluster 3
+
+schema: $(VENV)/installed ## Regenerate the dump from which an empty SQLite database starts
+	$(BIN)/python -m ops.dump_schema
 
 lock: $(VENV)/installed-dev ## Regenerate the lock files from requirements*.in
 	$(BIN)/uv pip compile --quiet --universal --no-strip-extras --python-version 3.11 --generate-hashes requirements.in -o requirements.txt

@@ -27,8 +27,8 @@ FOLDERS = {name: name for name in ("cms", "governance", "localoffer", "search", 
 }
 ADMINISTRATOR = "admin@example.org"
 TIMEOUT = 120
-# The caller's settings and PYTHONPATH must not reach the site. CI's memory options may.
-INHERITED_VARIABLES = re.compile(r"PATH|HOME|LANG|PYTHONMALLOC|MIMALLOC_\w+|GLIBC_TUNABLES")
+# The caller's settings and PYTHONPATH must not reach the site.
+INHERITED_VARIABLES = re.compile(r"PATH|HOME|LANG")
 
 
 @contextmanager

@@ -5,6 +5,8 @@ from collections import Counter
 import pytest
 from django.db import connection
 
+from tests import tiers
+
 DATABASE_FIXTURES = {"db", "transactional_db", "django_db_setup"}
 RUN_ON_POSTGRESQL = (
     "tests/cms/test_block_migration.py",
@@ -64,7 +66,7 @@ RUN_ON_POSTGRESQL = (
     "tests/cms/demo/",
     "tests/cms/test_every_page.py",
 )
-# Files with few tests that take a minute or more. They start first, in this order, so that the workers finish together.
+# Files with few tests that take a long time. They start first, in this order, so that the workers finish together.
 RUN_FIRST = (
     "tests/browser/first_year/",
     "tests/browser/officers/test_approval.py",  # also builds the demo template before other tests wait for it
@@ -72,23 +74,34 @@ RUN_FIRST = (
     "tests/stress/test_kills.py",
     "tests/stress/",
     "tests/search/test_other_directories.py",
-    "tests/cms/test_every_page.py",
     "tests/cms/operations/backup/test_conversion.py",
     "tests/compat/test_upgrade.py",
+    "tests/cms/test_every_page.py",
+    "tests/cms/bootstrap/test_schema.py",
     "tests/governance/admin/redaction/test_every_kind.py",
     "tests/browser/officers/",
     "tests/browser/test_manual_screenshots.py",
+    "tests/journeys/",
 )
 
 
 def pytest_ignore_collect(collection_path, config):
-    """On PostgreSQL, do not import a file whose tests would all be deselected. `only_on` must be in the file itself."""
-    if connection.vendor == "sqlite" or not collection_path.match("test_*.py"):
+    """Do not import a file whose tests would all be deselected. `only_on` must be in the file itself."""
+    if not collection_path.match("test_*.py"):
         return None
-    is_listed = any(collection_path.is_relative_to(config.rootpath / path) for path in RUN_ON_POSTGRESQL)
-    if is_listed or b"only_on" in collection_path.read_bytes():
+    path = collection_path.relative_to(config.rootpath).as_posix()
+    if config.option.markexpr == "everyday" and not path.startswith(tiers.EVERYDAY):
+        return True
+    if connection.vendor == "sqlite" or path.startswith(RUN_ON_POSTGRESQL):
+        return None
+    if b"only_on" in collection_path.read_bytes():
         return None
     return True
+
+
+def pytest_itemcollected(item):
+    markers = {marker.name for marker in item.iter_markers()}
+    item.add_marker(tiers.get_tier(item.nodeid, markers=markers, fixtures=item.fixturenames, vendor=connection.vendor))
 
 
 @pytest.hookimpl(trylast=True)  # after -m has deselected tests

@@ -1,5 +1,6 @@
 """The Makefile chooses a supported Python or explains what is needed, and the lock has a version for each platform."""
 
+import os
 import platform
 import re
 import shutil
@@ -92,3 +93,19 @@ def test_make_chooses_a_supported_python_or_stops(tmp_path, pythons, arguments, 
 
     assert expected in result.stdout + result.stderr
     assert (" ran " in result.stdout) == (" ran " in expected)
+
+
+@pytest.mark.parametrize(("uv_status", "installers"), [(0, ["uv"]), (1, ["uv", "pip"])])
+def test_make_installs_with_uv_or_else_pip_and_checks_hashes(tmp_path, uv_status, installers):
+    for name in ("Makefile", "requirements.txt", "requirements-dev.txt"):
+        (tmp_path / name).symlink_to(ROOT / name)
+    (tmp_path / ".venv/bin").mkdir(parents=True)
+    (tmp_path / ".venv/created").touch()
+    for name, status in (("pip", 0), ("uv", uv_status)):
+        program = tmp_path / ".venv/bin" / name
+        program.write_text(f'#!/bin/sh\necho "{name} $*"; exit {status}\n')
+        program.chmod(0o755)
+
+    output = subprocess.check_output(["make", "setup"], cwd=tmp_path, env={"PATH": os.environ["PATH"]}, text=True)
+
+    assert re.findall(r"^(\w+) .*--require-hashes.* -r requirements.txt$", output, re.MULTILINE) == installers

@@ -76,8 +76,6 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     for item in items:
         if Path(__file__).parent in item.path.parents:
             item.add_marker(pytest.mark.browser)
-            if not item.get_closest_marker("journey"):
-                item.add_marker(pytest.mark.slow)
 
 
 @pytest.fixture

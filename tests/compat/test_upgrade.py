@@ -310,7 +310,7 @@ def test_sent_links_still_work_and_are_no_longer_stored(upgraded, release, sent_
 
 
 @pytest.mark.only_on("postgresql", reason="it completes the rehearsal of a deployed site")
-@before_release_4  # whose demo has them all
+@before_release_4  # release 4's demo has them all
 def test_starter_pages_are_added_without_changing_published_pages(upgraded):
     # An age page with no key guides gains them, and a draft translation needs an alias of the home page as its parent.
     published = (
@@ -331,6 +331,7 @@ def test_the_ledger_verifies(upgraded):
     assert " entries, whole. Head " in output.getvalue()
 
 
+@pytest.mark.sweep
 def test_every_public_page_opens(upgraded, client):
     statuses = {path: response.status_code for path, response, _, _ in crawl(client)}
 
@@ -338,6 +339,7 @@ def test_every_public_page_opens(upgraded, client):
     assert len(statuses) > 150
 
 
+@pytest.mark.sweep
 def test_every_route_without_parameters_answers(upgraded, release, client):
     paths = [route for route in get_file(release, "routes.txt").read_text().split() if not {"<", "^"} & set(route)]
     with databases.rolled_back():

@@ -126,7 +126,7 @@ def score_ranking_and_page(question: evaluation.JudgedQuery) -> list[evaluation.
     return [evaluation.score(question, [hit.id for hit in response.result.hits]) for response in responses]
 
 
-@pytest.mark.slow
+@pytest.mark.evaluation
 @pytest.mark.parametrize("directory", MIN_SCORES, indirect=True)
 def test_relevant_result_is_in_top_three(directory, record_property):
     hidden = asked = 0

@@ -42,7 +42,6 @@ def test_main_admin_pages_have_no_csp_violations(live_demonstration, admin):
         assert response.status == 200, url
 
 
-@pytest.mark.journey
 def test_an_editor_writes_and_publishes_a_page(live_demonstration, admin, settings):
     settings.WAGTAIL_AUTOSAVE_INTERVAL = 0  # On a slow machine, an autosave can still be creating the page at Publish.
     home = HomePage.objects.get(alias_of=None)

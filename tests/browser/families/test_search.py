@@ -27,7 +27,6 @@ def press_tab_until(page: Page, name: str, max_presses: int = 150) -> None:
     pytest.fail(f"no Tab led to “{name}”")
 
 
-@pytest.mark.journey
 def test_a_parent_with_a_phone_searches_filters_and_finds_the_number(live_demonstration, phone):
     phone.goto(live_demonstration + "/local-offer/")
     phone.get_by_label("What do you need?").fill("swimming")

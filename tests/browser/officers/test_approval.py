@@ -33,7 +33,6 @@ def current_meeting(live_demonstration: str) -> Meeting:
     return meeting
 
 
-@pytest.mark.journey
 def test_an_edition_goes_from_the_lead_officer_to_the_chair(officer):
     """By keyboard alone: from an empty page to a decision with a condition, confirmed, and the minutes as a Word file."""
     lead = officer("lead")

@@ -16,7 +16,6 @@ from dataclasses import dataclass, field
 from datetime import timedelta
 from urllib.parse import urlsplit
 
-import pytest
 from django.utils import timezone
 from playwright.sync_api import Locator, Page, Request, expect
 
@@ -78,7 +77,6 @@ class Journey:
         control.select_option(value)
 
 
-@pytest.mark.slow
 def test_a_strategy_is_approved_within_22_screens_and_48_clicks(officer):
     journey = Journey()
 

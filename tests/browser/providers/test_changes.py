@@ -3,7 +3,6 @@
 import re
 from collections.abc import Callable
 
-import pytest
 from django.core import mail
 from playwright.sync_api import Page, expect
 
@@ -76,7 +75,6 @@ def test_partly_accepted_change_is_published(
     expect(provider.get_by_text("Why: Our leaflet says £3.20")).to_be_visible()
 
 
-@pytest.mark.journey
 def test_a_date_is_cancelled_in_two_taps(live_demonstration: str, open_page: Callable[..., Page]) -> None:
     provider = open_page("phone", java_script_enabled=False, base_url=live_demonstration)
     sign_in(provider, live_demonstration)

@@ -31,7 +31,7 @@ def test_nothing_is_suggested_without_evidence() -> None:
     assert suggest_categories(name="?", description="", kind="service") == {"topic": [], "need": []}
 
 
-@pytest.mark.slow
+@pytest.mark.evaluation
 def test_accuracy_on_held_out_directories() -> None:
     terms, counts = Terms(), Counter[str]()
     for path in DATA.glob("*/services.ndjson"):
@@ -102,7 +102,7 @@ def test_only_a_clear_category_is_matched() -> None:
         assert suggester.match_category(name) is None
 
 
-@pytest.mark.slow
+@pytest.mark.evaluation
 def test_import_accuracy_on_held_out_directories() -> None:
     terms = Terms()
     suggester = Suggester()

@@ -113,7 +113,7 @@ def count_levels(name):
     return counts
 
 
-@pytest.mark.slow
+@pytest.mark.evaluation
 @pytest.mark.parametrize(("name", "least_hints"), [("danger_levels.csv", 55), ("danger_levels_held_back.csv", 56)])
 def test_levels_of_text_outside_the_training_data(name, least_hints):
     """`least_hints` is the number that release 3 detected."""
@@ -125,7 +125,7 @@ def test_levels_of_text_outside_the_training_data(name, least_hints):
     assert counts["ordinary"][Level.NONE] >= 0.75 * counts["ordinary"].total()
 
 
-@pytest.mark.slow
+@pytest.mark.evaluation
 def test_levels_in_other_languages():
     counts = count_levels("translated_dangers_held_back.csv")
 

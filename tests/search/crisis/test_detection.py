@@ -276,7 +276,7 @@ def is_detected(text: str) -> bool:
     return bool(detect_themes(text))
 
 
-@pytest.mark.slow  # As slow as a hundred other tests.
+@pytest.mark.evaluation
 def test_error_rates_on_training_sentences():
     labelled = crisis_classifier.sentences()
 
@@ -288,7 +288,7 @@ def test_error_rates_on_training_sentences():
     assert len(alarms) <= 0.03 * len(labelled)
 
 
-@pytest.mark.slow
+@pytest.mark.evaluation
 @pytest.mark.parametrize(
     ("name", "least_heard", "most_panels", "most_at_either_level"),
     [

@@ -72,7 +72,7 @@ def test_the_panel_survives_a_failure_of_the_theme_classifier(monkeypatch):
     assert (urgent.theme, urgent.main_contacts[0].phone) == ("unknown", "999")
 
 
-@pytest.mark.slow
+@pytest.mark.evaluation
 def test_accuracy_on_held_out_messages():
     outcomes = Counter()
     with HELD_OUT.open(newline="", encoding="utf-8") as file:

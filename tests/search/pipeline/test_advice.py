@@ -92,7 +92,7 @@ def test_a_story_finds_no_strategy_or_topic_page(db, source, kind):
     assert find_ids("we are still waiting and nobody listens") == []
 
 
-@pytest.mark.slow
+@pytest.mark.evaluation
 def test_hard_queries_find_their_answer_in_the_demo(demonstration, own_index):
     engine().replace_all(registry.all_documents())
     missed = []

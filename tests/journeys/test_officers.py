@@ -1,79 +1,25 @@
 """Take an empty site to its first approved strategy through the real views, and count the forms."""
 
 import io
-import re
-from urllib.parse import urljoin
 
 import pytest
-from bs4 import BeautifulSoup
 from django.core import mail
 from django.core.management import call_command
-from django.test import Client
 from django.utils import timezone
 
 from governance.models import Body, Decision, Edition, Override
 from governance.states import EditionState
 from tests.cms.onboarding.support import boards_data
+from tests.journeys.support import Browser
 
 TITLE = "Every child belongs"
 SUMMARY = "Every child is heard, and gets help early."
-
-
-class Browser:
-    """Follows links and submits the forms on the page, with the values they show. Records each form in `forms`."""
-
-    def __init__(self, forms):
-        self.client = Client()
-        self.forms = forms
-
-    def open(self, url):
-        self._show(self.client.get(url, follow=True), url)
-
-    def follow(self, href):
-        self.open(self.page.select_one(f"#main a[href*='{href}']")["href"])
-
-    def submit(self, button_text, values):
-        button = next(each for each in self.page.select("form button") if each.get_text(strip=True) == button_text)
-        form = button.find_parent("form")
-        data = read_form(form) | ({button["name"]: button["value"]} if button.get("name") else {}) | values
-        url = urljoin(self.url, form.get("action", ""))
-        self.forms.append(button_text)
-        response = self.client.post(url, data, follow=True)
-        self._show(response, url)
-        assert response.redirect_chain, self.page.select(".error-message, .messages")
-
-    def accept_invitation(self, text):
-        self.open(re.search(r"/account/password/reset/key/\S+", text).group())
-        button = self.page.select_one("main form button").get_text(strip=True)
-        self.submit(button, {"password1": "a long new password", "password2": "a long new password"})
-        self.forms[-1] = "Choose a password"
-
-    def _show(self, response, url):
-        self.url = response.redirect_chain[-1][0] if response.redirect_chain else url
-        self.page = BeautifulSoup(response.text, "html.parser")
-        assert response.status_code == 200, self.page.select(".governance-errors, .messages, h1")
-
-
-def read_form(form):
-    data = {}
-    for field in form.select("input[name], textarea[name], select[name]"):
-        if field.name == "select":
-            if option := field.select_one("option[selected]") or (not field.has_attr("multiple") and field.option):
-                data[field["name"]] = option["value"]
-        elif field.name == "textarea":
-            data[field["name"]] = field.get_text().strip()
-        elif field.get("type") not in ("checkbox", "radio"):
-            data[field["name"]] = field.get("value", "")
-        elif field.has_attr("checked"):
-            data[field["name"]] = field.get("value", "on")
-    return data
 
 
 def invitation_to(address):
     return next(email.body for email in mail.outbox if email.to == [address])
 
 
-@pytest.mark.slow
 def test_one_command_ten_forms_and_three_passwords_lead_to_an_approved_strategy(no_area, client):
     """The administrator is the lead officer, and one person chairs both boards: the fewest people allowed."""
     forms, output, today = [], io.StringIO(), timezone.localdate().isoformat()

@@ -1,0 +1,154 @@
+"""Put each test in one of three tiers, by its kind. `tests/selection.py` adds the tier as a marker.
+
+A test is in the `ci` tier unless something here says otherwise.
+"""
+
+# Each feature's ordinary use. A test here that is marked `slow`, or that needs the demo, is left to CI.
+EVERYDAY = (
+    # Whole jobs, the code's structure and the shared code.
+    "tests/journeys/",
+    "tests/architecture/",
+    "tests/signpost/",
+    "tests/test_tiers.py",
+    "tests/compat/test_importable.py",
+    "tests/compat/test_interfaces.py",
+    # The site.
+    "tests/cms/accounts/test_sign_in.py",
+    "tests/cms/admin/test_menus.py",
+    "tests/cms/alerts/",
+    "tests/cms/bootstrap/test_branding.py",
+    "tests/cms/demo/test_dates.py",
+    "tests/cms/find/test_local_offer.py",
+    "tests/cms/home/",
+    "tests/cms/integrations/test_decision_search.py",
+    "tests/cms/legal/",
+    "tests/cms/links/test_references.py",
+    "tests/cms/media/test_documents.py",
+    "tests/cms/middleware/test_headers.py",
+    "tests/cms/onboarding/test_launch.py",
+    "tests/cms/operations/backup/test_create.py",
+    "tests/cms/operations/jobs/test_queue.py",
+    "tests/cms/redirects/test_redirects.py",
+    "tests/cms/site_import/extraction/",
+    "tests/cms/starter/test_files.py",
+    "tests/cms/templating/",
+    "tests/cms/word/test_import.py",
+    "tests/cms/test_checks.py",
+    "tests/cms/test_contact.py",
+    "tests/cms/test_health.py",
+    "tests/cms/test_page_content.py",
+    # Governance.
+    "tests/governance/admin/approvals/test_actions.py",
+    "tests/governance/admin/meetings/test_views.py",
+    "tests/governance/admin/test_menu.py",
+    "tests/governance/approvals/test_advance.py",
+    "tests/governance/audit/",
+    "tests/governance/bodies/test_appointments.py",
+    "tests/governance/consultations/test_consultations.py",
+    "tests/governance/coproduction/",
+    "tests/governance/corrections/",
+    "tests/governance/data_protection/test_retention.py",
+    "tests/governance/decisions/test_confirm.py",
+    "tests/governance/decisions/test_record.py",
+    "tests/governance/documents/test_snapshots.py",
+    "tests/governance/documents/test_text_diff.py",
+    "tests/governance/evidence/",
+    "tests/governance/exports/test_edition.py",
+    "tests/governance/forward_plan/",
+    "tests/governance/handover/",
+    "tests/governance/imports/test_meetings.py",
+    "tests/governance/indicators/test_import.py",
+    "tests/governance/ledger/test_chain.py",
+    "tests/governance/lib/",
+    "tests/governance/meetings/test_attendance.py",
+    "tests/governance/minutes/",
+    "tests/governance/packs/test_pdf.py",
+    "tests/governance/plan/test_draft_plan.py",
+    "tests/governance/public/test_decision_page.py",
+    "tests/governance/redaction/test_actions.py",
+    "tests/governance/reports/test_outlines.py",
+    "tests/governance/rounds/test_rounds.py",
+    "tests/governance/rules/",
+    "tests/governance/scrutiny/test_questions.py",
+    "tests/governance/test_states.py",
+    # The Local Offer.
+    "tests/localoffer/admin/test_sessions.py",
+    "tests/localoffer/coverage/",
+    "tests/localoffer/feedback/test_safeguarding.py",
+    "tests/localoffer/guides/test_views.py",
+    "tests/localoffer/imports/test_tables.py",
+    "tests/localoffer/imports/values/",
+    "tests/localoffer/lib/",
+    "tests/localoffer/listings/test_cards.py",
+    "tests/localoffer/maps/",
+    "tests/localoffer/oruk/test_api.py",
+    "tests/localoffer/print_packs/",
+    "tests/localoffer/privacy/test_masked_locations.py",
+    "tests/localoffer/providers/test_proposals.py",
+    "tests/localoffer/reports/test_short_breaks.py",
+    "tests/localoffer/reviews/test_confirm.py",
+    "tests/localoffer/schedules/",
+    "tests/localoffer/schools/test_finder.py",
+    "tests/localoffer/search/test_answers.py",
+    "tests/localoffer/search/test_result_card.py",
+    "tests/localoffer/shortlist/test_views.py",
+    "tests/localoffer/suggestions/test_suggester.py",
+    "tests/localoffer/taxonomy/",
+    "tests/localoffer/topics/test_pages.py",
+    "tests/localoffer/webhooks/",
+    "tests/localoffer/whats_on/test_views.py",
+    # Search.
+    "tests/search/backends/test_contract.py",
+    "tests/search/crisis/test_assessment.py",
+    "tests/search/indexing/test_actions.py",
+    "tests/search/languages/test_detection.py",
+    "tests/search/lexicon/",
+    "tests/search/lib/",
+    "tests/search/parser/",
+    "tests/search/pipeline/test_soft_filters.py",
+    "tests/search/pipeline/test_urgent_results.py",
+    "tests/search/semantic/test_embeddings.py",
+    "tests/search/synonyms/test_defaults.py",
+    "tests/search/training/test_word_vectors.py",
+    "tests/search/unmet_needs/",
+    "tests/search/test_ranking.py",
+)
+# The main journeys in a browser, and the privacy and sign-in rules that only a browser can show.
+CI_IN_A_BROWSER = (
+    "tests/browser/editors/test_admin.py",
+    "tests/browser/editors/test_single_sign_on.py",
+    "tests/browser/families/",
+    "tests/browser/officers/test_approval.py",
+    "tests/browser/providers/test_changes.py",
+    "tests/browser/test_video_block.py",
+)
+# Migrations, the ledger and backups.
+CI_ON_POSTGRESQL = (
+    "tests/cms/operations/backup/",
+    "tests/cms/test_block_migration.py",
+    "tests/compat/test_upgrade.py",
+    "tests/governance/ledger/",
+    "tests/governance/test_migrations.py",
+)
+CI_ON_A_CLUSTER = ("tests/search/backends/test_contract.py",)
+
+
+def get_tier(path, *, markers, fixtures, vendor):
+    """Return "everyday", "ci" or "release"."""
+    if "evaluation" in markers or path.startswith("tests/stress/"):
+        return "release"
+    if path.startswith("tests/browser/"):
+        return _ci_if_listed(path, CI_IN_A_BROWSER)
+    if "cluster" in markers:
+        return _ci_if_listed(path, CI_ON_A_CLUSTER)
+    if vendor == "postgresql":
+        if "sweep" in markers:
+            return "release"
+        return _ci_if_listed(path, CI_ON_POSTGRESQL)
+    if "slow" in markers or "demonstration_template" in fixtures:
+        return "ci"
+    return "everyday" if path.startswith(EVERYDAY) else "ci"
+
+
+def _ci_if_listed(path, listed):
+    return "ci" if path.startswith(listed) else "release"
