@@ -77,44 +77,54 @@ NOTICE = (
 
 def load(report: Callable[[str], None]) -> bool:
     """Load the demo, calling `report` with the name of each step. Return False if it was already loaded."""
-    site = SiteSettings.for_site(Site.objects.get(is_default_site=True))
-    if site.demonstration:
+    if _get_site_settings().demonstration:
         return False
-    report("postcodes and places")
-    area.load()
-    site.refresh_from_db()
-    # The strategy's snapshot includes a chart of this area's figures.
-    site.council_area_code = area.CODE
-    site.save()
     steps = {
+        "postcodes and places": _load_area,
         "listings": _load_directory,
         "guides": _load_guides,
         "comments and imports": _load_editors_work,
         "boards, meetings and decisions": _load_governance,
         "reports and pages": _load_pages,
     }
-    with accounts.create_accounts(), outbox.defer_indexing(), table_versions.ignore_other_writers():
-        for name, step in steps.items():
-            report(name)
-            step()
+    with outbox.defer_indexing(), table_versions.ignore_other_writers():
+        # One transaction, so that an interrupted load can start again. It also saves hundreds of commits.
+        with transaction.atomic(), accounts.create_accounts():
+            for name, step in steps.items():
+                report(name)
+                step()
+            _mark_as_demo()
+        checkpoints.issue()  # so that every decision has an inclusion proof from the start
         report("search index")
         search.indexing.actions.rebuild()  # inside the block, so that the queued changes are not indexed first
-    with transaction.atomic():
-        site.demonstration = True
-        site.demonstration_notice = NOTICE
-        site.site_name = "Coventry SEND"
-        word_template.add_to(site)
-        site.council_name = "Coventry (demonstration)"
-        site.contact_phone = "01632 960999"
-        site.contact_hours = "Monday to Friday, 9am to 5pm"
-        site.contact_email = "send@example.org"
-        site.save()
-    checkpoints.issue()  # so that every decision has an inclusion proof from the start
     return True
 
 
-# A step in one transaction saves hundreds of commits, and does not pause between batches for other writers.
-@transaction.atomic
+def _get_site_settings() -> SiteSettings:
+    return SiteSettings.for_site(Site.objects.get(is_default_site=True))
+
+
+def _mark_as_demo() -> None:
+    site = _get_site_settings()
+    site.demonstration = True
+    site.demonstration_notice = NOTICE
+    site.site_name = "Coventry SEND"
+    word_template.add_to(site)
+    site.council_name = "Coventry (demonstration)"
+    site.contact_phone = "01632 960999"
+    site.contact_hours = "Monday to Friday, 9am to 5pm"
+    site.contact_email = "send@example.org"
+    site.save()
+
+
+def _load_area() -> None:
+    area.load()
+    site = _get_site_settings()
+    # The strategy's snapshot includes a chart of this area's figures.
+    site.council_area_code = area.CODE
+    site.save()
+
+
 def _load_directory() -> None:
     _load_listings(today())
     pictures.load()
@@ -123,7 +133,6 @@ def _load_directory() -> None:
     contacts.load()
 
 
-@transaction.atomic
 def _load_guides() -> None:
     starter.load_guides(today())
     topics.load()
@@ -144,7 +153,7 @@ def _load_editors_work() -> None:
 def _load_governance() -> None:
     indicators.load()
     real_today = timezone.localdate()  # governance always uses the real date and ignores the TODAY setting
-    with mute_notifications(), transaction.atomic():
+    with mute_notifications():
         documents.load(real_today)
         executive.load(real_today)
         oversight.load(real_today)

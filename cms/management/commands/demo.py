@@ -29,8 +29,11 @@ class Command(BaseCommand):
                 f"This site is set up for {stored}, and the demo is about {area.NAME}. Load it into a separate database.",
                 returncode=2,
             )
-        with show_steps("Loading the demo", options["verbosity"]) as report:
-            was_loaded = load(report)
+        try:
+            with show_steps("Loading the demo", options["verbosity"]) as report:
+                was_loaded = load(report)
+        except KeyboardInterrupt:
+            raise CommandError("Stopped. Run the same command again to load the demo.", returncode=2) from None
         self._print_accounts()
         self.stdout.write("The demo has been loaded." if was_loaded else "The demo was already loaded.")
 

@@ -1,12 +1,14 @@
 """The demo's accounts, and the command that prints them."""
 
 import io
+from unittest.mock import Mock
 
 import pytest
-from django.core.management import call_command
+from django.core.management import CommandError, call_command
 
 from cms.demo import accounts
 from cms.models import User
+from localoffer.models import Service
 
 
 def test_the_command_sets_up_the_site_and_prints_working_passwords(demonstration):
@@ -20,13 +22,11 @@ def test_the_command_sets_up_the_site_and_prints_working_passwords(demonstration
         assert User.objects.get(email=account.email).check_password(printed[account.email])
 
 
-def test_accounts_from_an_interrupted_run_get_passwords_on_the_next(db, settings, tmp_path):
-    settings.DATA_DIR = tmp_path
-    with pytest.raises(KeyboardInterrupt), accounts.create_accounts():
-        raise KeyboardInterrupt
+def test_an_interrupted_load_leaves_nothing_in_the_way_of_the_next(committed, monkeypatch):
+    monkeypatch.setattr("cms.demo.starter.load_guides", Mock(side_effect=KeyboardInterrupt))
 
-    with accounts.create_accounts():
-        pass
+    with pytest.raises(CommandError, match="again"):
+        call_command("demo")
 
-    password = accounts.read_passwords()["editor@example.org"]
-    assert User.objects.get(email="editor@example.org").check_password(password)
+    assert not Service.objects.exists()
+    assert not User.objects.exists()
