@@ -23,7 +23,7 @@ SITE_VALUES = {
 }
 
 
-def replay_migrations() -> None:
+def _replay_migrations() -> None:
     """Apply every migration. Permissions and the ledger's triggers are left for each site's `migrate` to add."""
     executor = MigrationExecutor(connection)
     executor.migrate(get_early_targets(executor.loader.graph))
@@ -78,7 +78,7 @@ def main() -> None:
         os.environ["DATA_DIR"] = folder
         os.environ["DATABASE_URL"] = f"sqlite:///{folder}/empty.sqlite3"
         django.setup()
-        replay_migrations()
+        _replay_migrations()
         DUMP.write_text(build_dump(), "utf-8")
         connection.close()
 

@@ -4,7 +4,6 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 
 from django.db import transaction
-from wagtail.models import Site
 
 from cms.models import SiteSettings
 from search.areas import actions
@@ -22,7 +21,7 @@ def configure_area(
 ) -> None:
     """Set whichever of the area, its name and its place names are given. Raises ValidationError and changes nothing."""
     place_names = read_place_names(places, say=say) if places else None
-    site = SiteSettings.for_site(Site.objects.get(is_default_site=True))
+    site = SiteSettings.for_default_site()
     has_default_name = site.site_name in (_build_site_name(""), _build_site_name(site.area_name))
     previous = CouncilArea.objects.first()
     if codes and actions.set_area(codes):

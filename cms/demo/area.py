@@ -1,7 +1,5 @@
 """Coventry, the demo's area."""
 
-from wagtail.models import Site
-
 from cms.models import SiteSettings
 from search.areas import actions
 from search.areas.place_names import read_place_names
@@ -19,7 +17,7 @@ def build_area() -> CouncilArea:
 
 
 def save_name() -> None:
-    site = SiteSettings.for_site(Site.objects.get(is_default_site=True))
+    site = SiteSettings.for_default_site()
     site.area_name = NAME
     site.save()
 

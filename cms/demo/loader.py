@@ -6,7 +6,6 @@ from datetime import date
 
 from django.db import transaction
 from django.utils import timezone
-from wagtail.models import Site
 
 import search.indexing.actions
 from cms.demo import (
@@ -77,7 +76,7 @@ NOTICE = (
 
 def load(report: Callable[[str], None]) -> bool:
     """Load the demo, calling `report` with the name of each step. Return False if it was already loaded."""
-    if _get_site_settings().demonstration:
+    if SiteSettings.for_default_site().demonstration:
         return False
     steps = {
         "postcodes and places": _load_area,
@@ -100,12 +99,8 @@ def load(report: Callable[[str], None]) -> bool:
     return True
 
 
-def _get_site_settings() -> SiteSettings:
-    return SiteSettings.for_site(Site.objects.get(is_default_site=True))
-
-
 def _mark_as_demo() -> None:
-    site = _get_site_settings()
+    site = SiteSettings.for_default_site()
     site.demonstration = True
     site.demonstration_notice = NOTICE
     site.site_name = "Coventry SEND"
@@ -119,7 +114,7 @@ def _mark_as_demo() -> None:
 
 def _load_area() -> None:
     area.load()
-    site = _get_site_settings()
+    site = SiteSettings.for_default_site()
     # The strategy's snapshot includes a chart of this area's figures.
     site.council_area_code = area.CODE
     site.save()

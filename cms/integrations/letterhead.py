@@ -1,7 +1,6 @@
 """Supply the letterhead for documents: the site's name and Word template, and the demo notice on a demo site."""
 
 from django.http import HttpRequest
-from wagtail.models import Site
 
 from cms.models import SiteSettings
 from signpost.exports.letterhead import Letterhead, register
@@ -12,9 +11,7 @@ def register_site() -> None:
 
 
 def _get_letterhead(request: HttpRequest | None) -> Letterhead:
-    site = (
-        SiteSettings.for_request(request) if request else SiteSettings.for_site(Site.objects.get(is_default_site=True))
-    )
+    site = SiteSettings.for_request(request) if request else SiteSettings.for_default_site()
     mark = site.demo_banner_text if site.demonstration else ""
     # The default site name does not say which council a paper is from.
     defaults = SiteSettings()

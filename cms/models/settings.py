@@ -140,6 +140,10 @@ class SiteSettings(BaseSiteSetting):
         return self.site_name
 
     @classmethod
+    def for_default_site(cls) -> "SiteSettings":
+        return cls.for_site(Site.objects.get(is_default_site=True))
+
+    @classmethod
     def for_request(cls, request: HttpRequest) -> "SiteSettings":
         """Return a copy of the cached settings, for display. Use `for_site` to change them."""
         return deepcopy(_load_settings(find_site(request)))

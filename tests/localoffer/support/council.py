@@ -156,3 +156,15 @@ def session_rows(soup: BeautifulSoup) -> list[str]:
 
 def text(element: Any) -> str:
     return " ".join(element.get_text(" ").split())
+
+
+def club(
+    name: str, byday: str, opens: str = "10:00", closes: str = "12:00", postcode: str = "CV6 1AA", **send: object
+) -> dict:
+    place = at(postcode, 52.428, -1.508, f"{name} hall")
+    place["schedules"] = [
+        {"id": key(f"{name} times"), "freq": "WEEKLY", "byday": byday, "opens_at": opens, "closes_at": closes}
+    ]
+    return a_service(
+        name, service_at_locations=[place], attributes=topics("Things to do"), send={"kind": "activity"} | send
+    )

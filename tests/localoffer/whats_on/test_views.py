@@ -20,7 +20,7 @@ from localoffer.whats_on.selectors import get_week_highlights
 from search.lib.dates import LONDON
 from search.pipeline.parameters import SearchParameters
 from search.query import SearchRequest
-from tests.localoffer.support.council import access_term, at, key, page, session_rows, text, topics
+from tests.localoffer.support.council import access_term, at, club, key, page, session_rows, text
 from tests.localoffer.support.feeds import a_service
 
 pytestmark = pytest.mark.usefixtures("council")
@@ -31,18 +31,6 @@ WHATS_ON = "/local-offer/whats-on/"
 def on(day: int, hour: int = 0) -> datetime:
     """Return a time in November 2026. The 24th is a Tuesday."""
     return datetime(2026, 11, day, hour, tzinfo=LONDON)
-
-
-def club(
-    name: str, byday: str, opens: str = "10:00", closes: str = "12:00", postcode: str = "CV6 1AA", **send: object
-) -> dict:
-    place = at(postcode, 52.428, -1.508, f"{name} hall")
-    place["schedules"] = [
-        {"id": key(f"{name} times"), "freq": "WEEKLY", "byday": byday, "opens_at": opens, "closes_at": closes}
-    ]
-    return a_service(
-        name, service_at_locations=[place], attributes=topics("Things to do"), send={"kind": "activity"} | send
-    )
 
 
 def this_week(now: datetime):
