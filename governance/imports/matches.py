@@ -32,6 +32,11 @@ class Candidate:
     position: int | None = None
 
 
+def names_another_committee(published: PublishedMeeting, body: Body) -> bool:
+    names = [_list_words(title) for title in published.committee_titles]
+    return bool(names) and _list_words(body.name) not in names
+
+
 def find_imported_meeting(published: PublishedMeeting, body: Body) -> Meeting | None:
     """Return this meeting if an earlier import of it was finished."""
     meeting = body.meetings.filter(modern_gov_id=published.id).first()

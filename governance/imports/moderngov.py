@@ -29,6 +29,8 @@ _HTML_AMPERSAND = re.compile(r"&(?!(?:lt|gt|amp|quot|apos|#(?:38|60|62|x26|x3[cC
 # A title is plain text unless it has one of these tags.
 _TITLE_TAG = re.compile(r"</?(?:p|div|span|br|b|i|u|em|strong|font|sup)(?: [^<>]*)?/?>", re.IGNORECASE)
 _BLOCK_TAG = re.compile(r"p|div|br|hr|li|[ou]l|d[dlt]|h[1-6]|table|tr|blockquote|pre")
+# Modern.gov marks the start and end of each item in its Word documents, and some minutes keep the markers as text.
+_ITEM_MARKER = re.compile(r"</?AI\d+>")
 _CALLED_OFF = {
     MeetingState.CANCELLED: "cancel",
     MeetingState.POSTPONED: "postpone|^(?:moved|rescheduled|rearranged)(?! from)",
@@ -77,6 +79,8 @@ class PublishedMeeting:
     is_provisional: bool = False
     # A sentence for each kind of data in the file that was not read.
     warnings: tuple[str, ...] = field(default=())
+    # The committees that the linked documents name. The meeting itself names none.
+    committee_titles: tuple[str, ...] = field(default=())
 
 
 def read(text: bytes) -> PublishedMeeting:
@@ -109,19 +113,21 @@ def read(text: bytes) -> PublishedMeeting:
             "The file contains no meeting: it needs a meetingid and a meetingdate.", code="no_meeting"
         )
     status = _text(meeting, "meetingstatus")
-    is_restricted = _is_restricted(meeting)
+    items, notices = _parse_agenda(meeting)
+    warnings = list(_describe_unread_data(meeting))
+    warnings += [f"“{notice.title}” has no number or minute, so it is left out as a notice." for notice in notices]
+    committee_titles = {_text(document, "committeetitle") for document in _find_all(meeting, "linkeddoc")}
     return PublishedMeeting(
         id=int(number),
         committee=_parse_id(_text(meeting, "committeeid")),
         starts_at=timezone.make_aware(datetime.combine(_parse_date(day), _parse_time(_text(meeting, "meetingtime")))),
         place=_text(meeting, "meetinglocation")[:200],
-        items=tuple(
-            _parse_item(item, in_restricted_meeting=is_restricted) for item in _find_all(meeting, "agendaitem")
-        ),
+        items=tuple(items),
         attendees=tuple(map(_parse_attendee, _find_all(meeting, "attendee"))),
         called_off=_parse_status(status),
         is_provisional="provisional" in status.casefold(),
-        warnings=tuple(_describe_unread_data(meeting)),
+        warnings=tuple(warnings),
+        committee_titles=tuple(sorted(committee_titles - {""})),
     )
 
 
@@ -179,32 +185,82 @@ def _protect_html(match: re.Match[str]) -> str:
     return f"{opening}{html}{closing}"
 
 
+def _parse_agenda(meeting: Element) -> tuple[list[PublishedItem], list[PublishedItem]]:
+    """Return the items of business, and the notices among them, such as one about filming."""
+    elements = list(_find_all(meeting, "agendaitem"))
+    is_restricted = _is_restricted(meeting)
+    uses_numbers = not all(map(_is_unnumbered, elements))
+    items = []
+    notices = []
+    for element in elements:
+        item = _parse_item(element, in_restricted_meeting=is_restricted)
+        may_have_decision = item.has_minute or item.resolution or item.is_restricted
+        if uses_numbers and _is_unnumbered(element) and not may_have_decision:
+            notices.append(item)
+        else:
+            items.append(item)
+    return items, notices
+
+
+def _is_unnumbered(item: Element) -> bool:
+    """Return whether the file says that the item is shown without a number."""
+    fields = _fields(item)
+    if "fulldisplaynumberformat" in fields:
+        return not _clean_number(fields["fulldisplaynumberformat"])
+    return "agendaitemnumber" in fields and not _parse_number(fields, "agendaitem")
+
+
 def _parse_item(item: Element, *, in_restricted_meeting: bool) -> PublishedItem:
-    item_id, number = _parse_id(_text(item, "agendaitemid")), _parse_item_number(item)
+    fields = _fields(item)
+    item_id = _parse_id(_text(item, "agendaitemid"))
+    number = _parse_number(fields, "agendaitem")[:20]
     if in_restricted_meeting or _is_restricted(item):
         return PublishedItem(id=item_id, number=number, title="", is_restricted=True)
-    fields = _fields(item)
-    title = fields.get("agendaitemtitle", "")
+    title = _ITEM_MARKER.sub("", fields.get("agendaitemtitle", ""))
     decision = _html_to_text(fields.get("decisionnonemptyhtmlbody", ""))
     minute = _html_to_text(fields.get("minutesnonemptyhtmlbody", ""))
     return PublishedItem(
         id=item_id,
         number=number,
         title=" ".join((_html_to_text(title) if _TITLE_TAG.search(title) else unescape(title)).split()),
-        minute_number=fields.get("minutesitemnumber", "").rstrip(".")[:20],
+        minute_number=_parse_minute_number(fields)[:20],
         resolution=decision or find_resolution(minute),
         has_minute=bool(minute),
     )
 
 
-def _parse_item_number(item: Element) -> str:
-    """Return a number such as “4”, “4a” or “4.1”. Modern.gov sends 0 for no number."""
-    fields = _fields(item)
-    number, part = (
-        re.sub(r"[\s:]", "", fields.get(name, "")).strip(".") for name in ("agendaitemnumber", "agendaitemsubnumber")
-    )
-    number, part = ("" if each == "0" else each for each in (number, part))
-    return (f"{number}.{part}" if number and part[:1].isdecimal() else number + part)[:20]
+def _parse_minute_number(fields: dict[str, str]) -> str:
+    """Return the number as the minutes print it, such as “HWB.025a”."""
+    displayed = fields.get("fulldisplaynumberformat", "").rstrip(".")
+    # Until an item is minuted, it is displayed under its agenda number.
+    is_minuted = fields.get("minutesitemnumber") != "0" and fields.get("isminutepublished", "").casefold() != "false"
+    if not is_minuted or not re.search(r"[1-9]", displayed):
+        return _parse_number(fields, "minutesitem")
+    part = _clean_number(fields.get("minutesitemsubnumber", ""))
+    *earlier, last = re.findall(r"\d+|[a-z]+", displayed.casefold())
+    if earlier and last == part.casefold():
+        return displayed
+    return _join_number(displayed, part)
+
+
+def _parse_number(fields: dict[str, str], prefix: str) -> str:
+    """Return a number such as “4”, “4a” or “4.1”."""
+    number = _clean_number(fields.get(f"{prefix}number", ""))
+    part = _clean_number(fields.get(f"{prefix}subnumber", ""))
+    return _join_number(number, part)
+
+
+def _clean_number(text: str) -> str:
+    """Remove list punctuation. Modern.gov sends 0 for no number."""
+    number = re.sub(r"[\s:]", "", text).strip(".")
+    number = re.sub(r"^\(?(\w+)\)$", r"\1", number)
+    return "" if number == "0" else number
+
+
+def _join_number(number: str, part: str) -> str:
+    if number and part[:1].isdecimal():
+        return f"{number}.{part}"
+    return number + part
 
 
 def _is_restricted(element: Element) -> bool:
@@ -279,7 +335,8 @@ def _html_to_text(html: str) -> str:
     extractor = _TextExtractor()
     extractor.feed(html if "<" in html else html.replace("\n", "<br>"))
     extractor.close()
-    lines = _INVALID_CHARACTERS.sub("\N{REPLACEMENT CHARACTER}", "".join(extractor.parts)).splitlines()
+    text = _ITEM_MARKER.sub(" ", "".join(extractor.parts))
+    lines = _INVALID_CHARACTERS.sub("\N{REPLACEMENT CHARACTER}", text).splitlines()
     return "\n".join(filter(None, (" ".join(line.split()) for line in lines)))
 
 

@@ -73,6 +73,11 @@ _QUALIFIED = re.compile(
     rf"|\b{_VERB} by\b|\bagree[ds]? (?:to|that)\b"
 )
 _POSTPONEMENT = re.compile(r"\b(?:until|pending|following|after|upon|prior to)\b")
+APPROVALS = frozenset({Outcome.APPROVED, Outcome.ENDORSED})
+# Approval for a purpose, such as consultation, is limited. Approval for a year is not.
+_PURPOSE = re.compile(r"^ to\b|\bfor (?!\d)")
+# The words that an approval can have besides its verb and the names of the body and the draft.
+_FORMAL_WORDS = "that the this it to be is was and draft final document strategy plan board committee members"
 
 
 def find_resolution(minute: str) -> str:
@@ -88,13 +93,28 @@ def find_resolution(minute: str) -> str:
 
 def outcome_of(resolution: str) -> Outcome | None:
     """Return the outcome that every clause of the resolution has, or None if there is no such outcome."""
+    outcomes = set(map(_read_clause, _list_clauses(resolution)))
+    return outcomes.pop() if len(outcomes) == 1 else None
+
+
+def mentions_only(resolution: str, *names: str) -> bool:
+    """Return whether the resolution has nothing but its outcome and words from these names.
+
+    Any other word may limit an approval, or show that something else was approved.
+    """
+    allowed = re.findall(r"\w+", " ".join([_FORMAL_WORDS, *names]).casefold())
+    text = re.sub(rf"\b{_ADVERBS}{_VERB}", "", " ".join(_list_clauses(resolution)))
+    return set(re.findall(r"\w+", text)).issubset(allowed)
+
+
+def _list_clauses(resolution: str) -> list[str]:
+    """Return the clauses in lower case, or none if a second resolution follows."""
     text, *rest = _END.split(resolution, maxsplit=1)
     if rest and find_resolution(rest[0]):
-        return None
+        return []
     text = _MARKER.sub("", text)
     clauses = (_CLAUSE_START.sub("", clause.casefold()).strip() for clause in _CLAUSE_BREAK.split(text))
-    outcomes = {_read_clause(clause) for clause in clauses if not _LEAD_IN.fullmatch(clause)}
-    return outcomes.pop() if len(outcomes) == 1 else None
+    return [clause for clause in clauses if not _LEAD_IN.fullmatch(clause)]
 
 
 def _read_clause(clause: str) -> Outcome | None:
@@ -104,5 +124,7 @@ def _read_clause(clause: str) -> Outcome | None:
     verbs = _ANY_VERB.findall(clause, operative.start()) + _INFINITIVE.findall(clause)
     outcomes = {outcome for outcome, pattern in _VERBS.items() for verb in verbs if re.fullmatch(pattern, verb)}
     if len(outcomes) != 1 or (_POSTPONEMENT.search(clause) and outcomes != {Outcome.DEFERRED}):
+        return None
+    if outcomes <= APPROVALS and _PURPOSE.search(clause[operative.end() :]):
         return None
     return outcomes.pop()

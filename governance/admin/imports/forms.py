@@ -11,7 +11,13 @@ from governance.models import Body
 
 
 class MeetingUploadForm(UploadForm):
-    body = forms.ModelChoiceField(Body.objects.none(), label="Committee or board", empty_label=None)
+    body = forms.ModelChoiceField(
+        Body.objects.none(),
+        label="Committee or board",
+        empty_label="Choose",
+        help_text="Modern.gov’s file does not say which committee met.",
+        error_messages={"required": "Select the committee or board that met."},
+    )
 
     field_order = ("body", "file")
 
@@ -30,7 +36,7 @@ class MatchForm(forms.Form):
             if candidate.waiting:
                 help_text = (
                     "This draft is waiting for a decision. A clear outcome will apply to it. "
-                    "If the outcome is unclear or has conditions, you will get a task to record it."
+                    "If the resolution is unclear, or says more than that the draft is approved, you will get a task to record it."
                 )
             self.fields[candidate.key] = forms.TypedChoiceField(
                 choices=choices,

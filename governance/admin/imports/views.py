@@ -1,5 +1,6 @@
 """Views that import a meeting from Modern.gov or past decisions from a table."""
 
+from functools import cached_property
 from typing import IO, Any
 
 from django import forms
@@ -23,7 +24,12 @@ class MeetingImportView(GovernanceImportView):
     """Import a meeting from Modern.gov XML, for a body whose official record is held there."""
 
     page_title = "Import from Modern.gov"
-    intro = "Upload the XML file from Modern.gov’s GetMeeting service, without editing it."
+    template_name = "governance/admin/imports/meeting.html"
+    confirm_label = "Confirm committee and import"
+
+    @cached_property
+    def body(self) -> Body:
+        return Body.objects.get(pk=self.details["body"])
 
     def get_crumbs(self) -> list[Crumb]:
         return [crumb()]
@@ -50,13 +56,12 @@ class MeetingImportView(GovernanceImportView):
                 published = moderngov.read(file.read())
         except self.error_classes:
             return forms.Form(data)  # The preview reports the error.
-        return MatchForm(data, published=published, body=Body.objects.get(pk=self.details["body"]))
+        return MatchForm(data, published=published, body=self.body)
 
     def run(self, file: IO[bytes], options: forms.Form, *, dry_run: bool) -> ImportResult:
-        body = Body.objects.get(pk=self.details["body"])
         result = meetings.import_meeting(
             published=moderngov.read(file.read()),
-            body=body,
+            body=self.body,
             by=self.by,
             dry_run=dry_run,
             say=self.warnings.append,
@@ -64,7 +69,7 @@ class MeetingImportView(GovernanceImportView):
         )
         day = date_format(result.meeting.starts_at, "j F Y")
         url = reverse("governance_admin:meeting", args=[result.meeting.pk])
-        return ImportResult(f"{body}, {day}: {result}", url, result.agenda)
+        return ImportResult(f"{self.body}, {day}: {result}", url, result.agenda)
 
 
 class DecisionsImportView(GovernanceImportView):

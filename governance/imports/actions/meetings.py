@@ -85,6 +85,8 @@ def import_meeting(
     items are about waiting drafts or were already entered: see `matches.resolve()`.
     """
     raise_if_errors(validate_import_meeting(published=published, body=body, by=by))
+    if matches.names_another_committee(published, body):
+        say(f"Check the committee. The file’s papers are for {', '.join(published.committee_titles)}, not the {body}.")
     known = matches.find_imported_meeting(published, body) or matches.find_entered_meeting(published, body)
     if known or matches.resolve(published, body, chosen or {}):
         with chain.write_transaction():
@@ -197,12 +199,24 @@ def _import_matched_decision(
         elif entry.resolution:
             _import_decision(item, entry, by=by, say=say)
         return
+    _import_draft_decision(item, entry, waiting, by=by, say=say)
+
+
+def _import_draft_decision(
+    item: AgendaItem, entry: moderngov.PublishedItem, waiting: Submission, *, by: Actor, say: Callable[[str], None]
+) -> None:
+    """Apply a plain outcome to the waiting draft, or say why the clerk must record it."""
+    outcome = resolutions.outcome_of(entry.resolution)
     advice = f"{item}: the draft is still waiting. Select “Record their decision” in your tasks."
     if not entry.resolution:
         say(f"{advice} The file has no resolution for this item.")
         return
     if outcome is None:
         say(f"{advice} The outcome is unclear or has conditions. The resolution to copy is: “{entry.resolution}”")
+        return
+    names = (waiting.passage.edition.title, waiting.body.name)
+    if outcome in resolutions.APPROVALS and not resolutions.mentions_only(entry.resolution, *names):
+        say(f"{advice} Check whether the draft itself was approved. The resolution to copy is: “{entry.resolution}”")
         return
     if not isinstance(by, Person):
         say(advice)

@@ -210,6 +210,56 @@ def test_provisional_meeting_is_refused(elsewhere):
         run_import(elsewhere, (FILES / "meeting-status.xml").read_bytes().replace(b"CANCELLED", b"Provisional"))
 
 
+def elements(**values):
+    return "".join(f"<{name}>{value}</{name}>" for name, value in values.items())
+
+
+@pytest.mark.parametrize(
+    ("displayed", "number", "part", "expected"),
+    [
+        ("HWB.025", "25", "\n ", "HWB.025"),
+        ("HWB.025", "25", "a) ", "HWB.025a"),
+        ("HWB.025a", "25", "a", "HWB.025a"),
+        ("21.", "21", "1", "21.1"),
+        ("21.1", "21", "1", "21.1"),
+        ("b)", "25", "b)", "25b"),
+        ("4.", "0", "", ""),
+    ],
+)
+def test_minute_number_is_read_as_printed(displayed, number, part, expected):
+    item = elements(fulldisplaynumberformat=displayed, minutesitemnumber=number, minutesitemsubnumber=part)
+
+    assert moderngov.read(with_items(item)).items[0].minute_number == expected
+
+
+@pytest.mark.parametrize("no_number", [{"fulldisplaynumberformat": " "}, {"agendaitemnumber": 0}])
+def test_unnumbered_notices_are_left_out(no_number):
+    notice = elements(agendaitemtitle="Filming", **no_number)
+    numbered = elements(agendaitemtitle="Grants", agendaitemnumber=1, fulldisplaynumberformat="1.")
+    minuted = elements(agendaitemtitle="Urgent", **no_number) + minute("RESOLVED that it be noted.")
+
+    published = moderngov.read(with_items(notice, numbered, minuted))
+
+    assert [item.title for item in published.items] == ["Grants", "Urgent"]
+    assert "Filming" in published.warnings[-1]
+    assert len(moderngov.read(with_items(notice, minuted)).items) == 2
+
+
+def test_item_markers_are_removed():
+    html = "<p>RESOLVED that it be noted.</p><p>&lt;/<b>AI5</b>&gt; &lt;AI6&gt;</p>"
+
+    assert moderngov.read(with_items(minute(escape(html)))).items[0].resolution == "RESOLVED that it be noted."
+
+
+@pytest.mark.parametrize(("title", "is_queried"), [("Cabinet", True), ("Health &amp; Wellbeing Board", False)])
+def test_another_committees_papers_get_a_warning(elsewhere, title, is_queried):
+    messages = []
+
+    run_import(elsewhere, with_items(elements(linkeddoc=elements(committeetitle=title))), say=messages.append)
+
+    assert messages[0].startswith("Check the committee") == is_queried
+
+
 def test_published_item_numbers_are_shown(elsewhere, client):
     title = "<agendaitemtitle>Grants</agendaitemtitle>"
     text = with_items(

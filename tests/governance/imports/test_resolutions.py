@@ -2,7 +2,7 @@
 
 import pytest
 
-from governance.imports.resolutions import find_resolution, outcome_of
+from governance.imports.resolutions import find_resolution, mentions_only, outcome_of
 from governance.states import Outcome
 
 
@@ -10,6 +10,9 @@ from governance.states import Outcome
     ("minute", "outcome"),
     [
         ("The Tribunal had rejected 12 appeals. RESOLVED that the recommendations be agreed", Outcome.APPROVED),
+        ("RESOLVED to approve the budget for 2027/28.", Outcome.APPROVED),
+        ("RESOLVED that the plan for schools be approved.", Outcome.APPROVED),
+        ("RESOLVED that the plan be deferred for a month.", Outcome.DEFERRED),
         ("Resolved: To approve the plan.", Outcome.APPROVED),
         ("IT WAS RESOLVED that the Board endorses the plan.", Outcome.ENDORSED),
         ("After a vote, it was resolved that the proposal be refused.", Outcome.REJECTED),
@@ -32,6 +35,9 @@ def test_plain_resolution_has_an_outcome(minute, outcome):
         "that the plan be approved, subject to finance sign-off",
         "that the plan be approved in principle",
         "that the plan be approved if funding is found",
+        "that the plan be approved for consultation",
+        "to endorse the plan as a basis for engagement",
+        "that the plan be approved to go out to schools",
         "that the plan be not approved",
         "that no changes be approved",
         "that refuse collections move to Monday",
@@ -69,3 +75,16 @@ def test_unclear_resolution_has_no_outcome(resolution):
 )
 def test_narrative_is_not_a_resolution(minute):
     assert find_resolution(minute) == ""
+
+
+@pytest.mark.parametrize(
+    ("resolution", "is_plain"),
+    [
+        ("that the draft SEND Strategy 2027-30 be approved and adopted.\nReason: it is due.", True),
+        ("(unanimously) that the Schools Forum formally endorses the strategy", True),
+        ("that the consultation draft be approved", False),
+        ("that the recommendations be agreed", False),
+    ],
+)
+def test_a_plain_approval_mentions_only_the_draft_and_the_body(resolution, is_plain):
+    assert mentions_only(f"RESOLVED {resolution}", "SEND Strategy 2027–30", "Schools Forum") == is_plain

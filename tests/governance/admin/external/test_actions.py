@@ -223,6 +223,16 @@ def test_import_moves_the_matched_draft_on(case, sent_for):
     assert (result.items, case.body.decisions.get().agenda_item.display_number) == (2, "4a")
 
 
+@pytest.mark.parametrize("wording", ["That it be approved for consultation.", "That the timetable be approved."])
+def test_import_does_not_take_another_approval_for_the_drafts(case, wording):
+    chosen = {f"draft-{case.submission.pk}": 2}
+
+    import_meeting(published=build_file("SEND", wording), body=case.body, chosen=chosen, by=case.clerk)
+
+    assert get_state(case) == EditionState.IN_GOVERNANCE
+    assert not case.body.decisions.exists()
+
+
 def test_import_says_why_a_draft_still_waits(case):
     wording = "That it be approved, subject to a change."
     chosen = {f"draft-{case.submission.pk}": 2}

@@ -39,6 +39,17 @@ def test_moderngov_import_is_previewed_first(elsewhere, clerk):
     assert reverse("governance_admin:meeting", args=[meeting.pk]) in officers.text(taken)
 
 
+def test_the_clerk_is_told_where_to_get_the_file_and_confirms_its_committee(elsewhere, clerk):
+    url = reverse("governance_admin:import-meeting")
+
+    start = clerk.get(url)
+    preview = clerk.post(url, {"body": elsewhere.pk, "file": SimpleUploadedFile("meeting.xml", GET_MEETING)})
+
+    assert "GetMeeting?lMeetingId=" in start.text
+    assert '<option value="" selected>' in start.text
+    assert f"Is this a meeting of the {elsewhere}?" in preview.text
+
+
 @pytest.mark.slow
 def test_unclear_outcome_can_be_entered_once(elsewhere, clerk):
     import_meeting(published=moderngov.read(GET_MEETING), body=elsewhere, by=approval_rounds.BY)
