@@ -7,8 +7,27 @@ from django.urls import reverse
 
 from cms.find.base import Hit, Source
 from cms.find.query import Query
+from cms.integrations.main_contact import get_main_contact
 from localoffer.models import SharedContact
 from search.models import CrisisContact
+
+
+class MainContactSource(Source):
+    """The site's own contact details, which everyone can read in its footer."""
+
+    def iter_hits(self, query: Query) -> Iterator[Hit]:
+        contact = get_main_contact()
+        url = "/"
+        if self.user.has_perm("cms.change_sitesettings"):
+            url = reverse("wagtailsettings:edit", args=["cms", "sitesettings"])
+        title = "Main phone number and contact details"
+        yield Hit(
+            title=title,
+            url=url,
+            name=title,
+            texts=[contact.phone, contact.email, contact.address],
+            details=[contact.phone, "Shown in the site’s footer"],
+        )
 
 
 class SharedContactSource(Source):

@@ -25,7 +25,9 @@ class Kind:
 _LOCAL_OFFER = (
     Kind("pages", "Pages", (pages.PageSource,)),
     Kind("listings", "Listings", (listings.ListingSource, listings.UnpublishedListingSource)),
-    Kind("contacts", "Contacts", (contacts.SharedContactSource, contacts.CrisisContactSource)),
+    Kind(
+        "contacts", "Contacts", (contacts.MainContactSource, contacts.SharedContactSource, contacts.CrisisContactSource)
+    ),
 )
 _GOVERNANCE = (
     Kind("people", "People", (people.PersonSource, people.AccountSource)),

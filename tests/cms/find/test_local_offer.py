@@ -3,11 +3,11 @@
 import pytest
 from django.urls import reverse
 from django.utils import timezone
-from wagtail.models import PageViewRestriction
+from wagtail.models import PageViewRestriction, Site
 
 from cms.find.query import parse_query
 from cms.find.results import RESULTS_PER_GROUP, find_groups
-from cms.models import HomePage, StandardPage
+from cms.models import HomePage, SiteSettings, StandardPage
 from localoffer.models import Contact, Location, Phone, Service, ServiceAtLocation, SharedContact
 from search.models import CrisisContact
 from tests.cms.find.support import assert_results_open, create_user, find
@@ -44,6 +44,16 @@ def test_a_phone_number_is_found_wherever_it_is_written(client, editor, clerk):
         assert set(found) == kinds
         assert [result.title for result in found["listings"]] == ["In text", "Own phone", "Venue contact"]
         assert_results_open(client, user, {kind: results[:1] for kind, results in found.items()})
+
+
+@pytest.mark.parametrize("number", ["02476960125", "0247 696 0125", "+44 (0)24 7696-0125", "7696 0125"])
+def test_the_main_phone_number_is_found_however_it_is_spaced(client, clerk, number):
+    SiteSettings.objects.update_or_create(site=Site.objects.get(), defaults={"contact_phone": "(024) 7696 0125"})
+
+    for user in (clerk, create_user("Administrator")):
+        (result,) = find(user, number, "contacts")["contacts"]
+        client.force_login(user)
+        assert "0125" in client.get(result.url, follow=True).text
 
 
 def test_an_editor_finds_a_crisis_contact_by_its_number(client, editor, clerk):
