@@ -21,6 +21,7 @@ class CmsConfig(AppConfig):
             plan_listings,
             report_approval,
         )
+        from cms.integrations.kept_files import actions as kept_files
         from cms.media import addresses as document_addresses
         from cms.site_import import signal_handlers as site_import_signal_handlers
         from cms.starter import signal_handlers as starter_signal_handlers
@@ -40,6 +41,7 @@ class CmsConfig(AppConfig):
         document_search.register()
         page_search.register()
         file_search.register()
+        kept_files.register()
         letterhead.register_site()
         plan_listings.register()
         report_approval.register()

@@ -15,3 +15,6 @@ access_granted = Signal()
 
 # Sent, in the same transaction, when a draft that has a `page` is discarded.
 draft_discarded = Signal()
+
+# Sent, in the same transaction, when an erasure or a disposal deletes stored files. `hashes` has their SHA-256 hashes.
+files_erased = Signal()

@@ -21,6 +21,7 @@ from cms.accounts.groups import create_roles
 from cms.bootstrap import schema, static_files
 from cms.bootstrap.legal_pages import create_legal_pages
 from cms.bootstrap.migration_order import get_early_targets
+from cms.integrations.kept_files.actions import queue_unread_files
 from cms.links.actions import index_links
 from cms.models import HomePage, StrategiesPage
 from cms.safety_advice.actions import correct_safety_advice
@@ -41,6 +42,7 @@ def set_up(report: Report) -> None:
     flag_date_conflicts()
     report("search index")
     search.indexing.actions.bring_up_to_date()
+    queue_unread_files()
 
 
 def migrate(report: Report) -> None:

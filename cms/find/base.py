@@ -118,6 +118,9 @@ class GovernanceSource(Source):
         text: str = getattr(row, column)
         if text == reader.stored_value(row, column):
             return text
+        return self.strip_notices(row, text)
+
+    def strip_notices(self, row: Any, text: str) -> str:
         subject = subject_of(row)
         hidden = self.redactor.hidden
         notices = [copy.notice for copy in hidden.copies]

@@ -8,11 +8,14 @@ from django.urls import reverse
 from cms.find.base import PRIVATE_LABEL, GovernanceSource, Hit, TableSource
 from cms.find.query import Term
 from cms.find.text import strip_markup
+from cms.integrations.kept_files import selectors as kept_files
+from cms.models import KeptFileText
 from governance.admin.record_urls import get_item_url
 from governance.ledger import visibility
 from governance.meetings import minutes_text, papers
-from governance.models import AgendaItem, Meeting, Minutes, Paper
-from governance.models.redaction.reader import unredacted
+from governance.models import AgendaItem, KeptFile, Meeting, Minutes, Paper
+from governance.models.redaction.reader import Redactor, as_the_public, unredacted
+from governance.redaction import report_files
 from governance.redaction.permissions import can_open_files
 from governance.rules import exempt_information
 from governance.states import HAS_MET, ItemState, MeetingState
@@ -28,6 +31,13 @@ def _get_meeting_names() -> dict[int, str]:
     """Return each meeting's body and date, which cannot be redacted."""
     with unredacted():
         return {meeting.pk: str(meeting) for meeting in Meeting.objects.prefetch_related("body")}
+
+
+@cache_until_changed
+def _is_withheld(file: KeptFile) -> bool:
+    """Cached, because checking a report for redacted text opens its file."""
+    with as_the_public(Redactor()):
+        return report_files.is_withheld(file)
 
 
 def _match_meetings(term: Term, template: str) -> list[int]:
@@ -95,7 +105,7 @@ class AgendaItemSource(_MeetingRecordSource, TableSource):
 
 
 class PaperSource(_MeetingRecordSource, TableSource):
-    """An uploaded paper is found by its title, and a submitted draft by its text too."""
+    """A paper is found by its title, and by its text if the user can open it."""
 
     name_fields = ("title",)
     text_fields = ("pin__html",)
@@ -106,18 +116,33 @@ class PaperSource(_MeetingRecordSource, TableSource):
         else:
             current = Paper.objects.filter(replaced_by=None, is_removed=False)
         listed = current.filter(agenda_item__state=ItemState.LISTED, meeting__in=Meeting.objects.all())
-        return listed.select_related("meeting__body", "agenda_item", "pin").order_by("-meeting__starts_at", "pk")
+        return listed.select_related("meeting__body", "agenda_item", "pin", "file").order_by(
+            "-meeting__starts_at", "pk"
+        )
+
+    def filter_by_text(self, term: Term) -> Q:
+        texts = KeptFileText.objects.filter(term.build_filter(["text"]))
+        return super().filter_by_text(term) | Q(file__sha256__in=texts.values("sha256"))
 
     def build_hit(self, row: Paper) -> Hit:
-        texts = []
+        text = self._read_content(row)
         url = get_item_url(row.agenda_item)
-        if row.pin and (papers.is_public(row) or can_open_files(row, self.user)):
-            texts.append(strip_markup(self.read(row.pin, "html")))
+        if text:
             url = reverse("governance_admin:paper", args=[row.pk])
         if self.is_public:
             url = self.get_url("paper", row.meeting_id, row.number)
         details = [str(row.meeting), PRIVATE_LABEL if exempt_information.is_private_paper(row) else ""]
-        return Hit(title=row.title, url=url, name=self.read(row, "title"), texts=texts, details=details)
+        return Hit(title=row.title, url=url, name=self.read(row, "title"), texts=[text], details=details)
+
+    def _read_content(self, paper: Paper) -> str:
+        if not (papers.is_public(paper) or can_open_files(paper, self.user)):
+            return ""
+        if paper.pin:
+            return strip_markup(self.read(paper.pin, "html"))
+        if paper.file is None or _is_withheld(paper.file):
+            return ""
+        text = kept_files.get_text(paper.file) or ""
+        return self.strip_notices(paper, self.redactor.redact_file_text(paper, text))
 
 
 class MinutesSource(_MeetingRecordSource, TableSource):

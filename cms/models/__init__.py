@@ -2,7 +2,7 @@
 
 from cms.models.alerts import AlertBanner
 from cms.models.approval import PageApprovalTask
-from cms.models.documents import FileText, FormerFilename
+from cms.models.documents import FileText, FormerFilename, KeptFileText
 from cms.models.footer import FooterSettings
 from cms.models.governed_pages import (
     ActionPlanPage,
@@ -33,6 +33,7 @@ __all__ = [
     "FormerFilename",
     "HomePage",
     "JobRun",
+    "KeptFileText",
     "LocalOfferReportPage",
     "MissingPath",
     "NeedsAssessmentPage",

@@ -29,3 +29,16 @@ class FileText(models.Model):
 
     def __str__(self) -> str:
         return self.sha256
+
+
+class KeptFileText(models.Model):
+    """The visible text of the governance files that have this hash. It is not redacted."""
+
+    sha256 = models.CharField(max_length=64, primary_key=True)
+    text = models.TextField(blank=True)
+
+    class Meta:
+        default_permissions = ()
+
+    def __str__(self) -> str:
+        return self.sha256

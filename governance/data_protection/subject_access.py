@@ -151,9 +151,7 @@ def _add_removal(match: SearchMatch) -> SearchMatch:
 def files(
     *, body: Body | None = None, since: date | None = None, until: date | None = None
 ) -> list[KeptFile | PinnedFile]:
-    """Return the stored files, without duplicates. Their contents are not searched, so they must be reviewed by
-    hand.
-    """
+    """Return the stored files, without duplicates. They must be reviewed by hand, because not all text can be read."""
     entered = set(entries(since=since, until=until).values_list("subject", flat=True))
     stored = [*_rows_for_body(KeptFile, body), *_rows_for_body(PinnedFile, body)]
     return list({file.sha256: file for file in stored if subject_of(file) in entered and file.name != ERASED}.values())

@@ -4,10 +4,10 @@ from django.db.models import Q, QuerySet
 
 from governance.documents.approval_status import BEGUN
 from governance.files import storage
+from governance.files.text import read_file_text
 from governance.ledger import chain
 from governance.models import Document, Edition, KeptFile, PriorApproval
 from governance.redaction import report_files
-from signpost.hidden_content.visible_text import read_visible_text
 
 
 def find_accepted(edition: Edition | None) -> PriorApproval | None:
@@ -46,6 +46,4 @@ def get_eligible_documents() -> QuerySet[Document]:
 
 def read_text(approval: PriorApproval) -> str:
     """Return the visible text of its file, or "" if that has been erased or changed."""
-    if not storage.is_intact(approval.file.sha256):
-        return ""
-    return read_visible_text(approval.file_type, storage.path(approval.file.sha256).read_bytes())
+    return read_file_text(approval.file) or ""

@@ -58,6 +58,9 @@ CHECKED = {
         "governance/redaction/actions.py:on_other_agendas",
         "governance/redaction/permissions.py:kept_back",
     ),
+    "is redacted by its caller, or shown only in the subject access search": (
+        "cms/integrations/kept_files/selectors.py:get_text",
+    ),
     "applies redactions itself": (
         "governance/audit/descriptions.py:_load_payloads",
         "governance/decisions/confirmation_summary.py:_get_correction_reason",

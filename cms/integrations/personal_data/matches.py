@@ -6,16 +6,16 @@ from datetime import date
 from django.urls import reverse
 from django.utils import timezone
 
+from cms.integrations.kept_files import selectors as kept_files
 from cms.integrations.personal_data.contacts import ContactVersion, list_versions
 from cms.integrations.personal_data.copies import get_readable_comments
 from cms.integrations.personal_data.places import Places
 from cms.models import FileText
 from governance.admin.record_urls import get_record_url
 from governance.data_protection.subject_access import SearchMatch, iter_strings
+from governance.files.text import read_file_text
 from governance.ledger.serializers import subject_of
-from governance.models import PriorApproval
 from governance.models.redaction.matching import normalize_text
-from governance.prior_approvals import selectors as prior_approvals
 from localoffer.match_keys import phone_keys
 from localoffer.models import AnnualReport, Comment
 
@@ -29,7 +29,7 @@ def find_matches(names: Collection[str], period: tuple[date, date]) -> Iterator[
     yield from _find_comments(names, period)
     yield from _find_reports(names, period)
     yield from _find_files(names, period)
-    yield from _find_documents_in_force(names, period)
+    yield from _find_governance_files(names, period)
 
 
 def quote_mentions(text: str, names: Collection[str]) -> list[str]:
@@ -131,14 +131,20 @@ def _find_files(names: Collection[str], period: tuple[date, date]) -> Iterator[S
             )
 
 
-def _find_documents_in_force(names: Collection[str], period: tuple[date, date]) -> Iterator[SearchMatch]:
-    for approval in PriorApproval.objects.filter(sent_on__range=period).select_related("file"):
-        if quotes := quote_mentions(prior_approvals.read_text(approval), names):
+def _find_governance_files(names: Collection[str], period: tuple[date, date]) -> Iterator[SearchMatch]:
+    """Yield one match for each file's content, however often it was uploaded."""
+    files = kept_files.get_searchable_files().filter(kept_at__date__range=period).order_by("pk")
+    by_hash = {file.sha256: file for file in files}
+    for file in by_hash.values():
+        text = kept_files.get_text(file)
+        if text is None:  # The results must be complete even if the worker is behind.
+            text = read_file_text(file)
+        if text and _mentions(text, names):
             yield SearchMatch(
-                subject=subject_of(approval.file),
+                subject=subject_of(file),
                 kind="file",
-                entered=approval.sent_on.isoformat(),
-                says=f"in “{approval.title}”: {' … '.join(quotes)}",
-                url=get_record_url(approval.file),
-                removal="Open it, redact it and select “Request erasure”. Ask the lead officer to add a clean copy.",
+                entered=timezone.localdate(file.kept_at).isoformat(),
+                says=f"in “{file.name}”: {' … '.join(quote_mentions(text, names))}",
+                url=get_record_url(file),
+                removal="Open it, redact it and select “Request erasure”. Ask whoever added it for a clean copy.",
             )

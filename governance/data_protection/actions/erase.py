@@ -55,7 +55,7 @@ from governance.models.redaction.kinds import KINDS
 from governance.models.redaction.matching import TextMatcher, map_strings, matchers_for, redact_json
 from governance.models.redaction.reader import neutral_slug
 from governance.models.redaction.versions import versions_of
-from governance.signals import record_changed
+from governance.signals import files_erased, record_changed
 from signpost.errors import ErrorDetail
 
 # Models whose titles and names appear as labels in Wagtail's logs.
@@ -377,6 +377,7 @@ def _erase(request: ErasureRequest, row: Model, by: Person) -> list[Erasure]:
         _rename_pages(targets)
         if isinstance(row, _LOGGED):
             _clear_logs(own.words, but_of=others)
+    files_erased.send(sender=Erasure, hashes=hashes)
     transaction.on_commit(lambda: clean_up_after_commit(hashes))
     for pk in _decisions_to_reindex(targets):
         record_changed.send(sender=Decision, pk=pk)

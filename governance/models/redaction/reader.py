@@ -50,6 +50,10 @@ class Redactor:
                     set_redacted(row, column, json.loads(read))
         return row
 
+    def redact_file_text(self, row: Any, text: str) -> str:
+        """Return the text of the row's file, with notices where it repeats withheld text."""
+        return self._redact_repeats(row, text)
+
     def address(self, row: Any) -> str:
         """Return the row's slug, or a neutral one if it would reveal withheld text."""
         slug, parts = str(stored_value(row, SLUG_COLUMN)), self.hidden.parts.get(f"{row._meta.model_name}:{row.pk}", {})
