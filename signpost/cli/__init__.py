@@ -2,6 +2,7 @@
 
 import atexit
 import gc
+import io
 import os
 import sys
 
@@ -21,6 +22,8 @@ def main() -> None:
         sys.stdout.write(f"Signpost {get_version()}\n")
         return
     _collect_garbage_less_often()
+    if isinstance(sys.stdout, io.TextIOWrapper):
+        sys.stdout.reconfigure(errors="backslashreplace")  # the locale may have no curly quotes
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "cms.settings")
     if arguments and arguments[0] in QUEUE_COMMANDS:
         environ.Env.read_env(site_directory() / ".env")  # first, so that its TASKS beats the default

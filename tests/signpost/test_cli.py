@@ -1,6 +1,7 @@
 """The `signpost` command's own behaviour, before it hands over to Django."""
 
 import os
+import subprocess
 import sys
 
 import environ
@@ -54,3 +55,12 @@ def test_a_checkout_keeps_its_files_wherever_the_command_runs(monkeypatch, tmp_p
     monkeypatch.chdir(tmp_path)
 
     assert resources.site_directory() == pytestconfig.rootpath
+
+
+@pytest.mark.slow
+def test_a_character_that_the_locale_lacks_is_escaped():
+    command = [sys.executable, "-m", "signpost", "shell", "--no-imports", "-c", "print(chr(0x2019))"]
+
+    output = subprocess.check_output(command, env=os.environ | {"PYTHONIOENCODING": "ascii"})
+
+    assert output.strip() == rb"\u2019"
