@@ -15,7 +15,7 @@ from wagtail.permissions import register_permission_policy
 from cms.accounts import audit
 from cms.accounts.bulk_actions import BULK_ACTIONS
 from cms.accounts.home_task import add_role_tasks
-from cms.admin import dashboard, menu, page_approval, workflow_reports
+from cms.admin import dashboard, index_pages, menu, page_approval, workflow_reports
 from cms.alerts.admin import AlertBannerViewSet
 from cms.compat import admin_api
 from cms.downloads import admin as download_admin
@@ -50,6 +50,7 @@ from localoffer.shared_contacts.presenters import MAIN_CONTACT_HOOK
 
 register_permission_policy(get_image_model(), media_permissions.get_image_policy(), exact_class=True)
 
+hooks.register("register_admin_urls", index_pages.get_admin_urls)
 hooks.register("construct_main_menu", menu.arrange_main_menu)
 hooks.register("construct_settings_menu", menu.arrange_settings_menu)
 

@@ -14,7 +14,7 @@ from localoffer.admin.choosers import (
     OrganizationChooserViewSet,
     ServiceChooserViewSet,
 )
-from localoffer.admin.menu import DirectoryViewSetGroup
+from localoffer.admin.menu import DataSharingSettings, DirectorySettings, DirectoryViewSetGroup, ImportSettings
 from localoffer.admin_base.saved_filters import SavedViewViewSet
 from localoffer.feedback.admin.comments import ACTIONS
 from localoffer.feedback.admin.safeguarding import AlertListView
@@ -60,6 +60,9 @@ def register_safeguarding_urls() -> list[URLPattern]:
 def register_directory() -> list[object]:
     return [
         DirectoryViewSetGroup(),
+        DirectorySettings(),
+        ImportSettings(),
+        DataSharingSettings(),
         OrganizationChooserViewSet("choose_organisation"),
         LocationChooserViewSet("choose_place"),
         ServiceChooserViewSet("choose_listing"),

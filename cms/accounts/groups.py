@@ -66,6 +66,7 @@ ROLES = (
     Role("Governance officer", {"governance": VIEW}),
     Role("Lead officer", {"governance": VIEW, "search.unmetneed": VIEW}, pages={"strategies": WRITE}, uploads=True),
     Role("Chair", {"governance": VIEW}),
+    Role("Cabinet Member", {"governance": VIEW}),
     Role("Scrutiny officer", {"governance": VIEW}),
     # Sees only their own bodies' papers and their assigned actions.
     Role("Board member", {"governance.paper": VIEW, "governance.meetingaction": VIEW}),

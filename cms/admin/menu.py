@@ -1,4 +1,4 @@
-"""Group Wagtail's own sidebar entries, so that no menu has more than 9 entries at one level."""
+"""Arrange the sidebar, and the sections of the Settings and Reports pages."""
 
 from collections.abc import Callable
 
@@ -6,7 +6,9 @@ from django.http import HttpRequest
 from django.urls import reverse
 from wagtail.admin.menu import Menu, MenuItem, SubmenuMenuItem
 
-MAX_ENTRIES = 9
+from cms.admin.role_menus import split_by_role
+
+_INDEX_PAGES = {"reports": "reports-index", "settings": "settings-index"}
 MEDIA = ("images", "documents", "snippets", "forms")
 FOOTER_SETTINGS = ("footer-links", "accessibility-statement", "privacy-notice")
 ADVANCED_SETTINGS = ("sites", "locales", "collections", "workflows", "workflow-tasks", "officers")
@@ -14,11 +16,19 @@ PAGE_REPORTS = ("locked-pages", "workflows", "workflow-tasks", "aging-pages", "p
 
 
 def arrange_main_menu(request: HttpRequest, items: list[MenuItem]) -> None:
-    items[:] = [item for item in items if item.name != "help"]
+    sidebar, more = split_by_role(request, items)
+    items[:] = [_link_to_index_page(item) for item in sidebar if item.name != "help"]
     _move_to_submenu(items, lambda item: item.name in MEDIA, "Media", icon="image", order=300)
-    # A superuser's sidebar is full. The home page also links to Help.
-    if len(items) < MAX_ENTRIES:
-        items.append(MenuItem("Help", reverse("help"), icon_name="help", order=11000))
+    if more:
+        items.append(MenuItem("More", reverse("more-index"), icon_name="dots-horizontal", order=10500))
+    items.append(MenuItem("Help", reverse("help"), icon_name="help", order=11000))
+
+
+def _link_to_index_page(item: MenuItem) -> MenuItem:
+    if item.name not in _INDEX_PAGES:
+        return item
+    url = reverse(_INDEX_PAGES[item.name])
+    return MenuItem(item.label, url, name=item.name, icon_name=item.icon_name, order=item.order)
 
 
 def arrange_settings_menu(request: HttpRequest, items: list[MenuItem]) -> None:
@@ -30,7 +40,7 @@ def arrange_settings_menu(request: HttpRequest, items: list[MenuItem]) -> None:
 
 
 def arrange_reports_menu(request: HttpRequest, items: list[MenuItem]) -> None:
-    _move_to_submenu(items, lambda item: item.name in PAGE_REPORTS, "More reports", icon="doc-empty", order=2000)
+    _move_to_submenu(items, lambda item: item.name in PAGE_REPORTS, "Page reports", icon="doc-empty", order=2000)
 
 
 def _is_local_offer_setting(item: MenuItem) -> bool:

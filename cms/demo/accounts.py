@@ -34,7 +34,7 @@ ACCOUNTS = (
     Account("clerk@example.org", "Clare", "Okafor", "Governance officer", "clerk to both boards; records decisions"),
     Account("chair@example.org", "Priya", "Dunmore", "Chair", "confirms SEND and AP Partnership Board decisions"),
     Account("hwb-chair@example.org", "Martin", "Sayle", "Chair", "confirms Health and Wellbeing Board decisions"),
-    Account("cabinet@example.org", "Nkechi", "Frost", "Chair", "Cabinet Member; confirms individual decisions"),
+    Account("cabinet@example.org", "Nkechi", "Frost", "Cabinet Member", "confirms individual decisions"),
     Account("scrutiny@example.org", "Sunniva", "Aldous", "Scrutiny officer", "manages scrutiny and call-ins"),
     Account("monitoring@example.org", "Mona", "Tressider", "Monitoring officer", "redacts published text"),
     Account(

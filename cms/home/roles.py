@@ -45,6 +45,7 @@ GUIDES = {
     "Editor": "guides/pages.md",
     "Moderator": "guides/providers-and-moderators.md#answer-a-claim",
     "Chair": "guides/clerks-and-chairs.md#confirm-a-decision",
+    "Cabinet Member": "guides/clerks-and-chairs.md#confirm-a-decision",
     "Monitoring officer": "guides/information-governance.md",
     "Data protection officer": "guides/information-governance.md",
     "Auditor": "explanation/audit-trail.md",
@@ -80,6 +81,7 @@ SHORTCUTS = {
         Shortcut("Find a listing", "service:index"),
     ),
     "Chair": (_MEETINGS, _DECISIONS, _PLAN),
+    "Cabinet Member": (_DECISIONS, Shortcut("View scrutiny", "scrutiny_admin:index"), _PLAN),
     "Monitoring officer": (Shortcut("View redactions", "governance_admin:register-withheld"), _DECISIONS, _AUDIT_TRAIL),
     "Data protection officer": (
         Shortcut("Find someone’s data", "governance_admin:disclosure"),
@@ -110,6 +112,20 @@ def get_roles(user: Any) -> list[str]:
     return [role for role in GUIDES if role in groups]
 
 
+def has_custom_group(user: Any) -> bool:
+    return not _get_group_names(user.pk).issubset(GUIDES)
+
+
+def get_current_posts(user: Any) -> frozenset[str]:
+    return _get_posts(user.pk, timezone.localdate())
+
+
+def get_post_roles(user: Any) -> list[str]:
+    """Return the usual role for each of the user's posts. Another role can already give them the same access."""
+    posts = get_current_posts(user)
+    return [role for post, role in access.ROLES.items() if post in posts]
+
+
 def get_guide(user: Any) -> str:
     """Return the path of the user's guide in the manual, which may end in an anchor."""
     roles = get_roles(user)
@@ -118,7 +134,7 @@ def get_guide(user: Any) -> str:
 
 def get_shortcuts(user: Any) -> list[Shortcut]:
     """Return the user's commonest jobs, taking one from each of their roles in turn."""
-    posts = _get_posts(user.pk, timezone.localdate())
+    posts = get_current_posts(user)
     by_role = [SHORTCUTS[role] for role in get_roles(user)]
     by_label: dict[str, Shortcut] = {}
     for shortcut in chain.from_iterable(zip_longest(*by_role)):

@@ -20,6 +20,7 @@ GOVERNANCE = (
     ("Strategies and plans", "governance_admin:editions", "doc-full"),
     ("Meetings", "governance_admin:meetings", "calendar-alt"),
     ("Decisions", "governance_decisions_modeladmin_index", "clipboard-list"),
+    ("Scrutiny", "scrutiny_admin:index", "help"),
     ("Registers", "governance_admin:registers", "list-ul"),
     ("Committees and boards", "governance_bodies_modeladmin_index", "group"),
     ("People", "governance_people_modeladmin_index", "user"),
@@ -29,7 +30,6 @@ DELIVERY: tuple[tuple[str, str, str], ...] = (
     ("Action plan", "plan_admin:index", "tasks"),
     ("Reporting rounds", "rounds_admin:index", "mail"),
     ("Evidence", "evidence_admin:index", "doc-full"),
-    ("Scrutiny", "scrutiny_admin:index", "help"),
     ("Board reports", "governance_reports:index", "doc-full"),
     ("Indicators", "indicators_admin:index", "table"),
 )
@@ -47,8 +47,10 @@ INFORMATION_GOVERNANCE: tuple[tuple[str, str, str], ...] = (
     ("Erasure requests", "governance_admin:register-erasures", "bin"),
     ("Legal holds", "governance_admin:register-holds", "lock"),
     ("Retention and disposal", "governance_admin:disposal", "time"),
-    ("Separation of duties", "governance_admin:register-overrides", "warning"),
+    ("Two-role permissions", "governance_admin:register-overrides", "warning"),
 )
+# These need the post of monitoring officer or data protection officer, which no role gives.
+STATUTORY_OFFICER_ENTRIES = ("Subject access search", "Retention and disposal")
 
 
 class OwnPapersMenuItem(MenuItem):

@@ -9,7 +9,7 @@ from django.utils import timezone
 from wagtail.models import GroupPagePermission
 
 from governance import permissions
-from governance.models import Appointment, LegalKind, Membership, Person, Post, Terms
+from governance.models import Appointment, Body, LegalKind, Membership, Person, Post, Terms
 from governance.rules import terms_of_reference
 
 # The role that opens the screens a post needs. Members with no post are "Board member".
@@ -23,6 +23,7 @@ ROLES = {
     Post.MONITORING_OFFICER: "Monitoring officer",
     Post.DATA_PROTECTION_OFFICER: "Data protection officer",
 }
+_CABINET_MEMBER = "Cabinet Member"
 _MESSAGES = {
     "no_account": (
         "{person} cannot sign in. Link an account to them under “People”. "
@@ -43,6 +44,13 @@ class AccessProblem:
         return _MESSAGES[self.code].format(person=self.person, role=self.role)
 
 
+def get_role(post: Post, body: Body | None) -> str:
+    """Return the role to give someone who holds the post at the body."""
+    if post == Post.CHAIR and body and _is_individual_member(body):
+        return _CABINET_MEMBER
+    return ROLES[post]
+
+
 def find_problem(held: Appointment | Membership) -> AccessProblem | None:
     """Return the reason why the holder cannot use the screens that the post or seat needs, if there is one."""
     if held.valid_to and held.valid_to < timezone.localdate():
@@ -50,14 +58,15 @@ def find_problem(held: Appointment | Membership) -> AccessProblem | None:
     post = _get_acting_post(held)
     if post is None:
         return None
+    role = get_role(post, held.body)
     user = held.person.user
     if user is None:
-        return AccessProblem(held.person, ROLES[post], "no_account")
+        return AccessProblem(held.person, role, "no_account")
     if not user.is_active:
-        return AccessProblem(held.person, ROLES[post], "account_inactive")
+        return AccessProblem(held.person, role, "account_inactive")
     if _can_open_screens(user, post) or _confirms_without_signing_in(held, post):
         return None
-    return AccessProblem(held.person, ROLES[post], "role_missing")
+    return AccessProblem(held.person, role, "role_missing")
 
 
 def list_problems(rows: Iterable[Appointment | Membership]) -> list[AccessProblem]:
@@ -75,7 +84,7 @@ def list_missing_roles() -> list[AccessProblem]:
     posts = Appointment.objects.filter(has_not_ended, lacks_usual_role, person__user__is_active=True)
     seats = Membership.objects.filter(
         has_not_ended, person__user__is_active=True, body__terms__legal_kind=LegalKind.INDIVIDUAL_MEMBER
-    ).exclude(person__user__groups__name=ROLES[Post.CHAIR])
+    ).exclude(person__user__groups__name__in=(_CABINET_MEMBER, ROLES[Post.CHAIR]))
     return list_problems([*posts.select_related("person__user", "body"), *seats.select_related("person__user", "body")])
 
 
@@ -85,12 +94,14 @@ def _get_acting_post(held: Appointment | Membership) -> Post | None:
         return Post(held.post)
     if held.body is None or held.body.is_recorded_elsewhere:
         return None
-    if isinstance(held, Appointment):
-        return Post.CHAIR
-    terms = terms_of_reference.in_force(held.body, timezone.localdate())
-    if terms and terms.legal_kind == LegalKind.INDIVIDUAL_MEMBER:
+    if isinstance(held, Appointment) or _is_individual_member(held.body):
         return Post.CHAIR
     return None
+
+
+def _is_individual_member(body: Body) -> bool:
+    terms = terms_of_reference.in_force(body, timezone.localdate())
+    return terms is not None and terms.legal_kind == LegalKind.INDIVIDUAL_MEMBER
 
 
 def _can_open_screens(user: Any, post: Post) -> bool:

@@ -1,4 +1,4 @@
-"""The Local Offer menu in the admin sidebar."""
+"""The Local Offer menu in the admin sidebar, and its sections of the Settings page."""
 
 from django.urls import reverse
 from wagtail.admin.menu import MenuItem
@@ -54,8 +54,6 @@ class ProvidersMenu(Submenu):
         ClaimViewSet("claims"),
         ProviderViewSet("providers"),
         ReviewViewSet("reviews"),
-        ChangeRuleViewSet("change_rules"),
-        ReviewRuleViewSet("review_rules"),
     )
 
 
@@ -66,10 +64,6 @@ class DirectoryDataMenu(Submenu):
         OrganizationViewSet,
         LocationViewSet,
         ServiceAtLocationViewSet,
-        SharedContactViewSet("contacts"),
-        TermViewSet,
-        SchoolTermViewSet,
-        BankHolidayViewSet,
     )
 
 
@@ -81,19 +75,6 @@ class StatutoryReportsMenu(Submenu):
         ShortBreaksViewSet("short_breaks"),
         AnnualReportViewSet("annual_reports"),
         OfferReviewViewSet("offer_reviews"),
-        ConsultedGroupViewSet("consulted_groups"),
-    )
-
-
-class DataSharingMenu(Submenu):
-    menu_label = "Data sharing"
-    menu_icon = "download"
-    items = (
-        ImportViewSet("imports"),
-        SourceViewSet,
-        TermMappingViewSet("words"),
-        WebhookViewSet("webhooks"),
-        WebhookMessageViewSet("webhook_messages"),
     )
 
 
@@ -101,14 +82,43 @@ class DirectoryViewSetGroup(ViewSetGroup):
     menu_label = "Local Offer"
     menu_icon = "list-ul"
     menu_order = 140
-    # The search app adds "Search" and "Crisis contacts" through this hook.
+    # The search app adds "Crisis contacts" through this hook.
     submenu_hook = "register_local_offer_menu_item"
     items = (
         ServiceViewSet,
         GuideListingViewSet("guides"),
+        ImportViewSet("imports"),
         FeedbackMenu,
         ProvidersMenu,
         DirectoryDataMenu,
         StatutoryReportsMenu,
-        DataSharingMenu,
     )
+
+
+class DirectorySettings(ViewSetGroup):
+    menu_label = "Directory settings"
+    menu_order = 1002
+    add_to_settings_menu = True
+    items = (
+        SharedContactViewSet("contacts"),
+        TermViewSet,
+        SchoolTermViewSet,
+        BankHolidayViewSet,
+        ChangeRuleViewSet("change_rules"),
+        ReviewRuleViewSet("review_rules"),
+        ConsultedGroupViewSet("consulted_groups"),
+    )
+
+
+class ImportSettings(ViewSetGroup):
+    menu_label = "Import settings"
+    menu_order = 1004
+    add_to_settings_menu = True
+    items = (SourceViewSet, TermMappingViewSet("words"))
+
+
+class DataSharingSettings(ViewSetGroup):
+    menu_label = "Data sharing"
+    menu_order = 1005
+    add_to_settings_menu = True
+    items = (WebhookViewSet("webhooks"), WebhookMessageViewSet("webhook_messages"))

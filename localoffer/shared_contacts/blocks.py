@@ -12,7 +12,7 @@ from localoffer.models import SharedContact
 from localoffer.shared_contacts.presenters import build_box
 from localoffer.shared_contacts.selectors import get_names
 
-HELP = "Add or change a contact under Local Offer > Directory data > Shared contacts."
+HELP = "Add or change a contact under Settings > Directory settings > Shared contacts."
 
 
 def _get_choices() -> list[tuple[str, str]]:

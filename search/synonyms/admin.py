@@ -174,8 +174,8 @@ class PublishingViewSet(ViewSet):
 class SearchWordsViewSetGroup(ViewSetGroup):
     menu_label = "Search"
     menu_icon = "search"
-    menu_order = 250
-    menu_hook = "register_local_offer_menu_item"
+    menu_order = 1003
+    add_to_settings_menu = True
     items = (
         SynonymGroupViewSet("synonyms"),
         PublishingViewSet(),

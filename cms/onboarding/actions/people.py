@@ -12,7 +12,7 @@ from cms.accounts.monitoring import combine_emails
 from cms.accounts.permissions import can_change_roles
 from cms.models import User
 from cms.onboarding.permissions import SET_UP, get_actor
-from governance.bodies.access import ROLES
+from governance.bodies.access import get_role
 from governance.bodies.actions import appointments, registers
 from governance.exceptions import ActionError
 from governance.ledger import chain
@@ -57,7 +57,7 @@ def add_people(*, body: Body, people: Sequence[NewPerson], valid_from: date, use
 
 
 def _add_person(body: Body, details: NewPerson, valid_from: date, *, user: User, by: Actor) -> list[User]:
-    account, is_new = get_or_create_account(details, user=user) if details.email else (None, False)
+    account, is_new = get_or_create_account(details, user=user, body=body) if details.email else (None, False)
     person = _get_or_create_person(details, account, by=by)
     if details.email and account is None:
         _set_email(person, details.email, by=by)
@@ -87,8 +87,8 @@ def _set_email(person: Person, email: str, *, by: Actor) -> None:
         raise ActionError([ErrorDetail(message, code="other_email")])
 
 
-def get_or_create_account(details: NewPerson, *, user: User) -> tuple[User | None, bool]:
-    role = Group.objects.get(name=ROLES[Post(details.post)] if details.post else "Board member")
+def get_or_create_account(details: NewPerson, *, user: User, body: Body | None = None) -> tuple[User | None, bool]:
+    role = Group.objects.get(name=get_role(Post(details.post), body) if details.post else "Board member")
     if account := User.objects.filter(email__iexact=details.email).first():
         if not account.is_superuser and can_change_roles(user, account):
             with track_changes(account, by=user):

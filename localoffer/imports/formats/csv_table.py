@@ -164,7 +164,7 @@ def _choose_mapping(headings: list[str], saved: Mapping[str, str]) -> dict[str, 
     if "name" not in mapping.values():
         raise UnmappedColumnsError(
             "the column that contains the listing name has not been chosen. Map the columns in the "
-            "admin, under Local Offer, Data sharing, Imports",
+            "admin, under Local Offer, Imports",
             code="unmapped_columns",
         )
     if not saved and len(names := find_name_columns(headings)) > 1:

@@ -190,7 +190,9 @@ def test_an_editor_sees_nothing_of_the_governance_section(demonstration):
             assert response.status_code == 403 or response.url == reverse("wagtailadmin_home"), f"{method} {name}"
 
 
-@pytest.mark.parametrize("url", ["/admin/", "/admin/reports/site-history/", "/admin/reports/locked/"])
+@pytest.mark.parametrize(
+    "url", ["/admin/", "/admin/more/", "/admin/reports/", "/admin/reports/site-history/", "/admin/reports/locked/"]
+)
 def test_no_page_of_an_editor_leads_to_the_governance_section(demonstration, url):
     text = signed_in("editor").get(url).content.decode()
 
@@ -205,7 +207,7 @@ def test_lead_officer_can_view_workflow_reports(demonstration):
 
     for url in ("/admin/reports/workflow/", "/admin/reports/workflow_tasks/", "/admin/reports/workflow/results/"):
         assert client.get(url).status_code == 200
-    assert "/admin/reports/workflow/" in client.get("/admin/").content.decode()
+    assert "/admin/reports/workflow/" in client.get("/admin/reports/").content.decode()
 
 
 def signed_in(name: str) -> Client:

@@ -148,4 +148,4 @@ def test_cabinet_member_with_an_email_address_can_sign_in_to_respond(admin):
     admin.post(URL, data | {"cabinet_members": "Al Fox"})
 
     member = Body.objects.get(name="Cabinet Member").memberships.get().person
-    assert member.user.groups.get().name == "Chair"
+    assert member.user.groups.get().name == "Cabinet Member"

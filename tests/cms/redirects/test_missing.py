@@ -160,6 +160,6 @@ def test_roles_that_see_and_dismiss_paths(home, role, allowed):
     staff.post(f"{REPORT}{row.pk}/dismiss/")
 
     assert MissingPath.objects.exists() is not allowed
-    assert (REPORT in staff.get("/admin/").text) is allowed
+    assert (REPORT in staff.get("/admin/reports/").text) is allowed
     # Dismissing the last row of a page returns to a page that no longer exists.
     assert (staff.get(f"{REPORT}?p=2").status_code == 200) is allowed

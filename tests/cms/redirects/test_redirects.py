@@ -24,7 +24,7 @@ def test_roles_that_manage_redirects(role, allowed):
     staff.post("/admin/redirects/add/", {"old_path": "/old.aspx", "redirect_link": "/local-offer/"})
 
     assert Redirect.objects.exists() is allowed
-    assert ("/admin/redirects/" in staff.get("/admin/").text) is allowed
+    assert ("/admin/redirects/" in staff.get("/admin/settings/").text) is allowed
     assert (staff.get(IMPORT).status_code == 200) is allowed
 
 

@@ -20,7 +20,8 @@ def test_each_register_is_in_either_the_index_or_the_information_governance_menu
 
 
 def test_the_information_governance_menu_is_hidden_from_editors(clerk):
-    home, search = reverse("wagtailadmin_home"), reverse("governance_admin:disclosure")
+    more = reverse("more-index")
+    audit_trail = reverse("governance_admin:ledger")
 
-    assert search in clerk.get(home).text
-    assert search not in officers.of_role("Editor").get(home).text
+    assert audit_trail in clerk.get(more).text
+    assert audit_trail not in officers.of_role("Editor").get(more).text

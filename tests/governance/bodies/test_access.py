@@ -32,7 +32,9 @@ def test_a_role_is_missing_only_if_its_permissions_are(send_board, post, role, m
     assert list_missing_roles(person) == missing
 
 
-@pytest.mark.parametrize(("kind", "missing"), [(LegalKind.INDIVIDUAL_MEMBER, ["Chair"]), (LegalKind.PARTNERSHIP, [])])
+@pytest.mark.parametrize(
+    ("kind", "missing"), [(LegalKind.INDIVIDUAL_MEMBER, ["Cabinet Member"]), (LegalKind.PARTNERSHIP, [])]
+)
 def test_only_a_cabinet_members_seat_needs_a_role(kind, missing):
     person = making.person("Sam Next", signs_in=True)
     body = making.board(kind=kind).body

@@ -1,0 +1,57 @@
+"""The Reports, Settings and More pages, which list the menu entries that are not in the sidebar."""
+
+from operator import attrgetter
+
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.urls import URLPattern, path
+from django.views.decorators.http import require_safe
+from wagtail.admin.menu import MenuItem, SubmenuMenuItem, admin_menu, reports_menu, settings_menu
+
+from cms.admin.role_menus import split_by_role
+from governance.admin.base import build_breadcrumbs
+
+
+def get_admin_urls() -> list[URLPattern]:
+    return [
+        path("reports/", _show_reports, name="reports-index"),
+        path("settings/", _show_settings, name="settings-index"),
+        path("more/", _show_more, name="more-index"),
+    ]
+
+
+@require_safe
+def _show_reports(request: HttpRequest) -> HttpResponse:
+    return _render_index(request, "Reports", reports_menu.menu_items_for_request(request))
+
+
+@require_safe
+def _show_settings(request: HttpRequest) -> HttpResponse:
+    return _render_index(request, "Settings", settings_menu.menu_items_for_request(request))
+
+
+@require_safe
+def _show_more(request: HttpRequest) -> HttpResponse:
+    items = [item for item in admin_menu.registered_menu_items if item.is_shown(request)]
+    _, more = split_by_role(request, items)
+    return _render_index(request, "More", more)
+
+
+def _render_index(request: HttpRequest, title: str, items: list[MenuItem]) -> HttpResponse:
+    sections = _list_sections(request, "General", items)
+    context = {"header_title": title, "breadcrumbs_items": build_breadcrumbs(request, title), "sections": sections}
+    return render(request, "wagtailadmin/home/menu_index.html", context)
+
+
+def _list_sections(request: HttpRequest, heading: str, items: list[MenuItem]) -> list[tuple[str, list[MenuItem]]]:
+    """Return a heading and links for the menu, then for each submenu."""
+    links = []
+    sections = []
+    for item in sorted(items, key=attrgetter("order")):
+        if isinstance(item, SubmenuMenuItem):
+            sections += _list_sections(request, item.label, item.menu.menu_items_for_request(request))
+        else:
+            links.append(item)
+    if links:
+        sections.insert(0, (heading, links))
+    return sections
