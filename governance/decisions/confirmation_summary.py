@@ -3,7 +3,7 @@
 import json
 from collections.abc import Iterator
 
-from governance.decisions import selectors, shortfalls
+from governance.decisions import publication_warning, selectors, shortfalls
 from governance.ledger import chain
 from governance.lib.dates import format_moment
 from governance.models import Basis, Condition, Decision, LedgerEntry
@@ -124,3 +124,4 @@ def _optional_rows(decision: Decision) -> Iterator[tuple[str, str]]:
     yield "Taken in private", _privacy_reason(decision)
     yield "Public title", decision.public_title
     yield "Public summary", decision.public_wording
+    yield "What happens next", publication_warning.describe_publication(decision)

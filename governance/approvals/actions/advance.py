@@ -174,6 +174,23 @@ def _advance_to_next_stage(passage: Passage, decision: Decision, *, by: Actor) -
         workflow.sync_workflow(passage.edition)
 
 
+def is_last_approval(decision: Decision) -> bool:
+    """Return whether the decision completes its route, once it is confirmed and its conditions are met."""
+    submission = decision.submission
+    if submission is None or submission.passage.ended_at is not None:
+        return False
+    passage = submission.passage
+    stage = approval_routes.stage(passage, submission.stage)
+    if not approval_routes.can_advance(
+        stage, outcome=decision.outcome, quorum_met=decision.quorum_of_outcome.get("met")
+    ):
+        return False
+    accepted = approval_status.acceptances(passage) | {stage.number: decision}
+    if any(each.number not in accepted for each in approval_routes.stages(passage)):
+        return False
+    return not _needs_concurrence(passage, decision, accepted)
+
+
 def _is_held_at(passage: Passage, stage: approval_routes.Stage) -> bool:
     conditions = approval_status.get_holding_conditions()
     return conditions.filter(decision__submission__passage=passage, decision__submission__stage=stage.number).exists()
