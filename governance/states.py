@@ -415,7 +415,7 @@ TRANSITIONS = (
         "clerk of the body that referred it back",
         "decisions.actions.amend.mark_as_material",
         "decisions.actions.amend.validate_change_assessment",
-        "the reason; a new approval round from the first body",
+        "the reason; a new submission from the first body",
     ),
     Event(
         "Sign-off",
@@ -471,7 +471,7 @@ TRANSITIONS = (
         "lead officer",
         "approvals.actions.submit.return_to_draft",
         "approvals.actions.submit.validate_return_to_draft",
-        "the reason; the approval round ends",
+        "the reason; the submission ends",
     ),
     Event(
         "Adoption",
@@ -535,7 +535,7 @@ TRANSITIONS = (
         "clerk of the meeting that heard it",
         "scrutiny.actions.call_in.answer_call_in",
         "scrutiny.actions.call_in.validate_hearing",
-        "the outcome; if referred back, a new approval round for the same text",
+        "the outcome; if referred back, a new submission for the same text",
     ),
     Event(
         "Call-in",

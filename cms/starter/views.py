@@ -73,7 +73,7 @@ def _describe_clash(file: StarterFile, clash: Page) -> str:
     if file.kind == "translations":
         return f"{page} is already the version in that language. Keep your page, or delete it and try again."
     if clash.slug == file.name:
-        return f"{page} already has the slug “{clash.slug}”. Keep your page, or change its slug and try again."
+        return f"{page} already has the web address “{clash.slug}”. Keep your page, or change its web address and try again."
     return f"{page} already covers the same topic. Keep your page, or change its topic and try again."
 
 

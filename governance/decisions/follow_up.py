@@ -165,8 +165,8 @@ def describe_effective_date(day: date) -> str:
 def describe_recording(found: FollowUp) -> list[str]:
     """Return the sentences of `describe()` that are about how the decision was recorded."""
     messages = [
-        f"On {format_date(timezone.localdate(override.at))}, two officers approved a separation of duties "
-        f"exception, allowing someone with another role in this decision to {override.get_duty_display()}."
+        f"On {format_date(timezone.localdate(override.at))}, two officers gave permission for one person to "
+        f"hold two roles, allowing someone with another role in this decision to {override.get_duty_display()}."
         for override in found.overrides
     ]
     if found.days_late:

@@ -112,7 +112,7 @@ class Body(Ledgered):
         ELSEWHERE = "elsewhere", "Meetings are run in Signpost, but the signed minutes are in another system"
 
     name = models.CharField(max_length=200, unique=True)
-    slug = models.SlugField(max_length=100, unique=True)
+    slug = models.SlugField("web address", max_length=100, unique=True)
     official_record = models.CharField(
         max_length=10,
         choices=OfficialRecord,

@@ -30,7 +30,7 @@ class Document(Ledgered):
         SHORT_BREAKS = "short_breaks", "Short breaks statement"
 
     title = models.CharField(max_length=200)
-    slug = models.SlugField(max_length=100, unique=True)
+    slug = models.SlugField("web address", max_length=100, unique=True)
     kind = models.CharField("type", max_length=20, choices=Kind)
     summary = models.TextField(blank=True, help_text="One sentence, shown to the public.")
     overseen_by = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="documents")
@@ -61,7 +61,7 @@ class Edition(Ledgered):
         INVENTED = "invented", "Invented for the demonstration"
 
     document = models.ForeignKey(Document, on_delete=models.PROTECT, related_name="editions")
-    slug = models.SlugField(max_length=100)
+    slug = models.SlugField("web address", max_length=100)
     title = models.CharField(max_length=255)
     title_stated = models.BooleanField(default=True, help_text="Untick if the source gives no title.")
     state = models.CharField("status", max_length=20, choices=EditionState, default=EditionState.DRAFTING)
@@ -350,7 +350,7 @@ class Passage(Ledgered):
     history = History()
 
     class Meta:
-        verbose_name = "approval round"
+        verbose_name = "submission for approval"
         ordering = ["edition", "number"]
         constraints = [
             models.UniqueConstraint(fields=["edition", "number"], name="passage_number_once"),

@@ -43,7 +43,7 @@ class Submission(Ledgered):
     """A snapshot submitted to one body, as one stage of an approval round."""
 
     passage = models.ForeignKey(
-        Passage, on_delete=models.PROTECT, related_name="submissions", verbose_name="approval round"
+        Passage, on_delete=models.PROTECT, related_name="submissions", verbose_name="submission for approval"
     )
     stage = models.PositiveSmallIntegerField()
     body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="submissions")

@@ -29,9 +29,9 @@ def validate_plan_dates(starts_on: date, ends_on: date) -> list[str]:
 
 def validate_plan_slug(slug: str) -> list[str]:
     if not re.fullmatch(r"[-\w]+", slug, re.ASCII):
-        return [ErrorDetail("Enter a slug of letters, numbers and hyphens.", code="invalid_slug")]
+        return [ErrorDetail("Enter a web address of letters, numbers and hyphens.", code="invalid_slug")]
     if re.fullmatch(r"indicators|\d{4}-\d\d", slug) or Document.objects.filter(slug=slug).exists():
-        return [ErrorDetail(f"The slug “{slug}” is already in use. Enter a different one.", code="slug_taken")]
+        return [ErrorDetail(f"The web address “{slug}” is already in use. Enter a different one.", code="slug_taken")]
     return []
 
 

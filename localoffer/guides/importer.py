@@ -315,7 +315,7 @@ def _publish(guide: Guide, index_page: GuideIndexPage, terms: Terms, by: Any) ->
     is_new = page is None
     if page is None:
         if Page.objects.child_of(index_page).filter(slug=guide.slug).exists():
-            raise InvalidRowError("file name", "is already the slug of another page", code="slug_taken")
+            raise InvalidRowError("file name", "is already the web address of another page", code="slug_taken")
         page = GuidePage(slug=guide.slug)
     elif page.live and not page.has_unpublished_changes and _is_unchanged(page, guide, terms):
         return "unchanged"

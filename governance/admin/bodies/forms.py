@@ -239,7 +239,7 @@ class EndForm(forms.Form):
 
 class BodyForm(RegisterForm):
     slug = forms.SlugField(
-        label="Slug",
+        label="Web address",
         required=False,
         max_length=Body._meta.get_field("slug").max_length,
         help_text="The last part of the public URL, such as “send-board”. Leave blank to generate it from the name.",
@@ -260,7 +260,7 @@ class BodyForm(RegisterForm):
         if slug := self.cleaned_data["slug"] or slugify(self.cleaned_data.get("name", "")):
             return slug
         raise forms.ValidationError(
-            "Enter a slug. The name has no letters or numbers to generate one from.", code="required"
+            "Enter a web address. The name has no letters or numbers to generate one from.", code="required"
         )
 
     def entered(self) -> Body:

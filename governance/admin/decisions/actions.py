@@ -29,6 +29,7 @@ from governance.imports.actions import historic
 from governance.meetings.actions import private_session
 from governance.meetings.actions.base import run_elsewhere_error
 from governance.models import Body, Person
+from governance.rules import effective_dates
 from governance.rules.types import Formalities, Mandate, Privacy, Resolution, Votes
 from governance.states import ConditionState
 
@@ -106,12 +107,13 @@ DECISION = {
         opens_result=True,
     ),
     "publish": GovernanceAction(
-        "Publish decision",
-        "Published: {about}.",
+        "Start call-in period",
+        "Call-in period started: {about}.",
         publish.publish_notice,
         "decision",
         publish.validate_publication,
         form=PublishForm,
+        is_listed=lambda decision: not effective_dates.validate_can_be_called_in(decision),
     ),
     "send-link": GovernanceAction(
         "Send sign-off link to chair",
@@ -176,16 +178,16 @@ ITEM = {
         form=LockVersionForm,
     ),
     "override": GovernanceAction(
-        "Request separation-of-duties override",
-        "Override requested: {about}.",
+        "Request permission for one person to hold two roles",
+        "Permission requested: {about}.",
         duty_overrides.propose_override,
         "agenda_item",
         duty_overrides.validate_proposal,
         form=OverrideForm,
     ),
     "approve-override": GovernanceAction(
-        "Approve separation-of-duties override",
-        "Override approved: {about}.",
+        "Give permission for one person to hold two roles",
+        "Permission given: {about}.",
         duty_overrides.agree_override,
         "agenda_item",
         duty_overrides.validate_approval,

@@ -189,7 +189,7 @@ class RerecordCorrectionForm(CorrectionForm):
 
 
 class OverrideForm(BaseActionForm):
-    person = forms.ModelChoiceField(selectable_people(), label="Person who needs the override")
+    person = forms.ModelChoiceField(selectable_people(), label="Person who needs permission")
     duty = forms.ChoiceField(choices=Override.Duty, label="Permitted to")
     reason = forms.CharField(
         widget=textarea(2),
@@ -206,7 +206,7 @@ class ProposalField(forms.ModelChoiceField):
 
 
 class ApproveOverrideForm(BaseActionForm):
-    proposal = ProposalField(OverrideProposal.objects.none(), label="Override request", empty_label=None)
+    proposal = ProposalField(OverrideProposal.objects.none(), label="Request", empty_label=None)
 
     def configure(self, about: AgendaItem) -> None:
         set_queryset(self, "proposal", duty_overrides.open_proposals(about))

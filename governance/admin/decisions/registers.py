@@ -24,8 +24,8 @@ DECISIONS = Register(
 
 OVERRIDES = Register(
     "overrides",
-    "Separation of duties",
-    "Approved overrides. The public see job titles, not names. To request an override, open the agenda item.",
+    "Two-role permissions",
+    "Permissions for one person to hold two roles. The public see job titles, not names. To request one, open the agenda item.",
     Override,
     {
         "agenda_item.title": "Item",

@@ -35,12 +35,13 @@ def _validate_on_edition(*, edition: Edition, by: Person) -> list[str]:
 # These are offered as the edition's next steps, not in its list of actions.
 EDITION = {
     "send": GovernanceAction(
-        "Send to the board",
+        "Enter the meeting date",
         "Date saved. Now download the papers and send them to the board’s clerk.",
         external_meetings.send_to_board,
         "edition",
         external_meetings.validate_send,
         form=forms.SendForm,
+        button="Save date",
     ),
     "correct-date": GovernanceAction(
         "Correct",

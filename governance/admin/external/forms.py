@@ -55,7 +55,7 @@ class CorrectDateForm(BaseCorrectionForm):
 
 
 class ScrutinyItemForm(BaseActionForm):
-    intro = "You can then add its questions and recommendations under Delivery > Scrutiny."
+    intro = "You can then add its questions and recommendations under Governance > Scrutiny."
     meeting_on = _build_meeting_date_field()
     title = forms.CharField(max_length=255, label="Agenda item", help_text="This is published.")
 
@@ -77,8 +77,11 @@ class CorrectMinutesLinkForm(MinutesLinkForm, BaseCorrectionForm):
 
 
 class PublishForm(BaseActionForm):
+    intro = "This publishes the decision notice today. The decision cannot take effect until the call-in period ends."
+
     def configure(self, about: Decision) -> None:
         if about.is_external:
+            self.intro = "The call-in period runs from the day on which they published the decision."
             self.fields["published_on"] = build_publication_field(required=True)
 
 

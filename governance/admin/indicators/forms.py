@@ -36,7 +36,7 @@ class IndicatorForm(ActionModelForm):
 
     class Meta(ActionModelForm.Meta):
         model = Indicator
-        error_messages = {"slug": {"unique": "Another indicator has this slug."}}
+        error_messages = {"slug": {"unique": "Another indicator has this web address."}}
         fields = [
             "title",
             "slug",

@@ -80,6 +80,7 @@ class StartPlanForm(BaseActionForm):
     starts_on = forms.DateField(label="Start date", widget=DayInput())
     ends_on = forms.DateField(label="End date", widget=DayInput())
     slug = forms.SlugField(
+        label="Web address",
         max_length=60,
         required=False,
         help_text="The end of the web address, after /plan/. Leave blank to use the title.",

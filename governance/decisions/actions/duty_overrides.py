@@ -53,7 +53,7 @@ def validate_proposal(
     if person == by:
         errors.append(
             ErrorDetail(
-                "You cannot request an override for yourself. Two other officers must request and approve it.",
+                "You cannot request this permission for yourself. Two other officers must request and approve it.",
                 code="override_for_self",
             )
         )
@@ -65,7 +65,7 @@ def validate_proposal(
         if open_proposals(agenda_item).filter(person=person, duty=duty).exists():
             errors.append(
                 ErrorDetail(
-                    f"An override allowing {person} to {Override.Duty(duty).label} has already been requested. Another "
+                    f"Permission for {person} to {Override.Duty(duty).label} has already been requested. Another "
                     "officer must approve it.",
                     code="override_already_requested",
                 )
@@ -101,32 +101,36 @@ def validate_approval(*, agenda_item: AgendaItem, by: Person, proposal: Override
             if open_proposals(agenda_item).exists()
             else [
                 *errors,
-                ErrorDetail("No override has been requested, or the request has expired.", code="no_override_request"),
+                ErrorDetail(
+                    "No permission has been requested, or the request has expired.", code="no_override_request"
+                ),
             ]
         )
     if proposal.agenda_item_id != agenda_item.pk:
-        errors.append(ErrorDetail("That override was requested for a different item.", code="override_for_other_item"))
+        errors.append(
+            ErrorDetail("That permission was requested for a different item.", code="override_for_other_item")
+        )
     if proposal.expires_at <= timezone.now():
         errors.append(
             ErrorDetail(
-                "This request has expired. Another officer must request the override again.",
+                "This request has expired. Another officer must request permission again.",
                 code="override_request_expired",
             )
         )
     if proposal.asked_by == by:
         errors.append(
             ErrorDetail(
-                "You requested this override, so another officer must approve it.", code="approver_is_requester"
+                "You requested this permission, so another officer must approve it.", code="approver_is_requester"
             )
         )
     if proposal.person == by:
         errors.append(
-            ErrorDetail("This override is for you, so another officer must approve it.", code="approver_is_subject")
+            ErrorDetail("This permission is for you, so another officer must approve it.", code="approver_is_subject")
         )
     if not _is_officer(proposal.asked_by, agenda_item):
         errors.append(
             ErrorDetail(
-                f"{proposal.asked_by}, who requested this override, is no longer an officer of the "
+                f"{proposal.asked_by}, who requested this permission, is no longer an officer of the "
                 f"{agenda_item.meeting.body}.",
                 code="requester_no_longer_officer",
             )
@@ -169,7 +173,7 @@ def _validate_not_approved(item: AgendaItem, person: Person, duty: Override.Duty
         return []
     return [
         ErrorDetail(
-            f"An override allowing {person} to {Override.Duty(duty).label} has already been approved.",
+            f"Permission for {person} to {Override.Duty(duty).label} has already been approved.",
             code="override_already_approved",
         )
     ]
@@ -182,7 +186,7 @@ def _validate_still_needed(item: AgendaItem, duty: Override.Duty) -> list[str]:
         return []
     return [
         ErrorDetail(
-            "The decision on this item has been recorded and confirmed, so no override is needed.",
+            "The decision on this item has been recorded and confirmed, so no permission is needed.",
             code="override_not_needed",
         )
     ]
@@ -193,7 +197,7 @@ def _validate_officer(person: Person, item: AgendaItem) -> list[str]:
         return []
     return [
         ErrorDetail(
-            f"Only officers of the {item.meeting.body} can request or approve an override. You do not currently "
+            f"Only officers of the {item.meeting.body} can request or give this permission. You do not currently "
             "hold such a post.",
             code="not_an_officer",
         )

@@ -52,7 +52,7 @@ def validate_create_document(*, slug: str, overseen_by: Body | None = None, by: 
     if Document.objects.filter(slug=slug).exists():
         reasons.append(
             ErrorDetail(
-                f"A document with the slug “{slug}” already exists. Choose a different slug.",
+                f"A document with the web address “{slug}” already exists. Choose a different web address.",
                 code="document_slug_taken",
             )
         )
@@ -138,7 +138,7 @@ def validate_create_edition(
     reasons: list[str] = []
     if document.editions.filter(slug=slug).exists():
         reasons.append(
-            ErrorDetail(f"{document} already has an edition with the slug “{slug}”.", code="edition_slug_taken")
+            ErrorDetail(f"{document} already has an edition with the web address “{slug}”.", code="edition_slug_taken")
         )
     if page and Edition.objects.filter(page_id=page.pk).exists():
         reasons.append(

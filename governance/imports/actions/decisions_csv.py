@@ -187,7 +187,7 @@ def parse_row(values: dict[str, str]) -> Row:
             reasons.append(
                 ErrorDetail(
                     f"edition: there is no “{values.get('edition', '')}” of “{values.get('document', '')}”. "
-                    "Use the title or slug of each, or leave both empty and give a title.",
+                    "Use the title or web address of each, or leave both empty and give a title.",
                     code="edition_unknown",
                 )
             )

@@ -68,7 +68,9 @@ def import_edition(
 def validate_import_edition(*, document: Document, slug: str, state: EditionState, source: str) -> list[str]:
     reasons: list[str] = [] if source.strip() else [ErrorDetail("Enter the source document.", code="source_required")]
     if document.editions.filter(slug=slug).exists():
-        reasons.append(ErrorDetail(f"{document} already has an edition with the slug “{slug}”.", code="slug_taken"))
+        reasons.append(
+            ErrorDetail(f"{document} already has an edition with the web address “{slug}”.", code="slug_taken")
+        )
     if state not in IMPORTABLE_STATES:
         reasons.append(
             ErrorDetail(

@@ -38,6 +38,6 @@ def release_submission(*, submission: Submission, reason: str, by: Actor) -> Non
 
 def run_elsewhere_error(body: Body) -> str:
     return ErrorDetail(
-        f"Another team runs the {body}. Use “Send to the board” and “Record their decision” instead.",
+        f"Another team runs the {body}. Use “Enter the meeting date” and “Record their decision” instead.",
         code="run_elsewhere",
     )

@@ -28,7 +28,7 @@ class Indicator(Ledgered):
         QUARTERLY = "quarterly", "Quarterly"
         MONTHLY = "monthly", "Monthly"
 
-    slug = models.SlugField(max_length=80, unique=True)
+    slug = models.SlugField("web address", max_length=80, unique=True)
     title = models.CharField(max_length=200)
     definition = models.TextField(blank=True)
     unit = models.CharField(max_length=10, choices=Unit, default=Unit.COUNT)

@@ -143,7 +143,7 @@ def _choices() -> Choices:
         "body": tuple(Choice(body.slug, body.name) for body in bodies),
         "outcome": tuple(Choice(outcome.value, outcome.label) for outcome in Outcome if outcome in outcomes),
         "year": _years({str(row["original_date"] or row["date_stated"]) for row in rows}),
-        "duties": (Choice(TWO_DUTIES, "Separation of duties exception"),) if has_override else (),
+        "duties": (Choice(TWO_DUTIES, "One person held two roles"),) if has_override else (),
     }
 
 

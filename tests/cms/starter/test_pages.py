@@ -80,7 +80,7 @@ def test_rerun_leaves_own_renamed_and_deleted_pages_alone(client, editor):
 
     client.post(reverse("starter:add-again"), {"key": "guides/three"})
     assert get("three").is_to_read
-    assert "“Ours” already has the slug “one”" in add_again(client, "guides/one")
+    assert "“Ours” already has the web address “one”" in add_again(client, "guides/one")
 
 
 def test_publish_flag_takes_only_untouched_drafts_and_uses_the_current_text(shipped):

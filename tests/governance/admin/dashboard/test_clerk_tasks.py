@@ -292,7 +292,9 @@ def test_publish_task_for_decision_subject_to_call_in(db):
     decision = record(executive, item(executive, submission), reasons="It is needed.", alternatives="None.")
     settle(executive, decision)
     edition.refresh_from_db()
-    assert [each.subject for each in todo.get_tasks(executive.clerk) if each.action == "Publish decision"] == [decision]
+    assert [each.subject for each in todo.get_tasks(executive.clerk) if each.action == "Start call-in period"] == [
+        decision
+    ]
     assert "has not been published" in blockers.get_blockers(edition)[0]
     assert "not yet in effect" in " ".join(follow_up.describe(follow_up.for_decision(decision)))
 
@@ -377,7 +379,7 @@ def test_approval_tasks_exclude_the_requester(send_board, item, monitoring, prot
     )
     redaction_actions.withhold(subject=action, ground=Withholding.Ground.PERSONAL, by=monitoring)
     erase.request_erasure(subject=action, basis="person", reason="He asked.", by=protection)
-    overridden = ("Review request", "Review a separation-of-duties override request")
+    overridden = ("Review request", "Review a request for one person to hold two roles")
     erased = ("Review request", "Review an erasure request")
 
     assert "Review an erasure request: Ring Sam Jones." in [each.sentence for each in todo.get_tasks(monitoring)]

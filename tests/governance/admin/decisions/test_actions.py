@@ -7,6 +7,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import timezone
 
+from governance.admin.action_views.registry import get_available
 from governance.bodies.actions import appointments
 from governance.decisions.actions import amend
 from governance.forward_plan import actions as forward_plan_actions
@@ -34,6 +35,17 @@ def clerk(send_board):
 @pytest.fixture
 def lead(send_board):
     return signed_in(send_board.lead, "Lead officer")
+
+
+def test_only_a_decision_that_can_be_called_in_offers_to_start_the_period(send_board):
+    cabinet = making.cabinet()
+    executive = making.record(cabinet, making.item(cabinet), reasons="It is needed.", alternatives="None.")
+    ordinary = making.record(send_board, making.item(send_board))
+
+    [action] = get_available("decision", executive, cabinet.clerk, names=["publish"])
+
+    assert action.label == "Start call-in period"
+    assert get_available("decision", ordinary, send_board.clerk, names=["publish"]) == []
 
 
 def test_a_decision_is_published(send_board, clerk):
@@ -136,7 +148,7 @@ def test_override_is_requested_and_approved_by_different_officers(send_board, cl
     submit_action(clerk, "item", agenda_item, "override", **data)
     proposal = OverrideProposal.objects.get()
     own = clerk.post(action_url("item", agenda_item, "approve-override"), {"proposal": proposal.pk})
-    assert "You requested this override" in officers.text(own)
+    assert "You requested this permission" in officers.text(own)
     second = signed_in(other, "Governance officer")
     assert "Reason: One officer." in officers.text(second.get(action_url("item", agenda_item, "approve-override")))
     submit_action(second, "item", agenda_item, "approve-override", proposal=proposal.pk)

@@ -72,7 +72,7 @@ def test_duplicate_period_is_rejected_and_input_preserved(lead, edition):
 
     response = lead.post(reverse("governance_admin:edition-new"), sent)
 
-    assert "already has an edition with the slug “2026”" in officers.text(response)
+    assert "already has an edition with the web address “2026”" in officers.text(response)
     assert "Another strategy" in officers.text(response)
     assert Edition.objects.count() == 1
 
