@@ -668,7 +668,7 @@ class Override(AppendOnly):
     at = models.DateTimeField()
 
     class Meta:
-        verbose_name = "separation of duties override"
+        verbose_name = "two-role permission"
         ordering = ["-at"]
         constraints = [
             models.UniqueConstraint(fields=["agenda_item", "person", "duty"], name="override_once"),
@@ -691,6 +691,7 @@ class OverrideProposal(AppendOnly):
     expires_at = models.DateTimeField()
 
     class Meta:
+        verbose_name = "two-role permission request"
         ordering = ["-asked_at"]
 
     def __str__(self) -> str:

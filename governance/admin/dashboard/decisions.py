@@ -55,7 +55,7 @@ def override_tasks(person: Person) -> TaskSource:
         for proposal in duty_overrides.proposals_awaiting(person):
             item = proposal.agenda_item
             day = timezone.localdate(proposal.expires_at)
-            title = "Review a separation-of-duties override request"
+            title = "Review a request for one person to hold two roles"
             context = f"{item.title}, {item.meeting}"
             yield Task(day, title, "Review request", item, context=context, is_deadline=True)
 
@@ -155,9 +155,9 @@ def publication_tasks(bodies: list[Body], clerk: Person) -> TaskSource:
                 yield Task(effective_dates.day_of(decision), title, "Enter date", decision, url, context=context)
             elif not publish.validate_publication(decision=decision, by=clerk):
                 day = effective_dates.day_of(decision)
-                title = "Publish the decision to start call-in"
+                title = "Start a decision’s call-in period"
                 context = f"{decision.title} ({decision.body_name})"
-                yield Task(day, title, "Publish decision", decision, context=context, group=Group.URGENT)
+                yield Task(day, title, "Start call-in period", decision, context=context, group=Group.URGENT)
 
     return TaskSource(effective_dates.publication_candidates(bodies), build)
 

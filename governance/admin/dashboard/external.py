@@ -25,9 +25,9 @@ def send_tasks(led: list[Body]) -> TaskSource:
             edition = submission.passage.edition
             url = reverse("governance_admin:act", args=["edition", edition.pk, "send"])
             day = timezone.localdate(submission.submitted_at)
-            title = "Send a draft to its board"
+            title = "Get a draft’s papers ready for its board"
             context = f"{edition} ({submission.body})"
-            yield Task(day, title, "Send to the board", submission, url, context=context)
+            yield Task(day, title, "Enter the meeting date", submission, url, context=context)
 
     return TaskSource(waiting, build)
 

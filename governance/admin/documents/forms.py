@@ -49,6 +49,7 @@ class StartDraftForm(forms.Form):
     period_ends = forms.DateField(required=False, widget=DayInput(), label="End date")
     summary = forms.CharField(required=False, widget=textarea(2), help_text="One sentence for the public page.")
     slug = forms.SlugField(
+        label="Web address",
         max_length=100,
         required=False,
         help_text="The end of the web address, after /strategies/. Leave blank to use the title.",
@@ -90,7 +91,7 @@ class StartDraftForm(forms.Form):
         if not self.data.get("document") and data.get("title") and data.get("slug") == "":
             data["slug"] = slugify(data["title"])[:100]
             if not data["slug"]:
-                self.add_error("slug", forms.ValidationError("Enter a slug.", code="required"))
+                self.add_error("slug", forms.ValidationError("Enter a web address.", code="required"))
         return data
 
 

@@ -4,6 +4,7 @@ An edition is adopted once every body on its route has approved the same text. I
 the route sets, and the previous edition is superseded in the same transaction.
 """
 
+from collections.abc import Iterable
 from datetime import date, datetime
 
 from django.utils import timezone
@@ -68,7 +69,12 @@ def effective_date(passage: Passage) -> date | None:
     Nor is it earlier than the sign-off of a condition that had to be met first.
     Return None while a decision awaits publication for call-in, or has been called in.
     """
-    decided = [decision for decision in approval_status.acceptances(passage).values() if decision.decided_on]
+    return calculate_effective_date(passage, approval_status.acceptances(passage).values())
+
+
+def calculate_effective_date(passage: Passage, approvals: Iterable[Decision]) -> date | None:
+    """Return the `effective_date()` that these approvals give, whether or not they have been confirmed."""
+    decided = [decision for decision in approvals if decision.decided_on]
     starts = [effective_dates.starts_on(decision) for decision in decided]
     if not decided or None in starts:
         return None

@@ -322,7 +322,7 @@ def validate_change_assessment(*, passage: Passage, by: Person, reason: str | No
         return [ErrorDetail("This was not submitted as a minor change.", code="not_a_minor_change")]
     submission = passage.submissions.select_related("body").order_by("stage").first()
     if submission is None:
-        return [ErrorDetail("No version has been submitted in this approval round.", code="round_has_no_snapshot")]
+        return [ErrorDetail("No version has been submitted for approval.", code="round_has_no_snapshot")]
     errors = permissions.validate_post(by, post=Post.CLERK, body=submission.body, on=timezone.localdate())
     if passage.change_agreed_by_id is not None:
         errors.append(ErrorDetail("The change has already been accepted as minor.", code="minor_change_already_agreed"))

@@ -12,6 +12,10 @@ def menu(page, path):
     """Open an admin menu entry, such as “Governance > Meetings”."""
     *parents, entry = path.split(" > ")
     sidebar = page.locator("#wagtail-sidebar")
+    if parents and parents[0] in ("Reports", "Settings", "More"):
+        follow(sidebar.get_by_role("link", name=parents[0], exact=True))
+        follow(control(page, entry))
+        return
     for parent in parents:
         sidebar.get_by_role("button", name=parent, exact=True).click()
     follow(sidebar.get_by_role("link", name=entry, exact=True).last)

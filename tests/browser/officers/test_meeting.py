@@ -126,17 +126,17 @@ def request_override(clerk: Page, agenda_item: AgendaItem) -> None:
     clerk.goto(f"/admin/governance/meetings/{agenda_item.meeting_id}/")
     open_by_tab(clerk.get_by_role("navigation", name="On this page").get_by_role("link", name="Agenda"))
     open_by_tab(clerk.locator("summary", has_text="More actions for item"))
-    open_by_tab(clerk.get_by_role("link", name="Request separation-of-duties override"))
-    type_by_tab(clerk.get_by_label("Person who needs the override"), "Leo")
+    open_by_tab(clerk.get_by_role("link", name="Request permission for one person to hold two roles"))
+    type_by_tab(clerk.get_by_label("Person who needs permission"), "Leo")
     type_by_tab(clerk.get_by_label("Reason no one else can do this"), "Nobody else is here tonight.")
-    submit_form(clerk, "Request separation-of-duties override", "Override requested")
+    submit_form(clerk, "Request permission for one person to hold two roles", "Permission requested")
 
 
 def approve_override(monitoring: Page, agenda_item: AgendaItem) -> None:
     monitoring.goto(get_item_url(agenda_item))
-    open_by_tab(monitoring.get_by_role("link", name="Approve separation-of-duties override"))
+    open_by_tab(monitoring.get_by_role("link", name="Give permission for one person to hold two roles"))
     checks.assert_controls_in_viewport(monitoring, ".governance-form")
-    submit_form(monitoring, "Approve separation-of-duties override", "Override approved")
+    submit_form(monitoring, "Give permission for one person to hold two roles", "Permission given")
 
 
 def make_item_exempt(clerk: Page, agenda_item: AgendaItem) -> None:

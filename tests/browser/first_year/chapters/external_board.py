@@ -62,9 +62,9 @@ def endorse(council):
 
 
 def send_with_wrong_date(council):
-    page = meetings.open_task(council, "lead", "Send a draft to its board", TITLE)
+    page = meetings.open_task(council, "lead", "Get a draft’s papers ready for its board", TITLE)
     fill(page, {"Date of their meeting": "2028-03-28"})
-    save(page, "Send to the board")
+    save(page, "Save date")
     follow(page.locator("a[href*=correct-date]"))
     fill(page, {"Date of their meeting": "2028-02-28"})
     correct(page, "I chose the wrong month.")

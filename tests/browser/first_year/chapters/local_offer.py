@@ -3,7 +3,7 @@
 from tests.browser.first_year import local_offer_files as files
 from tests.browser.first_year.steps import control, fill, menu, read, read_file, save, select
 
-IMPORTS = "Local Offer > Data sharing > Imports"
+IMPORTS = "Local Offer > Imports"
 ASSESSMENT_GUIDE = "Ask for an EHC needs assessment"
 
 

@@ -90,7 +90,7 @@ def add_measure(council):
     page = council.sign_in("lead")
     menu(page, "Delivery > Indicators")
     select(page, "Add indicator")
-    fill(page, {"Title": MEASURE, "Slug": "therapy-waits", "Definition": "From referral to first appointment."})
+    fill(page, {"Title": MEASURE, "Web address": "therapy-waits", "Definition": "From referral to first appointment."})
     fill(page, {"Unit": "Percentage", "Frequency": "Quarterly", "Owner": "Tomasz Wójcik"})
     save(page, "Save indicator")
     select(open_plan(council), re.compile("Shorter waits"))

@@ -56,7 +56,7 @@ def write_note(council):
 
 def recommend(council):
     page = council.sign_in("clerk")
-    menu(page, "Delivery > Scrutiny")
+    menu(page, "Governance > Scrutiny")
     select(page, f"Record recommendation on {TITLE}")
     fill(page, {"To": CABINET_MEMBER, "Recommendation": RECOMMENDATION, "Received on": "2028-02-15"})
     save(page, "Make recommendation to executive")

@@ -109,7 +109,7 @@ def test_a_distant_meeting_is_not_a_task_yet(case, offset, tasks):
 def test_approval_subject_to_a_change_comes_into_force(case, client):
     lead = signed_in(case.lead, "Lead officer")
     clerk = signed_in(case.clerk, "Governance officer")
-    assert "Send to the board" in list_tasks(case.lead)
+    assert "Enter the meeting date" in list_tasks(case.lead)
     assert list_tasks(case.clerk) == []
 
     submit_action(lead, "edition", case.edition, "send", meeting_on=day(9))
@@ -177,7 +177,7 @@ def test_approval_subject_to_a_change_comes_into_force(case, client):
 def test_deferred_draft_is_sent_again_and_referred_back(case):
     send(case, -3)
     record(case, Outcome.DEFERRED, -3)
-    assert "Send to the board" in list_tasks(case.lead)
+    assert "Enter the meeting date" in list_tasks(case.lead)
     with pytest.raises(ActionError) as raised:
         send(case, -4)
     assert error_codes(raised.value.reasons) == ["before_earlier_decision"]
@@ -283,7 +283,7 @@ def test_importing_a_cancellation_releases_the_draft(case):
 
     import_meeting(published=build_file("SEND", called_off=MeetingState.CANCELLED), body=case.body, by=case.clerk)
 
-    assert "Send to the board" in list_tasks(case.lead)
+    assert "Enter the meeting date" in list_tasks(case.lead)
 
 
 def import_agenda(case, **values):
@@ -324,7 +324,7 @@ def test_second_import_releases_a_draft_that_was_not_discussed(case):
 
     import_meeting(published=build_minutes(), body=case.body, chosen={key: 0}, by=case.clerk)
 
-    assert "Send to the board" in list_tasks(case.lead)
+    assert "Enter the meeting date" in list_tasks(case.lead)
 
 
 def test_date_of_a_sign_off_is_corrected(case, client):
