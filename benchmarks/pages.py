@@ -19,11 +19,10 @@ from contextlib import ExitStack
 from dataclasses import dataclass
 from pathlib import Path
 from statistics import median
-from typing import Any
 
 from benchmarks.support.demo_site import demo_site
 from benchmarks.support.stock_site import stock_site
-from benchmarks.support.wsgi_requests import time_request
+from benchmarks.support.wsgi_requests import record_statements, time_request
 
 WARM_UP_REQUESTS = 10
 # Requests that need no edit are cheap, so more of them are measured.
@@ -38,17 +37,12 @@ class Row:
     urls: list[str]
     warm_up_urls: list[str]
     prepare: Callable[[], None] = lambda: None
-    cookie: str = ""
 
 
 def list_rows(runs: int) -> Iterable[Row]:
     from benchmarks.support import page_scenarios as scenarios
 
     many, pages = runs * REQUESTS_PER_RUN, scenarios.list_pages()
-    # These come first, because each decision that is recorded below adds a task to the clerk's list.
-    for role in ("editor", "clerk"):
-        cookie = scenarios.sign_in(f"{role}@example.org")
-        yield Row(f"dashboard, {role}", ["/admin/"] * runs, ["/admin/"], cookie=cookie)
     for url, name in {page.url: page.name.partition(",")[0] for page in pages}.items():
         yield Row(f"{name}: cached", [url] * many, [url])
     for page in pages:
@@ -64,27 +58,18 @@ def list_rows(runs: int) -> Iterable[Row]:
 
 
 def measure(row: Row, time_stock_page: Callable[[], float]) -> str:
-    from django.db import connection
-
     from cms.wsgi import application
 
-    statements = []
-
-    def count(execute: Callable[..., Any], sql: str, *args: Any) -> Any:
-        statements.append(sql)
-        return execute(sql, *args)
-
     for url in row.warm_up_urls:
-        time_request(application, url, row.cookie)
+        time_request(application, url)
     times, stock_times, counts = [], [], []
     for url in row.urls:
         row.prepare()
         # The first request wakes the stock site's process, which would make the unit look larger.
         time_stock_page()
         stock_times.append(time_stock_page())
-        statements.clear()
-        with connection.execute_wrapper(count):
-            times.append(time_request(application, url, row.cookie))
+        with record_statements() as statements:
+            times.append(time_request(application, url))
         counts.append(len(statements))
     units, queries = median(times) / median(stock_times), median(counts)
     return f"{row.name:<32}{median(times):>8.1f}{median(stock_times):>10.1f}{units:>7.2f}{queries:>9.0f}"

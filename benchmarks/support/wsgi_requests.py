@@ -6,7 +6,11 @@ Run as a script, it measures the stock Wagtail site's home page once for each li
 import io
 import sys
 import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from typing import Any
+
+from django.db import connection
 
 
 def time_request(application: Any, url: str, cookie: str = "") -> float:
@@ -34,6 +38,19 @@ def time_request(application: Any, url: str, cookie: str = "") -> float:
     if statuses != ["200 OK"]:
         raise RuntimeError(f"{url} responded with {statuses}.")
     return milliseconds
+
+
+@contextmanager
+def record_statements() -> Iterator[list[str]]:
+    """Collect the SQL that is run. Django's own query log would add to the time measured."""
+    statements = []
+
+    def record(execute: Callable[..., Any], sql: str, *args: Any) -> Any:
+        statements.append(sql)
+        return execute(sql, *args)
+
+    with connection.execute_wrapper(record):
+        yield statements
 
 
 if __name__ == "__main__":
