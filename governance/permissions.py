@@ -5,14 +5,12 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from datetime import date
 from itertools import product
-from typing import Any
 
 from django.db.models import Exists, Q, QuerySet
 from django.utils import timezone
 
 from governance.ledger.actors import Actor
 from governance.models import COUNCIL_WIDE, Appointment, Body, Document, LegalKind, Membership, Person, Post, Terms
-from signpost.database.compiled import cache_sql, fetch_rows
 from signpost.errors import ErrorDetail
 
 # The Django permission that the governance admin views require.
@@ -62,15 +60,7 @@ def cache_lookups() -> Iterator[None]:
 
 
 def _holds(person: Person, *, post: Post, body: Body | None, on: date) -> bool:
-    if body is not None and body.is_recorded_elsewhere:  # the partnership's clerks may act for it
-        return _appointments(post=post, body=body, on=on).filter(person=person).exists()
-    return (person.pk,) in fetch_rows(*_select_appointees(post, body.pk if body else None, on))
-
-
-@cache_sql
-def _select_appointees(post: Post, body_id: int | None, on: date) -> QuerySet[Any, Any]:
-    appointments = Appointment.objects.on(on).filter(_at_body_or_council_wide(body_id), post=post)
-    return appointments.order_by().values_list("person")
+    return _appointments(post=post, body=body, on=on).filter(person=person.pk).exists()
 
 
 def has_held(person: Person, *, post: Post, body: Body, until: date) -> bool:
@@ -200,7 +190,7 @@ def _partnerships(on: date) -> QuerySet[Body]:
     return Body.objects.filter(terms__in=Terms.objects.on(on).filter(legal_kind=LegalKind.PARTNERSHIP))
 
 
-def _at_body_or_council_wide(body: Body | int | None) -> Q:
+def _at_body_or_council_wide(body: Body | None) -> Q:
     return Q(body=body) | Q(body=None, post__in=COUNCIL_WIDE)
 
 

@@ -4,17 +4,14 @@ The governance tables are the source of truth. `sync_workflow()` is idempotent a
 """
 
 from collections import Counter
-from typing import Any
 
 from django.db import transaction
-from django.db.models import QuerySet
 from django.utils import timezone
 from wagtail.models import Page, TaskState, Workflow, WorkflowState, WorkflowTask
 
 from governance.documents import approval_status, publishing
 from governance.models import Decision, Edition, Passage, Submission
 from governance.models.workflow import BoardStageTask
-from signpost.database.compiled import cache_sql, fetch_rows
 
 LAST_POSITION = -1
 
@@ -94,17 +91,11 @@ def _get_or_restart_state(page: Page, expected: Workflow, target: BoardStageTask
 
 def _get_pending_position(passage: Passage) -> int:
     """Return the position of the first stage that has not accepted, or of the last if all have."""
-    if not fetch_rows(*_select_any_decision(passage.edition_id)):
+    if not Decision.objects.confirmed_or_imported().filter(submission__passage__edition=passage.edition_id).exists():
         return 0
     accepted = approval_status.acceptances(passage)
     pending = (position for position, stage in enumerate(passage.stages) if stage["number"] not in accepted)
     return next(pending, LAST_POSITION)
-
-
-@cache_sql
-def _select_any_decision(edition_id: int) -> QuerySet[Any, Any]:
-    decisions = Decision.objects.confirmed_or_imported().filter(submission__passage__edition=edition_id)
-    return decisions.order_by().values("pk")[:1]
 
 
 def _set_task_revision(state: WorkflowState, passage: Passage) -> None:

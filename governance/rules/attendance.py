@@ -4,7 +4,6 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 from enum import Enum
-from typing import Any
 
 from django.db.models import Q, QuerySet
 from django.utils import timezone
@@ -22,12 +21,10 @@ from governance.models import (
     Terms,
 )
 from governance.rules import terms_of_reference
-from signpost.database.compiled import as_subquery, cache_sql, fetch_rows
 
 # A meeting that starts after noon may run past midnight, until NIGHT_ENDS at the latest.
 NOON, NIGHT_ENDS = time(12), time(6)
 _NIGHT = timedelta(days=1)
-_IS_VOTING_SEAT = Q(voting=True, substitute=False)
 
 
 def since_start(at: time, begins: time) -> timedelta:
@@ -125,11 +122,7 @@ def assess_eligibility(
 
 def members(meeting: Meeting) -> QuerySet[Membership]:
     """Return the body's members and substitutes on the day of the meeting."""
-    return _get_members(meeting.body_id, day_of(meeting)).select_related("person")
-
-
-def _get_members(body_id: int, on: date) -> QuerySet[Membership]:
-    return Membership.objects.on(on).filter(body=body_id)
+    return Membership.objects.on(day_of(meeting)).filter(body=meeting.body_id).select_related("person")
 
 
 def members_with_apologies(meeting: Meeting) -> QuerySet[Membership]:
@@ -139,27 +132,17 @@ def members_with_apologies(meeting: Meeting) -> QuerySet[Membership]:
 
 def voting_seats(meeting: Meeting) -> QuerySet[Membership]:
     """Return the voting seats. A substitute has no seat of their own."""
-    return members(meeting).filter(_IS_VOTING_SEAT)
+    return members(meeting).filter(voting=True, substitute=False)
 
 
 def get_seat_holders(meeting: Meeting) -> dict[int, int]:
     """Map the membership ID of each voting seat to its holder's person ID."""
-    return dict(fetch_rows(*_select_seat_holders(meeting.body_id, day_of(meeting))))
-
-
-@cache_sql
-def _select_seat_holders(body_id: int, on: date) -> QuerySet[Any, Any]:
-    return _get_members(body_id, on).filter(_IS_VOTING_SEAT).order_by().values_list("pk", "person")
+    return dict(voting_seats(meeting).order_by().values_list("pk", "person"))
 
 
 def get_recorded_memberships(meeting: Meeting) -> set[int]:
     """Return the IDs of the memberships whose presence or absence has been recorded."""
-    return {pk for (pk,) in fetch_rows(*_select_recorded_memberships(meeting.pk))}
-
-
-@cache_sql
-def _select_recorded_memberships(meeting_id: int) -> QuerySet[Any, Any]:
-    return Attendance.objects.filter(meeting=meeting_id).order_by().values_list("membership")
+    return set(Attendance.objects.filter(meeting=meeting.pk).order_by().values_list("membership", flat=True))
 
 
 def day_of(meeting: Meeting) -> date:
@@ -290,17 +273,11 @@ def _terms(item: AgendaItem) -> Terms | None:
 
 def _voting_attendance(meeting: Meeting, terms: Terms | None) -> list[Attendance]:
     """Return the attendance rows of those present who could vote under the terms in force, in a stable order."""
-    present = _select_present(meeting.pk, meeting.body_id, day_of(meeting))
-    rows = Attendance.objects.filter(pk__in=as_subquery(*present)).select_related("membership", "in_place_of")
+    present = Attendance.objects.filter(meeting=meeting.pk, state=Attendance.State.PRESENT)
+    rows = present.filter(membership__in=members(meeting)).select_related("membership", "in_place_of")
     # Sorted here, because Django is slow to compile an ordered query with this many columns.
     in_order = sorted(rows.order_by(), key=lambda row: row.pk)
     return [row for row in in_order if _has_a_vote(row, substitutes=terms is not None and terms.substitutes)]
-
-
-@cache_sql
-def _select_present(meeting_id: int, body_id: int, on: date) -> QuerySet[Any, Any]:
-    present = Attendance.objects.filter(meeting=meeting_id, state=Attendance.State.PRESENT)
-    return present.filter(membership__in=_get_members(body_id, on)).order_by().values("pk")
 
 
 def _has_a_vote(attendance: Attendance, *, substitutes: bool) -> bool:

@@ -6,11 +6,9 @@ Powers are defined in one table so that no other module has to check the type of
 from dataclasses import dataclass
 from datetime import date
 
-from django.db.models import QuerySet
 from django.utils.formats import date_format
 
 from governance.models import Body, LegalKind, Terms
-from signpost.database.compiled import cache_sql
 from signpost.errors import ErrorDetail
 
 AGREED_BY_THE_PARTNERSHIP = "Agreed by the partnership; it binds no organisation until that organisation decides."
@@ -90,15 +88,10 @@ def in_force(body: Body, on: date) -> Terms | None:
 
 
 def _load_in_force(body: Body, on: date) -> Terms | None:
-    terms: Terms | None = next(iter(Terms.objects.raw(*_select_in_force(body.pk, on))), None)
+    terms: Terms | None = Terms.objects.on(on).filter(body=body.pk).order_by("-valid_from").first()
     if terms:
         terms.body = body
     return terms
-
-
-@cache_sql
-def _select_in_force(body_id: int, on: date) -> QuerySet[Terms]:
-    return Terms.objects.on(on).filter(body=body_id).order_by("-valid_from")[:1]
 
 
 def confirmation_method(body: Body, on: date) -> Terms.Confirming:
