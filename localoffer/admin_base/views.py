@@ -55,6 +55,13 @@ class ListViewSet(ModelViewSet):
     """A model viewset that shows saved views above its list."""
 
     index_results_template_name = "localoffer/admin/base/list.html"
+    # The relations that the columns show. Wagtail's viewsets have no such option.
+    list_select_related: list[str] = []
+
+    def get_index_view_kwargs(self, **kwargs: Any) -> dict[str, Any]:
+        if self.list_select_related:
+            kwargs["queryset"] = self.model._default_manager.select_related(*self.list_select_related)
+        return super().get_index_view_kwargs(**kwargs)
 
 
 class WorkListViewSet(ListViewSet):

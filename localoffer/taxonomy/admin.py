@@ -228,7 +228,7 @@ class TermIndexView(generic.IndexView):
 
     def get_base_queryset(self) -> QuerySet[Term]:
         queryset: QuerySet[Term] = super().get_base_queryset()
-        return queryset.filter(merged_into__isnull=True)
+        return queryset.filter(merged_into__isnull=True).select_related("vocabulary", "parent")
 
 
 class TermEditView(UsageEditView):
@@ -252,7 +252,6 @@ class TermViewSet(ModelViewSet):
     copy_view_enabled = False
     list_display = ["name", "vocabulary", "parent", "code"]
     list_filter = ["vocabulary"]
-    list_select_related = ["vocabulary", "parent"]
     search_fields = ["name", "plain_name", "code"]
     search_backend_name = None
     edit_handler = ObjectList(

@@ -4,6 +4,9 @@ import re
 
 import pytest
 from django.core.management import call_command
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
+from django.urls import reverse
 
 from benchmarks.support.large_directory import grow_directory
 from cms import sitemaps
@@ -173,3 +176,13 @@ def test_query_counts_after_a_listing_is_edited(client, django_assert_max_num_qu
         Service.objects.earliest("name").save()
         with django_assert_max_num_queries(budget):
             assert client.get(url).status_code == 200
+
+
+@pytest.mark.usefixtures("new_council")
+def test_admin_list_loads_organisations_with_their_listings(admin_client):
+    create_clubs(3, organization=Organization.objects.create(name="Trust"))
+
+    with CaptureQueriesContext(connection) as queries:
+        assert "Trust" in admin_client.get(reverse("service:index")).text
+
+    assert [query for query in queries if 'FROM "localoffer_organization"' in query["sql"]] == []
