@@ -30,7 +30,7 @@ class RegisterPermissions(PermissionHelper):
         return self.user_can_list(user)
 
     def user_can_create(self, user: Any) -> bool:
-        person = Person.objects.filter(user=user).first()
+        person = getattr(user, "person", None)
         return (
             self.user_can_list(user)
             and person is not None
@@ -38,8 +38,7 @@ class RegisterPermissions(PermissionHelper):
         )
 
     def user_can_edit_obj(self, user: Any, obj: Any) -> bool:
-        person = Person.objects.filter(user=user).first()
-        return self.user_can_create(user) and person is not None and not registers.validate_can_edit(row=obj, by=person)
+        return self.user_can_create(user) and not registers.validate_can_edit(row=obj, by=user.person)
 
     def user_can_delete_obj(self, user: Any, obj: Any) -> bool:
         return False

@@ -97,8 +97,8 @@ def amend_under(*, decision: Decision, by: Person) -> Pin:
 def validate_amendment_under(*, decision: Decision, by: Person) -> list[str]:
     if decision.pin is None:
         return [ErrorDetail("That decision does not relate to a submitted document.", code="decision_has_no_snapshot")]
-    errors = validate_lead_officer(decision.pin.edition, by)
-    return errors + _validate_amendable(decision) + snapshots.validate_snapshot(edition=decision.pin.edition)
+    errors = validate_lead_officer(decision.pin.edition, by) + _validate_amendable(decision)
+    return errors or snapshots.validate_snapshot(edition=decision.pin.edition)
 
 
 def validate_amended_snapshot(*, decision: Decision, amended: Pin) -> list[str]:

@@ -261,21 +261,13 @@ def _validate_method(decision: Decision, manner: Terms.Confirming) -> list[str]:
 
 
 def _validate_confirmable(decision: Decision, by: Person) -> list[str]:
+    if confirmation := Confirmation.objects.filter(decision=decision).first():
+        message = f"The chair already confirmed this decision {format_moment(confirmation.confirmed_at)}."
+        return [ErrorDetail(message, code="already_confirmed")]
+    if decision.is_settled:
+        message = "This decision was imported from an earlier record and does not need to be confirmed."
+        return [ErrorDetail(message, code="imported_decision")]
     errors: list[str] = []
-    if Confirmation.objects.filter(decision=decision).exists():
-        errors.append(
-            ErrorDetail(
-                f"The chair already confirmed this decision {format_moment(decision.confirmation.confirmed_at)}.",
-                code="already_confirmed",
-            )
-        )
-    elif decision.is_settled:
-        errors.append(
-            ErrorDetail(
-                "This decision was imported from an earlier record and does not need to be confirmed.",
-                code="imported_decision",
-            )
-        )
     if Decision.objects.filter(replaces=decision).exists():
         errors.append(
             ErrorDetail("This decision has been re-recorded. Confirm the new record.", code="decision_re_recorded")
