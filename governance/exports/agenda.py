@@ -5,13 +5,14 @@ from dataclasses import replace
 from datetime import date, datetime
 
 from django.urls import reverse
+from django.utils.text import capfirst
 
 from governance.coproduction import selectors as coproduction_selectors
 from governance.documents import implications
-from governance.exports import cover_report, formatting
+from governance.exports import cover_report, formatting, minutes
 from governance.files import snapshot_html
 from governance.ledger import corrections
-from governance.meetings import papers, work_programme
+from governance.meetings import papers, previous_minutes, work_programme
 from governance.models import AgendaItem, Meeting, MeetingAction, Paper, Pin
 from governance.rules import exempt_information
 from governance.states import CALLED_OFF
@@ -34,7 +35,7 @@ def pack(meeting: Meeting) -> Outline:
     return Outline(
         "Agenda pack",
         formatting.format_meeting(meeting),
-        (*details(meeting), *business(meeting, has_cover_reports=True), *_papers(meeting)),
+        (*details(meeting), *business(meeting, has_cover_reports=True), *_minutes(meeting), *_papers(meeting)),
         describe_status(meeting, meeting.papers_published_at),
     )
 
@@ -113,8 +114,18 @@ def item_details(item: AgendaItem, item_papers: list[Paper], corrected_on: date 
         yield Paragraph("This item has been withdrawn.")
     else:
         yield from paragraphs(corrections.add_note(item.recommendation, corrected_on), label="Recommendation")
-    if item_papers:
-        yield Bullets(tuple(map(formatting.format_paper, item_papers)))
+    titles = [formatting.format_paper(paper) for paper in item_papers]
+    if item.minutes_of:
+        titles.insert(0, _name_minutes(item.minutes_of))
+    if titles:
+        yield Bullets(tuple(titles))
+
+
+def _name_minutes(earlier: Meeting) -> str:
+    title = capfirst(previous_minutes.format_title(earlier))
+    if previous_minutes.are_published(earlier):
+        return title
+    return f"{title} (to follow)"
 
 
 def _implications(item: AgendaItem, item_papers: list[Paper]) -> Iterator[Part]:
@@ -123,6 +134,17 @@ def _implications(item: AgendaItem, item_papers: list[Paper]) -> Iterator[Part]:
             yield Paragraph(f"{each.text} {each.signed_off}".strip(), f"Implications ({each.name})")
         if gap := coproduction_selectors.get_gap(item.submission):
             yield Paragraph(f"{gap.summary} Reason: {gap.reason}", "Stakeholder groups")
+
+
+def _minutes(meeting: Meeting) -> Iterator[Part]:
+    for item, outline in minutes.list_for_pack(meeting):
+        yield Heading(f"Item {item.display_number}: {outline.title}")
+        yield from _demote_headings(outline)
+
+
+def _demote_headings(outline: Outline) -> Iterator[Part]:
+    for part in outline.parts:
+        yield replace(part, level=3) if isinstance(part, Heading) else part
 
 
 def _papers(meeting: Meeting) -> Iterator[Part]:
@@ -146,7 +168,6 @@ def _papers(meeting: Meeting) -> Iterator[Part]:
 def submitted_text(paper: Paper, pin: Pin) -> Iterator[Part]:
     """Yield the cover report and then the draft, to go under the paper's heading."""
     if report := cover_report.for_paper(paper):
-        for part in report.parts:
-            yield replace(part, level=3) if isinstance(part, Heading) else part
+        yield from _demote_headings(report)
         yield Heading(f"The draft: {paper.title}")
     yield PinnedText(snapshot_html.with_embedded_images(pin))

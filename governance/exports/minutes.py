@@ -5,13 +5,14 @@ from contextlib import suppress
 
 from django.db.models import Prefetch, Q
 from django.utils import timezone
+from django.utils.text import capfirst
 
 from governance.decisions import selectors as decision_selectors
 from governance.decisions import sign_off
 from governance.exports import attendance_list, formatting, minutes_record, minutes_shortfalls, written_minutes
 from governance.exports.minutes_record import format_label
 from governance.ledger import checkpoints, corrections
-from governance.meetings import minutes_text
+from governance.meetings import minutes_text, previous_minutes
 from governance.meetings.actions import minutes as minutes_actions
 from governance.models import AgendaItem, Condition, Decision, Meeting, MeetingAction, Minutes, redacted
 from governance.models.decisions import DecisionQuerySet, LaterStatus
@@ -41,6 +42,17 @@ def minutes(meeting: Meeting, *, with_checkpoint: bool = True) -> Outline:
         *(_verification() if with_checkpoint else ()),
     )
     return Outline("Minutes", formatting.format_meeting(meeting), parts, _describe_status(written))
+
+
+def list_for_pack(meeting: Meeting, *, is_exempt: bool = False) -> Iterator[tuple[AgendaItem, Outline]]:
+    """Yield each public, or each exempt, item that puts published minutes before the meeting, with their public text."""
+    items = meeting.agenda.filter(minutes_of__isnull=False).select_related("minutes_of__body")
+    for item in items.order_by("number"):
+        if exempt_information.is_private(item) != is_exempt or not previous_minutes.are_published(item.minutes_of):
+            continue
+        outline = minutes(item.minutes_of, with_checkpoint=False)
+        title = capfirst(previous_minutes.format_title(item.minutes_of))
+        yield item, Outline(title, "", (Paragraph(outline.standing, "Status"), *outline.parts))
 
 
 def of_version(written: Minutes) -> Outline:

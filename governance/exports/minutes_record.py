@@ -9,7 +9,7 @@ from django.utils.html import format_html, format_html_join
 from governance.decisions import follow_up, text_changes
 from governance.decisions import selectors as decision_selectors
 from governance.exports import attendance_list, formatting, minutes_shortfalls
-from governance.meetings import minutes_text
+from governance.meetings import minutes_text, previous_minutes
 from governance.models import AgendaItem, Condition, Decision, Interest, Meeting, MeetingAction, redacted
 from governance.models.decisions import LaterStatus
 from governance.rules import attendance as attendance_rules
@@ -37,7 +37,10 @@ def build_sections(meeting: Meeting, notes: Mapping[str, str]) -> dict[str, list
         note = "" if exempt_information.is_private(item) else notes.get(name, "")
         sections[f"heading_{item.pk}"] = list(introduce_item(item))
         sections[name] = to_parts(note)
-        sections[minutes_text.get_decisions_name(item)] = list(_minute_decisions(item, is_quorate))
+        sections[minutes_text.get_decisions_name(item)] = [
+            *_minute_approval(item),
+            *_minute_decisions(item, is_quorate),
+        ]
         sections[f"actions_{item.pk}"] = [_label_action(line) for line in list_actions(item)]
     sections[minutes_text.CLOSING] = to_parts(notes.get(minutes_text.CLOSING, ""))
     return sections
@@ -113,6 +116,16 @@ def list_actions(item: AgendaItem) -> list[str]:
 def _label_action(line: str) -> Paragraph:
     label, _, text = line.partition(": ")
     return Paragraph(text, label)
+
+
+def _minute_approval(item: AgendaItem) -> Iterator[Part]:
+    approved = previous_minutes.get_approved(item)
+    if approved is None or exempt_information.is_private(item):
+        return
+    wording = f"That the {previous_minutes.format_title(approved.meeting)} be approved as a correct record"
+    if approved.correction:
+        wording += ", subject to the correction noted in them"
+    yield Paragraph(f"{wording}.", "RESOLVED")
 
 
 def _minute_decisions(item: AgendaItem, is_quorate: bool | None) -> Iterator[Part]:

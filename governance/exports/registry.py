@@ -7,6 +7,7 @@ from governance.exports.action_sheet import action_sheet
 from governance.exports.agenda import agenda, pack
 from governance.exports.decision_notice import notice
 from governance.exports.minutes import minutes
+from governance.meetings import previous_minutes
 from governance.models import Decision, Meeting
 from governance.models.redaction.reader import as_the_public
 from governance.states import MeetingState
@@ -35,10 +36,6 @@ def _was_held(meeting: Meeting) -> bool:
     return meeting.state in (MeetingState.HELD, MeetingState.ADJOURNED)
 
 
-def _has_minutes(meeting: Meeting) -> bool:
-    return meeting.minutes.filter(is_unpublished=False).exists()
-
-
 def _has_decided(meeting: Meeting) -> bool:
     """Return whether the meeting has a decision that is fully or partly public."""
     decisions = Decision.objects.open(), Decision.objects.open_in_part()
@@ -48,7 +45,7 @@ def _has_decided(meeting: Meeting) -> bool:
 KINDS: dict[str, ExportType] = {
     "agenda": ExportType("Agenda", agenda, _is_published),
     "pack": ExportType("Agenda pack", pack, _is_published),
-    "minutes": ExportType("Minutes", minutes, _has_minutes),
+    "minutes": ExportType("Minutes", minutes, previous_minutes.are_published),
     "notice": ExportType("Decision notice", notice, _has_decided),
     "actions": ExportType("Action sheet", action_sheet, _was_held),
 }

@@ -4,6 +4,7 @@ The PDF is built from these values and stored under their digest, so a PDF that 
 """
 
 import hashlib
+from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from functools import cached_property
@@ -12,7 +13,7 @@ from pathlib import PurePath
 from django.urls import reverse
 
 from governance.emails import absolute_url
-from governance.exports import agenda, cover_report, formatting
+from governance.exports import agenda, cover_report, formatting, minutes
 from governance.files import snapshot_html
 from governance.models import CLOSED, KeptFile, Meeting, Paper, PinnedFile
 from governance.models.redaction.reader import as_the_public, stored_value, unredacted
@@ -30,7 +31,7 @@ FRONT = "front"
 
 @dataclass(frozen=True, slots=True)
 class Section:
-    """A paper, or a draft's cover report or attachment. It has either `parts` or a file's `extension` and `url`."""
+    """Minutes, a paper, or a draft's cover report or attachment. It has either `parts` or a file's `extension` and `url`."""
 
     key: str
     # Such as "Item 3, paper 2".
@@ -78,7 +79,7 @@ def load_content(meeting_id: int, slug: str) -> Content | None:
         return Content(
             cover=_cover(volume, published),
             agenda=tuple(agenda.business(meeting, has_cover_reports=True) if slug == MAIN else _exempt_items(volume)),
-            sections=tuple(each for paper in volume.papers for each in _sections(paper, _status(paper, published))),
+            sections=tuple(_list_sections(volume, published)),
             letterhead=get_letterhead(None),
             marking=". ".join(text for text, applies in markings if applies),
             is_published=volume.published_at is not None,
@@ -110,6 +111,19 @@ def _exempt_items(volume: Volume) -> Iterator[Part]:
         yield Heading(f"{item.display_number}. {item.display_title}")
         yield Paragraph(exempt_information.describe_ground(item))
         yield from agenda.item_details(item, [each for each in volume.papers if each.agenda_item_id == item.pk])
+
+
+def _list_sections(volume: Volume, published: list[Volume]) -> Iterator[Section]:
+    """Yield the sections in agenda order. An item's minutes come before its papers."""
+    by_item: dict[int, list[Section]] = defaultdict(list)
+    if not volume.supplement:
+        for item, outline in minutes.list_for_pack(volume.meeting, is_exempt=volume.is_exempt):
+            section = Section(f"minutes-{item.pk}", f"Item {item.display_number}", outline.title, parts=outline.parts)
+            by_item[item.number].append(section)
+    for paper in volume.papers:
+        by_item[paper.agenda_item.number].extend(_sections(paper, _status(paper, published)))
+    for number in sorted(by_item):
+        yield from by_item[number]
 
 
 def _status(paper: Paper, published: list[Volume]) -> str:

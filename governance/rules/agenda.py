@@ -21,6 +21,12 @@ def is_standing_title(title: str) -> bool:
     return bool(_STANDING_TITLE.fullmatch(title.strip()))
 
 
+def is_minutes_title(title: str) -> bool:
+    """Return whether the title names the approval of minutes, as opposed to only the matters arising from them."""
+    business = title.casefold().partition("matters arising")[0]
+    return is_standing_title(title) and "minutes" in business
+
+
 def validate_on_agenda(item: AgendaItem) -> list[str]:
     """Return an error if the item was removed from the agenda."""
     if not item.is_taken_off:

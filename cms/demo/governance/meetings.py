@@ -1,7 +1,6 @@
 """Invented routine board business: papers, minutes, actions, forward plans, an exempt item and a condition."""
 
 from datetime import date, timedelta
-from itertools import pairwise
 
 from cms.demo.dates import weekday
 from cms.demo.governance import texts
@@ -27,6 +26,7 @@ from governance.meetings.actions import (
 )
 from governance.meetings.actions import minutes as minutes_actions
 from governance.minutes import actions as note_actions
+from governance.minutes import agenda_actions
 from governance.models import Access, AgendaItem, Body, Condition, Document, Edition, Meeting, Person, Post
 from governance.rules.types import Privacy
 from governance.states import EditionState, MeetingState, Outcome
@@ -48,7 +48,7 @@ ABOUT = {
 }
 STANDING_NOTES = (
     "<p>The Chair welcomed members and noted the apologies. Any interests are recorded under the item concerned.</p>",
-    "<p>The minutes of the last meeting were agreed as a true record. There were no matters arising.</p>",
+    "<p>There were no matters arising.</p>",
 )
 DISCUSSIONS = (
     "<p>The Head of SEND explained that the interim strategy would apply until a new one is approved.</p>",
@@ -110,6 +110,8 @@ def _discharge_condition(clerk: Person, chair: Person, today: date) -> None:
 def _write_minutes(held: list[Meeting], clerk: Person) -> None:
     """Publish minutes for each meeting, and confirm each set at the next meeting."""
     for meeting, discussion in zip(held, DISCUSSIONS, strict=True):
+        for item in meeting.agenda.filter(minutes_of__isnull=False):
+            agenda_actions.approve_minutes(agenda_item=item, by=clerk)
         names = map(minutes_text.get_note_name, meeting.agenda.order_by("number"))
         notes = dict(zip(names, (*STANDING_NOTES, discussion), strict=False))
         notes[minutes_text.OPENING] = (
@@ -118,8 +120,6 @@ def _write_minutes(held: list[Meeting], clerk: Person) -> None:
         notes[minutes_text.CLOSING] = "<p>The meeting closed at 3:40pm.</p>"
         draft = note_actions.write_notes(meeting=meeting, notes=notes, by=clerk)
         minutes_actions.publish_minutes(minutes=draft, by=clerk)
-    for meeting, next_meeting in pairwise(held):
-        minutes_actions.confirm_minutes(minutes=meeting.minutes.get(), at_meeting=next_meeting, by=clerk)
 
 
 def _assign_actions(meeting: Meeting, clerk: Person, today: date) -> None:
@@ -164,6 +164,7 @@ def _prepare_next_meeting(board: Body, clerk: Person, today: date) -> None:
         body=board, starts_at=starts_at, place="Council House, Committee Room 2", source=INVENTED, by=clerk
     )
     agenda.list_item(meeting=meeting, title="Apologies and declarations of interest", by=clerk)
+    agenda.list_item(meeting=meeting, title="Minutes of the last meeting", by=clerk)
     agenda.list_item(
         meeting=meeting, title="Update from the parent carer forum", purpose=AgendaItem.Purpose.DISCUSS, by=clerk
     )

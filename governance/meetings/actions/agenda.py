@@ -10,6 +10,7 @@ from governance.documents import workflow
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.meetings import papers as meeting_papers
+from governance.meetings import previous_minutes
 from governance.meetings.actions import papers
 from governance.meetings.actions.base import release_submission, validate_clerk, validate_item_recorder
 from governance.models import (
@@ -55,7 +56,7 @@ def list_item(
     """Add an item to the agenda, at the end unless `number` is given. A submission's text becomes its paper.
 
     Without a `purpose`, the title and the type of body determine it. A standing item goes before
-    the other business until the agenda is published.
+    the other business until the agenda is published. An item titled as the minutes is linked to the last meeting.
 
     `urgent_reason` is the chair's reason for adding it without notice after the papers are published. `edition`
     links an edition that is discussed but not decided on. The item inherits the privacy of its submission or of
@@ -89,6 +90,7 @@ def list_item(
             presented_by=presented_by,
             submission=submission,
             edition=edition,
+            minutes_of=_default_minutes(meeting, title, came_from),
             urgent_reason=urgent_reason,
             **private | {"access": access},
         )
@@ -212,6 +214,14 @@ def _default_purpose(meeting: Meeting, title: str) -> AgendaItem.Purpose:
         return AgendaItem.Purpose.STANDING
     terms = terms_of_reference.in_force(meeting.body, timezone.localdate(meeting.starts_at))
     return AgendaItem.Purpose.DISCUSS if terms and terms.legal_kind == LegalKind.SCRUTINY else AgendaItem.Purpose.DECIDE
+
+
+def _default_minutes(meeting: Meeting, title: str, came_from: AgendaItem | None) -> Meeting | None:
+    if came_from and came_from.minutes_of_id:
+        return previous_minutes.get_candidates(meeting).filter(pk=came_from.minutes_of_id).first()
+    if agenda_rules.is_minutes_title(title):
+        return previous_minutes.find_default(meeting)
+    return None
 
 
 def _find_standing_position(item: AgendaItem) -> int | None:

@@ -5,15 +5,15 @@ from typing import Any
 from django import forms
 
 from governance.admin.base_forms import OLD_WORDING_STAYS, BaseActionForm
-from governance.admin.fields import build_file_field, textarea
+from governance.admin.fields import MeetingChoiceField, build_file_field, set_queryset, textarea
 from governance.admin.meetings.forms import LaterMeetingForm
 from governance.admin.meetings.minutes.note_field import build_note_field
 from governance.admin.meetings.minutes.notes_form import WORD_FILE, NotesForm
 from governance.decisions import sign_off
 from governance.exports.minutes import apply_corrections
-from governance.meetings import minutes_text
+from governance.meetings import minutes_text, previous_minutes
 from governance.meetings.actions import minutes as minutes_actions
-from governance.models import Meeting
+from governance.models import AgendaItem, Meeting
 
 
 class OfficialRecordForm(BaseActionForm):
@@ -54,7 +54,7 @@ class OpenQueriesForm(BaseActionForm):
 
     def configure(self, about: Any) -> None:
         super().configure(about)
-        queries = sign_off.get_open_queries().filter(decision__agenda_item__meeting=about.meeting_id)
+        queries = sign_off.get_open_queries().filter(decision__agenda_item__meeting=self.get_meeting_id())
         self.queries = list(queries.select_related("raised_by", "decision__agenda_item"))
         if self.queries:
             self.intro_template = "governance/admin/meetings/_open_queries.html"
@@ -62,6 +62,9 @@ class OpenQueriesForm(BaseActionForm):
                 label="Continue with the disputed wording",
                 error_messages={"required": "Deal with each query first, or tick this box to continue."},
             )
+
+    def get_meeting_id(self) -> int | None:
+        return self.about.meeting_id
 
     def clean(self) -> dict[str, Any]:
         self.cleaned_data.pop("despite_queries", None)
@@ -76,11 +79,45 @@ class SignedForm(OpenQueriesForm):
     signed = build_file_field(label="Signed minutes", help_text="You can upload a scan.")
 
 
-class ConfirmMinutesForm(OpenQueriesForm, LaterMeetingForm):
+class _ApprovalForm(OpenQueriesForm):
     correction = forms.CharField(
-        required=False, widget=textarea(2), label="Corrections", help_text="Leave blank if there were none."
+        required=False,
+        widget=textarea(2),
+        label="Corrections",
+        help_text="Say what the meeting changed, and under which item. Leave blank if nothing.",
     )
     signed = build_file_field(required=False, label="Signed minutes", help_text="You can upload a scan.")
+
+
+class ConfirmMinutesForm(_ApprovalForm, LaterMeetingForm):
+    """Record approval from the page of the meeting that was minuted."""
+
+
+class ItemApprovalForm(_ApprovalForm):
+    """Record approval from the later meeting's agenda item."""
+
+    def configure(self, about: AgendaItem) -> None:
+        super().configure(about)
+        if about.minutes_of:
+            title = previous_minutes.format_title(about.minutes_of)
+            self.intro = f"The {title} will be public, and marked as approved at this meeting."
+
+    def get_meeting_id(self) -> int | None:
+        return self.about.minutes_of_id
+
+
+class ChooseMinutesForm(BaseActionForm):
+    minutes_of = MeetingChoiceField(
+        Meeting.objects.none(),
+        required=False,
+        empty_label="None",
+        label="Meeting",
+        help_text="Its published minutes go in the agenda pack, under this item.",
+    )
+
+    def configure(self, about: AgendaItem) -> None:
+        set_queryset(self, "minutes_of", previous_minutes.get_candidates(about.meeting))
+        self.initial["minutes_of"] = about.minutes_of_id
 
 
 class CorrectMinutesForm(NotesForm, LaterMeetingForm):
