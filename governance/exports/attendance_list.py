@@ -1,6 +1,8 @@
 """The attendance section of the minutes."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
+
+from django.template.defaultfilters import pluralize
 
 from governance.data_protection import retention
 from governance.models import Appointment, Attendance, Interest, Meeting, Membership, Post
@@ -14,8 +16,12 @@ from signpost.exports.outline import Bullets, Heading, Paragraph, Part, Table
 ROLES = {Post.CHAIR: "Chair", Post.VICE_CHAIR: "Vice-Chair"}
 
 
-def build_attendance(meeting: Meeting) -> Iterator[Part]:
-    """Yield the members present, with the chair first, then the apologies and absences."""
+def build_attendance(meeting: Meeting, marks: Mapping[int, str] | None = None) -> Iterator[Part]:
+    """Yield the members present, with the chair first, then the apologies and absences.
+
+    `marks` maps a membership's ID to a note for after its name. Plain text minutes were signed without any.
+    """
+    marks = marks or {}
     roles = _roles(meeting)
     rank = {person: position for position, person in enumerate(roles)}
     rows = meeting.attendance.select_related("membership__person", "in_place_of__person")
@@ -26,14 +32,17 @@ def build_attendance(meeting: Meeting) -> Iterator[Part]:
     yield Heading("Attendance")
     if present:
         withdrawals = _withdrawals(meeting)
-        table = ((_attendee(each, roles), _presence(each, withdrawals.get(each.membership_id, []))) for each in present)
+        table = (
+            (_attendee(each, roles, marks), _presence(each, withdrawals.get(each.membership_id, [])))
+            for each in present
+        )
         yield Table("Present", ("Member", "Attendance"), tuple(table))
     if removed := retention.removed_attendance(meeting):
         yield Paragraph(removed)
     elif not present:
         yield Paragraph("Attendance was not recorded.")
     for state, label in ((Attendance.State.APOLOGIES, "Apologies"), (Attendance.State.ABSENT, "Absent")):
-        if names := [_member(each.membership, roles) for each in recorded if each.state == state]:
+        if names := [_member(each.membership, roles, marks) for each in recorded if each.state == state]:
             yield Paragraph("; ".join(names), label)
 
 
@@ -41,7 +50,8 @@ def summarise_attendance(meeting: Meeting) -> tuple[list[Part], bool | None]:
     """Return the attendance as a list followed by the quorum, and whether that says that the meeting was quorate."""
     parts: list[Part] = []
     has_members = False
-    for part in build_attendance(meeting):
+    marks = _mark_uncounted(meeting)
+    for part in build_attendance(meeting, marks):
         if isinstance(part, Table):
             has_members = True
             parts += [Paragraph("", part.caption), Bullets(tuple(_format_row(*row) for row in part.rows))]
@@ -50,7 +60,27 @@ def summarise_attendance(meeting: Meeting) -> tuple[list[Part], bool | None]:
     if not has_members or retention.removed_attendance(meeting):
         return parts, None
     counted = quorum.of_meeting(meeting)
-    return [*parts, Paragraph(" ".join(counted.sentences), "Quorum")], counted.met
+    count, *explanation = counted.sentences
+    if marks:
+        voters = f"{counted.members} voting member{pluralize(counted.members)}"
+        count = f"{counted.present} of {voters} {pluralize(counted.present, 'was,were')} present at the meeting."
+    return [*parts, Paragraph(" ".join([count, *explanation]), "Quorum")], counted.met
+
+
+def _mark_uncounted(meeting: Meeting) -> dict[int, str]:
+    """Return why each listed member is missing from the quorum's figures, keyed by membership ID."""
+    voters = {presence.person for presence in attendance_rules.of_meeting(meeting)}
+    marks = {}
+    for attendance in meeting.attendance.select_related("membership"):
+        member = attendance.membership
+        if attendance.state == Attendance.State.PRESENT:
+            if member.person_id not in voters:
+                marks[member.pk] = "non-voting"
+        elif member.substitute:
+            marks[member.pk] = "substitute"
+        elif not member.voting:
+            marks[member.pk] = "non-voting"
+    return marks
 
 
 def _format_row(member: str, presence: str) -> str:
@@ -74,16 +104,16 @@ def _is_named(membership: Membership) -> bool:
     return membership.public_form == Membership.PublicForm.NAME and membership.public_name != membership.anonymous_name
 
 
-def _member(membership: Membership, roles: dict[int, str]) -> str:
+def _member(membership: Membership, roles: dict[int, str], marks: Mapping[int, str]) -> str:
     """Return, for example, “Asha Patel (Chair), Director of Education, Anytown Council”."""
-    role = roles.get(membership.person_id)
+    role = ", ".join(filter(None, (roles.get(membership.person_id), marks.get(membership.pk))))
     name = attendance_rules.display_name(membership) + (f" ({role})" if role else "")
     details = (membership.post_title, membership.person.organisation) if _is_named(membership) else ()
     return ", ".join([name, *(each for each in details if each and ERASED not in each)])
 
 
-def _attendee(attendance: Attendance, roles: dict[int, str]) -> str:
-    member = _member(attendance.membership, roles)
+def _attendee(attendance: Attendance, roles: dict[int, str], marks: Mapping[int, str]) -> str:
+    member = _member(attendance.membership, roles, marks)
     return f"{member} (substitute for {attendance.in_place_of.public_name})" if attendance.in_place_of else member
 
 

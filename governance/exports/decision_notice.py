@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator
 
-from governance.decisions import follow_up, shortfalls, text_changes
 from governance.decisions import selectors as decision_selectors
-from governance.exports import formatting
+from governance.decisions import shortfalls, text_changes
+from governance.exports import correction_notes, formatting
 from governance.models import Decision, Meeting, redacted
 from governance.rules import exempt_information, voting
 from signpost.dates import format_weekday_date
@@ -45,7 +45,7 @@ def details(decision: Decision, as_taken_by: Decision | None = None) -> Iterator
     item = taken.agenda_item
     is_private = exempt_information.is_private_decision(decision)
     yield Paragraph(decision.get_outcome_display(), "Outcome")
-    yield from map(Paragraph, follow_up.describe_correction(decision))
+    yield from map(Paragraph, correction_notes.describe_decision(decision))
     if decision.taken_back:
         yield Paragraph(decision.taken_back, "No longer in effect")
     if item and is_private:

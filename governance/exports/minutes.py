@@ -9,7 +9,14 @@ from django.utils.text import capfirst
 
 from governance.decisions import selectors as decision_selectors
 from governance.decisions import sign_off
-from governance.exports import attendance_list, formatting, minutes_record, minutes_shortfalls, written_minutes
+from governance.exports import (
+    attendance_list,
+    correction_notes,
+    formatting,
+    minutes_record,
+    minutes_shortfalls,
+    written_minutes,
+)
 from governance.exports.minutes_record import format_label
 from governance.ledger import checkpoints, corrections
 from governance.meetings import minutes_text, previous_minutes
@@ -137,7 +144,9 @@ def _meeting_correction(meeting: Meeting, written: Minutes | None) -> Iterator[P
     note = corrections.format_note(corrections.get_corrected_on(meeting))
     if note:
         outdated = _describe_outdated_shortfalls(written) if written and written.text else ()
-        yield Paragraph(" ".join([f"{note}.", *outdated]), _MEETING_DETAILS)
+        yield Paragraph(
+            " ".join([f"{note}.", *correction_notes.describe_meeting(meeting), *outdated]), _MEETING_DETAILS
+        )
 
 
 def _describe_outdated_shortfalls(written: Minutes) -> Iterator[str]:

@@ -8,7 +8,7 @@ from django.utils.html import format_html, format_html_join
 
 from governance.decisions import follow_up, text_changes
 from governance.decisions import selectors as decision_selectors
-from governance.exports import attendance_list, formatting, minutes_shortfalls
+from governance.exports import attendance_list, correction_notes, formatting, minutes_shortfalls
 from governance.meetings import minutes_text, previous_minutes
 from governance.models import AgendaItem, Condition, Decision, Interest, Meeting, MeetingAction, redacted
 from governance.models.decisions import LaterStatus
@@ -18,7 +18,11 @@ from governance.states import Outcome
 from signpost.exports.outline import Bullets, Heading, Paragraph, Part, PinnedText, paragraphs
 
 _NOT_RESOLVED = (Outcome.REJECTED, Outcome.WITHDRAWN, Outcome.ENTERED_BY_MISTAKE)
+# A rescission or a correction keeps the label that names its kind.
+_PLAINLY_REJECTED = (Decision.Kind.RESOLUTION, Decision.Kind.DISCHARGE)
 _SAYS_RESOLVED = re.compile(r"\W*(it was |the \w+ )?(unanimously )?resolved\b", re.IGNORECASE)
+_SAYS_NOT_AGREED = "The following was not agreed:"
+_RESOLVES_TO_REJECT = re.compile(r"That .* (be rejected|is not met)\.?")
 _HEADING = re.compile(r"(<h[23]>.*?</h[23]>)", re.DOTALL)
 
 
@@ -133,7 +137,8 @@ def _minute_decisions(item: AgendaItem, is_quorate: bool | None) -> Iterator[Par
     for decision in decision_selectors.list_as_corrected(item.decisions.all()):
         was_quorate = decision.get_version_at(item.pk).quorum.get("met")
         yield from _minute_wording(decision, item)
-        yield from describe_corrections(decision)
+        yield from map(Paragraph, correction_notes.describe_decision(decision))
+        yield from _note_later_correction(decision)
         yield from describe_details(decision, item, with_quorum=was_quorate != is_quorate)
 
 
@@ -144,7 +149,20 @@ def _minute_wording(decision: Decision, item: AgendaItem) -> Iterator[Part]:
     is_only_noted = decision.is_for_information and not _SAYS_RESOLVED.match(wording)
     if wording and is_carried and not is_only_noted:
         return format_resolution(wording, decision.get_outcome_display(), versions[0].minute_number)
+    if wording and decision.outcome == Outcome.REJECTED and versions[-1].kind in _PLAINLY_REJECTED:
+        return format_rejection(wording, decision.get_outcome_display(), versions[0].minute_number)
     return label_wording(decision, item)
+
+
+def format_rejection(wording: str, outcome: str, minute_number: str) -> Iterator[Paragraph]:
+    """Yield the exact wording, with the outcome before it unless its first line gives that itself."""
+    labels = [f"Minute {minute_number}"] if minute_number else []
+    first_line = wording.splitlines()[0].strip()
+    if _RESOLVES_TO_REJECT.fullmatch(first_line):
+        labels.append("RESOLVED")
+    elif not first_line.startswith(_SAYS_NOT_AGREED):
+        labels.append(outcome.upper())
+    yield from paragraphs(wording, label=". ".join(labels))
 
 
 def format_resolution(wording: str, outcome: str, minute_number: str) -> Iterator[Paragraph]:
@@ -173,7 +191,7 @@ def _get_public_wording(decision: Decision) -> str:
 def format_label(decision: Decision, item: AgendaItem) -> str:
     """Return the outcome, with the kind and minute number that the decision has under this item."""
     at_item = _list_versions(decision, item)
-    label = f"{at_item[-1].get_kind_display()} ({decision.get_outcome_display().lower()})"
+    label = f"{at_item[-1].get_kind_display()} ({Outcome(decision.outcome).label.lower()})"
     if number := at_item[0].minute_number:
         return f"Minute {number}. {label}"
     return label
@@ -190,6 +208,10 @@ def label_wording(decision: Decision, item: AgendaItem) -> Iterator[Part]:
 
 def describe_corrections(decision: Decision) -> Iterator[Part]:
     yield from map(Paragraph, follow_up.describe_correction(decision))
+    yield from _note_later_correction(decision)
+
+
+def _note_later_correction(decision: Decision) -> Iterator[Part]:
     if decision.later_status == LaterStatus.CORRECTED:
         yield Paragraph("This record has since been corrected.")
 

@@ -9,6 +9,7 @@ from docx.oxml.xmlchemy import BaseOxmlElement
 from governance.documents import text_diff
 from governance.documents.text_diff import Change, Paragraph
 from governance.exports.minutes import is_generated_line, of_version
+from governance.exports.minutes_record import format_rejection
 from governance.files import storage
 from governance.files.word_body import read_body
 from governance.models import Minutes
@@ -27,6 +28,11 @@ _FORMER_LABELS = {
 # Releases 1 and 2 printed the start, arrival and leaving times as "2.30pm" and "12pm". That is no amendment either.
 _FORMER_TIME = re.compile(r"(?P<before>, (?:from |until )?)(?P<time>\d\d?\.\d\d[ap]m|12[ap]m)")
 _FORMER_TIME_NAMES = {"12pm": "midday", "12am": "midnight"}
+# A corrected decision is printed afresh, so it may have been signed under the label that releases 1 to 4 gave it.
+_FORMER_REJECTION = re.compile(
+    r"(?:Minute (?P<number>.+?)\. )?(?P<kind>Resolution|Discharge of a condition) \(rejected\)"
+    r"(?:\. What was proposed)?: (?P<wording>.+)"
+)
 
 
 def can_be_compared(minutes: Minutes) -> bool:
@@ -55,8 +61,16 @@ def _extract_lines(docx: bytes) -> list[str]:
 
 
 def _in_current_style(line: str) -> str:
+    if rejection := _FORMER_REJECTION.fullmatch(line):
+        line = _restyle_rejection(rejection)
     label, colon, rest = _FORMER_TIME.sub(_restyle_time, line).partition(": ")
     return f"{_FORMER_LABELS.get(label, label)}{colon}{rest}"
+
+
+def _restyle_rejection(match: re.Match[str]) -> str:
+    outcome = "Rejected" if match["kind"] == "Resolution" else "Condition not met"
+    (paragraph,) = format_rejection(match["wording"], outcome, match["number"] or "")
+    return ": ".join(filter(None, (paragraph.label, paragraph.text)))
 
 
 def _restyle_time(match: re.Match[str]) -> str:

@@ -249,6 +249,9 @@ def _select_moot() -> models.QuerySet[Any, Any]:
     return Decision.objects.moot().order_by().values("pk")
 
 
+_FINDINGS: dict[str, str] = {Outcome.APPROVED: "Condition met", Outcome.REJECTED: "Condition not met"}
+
+
 class Decision(AppendOnly):
     """One resolution of one body on one item."""
 
@@ -400,6 +403,12 @@ class Decision(AppendOnly):
         if self.is_text_correction:
             return self.title
         return f"{self.body_name}: {self.get_outcome_display().lower()}, {self.title}"
+
+    def get_outcome_display(self) -> str:
+        """A sign-off is stored as approved or rejected, which would read as a decision on the document itself."""
+        if self.outcome in _FINDINGS and self.original.kind == self.Kind.DISCHARGE:
+            return _FINDINGS[self.outcome]
+        return dict(Outcome.choices).get(self.outcome, self.outcome)
 
     def get_absolute_url(self) -> str:
         return reverse("governance:decision", args=[self.pk])
