@@ -26,7 +26,7 @@ def describe_decision(decision: Decision) -> list[str]:
 def _compare(earlier: Decision, decision: Decision) -> list[str]:
     sentences = []
     if earlier.outcome != decision.outcome:
-        sentences.append(f"The outcome was wrongly recorded as “{earlier.get_outcome_display().lower()}”.")
+        sentences.append(f"The outcome was changed to “{decision.get_outcome_display().lower()}”.")
     before = _get_content(earlier)
     after = _get_content(decision)
     # A later meeting's correction has that meeting's own reasons and votes.
@@ -34,7 +34,7 @@ def _compare(earlier: Decision, decision: Decision) -> list[str]:
         before |= _get_proceedings(earlier)
         after |= _get_proceedings(decision)
     if changed := [name for name in after if is_different(before[name], after[name])]:
-        sentences.append(f"The correction changed the {get_text_list([*changed], 'and')}.")
+        sentences.append(f"Amended: {get_text_list([*changed], 'and')}.")
     return sentences
 
 

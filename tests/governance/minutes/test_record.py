@@ -63,7 +63,7 @@ def test_a_correction_says_what_changed_without_quoting_it(send_board, item):
 
     text = read(item)
 
-    assert "wrongly recorded as “deferred”. The correction changed the wording of the resolution." in text
+    assert "The outcome was changed to “approved”. Amended: wording of the resolution." in text
     assert "Sam" not in text
 
 
