@@ -14,18 +14,26 @@ from django.utils.text import Truncator, capfirst
 from governance import permissions
 from governance.ledger import visibility
 from governance.ledger.serializers import subject_of
-from governance.models import Decision, Edition, Paper, Person, Post, Submission
+from governance.models import OPEN_STATES, Decision, Edition, Paper, Person, Post, Submission
 from governance.models.redaction.reader import Redactor, unredacted
 from governance.states import GRANTING, ConditionState, EditionState, SubmissionState
+from signpost.dates import format_date
 from signpost.mail import send_notification
 
-_SIGN_IN = "Its details are not sent by email. Sign in to read it and see what happens next:"
+_SIGN_IN = "This is about a document that you lead. Its details are not sent by email. Sign in to read it and see what happens next:"
+_NEXT_STEPS: dict[str, str] = {
+    EditionState.DRAFTING: "is a draft again. Revise it, then submit it for approval:",
+    EditionState.REJECTED: "will go no further. Read the decision:",
+    EditionState.WITHDRAWN: "has been withdrawn. Read the decision:",
+    EditionState.IN_GOVERNANCE: "cannot go forward yet. See what it is waiting for:",
+    EditionState.ADOPTED: "has every approval. It cannot come into force until the call-in period ends. Follow it here:",
+}
 _MAKE_CHANGES = "The text must change before it can go forward. Make the changes and send them for sign-off:"
 
 
 @unredacted()
-def get_safe_name(row: Model, *, length: int = 120) -> str:
-    """Return the row's `title`, or else its `text`, on one line. Return "" if it is exempt, redacted or erased.
+def get_safe_name(row: Model, *, length: int = 120, column: str = "") -> str:
+    """Return the row's `column`, `title` or `text` on one line. Return "" if it is exempt, redacted or erased.
 
     With no name, an email must also leave out the outcome. The result does not depend on who is signed in.
     """
@@ -33,7 +41,8 @@ def get_safe_name(row: Model, *, length: int = 120) -> str:
     subject = subject_of(row)
     if subject in redactor.hidden.parts or subject in redactor.hidden.erased or visibility.has_private_source(row):
         return ""
-    column = "title" if hasattr(row, "title") else "text"
+    if not column:
+        column = "title" if hasattr(row, "title") else "text"
     stored = type(row)._base_manager.get(pk=row.pk)
     name = getattr(stored, column)
     if getattr(redactor.redact(stored), column) != name:
@@ -53,12 +62,11 @@ def notify_submitted(submission: Submission) -> None:
     name = quote_name(edition, "A draft")
     if submission.body.is_recorded_elsewhere:
         subject = f"{name} is ready to send to the {submission.body}"
-        message = f"{subject}. Enter the date of its meeting, and download the papers to send to its clerk:"
-        _notify_leads(edition, subject, message)
+        _notify_leads(edition, subject, _describe_wait(submission, name))
         return
     clerks = permissions.holders(post=Post.CLERK, body=submission.body, on=timezone.localdate())
     url = absolute_url(reverse("governance_admin:edition", args=[edition.pk]))
-    message = f"{name} is waiting for a meeting of the {submission.body}. Read it and add it to an agenda:\n\n{url}"
+    message = f"{name} is waiting for a meeting of the {submission.body}. As its clerk, read the draft and add it to an agenda:\n\n{url}"
     notify(clerks, f"{name} has been submitted to the {submission.body}", message)
 
 
@@ -71,76 +79,128 @@ def notify_removed_from_agenda(submission: Submission) -> None:
 
 
 def notify_decision_confirmed(decision: Decision, *, state_before: str = "") -> None:
-    """Email the lead officers of the edition that the decision, or the condition that it signs off, is about."""
-    if corrected := _find_corrected_edition(decision):
-        _notify_corrected(decision, corrected, state_before)
+    """Tell the lead officers what was decided about their edition, where that leaves it and what to do next."""
+    edition = _find_edition(decision)
+    if edition is None:
         return
-    is_discharge = decision.kind == Decision.Kind.DISCHARGE
-    original = decision.concerns if is_discharge and decision.concerns else decision
-    if original.submission is None:
-        return
-    edition = original.submission.passage.edition
-    body = decision.body_name
-    status = "has been recorded" if decision.is_external else "is confirmed"
     name = get_safe_name(decision) and get_safe_name(edition)
     if not name:
-        message = f"It is about a document that you lead. {_SIGN_IN}"
-        _notify_leads(edition, f"A decision of the {body} {status}", message)
+        subject = f"A decision of the {decision.body_name} {_describe_recording(decision)}"
+        _notify_leads(edition, subject, f"{subject}. {_SIGN_IN}")
         return
-    if is_discharge:
-        finding = "met" if decision.outcome in GRANTING else "not met"
-        subject = f"Condition {finding}: {name} ({body})"
-        intro = f"A condition that the {body} set on “{name}” is {finding}."
+    subject, intro = _describe_decision(decision, name)
+    paragraphs = [intro, _quote_reasons(decision)]
+    if state_before and state_before != edition.state:
+        if edition.state == EditionState.IN_FORCE:
+            subject = f"Now in force. {subject}"
+        elif state_before == EditionState.IN_FORCE:
+            paragraphs.append("The edition is no longer in force.")
+    resolution = _get_resolution(decision)
+    paragraphs.append(_list_open_conditions(resolution))
+    path = ""
+    if _needs_changes(resolution):
+        paragraphs.append(_MAKE_CHANGES)
+        path = _changes_path(resolution)
     else:
-        subject = f"{capfirst(decision.resolved)}: {name} ({body})"
-        intro = f"The decision of the {body} on “{name}” {status}. The outcome is: {decision.resolved}."
-    if _needs_changes(original):
-        _notify_leads(edition, subject, f"{intro}\n\n{_MAKE_CHANGES}", path=_changes_path(original))
+        paragraphs.append(_describe_next_step(edition, f"“{name}”"))
+    _notify_leads(edition, subject, "\n\n".join(filter(None, paragraphs)), path=path)
+
+
+def notify_in_force(edition: Edition) -> None:
+    """Email the lead officers. If a decision caused this, its own email repeats this one and so replaces it."""
+    if name := quote_name(edition, ""):
+        _notify_leads(edition, f"{name} is now in force", _describe_next_step(edition, name))
     else:
-        _notify_leads(edition, subject, f"{intro}\n\nRead the decision and what happens next:")
+        _notify_leads(edition, "A document’s status has changed", _SIGN_IN)
 
 
 def get_edition_state(decision: Decision) -> str:
-    """Return the stored state of the edition that a correction affects, or "" for any other decision."""
-    edition = _find_corrected_edition(decision)
+    """Return the stored state of the edition that a decision affects, or "" if there is none."""
+    edition = _find_edition(decision)
     return edition.state if edition else ""
 
 
-def _find_corrected_edition(decision: Decision) -> Edition | None:
-    if decision.kind != Decision.Kind.CORRECTION:
+def _find_edition(decision: Decision) -> Edition | None:
+    submission_id = _get_resolution(decision).original.submission_id
+    if submission_id is None:
         return None
+    return Edition.objects.get(passages__submissions=submission_id)
+
+
+def _get_resolution(decision: Decision) -> Decision:
+    """Return the decision that set the condition which this one signs off, or else this one."""
     original = decision.original
     if original.kind == Decision.Kind.DISCHARGE and original.concerns:
-        original = original.concerns.original
-    if original.submission_id is None:
-        return None
-    return Edition.objects.get(passages__submissions=original.submission_id)
+        return original.concerns
+    return decision
 
 
-def _notify_corrected(correction: Decision, edition: Edition, state_before: str) -> None:
-    subject = f"The record of a decision of the {correction.body_name} has been corrected"
-    name = get_safe_name(correction) and get_safe_name(edition)
-    if not name:
-        _notify_leads(edition, subject, f"It is about a document that you lead. {_SIGN_IN}")
-        return
-    sentences = [
-        f"The clerk has corrected the record of a decision on “{name}”. The outcome is: {correction.resolved}."
-    ]
-    if state_before == EditionState.IN_FORCE and edition.state != state_before:
-        sentences.append("The edition is no longer in force.")
-    adverb = "still" if edition.state == state_before else "now"
-    sentences.append(f"The edition’s status is {adverb} “{edition.get_state_display()}”.")
-    waiting = (SubmissionState.PROPOSED, SubmissionState.SCHEDULED)
-    if submission := Submission.objects.filter(passage__edition=edition, state__in=waiting).first():
-        sentences.append(f"It is waiting for a decision of the {submission.body}.")
-    if _needs_changes(correction):
-        sentences.append(_MAKE_CHANGES)
-        path = _changes_path(correction)
-    else:
-        sentences.append("Read the correction and what happens next:")
-        path = ""
-    subject = f"The decision on “{name}” has been corrected ({correction.body_name})"
-    _notify_leads(edition, subject, " ".join(sentences), path=path)
+def _describe_recording(decision: Decision) -> str:
+    if decision.kind == Decision.Kind.CORRECTION:
+        return "has been corrected"
+    return "has been recorded" if decision.is_external else "is confirmed"
+
+
+def _describe_decision(decision: Decision, name: str) -> tuple[str, str]:
+    """Return the email's subject and first paragraph."""
+    body = decision.body_name
+    if decision.kind == Decision.Kind.DISCHARGE:
+        finding = "met" if decision.outcome in GRANTING else "not met"
+        return f"Condition {finding}: {name} ({body})", f"A condition that the {body} set on “{name}” is {finding}."
+    intro = f"The decision of the {body} on “{name}” {_describe_recording(decision)}."
+    intro += f" The outcome is: {decision.resolved}."
+    if decision.kind != Decision.Kind.CORRECTION:
+        return f"{capfirst(decision.resolved)}: {name} ({body})", intro
+    earlier = decision.concerns
+    if earlier and earlier.outcome != decision.outcome and get_safe_name(earlier):
+        intro += f" It was recorded as: {earlier.resolved}."
+    return f"The decision on “{name}” has been corrected ({body})", intro
+
+
+def _quote_reasons(decision: Decision) -> str:
+    """Return why the text was not accepted, which the lead officer needs in order to act."""
+    if decision.outcome in GRANTING:
+        return ""
+    reasons = get_safe_name(decision, column="reasons", length=2000)
+    if not reasons:
+        return ""
+    label = f"The {decision.signer}’s comment" if decision.signer else "Reasons"
+    return f"{label}: {reasons}"
+
+
+def _list_open_conditions(decision: Decision) -> str:
+    lines = []
+    for condition in decision.conditions.filter(state=ConditionState.OPEN):
+        label = f"Condition {condition.number}"
+        if condition.due_on:
+            label += f", due by {format_date(condition.due_on)}"
+        text = get_safe_name(condition, length=500) or "sign in to read it."
+        lines.append(f"- {label}: {text}")
+    return "\n".join(["Still to be met:", *lines]) if lines else ""
+
+
+def _describe_next_step(edition: Edition, name: str) -> str:
+    """Say where the edition stands, and introduce the link to its page."""
+    if submission := Submission.objects.filter(passage__edition=edition, state__in=OPEN_STATES).first():
+        return _describe_wait(submission, name)
+    if edition.effective_on:
+        day = format_date(edition.effective_on)
+        if edition.state == EditionState.IN_FORCE:
+            return f"{name} is in force from {day}. See its approvals and review date:"
+        if edition.state == EditionState.ADOPTED:
+            return f"{name} has every approval, and will come into force on {day}. See its approvals:"
+    step = _NEXT_STEPS.get(edition.state, f"has the status “{edition.get_state_display()}”. Read the decision:")
+    return f"{name} {step}"
+
+
+def _describe_wait(submission: Submission, name: str) -> str:
+    body = submission.body
+    if body.is_recorded_elsewhere and submission.state == SubmissionState.PROPOSED:
+        return (
+            f"{name} is ready to send to the {body}. "
+            "Enter the date of its meeting, and download the papers to send to its clerk:"
+        )
+    return f"{name} is waiting for a decision of the {body}. Follow its progress:"
 
 
 def _needs_changes(decision: Decision) -> bool:

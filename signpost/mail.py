@@ -12,8 +12,12 @@ from django.db import transaction
 
 from signpost.background import mail_errors
 
+_MORE = ", and more"
+
 logger = logging.getLogger(__name__)
 _muted: ContextVar[bool] = ContextVar("notifications_muted", default=False)
+# The subjects and bodies that `combine_notifications()` is holding, by address.
+_held: ContextVar[dict[str, list[tuple[str, str]]] | None] = ContextVar("notifications_held", default=None)
 
 
 @contextmanager
@@ -26,6 +30,33 @@ def mute_notifications() -> Iterator[None]:
         _muted.reset(token)
 
 
+@contextmanager
+def combine_notifications() -> Iterator[None]:
+    """Send each address one email for the event in this block, or none if it fails. Attachments are sent apart."""
+    held: dict[str, list[tuple[str, str]]] = {}
+    token = _held.set(held)
+    try:
+        yield
+    finally:
+        _held.reset(token)
+    for address, messages in held.items():
+        send_notification(address, *_combine(messages))
+
+
+def _combine(messages: list[tuple[str, str]]) -> tuple[str, str]:
+    """Put the latest news first, and leave out a message that a later one repeats in full."""
+    subjects: list[str] = []
+    bodies: list[str] = []
+    for subject, body in reversed(messages):
+        if not any(body in later for later in bodies):
+            subjects.append(subject)
+            bodies.append(body)
+    subject = subjects[0]
+    if len(subjects) > 1:
+        subject = subject.removesuffix(_MORE) + _MORE
+    return subject, "\n---\n\n".join(bodies)
+
+
 def send_notification(
     address: str,
     subject: str,
@@ -35,7 +66,12 @@ def send_notification(
     alternatives: Sequence[tuple[str, str]] = (),
 ) -> None:
     """Send one email on commit. A delivery failure is logged, not raised, because the change is already saved."""
-    if not _muted.get():
+    if _muted.get():
+        return
+    held = _held.get()
+    if held is not None and not attachments and not alternatives:
+        held.setdefault(address, []).append((subject, body))
+    else:
         message = EmailMultiAlternatives(
             " ".join(subject.split()), body, to=[address], attachments=attachments, alternatives=list(alternatives)
         )

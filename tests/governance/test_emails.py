@@ -1,6 +1,7 @@
 """Governance emails are sent on commit, to the right people, and name only what is not exempt or redacted."""
 
 from datetime import timedelta
+from functools import partial
 from io import StringIO
 
 import pytest
@@ -10,17 +11,19 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance import emails
-from governance.approvals.actions import submit
+from governance.approvals.actions import adopt, submit
 from governance.audit import integrity, timeline
 from governance.bodies.actions import appointments
-from governance.decisions.actions import confirm, reminders
+from governance.decisions.actions import confirm, reminders, send_changes
+from governance.decisions.delegates.actions import review_changes
 from governance.meetings.actions import action_items, agenda, papers, schedule
-from governance.models import Access, Basis, Condition, LegalKind, MeetingAction, Post, Seat
+from governance.models import Access, Basis, Condition, Decision, LegalKind, MeetingAction, Post, Seat
 from governance.redaction.actions import withhold
 from governance.scrutiny.actions import recommendations
 from governance.states import ConditionState, Outcome
 from signpost.mail import mute_notifications
 from tests.factories import governance as making
+from tests.governance.support import officers
 
 pytestmark = pytest.mark.django_db
 
@@ -282,3 +285,59 @@ def test_cancellation_is_emailed_only_if_papers_were_published(send_board, sent)
 
     assert (mail[0], mail[1].startswith("Cancelled: ")) == (member.user.email, True)
     assert "Sam" not in mail[1] + mail[2]
+
+
+def test_someone_with_two_posts_gets_one_email_with_both_parts(send_board, wellbeing, item, sent):
+    lead = send_board.lead
+    appointments.appoint(person=lead, body=wellbeing.body, post=Post.CLERK, valid_from=making.LONG_AGO, by=making.BY)
+
+    messages = sent(confirm.confirm_decision, decision=making.record(send_board, item), by=send_board.chair)
+
+    (body,) = [body for address, _, body in messages if address == lead.user.email]
+    assert "The outcome is: approved." in body
+    assert "add it to an agenda" in body
+
+
+def test_decisions_confirmed_together_share_an_email(send_board, route, item, sent):
+    other = making.submit(making.draft(send_board, slug="2030", titled="Travel policy"), route, send_board)
+    second = agenda.list_item(meeting=item.meeting, submission=other, by=send_board.clerk)
+    decisions = [making.record(send_board, each, Outcome.REFERRED_BACK) for each in (item, second)]
+
+    (mail,) = sent(confirm.confirm_decisions, decisions=decisions, by=send_board.chair)
+
+    assert mail[2].count("is a draft again") == mail[2].count(decisions[0].reasons) == 2
+
+
+@pytest.fixture
+def answer(send_board, edition, sent):
+    """Return a function with which the chair answers the changes made under the last board's condition."""
+    making.submit(edition, making.route(send_board), send_board)
+    officers.signed_in(send_board.chair, role="Chair")
+    asked = making.condition(changes_text=True, suspensive=True, discharging=Condition.Discharging.CHAIR)
+    decision = making.decide(send_board, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[asked])
+    making.write(edition, "Every child can travel.", author=send_board.lead)
+    version = send_changes.send_for_sign_off(decision=decision, by=send_board.lead)
+    return partial(sent, review_changes, condition=decision.conditions.get(), version=version, by=send_board.chair)
+
+
+def test_last_sign_off_tells_the_lead_once_that_it_is_in_force(answer):
+    (mail,) = answer(is_met=True)
+
+    assert mail[1].startswith("Now in force.")
+    assert mail[2].count("is in force from") == 1
+
+
+def test_returned_changes_carry_the_comment_and_are_not_called_rejected(answer):
+    (mail,) = answer(is_met=False, comment="Say who pays.")
+
+    assert "The chair’s comment: Say who pays." in mail[2]
+    assert "condition not met" in str(Decision.objects.latest("pk"))
+
+
+def test_lead_is_told_when_it_comes_into_force_later(send_board, sent):
+    edition = making.adopted(send_board, after_days=10)
+
+    with making.clock(timezone.now() + timedelta(days=11)):
+        (mail,) = sent(adopt.bring_into_force, edition=edition, by=making.BY)
+
+    assert mail[:2] == (send_board.lead.user.email, f"“{edition.title}” is now in force")

@@ -9,6 +9,7 @@ from datetime import date, datetime
 
 from django.utils import timezone
 
+from governance import emails
 from governance.documents import approval_status, workflow
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
@@ -229,6 +230,7 @@ def bring_into_force(*, edition: Edition, by: Actor) -> Edition:
         for waiting in dated:
             if _is_overtaken(waiting, newer=edition):
                 _supersede(waiting, newer=edition, by=by)
+        emails.notify_in_force(edition)
         return edition
 
 

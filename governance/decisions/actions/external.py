@@ -35,10 +35,12 @@ from governance.rules.resolutions import outcome_not_allowed_error
 from governance.rules.types import Resolution
 from governance.states import ON_AN_AGENDA, MeetingState
 from signpost.errors import ErrorDetail
+from signpost.mail import combine_notifications
 
 MOVED = "The body’s own record gives a different date or item."
 
 
+@combine_notifications()
 def record_external_decision(
     *,
     body: Body,
@@ -84,6 +86,7 @@ def record_external_decision(
         return decision
 
 
+@combine_notifications()
 def save_and_apply(*, decision: Decision, resolution: Resolution, by: Person) -> Decision:
     """Save a validated decision and give it effect. Call inside a transaction."""
     decision.basis = Basis.EXTERNAL
