@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator
 
+from governance.decisions import correction_notes, shortfalls, text_changes
 from governance.decisions import selectors as decision_selectors
-from governance.decisions import shortfalls, text_changes
-from governance.exports import correction_notes, formatting
+from governance.exports import formatting
 from governance.models import Decision, Meeting, redacted
 from governance.rules import exempt_information, voting
 from signpost.dates import format_weekday_date

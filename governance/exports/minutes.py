@@ -7,11 +7,10 @@ from django.db.models import Prefetch, Q
 from django.utils import timezone
 from django.utils.text import capfirst
 
+from governance.decisions import correction_notes, sign_off
 from governance.decisions import selectors as decision_selectors
-from governance.decisions import sign_off
 from governance.exports import (
     attendance_list,
-    correction_notes,
     formatting,
     minutes_record,
     minutes_shortfalls,
@@ -224,7 +223,9 @@ def _corrected_actions(written: Minutes | None) -> Iterator[Part]:
         line = formatting.format_action(action)
         is_in_text = any(each.endswith(line) for each in minutes_text.to_plain_text(written.text).splitlines())
         if not is_in_text or corrections.get_corrected_on(written):
-            yield Paragraph(line, corrections.format_note(corrected_on))
+            yield Paragraph(
+                f"{correction_notes.describe_action(action)} “{line}”", corrections.format_note(corrected_on)
+            )
 
 
 def _verification() -> Iterator[Part]:

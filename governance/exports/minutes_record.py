@@ -6,9 +6,9 @@ from collections.abc import Iterable, Iterator, Mapping
 from django.db.models import Prefetch, QuerySet
 from django.utils.html import format_html, format_html_join
 
-from governance.decisions import follow_up, text_changes
+from governance.decisions import correction_notes, follow_up, text_changes
 from governance.decisions import selectors as decision_selectors
-from governance.exports import attendance_list, correction_notes, formatting, minutes_shortfalls
+from governance.exports import attendance_list, formatting, minutes_shortfalls
 from governance.meetings import minutes_text, previous_minutes
 from governance.models import AgendaItem, Condition, Decision, Interest, Meeting, MeetingAction, redacted
 from governance.models.decisions import LaterStatus

@@ -26,7 +26,7 @@ from governance.meetings.actions import (
 )
 from governance.meetings.actions import minutes as minutes_actions
 from governance.minutes import actions as note_actions
-from governance.minutes import agenda_actions
+from governance.minutes.approval import actions as approval_actions
 from governance.models import Access, AgendaItem, Body, Condition, Document, Edition, Meeting, Person, Post
 from governance.rules.types import Privacy
 from governance.states import EditionState, MeetingState, Outcome
@@ -109,9 +109,13 @@ def _discharge_condition(clerk: Person, chair: Person, today: date) -> None:
 
 def _write_minutes(held: list[Meeting], clerk: Person) -> None:
     """Publish minutes for each meeting, and confirm each set at the next meeting."""
+    previous = None
     for meeting, discussion in zip(held, DISCUSSIONS, strict=True):
-        for item in meeting.agenda.filter(minutes_of__isnull=False):
-            agenda_actions.approve_minutes(agenda_item=item, by=clerk)
+        if previous:
+            # The meetings were not entered in date order, so the item may not have found its minutes.
+            item = meeting.agenda.get(title__startswith="Minutes")
+            approval_actions.choose_minutes(agenda_item=item, minutes_of=previous, by=clerk)
+            approval_actions.approve_minutes(agenda_item=item, by=clerk)
         names = map(minutes_text.get_note_name, meeting.agenda.order_by("number"))
         notes = dict(zip(names, (*STANDING_NOTES, discussion), strict=False))
         notes[minutes_text.OPENING] = (
@@ -120,6 +124,7 @@ def _write_minutes(held: list[Meeting], clerk: Person) -> None:
         notes[minutes_text.CLOSING] = "<p>The meeting closed at 3:40pm.</p>"
         draft = note_actions.write_notes(meeting=meeting, notes=notes, by=clerk)
         minutes_actions.publish_minutes(minutes=draft, by=clerk)
+        previous = meeting
 
 
 def _assign_actions(meeting: Meeting, clerk: Person, today: date) -> None:
@@ -164,7 +169,7 @@ def _prepare_next_meeting(board: Body, clerk: Person, today: date) -> None:
         body=board, starts_at=starts_at, place="Council House, Committee Room 2", source=INVENTED, by=clerk
     )
     agenda.list_item(meeting=meeting, title="Apologies and declarations of interest", by=clerk)
-    agenda.list_item(meeting=meeting, title="Minutes of the last meeting", by=clerk)
+    agenda.list_item(meeting=meeting, title="Minutes", by=clerk)
     agenda.list_item(
         meeting=meeting, title="Update from the parent carer forum", purpose=AgendaItem.Purpose.DISCUSS, by=clerk
     )

@@ -89,7 +89,7 @@ def test_draft_minutes_and_action_sheet_agree(send_board, item, action, written,
 def test_approved_minutes_keep_their_text_until_it_is_redacted(send_board, item, action, approved, monitoring):
     correct(action, send_board.clerk)
     assert WRONG in print_minutes(item)
-    assert f"{note()}: Action: {RIGHT}" in print_minutes(item)
+    assert f"{note()}: The wording changed, so this entry now reads “Action: {RIGHT}" in print_minutes(item)
 
     redaction_actions.withhold(subject=action, ground="personal", by=monitoring)
 

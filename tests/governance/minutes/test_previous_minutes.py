@@ -12,8 +12,8 @@ from governance.exports.registry import KINDS
 from governance.meetings import minutes_text
 from governance.meetings.actions import agenda, private_session, schedule, work_programme
 from governance.meetings.actions.minutes import publish_minutes
-from governance.minutes import agenda_actions
 from governance.minutes.actions import write_notes
+from governance.minutes.approval import actions as approval_actions
 from governance.models import Access
 from governance.packs.content import load_content
 from governance.redaction.actions import withhold
@@ -117,7 +117,7 @@ def test_redacted_minutes_leave_the_pack(send_board, meeting, item, draft, monit
 def test_the_item_offers_approval_and_minutes_it(send_board, clerk, meeting, item, draft):
     url = reverse("governance_admin:act", args=["item", item.pk, "approve-minutes"])
     assert url in clerk.get(get_detail_url(item)).text
-    assert agenda_actions.validate_approval(agenda_item=item, by=send_board.lead)
+    assert approval_actions.validate_approval(agenda_item=item, by=send_board.lead)
 
     clerk.post(url)
 
@@ -144,5 +144,5 @@ def test_the_clerk_can_choose_another_earlier_meeting(send_board, clerk, meeting
 
     item.refresh_from_db()
     assert item.minutes_of == older
-    errors = agenda_actions.validate_choice(agenda_item=item, minutes_of=meeting, by=send_board.clerk)
+    errors = approval_actions.validate_choice(agenda_item=item, minutes_of=meeting, by=send_board.clerk)
     assert list(error_codes(errors)) == ["minutes_not_awaiting_approval"]

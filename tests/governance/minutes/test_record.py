@@ -4,11 +4,13 @@ from dataclasses import replace
 
 import pytest
 
+from governance.corrections.actions.wording import correct_action
 from governance.decisions.actions import meeting_dates
 from governance.exports import minutes as printed
 from governance.exports.signed_minutes_diff import get_differences
 from governance.files.actions import store_file
-from governance.meetings.actions.minutes import sign_minutes
+from governance.meetings.actions.action_items import assign_action
+from governance.meetings.actions.minutes import publish_minutes, sign_minutes
 from governance.minutes.actions import write_notes
 from governance.models import Seat
 from governance.states import Outcome
@@ -74,6 +76,16 @@ def test_a_corrected_meeting_says_what_changed(send_board, item):
         )
 
     assert "The venue was changed." in read(item)
+
+
+def test_a_corrected_action_says_what_changed(send_board, item):
+    clerk = send_board.clerk
+    action = assign_action(agenda_item=item, text="Ask governors", owner_title="Head of SEND", by=clerk)
+    publish_minutes(minutes=write_notes(meeting=item.meeting, notes={}, by=clerk), by=clerk)
+
+    correct_action(action=action, text="Ask heads", reason="A slip.", by=clerk)
+
+    assert "The wording changed, so this entry now reads “Action: Ask heads" in read(item)
 
 
 def test_a_copy_signed_with_the_former_label_has_no_differences(send_board, item):

@@ -6,7 +6,7 @@ from governance.admin.meetings.minutes.forms import (
     ItemApprovalForm,
 )
 from governance.meetings import previous_minutes
-from governance.minutes import agenda_actions
+from governance.minutes.approval import actions as approval_actions
 from governance.models import AgendaItem
 
 
@@ -20,9 +20,9 @@ ITEM = {
     "approve-minutes": GovernanceAction(
         "Record approval of minutes",
         "Approval of the minutes recorded.",
-        agenda_actions.approve_minutes,
+        approval_actions.approve_minutes,
         "agenda_item",
-        agenda_actions.validate_approval,
+        approval_actions.validate_approval,
         form=ItemApprovalForm,
         to_kwargs=store_uploads,
         is_listed=lambda item: item.minutes_of_id is not None,
@@ -30,9 +30,9 @@ ITEM = {
     "choose-minutes": GovernanceAction(
         "Choose minutes to approve",
         "Agenda item updated.",
-        agenda_actions.choose_minutes,
+        approval_actions.choose_minutes,
         "agenda_item",
-        agenda_actions.validate_choice,
+        approval_actions.validate_choice,
         form=ChooseMinutesForm,
         button="Save",
         is_listed=_can_have_minutes,

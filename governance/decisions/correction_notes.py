@@ -1,14 +1,18 @@
 """Say what a correction changed. Old wording is never quoted, because it may have been corrected to remove a name."""
 
 from itertools import pairwise
+from operator import attrgetter
 
 from django.utils.text import get_text_list
 
 from governance.decisions import follow_up
-from governance.exports import formatting
 from governance.ledger.corrections import is_different
-from governance.models import Decision, Meeting
+from governance.models import Decision, Meeting, MeetingAction
 from governance.rules import exempt_information, voting
+from signpost.dates import format_date_time
+
+_ACTION_FIELDS = {"text": "wording", "owner_title": "owner", "due_on": "due date"}
+_get_terms = attrgetter("text", "owner_title", "due_on", "suspensive", "changes_text", "discharging")
 
 
 def describe_decision(decision: Decision) -> list[str]:
@@ -42,7 +46,7 @@ def _get_content(decision: Decision) -> dict[str, object]:
     conditions = decision.conditions.for_the_public()
     return {
         "wording of the resolution": decision.wording,
-        "conditions": [(formatting.format_condition(each), each.discharging) for each in conditions],
+        "conditions": [_get_terms(each) for each in conditions],
         "version of the text": decision.pin_id,
         "effective date": decision.effective_on,
         "delegated authority": (decision.delegates, decision.delegates_until),
@@ -65,9 +69,18 @@ def describe_meeting(meeting: Meeting) -> list[str]:
     for after, before in pairwise(versions):
         sentences = []
         if before["starts_at"] != after["starts_at"]:
-            sentences.append(f"The start was previously given as {formatting.format_datetime(before['starts_at'])}.")
+            sentences.append(f"The start was previously given as {format_date_time(before['starts_at'])}.")
         if before["place"] and before["place"] != after["place"]:
             sentences.append("The venue was changed.")
         if sentences:
             return sentences
     return []
+
+
+def describe_action(action: MeetingAction) -> str:
+    """Return the words that introduce a corrected action, naming what last changed."""
+    versions = MeetingAction.history.filter(id=action.pk).order_by("-history_id").values(*_ACTION_FIELDS)
+    for after, before in pairwise(versions):
+        if changed := [label for name, label in _ACTION_FIELDS.items() if before[name] != after[name]]:
+            return f"The {get_text_list([*changed], 'and')} changed, so this entry now reads"
+    return "This entry now reads"

@@ -1,0 +1,1 @@
+"""The approval of minutes as an item at a later meeting."""
