@@ -46,6 +46,8 @@ CHECKED = {
         "governance/redaction/permissions.py:_bodies",
     ),
     "compares, counts or records the text without showing it": (
+        "governance/decisions/correction_notes.py:describe_action",
+        "governance/decisions/correction_notes.py:describe_meeting",
         "governance/audit/attendance_history.py:add_headcount_changes",
         "governance/documents/actions/editions.py:_get_available_slug",
         "governance/ledger/chain.py:_latest_payloads",

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.contrib import admin
 from django.db.models import QuerySet
 from django.http import HttpRequest
 
@@ -47,7 +48,7 @@ class DecisionAdmin(GovernanceModelAdmin):
     permission_helper_class = ReadOnlyPermissions
     history_view_enabled = False
     verbs = ("inspect",)
-    list_display = ("title", "body_name", "outcome", "decided", "status")
+    list_display = ("title", "body_name", "result", "decided", "status")
     ordering = ("-decided_on", "-pk")
     list_filter = ("body", "outcome", "decided_on")
     list_select_related = ("body", "confirmation", "replaced_by")
@@ -58,10 +59,13 @@ class DecisionAdmin(GovernanceModelAdmin):
     def get_queryset(self, request: HttpRequest) -> QuerySet[Decision]:
         return super().get_queryset(request).exclude_text_corrections().with_later_status()
 
+    @admin.display(description="Outcome", ordering="outcome")
+    def result(self, decision: Decision) -> str:
+        return decision.get_outcome_display()
+
+    @admin.display(ordering="decided_on")
     def decided(self, decision: Decision) -> str:
         return format_date(decision.decided_on) if decision.decided_on else decision.date_stated or "not stated"
-
-    decided.admin_order_field = "decided_on"  # type: ignore[attr-defined]
 
     def status(self, decision: Decision) -> str:
         if hasattr(decision, "replaced_by"):

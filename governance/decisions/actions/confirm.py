@@ -42,6 +42,7 @@ from governance.rules.resolutions import validate_kind_quorum, validate_postpone
 from governance.signals import record_changed
 from governance.states import GRANTING
 from signpost.errors import ErrorDetail, error_codes
+from signpost.mail import combine_notifications
 
 # These errors say "you" to the chair, so they are reworded for the clerk who sends the link.
 CONFLICTS = {
@@ -172,6 +173,7 @@ def _validate_link_is_live(link: ConfirmationLink) -> list[str]:
     return []
 
 
+@combine_notifications()
 def confirm_decisions(*, decisions: Sequence[Decision], by: Person, link: ConfirmationLink | None = None) -> None:
     """Confirm all the decisions or none, signed in or through `link`."""
     with chain.write_transaction():
@@ -189,6 +191,7 @@ def validate_chair_response(*, decision: Decision, by: Person, link: Confirmatio
     return validate_confirmation(decision=decision, by=by)
 
 
+@combine_notifications()
 def save_confirmation(
     *, decision: Decision, manner: Terms.Confirming, by: Person, sheet: KeptFile | None = None
 ) -> Confirmation:

@@ -103,7 +103,7 @@ def read_emails(council):
     assert "The outcome is: deferred." in mistake.body
     assert "has been corrected" in correction.subject
     assert "The outcome is: approved." in correction.body
-    assert "In force" in correction.body
+    assert "is in force from" in correction.body
     assert council.emails("health-chair", TITLE) == []
 
 

@@ -4,7 +4,7 @@ from django.db import migrations, models
 
 class Migration(migrations.Migration):
     dependencies = [
-        ("governance", "0057_prior_approvals"),
+        ("governance", "0058_clerks_wording"),
     ]
 
     operations = [
