@@ -1,11 +1,14 @@
 """Queries about workshops and the route that a draft is expected to take."""
 
+from collections.abc import Iterator
 from datetime import date
 
 from django.db.models import Q, QuerySet
 
+from governance.documents import implications
 from governance.ledger import visibility
 from governance.models import Body, Document, Edition, Route, RouteStage, Workshop
+from governance.rules import approval_routes
 from governance.states import EditionState
 
 
@@ -69,6 +72,29 @@ def suggested_route(edition: Edition) -> Route | None:
     if route is None and edition.document.kind == Document.Kind.ACTION_PLAN:
         return routes_without_workshop(edition.document.overseen_by).first()
     return route
+
+
+def expected_route(edition: Edition) -> Route | None:
+    """Return the usable route that a draft is most likely to take. Its lead officer chooses when they submit it."""
+    for route in _iter_likely_routes(edition):
+        if not approval_routes.validate_route(route):
+            return route
+    return None
+
+
+def expected_implications(edition: Edition, route: Route | None) -> list[implications.Line]:
+    """Return the edition's implications. For a draft, include those that the boards on `route` will ask for."""
+    if route is None or edition.state != EditionState.DRAFTING:
+        return implications.of_edition(edition)
+    return implications.of_edition(edition, also=[stage.body_id for stage in approval_routes.board_stages(route)])
+
+
+def _iter_likely_routes(edition: Edition) -> Iterator[Route]:
+    if route := suggested_route(edition):
+        yield route
+    yield from routes_without_workshop(edition.document.overseen_by)
+    yield from Route.objects.exclude(pk__in=workshop_routes()).order_by("name")
+    yield from workshop_routes()
 
 
 def others_awaiting_approval(edition: Edition) -> QuerySet[Edition]:

@@ -8,8 +8,9 @@ from django.utils import timezone
 from django.utils.formats import date_format
 
 from governance.documents import draft_diff
-from governance.models import Body, Edition, Implication, ImplicationType, Meeting, Pin, Submission
+from governance.models import Body, Edition, Implication, ImplicationType, Meeting, Pin, RouteStage, Submission
 from governance.models.redaction.reader import Redactor, redacted
+from governance.states import EditionState
 from signpost.errors import ErrorDetail
 
 # Both boards on the default strategy route require this. One statement answers for every body that does.
@@ -69,6 +70,15 @@ def of_edition(edition: Edition, *, body: Body | None = None, also: Iterable[int
     by_kind = {statement.kind_id: statement for statement in statements}
     kinds = get_implication_types(edition, bodies) | ImplicationType.objects.filter(pk__in=by_kind)
     return _without_repeats(Line(kind, by_kind.get(kind.pk)) for kind in kinds.distinct())
+
+
+def list_recordable_kinds(edition: Edition) -> list[ImplicationType]:
+    """Return the types that can be written for the edition. A draft may yet take any approval route."""
+    kinds = [line.kind for line in of_edition(edition)]
+    if edition.state == EditionState.DRAFTING:
+        boards = RouteStage.objects.current().values_list("body", flat=True)
+        kinds += get_implication_types(edition, boards)
+    return kinds
 
 
 def list_to_review(edition: Edition, *, since: Pin | None) -> list[Line]:

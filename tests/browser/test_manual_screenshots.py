@@ -211,13 +211,19 @@ def prepare_submission(lead: Page) -> None:
     select(lead, "Create draft")
     lead.locator("#id_summary").fill("Every child is heard, and gets help early.")
     select(lead, "Save and continue to submit")
-    lead.get_by_label("Recommendation").fill("That the strategy be approved.")
-    lead.get_by_label("Reason for submitting").fill("Sessions are booked for next month.")
+    select(lead, "Complete workshop")
     lead.get_by_label("Date of workshop").fill(timezone.localdate().isoformat())
     lead.get_by_label("Organisations that attended").fill("Parent carer forum\nIntegrated care board")
     lead.get_by_label("Shared priorities agreed").fill("Earlier help\nMore local places")
-    for implication in lead.get_by_role("group").filter(has_text="Date signed off").all():
-        fill(implication, {"Implications": "See section 4.", "Signed off by": "Director of Children’s Services"})
+    select(lead, "Complete workshop")
+    while lead.get_by_text("Needed before the agenda").count():
+        follow(lead.get_by_role("link", name="Implications", exact=True))
+        lead.locator("#id_text").fill("See section 4.")
+        lead.get_by_label("Signed off by").fill("Director of Children’s Services")
+        select(lead, "Add implications")
+    follow(lead.get_by_role("link", name="Check and submit").first)
+    lead.get_by_label("Recommendation").fill("That the strategy be approved.")
+    lead.get_by_label("Reason for submitting").fill("Sessions are booked for next month.")
 
 
 def prepare_decision(clerk: Page) -> None:

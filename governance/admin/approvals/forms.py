@@ -158,12 +158,13 @@ class FindMaterialForm(ChangeRulingForm, ReasonForm):
 
 
 class SubmitForm(RouteForm):
-    """Adds a subform for each implication that is still to be written, and one for the workshop if it is due."""
+    """The last step of a draft's task list.
+
+    Released versions also posted the workshop and implications here, so a POST that has them gets a subform for each.
+    """
 
     def __init__(self, data: QueryDict | None = None, *, edition: Edition, routes: QuerySet[Route]) -> None:
-        default = selectors.suggested_route(edition)
-        if default not in routes:
-            default = routes.exclude(pk__in=selectors.workshop_routes()).first() or routes.first()
+        default = selectors.expected_route(edition)
         super().__init__(data, edition=edition, routes=routes, initial={"route": default})
         self.edition = edition
         chosen = [each for each in routes if data and str(each.pk) == data.get("route")]
@@ -179,7 +180,7 @@ class SubmitForm(RouteForm):
         not_engaged = coproduction_selectors.groups_not_engaged(self.edition)
         missing = [group.name for group in not_engaged if str(group.pk) not in selected]
         field = self.fields["engagement_reason"]
-        field.required = self.is_bound and bool(missing)
+        field.required = bool(missing)
         field.error_messages["required"] = f"Enter the reason for submitting before engaging: {'; '.join(missing)}."
         field.help_text = (
             "Leave this empty if all these groups took part in the workshop: "
@@ -187,26 +188,26 @@ class SubmitForm(RouteForm):
         )
 
     def _build_implication_forms(self, route: Route | None) -> list[tuple[ImplicationType, ImplicationTextForm]]:
-        boards = [stage.body_id for stage in approval_routes.board_stages(route)] if route else []
-        kinds = [line.kind for line in implications.of_edition(self.edition, also=boards) if line.said is None]
-        return [(kind, self._build_implication_form(kind)) for kind in kinds]
-
-    def _build_implication_form(self, kind: ImplicationType) -> ImplicationTextForm:
-        # Boards share the health inequalities statement, so its form prefix must not depend on the approval route.
-        prefix = f"implication-{'health' if kind.name == implications.HEALTH_INEQUALITIES else kind.pk}"
+        if not self.is_bound:
+            return []
         names = ("text", "none_needed_because", "signed_off_by_post")
-        is_started = any(self.data.get(f"{prefix}-{name}", "").strip() for name in names)
-        form = ImplicationTextForm(self.data if is_started else None, prefix=prefix)
-        if not is_started:
-            # The sign-off is only required once a statement has been entered.
-            form.fields["signed_off_by_post"].required = form.fields["signed_off_on"].required = False
-        return form
+        posted = []
+        for line in selectors.expected_implications(self.edition, route):
+            # Boards share the health inequalities statement, so its form prefix must not depend on the approval route.
+            key = "health" if line.name == implications.HEALTH_INEQUALITIES else line.kind.pk
+            prefix = f"implication-{key}"
+            is_started = any(self.data.get(f"{prefix}-{name}", "").strip() for name in names)
+            if line.said is None and is_started:
+                posted.append((line.kind, ImplicationTextForm(self.data, prefix=prefix)))
+        return posted
 
     def _build_workshop_form(self, route: Route | None) -> CompleteWorkshopForm | None:
+        if not any(name.startswith("workshop-") for name in self.data):
+            return None
         workshop = selectors.workshop_for(self.edition) or Workshop(edition=self.edition)
         if route is None or workshop.is_completed or not approval_routes.workshop_stage(route):
             return None
-        form = CompleteWorkshopForm(self.data if self.is_bound else None, about=workshop, prefix="workshop")
+        form = CompleteWorkshopForm(self.data, about=workshop, prefix="workshop")
         form.fields.pop("route", None)
         form.fields["draft_due_on"].widget = forms.HiddenInput()
         return form
@@ -230,8 +231,7 @@ class SubmitForm(RouteForm):
             workshops.complete_workshop(edition=edition, route=route, by=by, **self.workshop.cleaned_data)
         submission = submit.submit_edition(edition=edition, by=by, **self.cleaned_data)
         for kind, form in self.implications:
-            if form.is_bound:
-                implication_actions.record_implication(edition=edition, kind=kind, by=by, **form.cleaned_data)
+            implication_actions.record_implication(edition=edition, kind=kind, by=by, **form.cleaned_data)
         return submission
 
 

@@ -5,25 +5,28 @@ from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect
-from django.urls import reverse
 from wagtail.admin import messages
 
 from governance.admin.approvals.forms import SelectMeetingForm, SubmitForm
 from governance.admin.approvals.next_steps import meetings_for
 from governance.admin.base import action_view, form_view, get_blocking_errors, render_admin, run_action
-from governance.admin.documents.views import get_crumb, get_edition, get_parallel_warnings
+from governance.admin.documents.page.facts import EditionFacts
+from governance.admin.documents.page.task_list import list_tasks
+from governance.admin.documents.views import get_edition, get_edition_crumbs, get_parallel_warnings
 from governance.approvals.actions import submit as submit_actions
 from governance.exceptions import ActionError
 from governance.meetings.actions import agenda
 from governance.models import Person, Route, Submission
+from governance.rules import approval_routes
 
 
 @form_view
 def submit(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
-    """Submit a draft for approval. The edition's page posts here, and any errors are shown here with the input kept."""
+    """Show what has been prepared, and submit the draft for approval."""
     edition = get_edition(pk)
     is_post = request.method == "POST"
-    routes = Route.objects.order_by("name")
+    usable = [route for route in Route.objects.order_by("name") if not approval_routes.validate_route(route)]
+    routes = Route.objects.filter(pk__in=[route.pk for route in usable]).order_by("name")
     submit_form = SubmitForm(request.POST if is_post else None, edition=edition, routes=routes)
     if errors := get_blocking_errors(submit_actions.validate_submission, edition=edition, by=by):
         if not is_post:
@@ -36,14 +39,15 @@ def submit(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
         else:
             messages.success(request, f"Submitted to the {submission.body}. This version is now locked.")
             return redirect("governance_admin:edition", edition.pk)
-    crumb = str(edition), reverse("governance_admin:edition", args=[edition.pk])
     context: dict[str, Any] = {
         "form": submit_form,
         "action_errors": errors,
         "edition": edition,
+        "tasks": list_tasks(EditionFacts(edition, request))[:-1],
+        "routes": [(route, approval_routes.board_stages(route)) for route in usable],
         "warnings": get_parallel_warnings(edition),
     }
-    return render_admin(request, "documents/submit", "Submit for approval", get_crumb(), crumb, **context)
+    return render_admin(request, "documents/submit", "Check and submit", *get_edition_crumbs(edition), **context)
 
 
 @action_view

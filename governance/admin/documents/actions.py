@@ -4,6 +4,7 @@ from governance.admin.action_views.base import GovernanceAction
 from governance.admin.decisions.forms import MakePublicForm
 from governance.admin.documents.forms import AmendDocumentForm, AmendEditionForm, EndReviewForm, ReviewForm
 from governance.admin.documents.implication_forms import ImplicationForm, RequireImplicationForm, ReviewImplicationsForm
+from governance.approvals.selectors import expected_implications, expected_route
 from governance.documents.actions import editions, implications, reviews
 from governance.meetings.actions import private_session
 
@@ -61,6 +62,7 @@ EDITION = {
         "edition",
         implications.validate_record_implication,
         form=ImplicationForm,
+        is_listed=lambda edition: bool(expected_implications(edition, expected_route(edition))),
     ),
     "review-implications": GovernanceAction(
         "Confirm or renew implications",

@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from governance.admin.base_forms import BaseActionForm
 from governance.admin.fields import DayInput, set_queryset, textarea
+from governance.approvals.selectors import expected_implications, expected_route
 from governance.documents import implications
 from governance.documents.actions.implications import Review
 from governance.models import Document, Edition, ImplicationType, Submission
@@ -30,10 +31,13 @@ class ImplicationForm(ImplicationTextForm, BaseActionForm):
     field_order = ("kind",)
 
     def configure(self, about: Edition) -> None:
-        implication_lines = implications.of_edition(about)
+        implication_lines = expected_implications(about, expected_route(about))
         kind_ids = [each.kind.pk for each in implication_lines]
         set_queryset(self, "kind", ImplicationType.objects.filter(pk__in=kind_ids))
-        self.initial.setdefault("kind", next((each.kind.pk for each in implication_lines if each.said is None), None))
+        unwritten = [each.kind for each in implication_lines if each.said is None]
+        required_first = sorted(unwritten, key=lambda kind: not kind.required)
+        if required_first:
+            self.initial.setdefault("kind", required_first[0].pk)
 
 
 class RequireImplicationForm(BaseActionForm):

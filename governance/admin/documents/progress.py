@@ -1,4 +1,4 @@
-"""An editor's view of a draft. It has the route as the public would see it, and no other governance data."""
+"""An editor's view of a draft. It has the route as the public would see it, or the expected one, and no other governance data."""
 
 from functools import partial
 from typing import Any
@@ -13,10 +13,11 @@ from wagtail.models import Page
 from wagtail.permissions import policy_registry
 
 from governance.admin.base import can_view_governance, render_admin, run_action
+from governance.admin.documents.page.facts import EditionFacts
+from governance.admin.documents.page.route import list_steps
 from governance.documents import approval_status
 from governance.documents.drafting import actions, permissions, selectors
 from governance.models import Edition
-from governance.public.selectors import get_route_steps
 from signpost.home.tasks import TasksPanel
 
 
@@ -37,6 +38,7 @@ def progress(request: HttpRequest, pk: int) -> HttpResponse:
         send = partial(actions.send_to_lead, edition=edition, by=request.user)
         run_action(request, "Sent to the lead officer.", send)
         return redirect("drafts:progress", pk)
+    route = list_steps(EditionFacts(edition, request))
     return render_admin(
         request,
         "documents/progress",
@@ -46,7 +48,8 @@ def progress(request: HttpRequest, pk: int) -> HttpResponse:
         sent_at=selectors.get_sent_at(edition),
         leads=selectors.get_leads(edition),
         blocking_errors=actions.validate_send(edition=edition, user=request.user),
-        route=get_route_steps(edition),
+        route=route,
+        current_stage=next((step for step in route if step.state == "here"), None),
         is_public=approval_status.is_public(edition),
         is_officer=can_view_governance(request.user),
     )

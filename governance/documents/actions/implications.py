@@ -124,7 +124,7 @@ def validate_record_implication(*, edition: Edition, by: Person) -> list[str]:
                 code="implications_locked",
             )
         )
-    if not implications.of_edition(edition):
+    if not implications.list_recordable_kinds(edition):
         reasons.append(
             ErrorDetail(
                 "No committee or board requires implications for this document.", code="no_implications_required"
@@ -158,7 +158,7 @@ def validate_implication_values(
         )
     elif signed_off_on > timezone.localdate():
         reasons.append(ErrorDetail("The sign-off date must be today or in the past.", code="sign_off_in_future"))
-    if kind not in [line.kind for line in implications.of_edition(edition)]:
+    if kind not in implications.list_recordable_kinds(edition):
         reasons.append(
             ErrorDetail(
                 f"No committee or board requires “{kind}” implications for this document.",

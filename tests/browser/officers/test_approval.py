@@ -58,6 +58,16 @@ def test_an_edition_goes_from_the_lead_officer_to_the_chair(officer):
     assert "Current stage" in lead.goto(f"/admin/governance/editions/{edition.pk}/").text()
 
 
+def test_a_link_to_a_section_opens_its_tab(officer):
+    edition = Edition.objects.get(title="Draft SEND and AP Strategy")
+    lead = officer("lead")
+
+    lead.goto(f"/admin/governance/editions/{edition.pk}/#conditions-section", wait_until="commit")
+
+    lead.wait_for_url("**/decisions/#conditions-section")
+    expect(lead.locator("#conditions-section")).to_be_in_viewport()
+
+
 def create_draft(lead: Page) -> None:
     lead.goto("/admin/governance/editions/new/")
     document = Document.objects.get(kind="strategy")
@@ -85,6 +95,8 @@ def complete_workshop(lead: Page) -> None:
 
 
 def submit(lead: Page) -> None:
+    press(lead.get_by_role("link", name="Check and submit").first)
+    lead.wait_for_url("**/submit/")
     type_into(lead.get_by_label("Reason for submitting before every group"), "Sessions are booked for next month.")
     press(lead.get_by_role("button", name="Submit for approval").first)
     lead.get_by_text("This version is now locked.").wait_for()

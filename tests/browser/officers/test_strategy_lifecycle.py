@@ -81,6 +81,8 @@ def click_button(page: Page, name: str) -> None:
 
 def open_edition(page: Page, edition: Edition) -> None:
     page.goto(f"/admin/governance/editions/{edition.pk}/")
+    expect(page.get_by_role("region", name="Next step")).to_be_in_viewport(ratio=1)
+    checks.assert_accessible_after_animation(page)
 
 
 def start_draft(lead: Page) -> Edition:
@@ -148,9 +150,12 @@ def publish_results(lead: Page) -> None:
 def submit(lead: Page, edition: Edition) -> None:
     """Submit with the required implication, on whichever route is selected by default."""
     open_edition(lead, edition)
-    health = lead.get_by_role("group", name="Health inequalities impact")
-    health.get_by_label("Implications").fill("It will narrow the gap in waiting times between areas.")
-    health.get_by_label("Signed off by").fill("Director of Public Health")
+    click_link(lead, "Implications")
+    lead.get_by_label("Type of implication").select_option(label="Health inequalities impact")
+    lead.locator("#id_text").fill("It will narrow the gap in waiting times between areas.")
+    lead.get_by_label("Signed off by").fill("Director of Public Health")
+    click_button(lead, "Add implications")
+    click_link(lead, "Check and submit")
     lead.get_by_label("Reason for submitting before every group").fill("All groups were invited to the consultation.")
     click_button(lead, "Submit for approval")
     expect(lead.locator("[aria-current=step]")).to_contain_text("Meeting date to be confirmed")
@@ -158,7 +163,7 @@ def submit(lead: Page, edition: Edition) -> None:
 
 def hold_meeting(clerk: Page, edition: Edition) -> None:
     open_edition(clerk, edition)
-    click_link(clerk, "Schedule a meeting")
+    click_link(clerk, "Add to agenda")
     clerk.locator("#id_day").fill(timezone.localdate().isoformat())
     clerk.get_by_label("Start time").fill("00:00")
     click_button(clerk, "Schedule meeting")

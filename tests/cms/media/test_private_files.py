@@ -97,7 +97,7 @@ def test_only_those_who_may_read_the_submitted_version_open_its_attachment(exemp
     chair = officers.signed_in(exempt.committee.chair, role="Chair")
     outsider = officers.signed_in(making.board("Schools Forum").chair, role="Chair")
     file = exempt.edition.pins.get().files.get(name__startswith=SECRET)
-    page = reverse("governance_admin:edition", args=[exempt.edition.pk])
+    page = reverse("governance_admin:edition-text", args=[exempt.edition.pk])
     url = reverse("governance_admin:record-file", args=["pinnedfile", file.pk, "file"])
 
     assert url in chair.get(page).text

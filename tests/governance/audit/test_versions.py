@@ -101,7 +101,7 @@ def test_each_stage_says_who_and_what_changed(edition, send_board, wellbeing):
 def test_an_auditor_compares_any_two_versions(edition):
     auditor = officers.of_role("Auditor")
     url = compare_url(edition)
-    assert url in auditor.get(reverse("governance_admin:edition", args=[edition.pk])).text
+    assert url in auditor.get(reverse("governance_admin:edition-text", args=[edition.pk])).text
 
     since_workshop = auditor.get(url).context["comparison"].difference.changed
     backwards = auditor.get(url, {"from": 4, "to": 2}).context["comparison"].difference.changed

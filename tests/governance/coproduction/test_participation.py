@@ -45,7 +45,9 @@ def complete(cast, edition, route):
 def test_the_workshop_form_records_groups_without_inventing_a_number(cast, client, edition, route):
     url = reverse("workshops_admin:complete", args=[edition.pk])
 
-    page = officers.signed_in(cast.lead).post(url, DETAILS | {"groups": tick("Families", "Health")}, follow=True)
+    lead = officers.signed_in(cast.lead)
+    lead.post(url, DETAILS | {"groups": tick("Families", "Health")})
+    page = lead.get(reverse("governance_admin:edition-people", args=[edition.pk]))
 
     assert "<dd>Families; Health</dd>" in page.text
     table = tabulate_engagements(selectors.get_record(edition).engagements)

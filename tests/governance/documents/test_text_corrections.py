@@ -110,7 +110,7 @@ def test_return_resend_withdraw_and_discard(
 ):
     lead = signed_in(send_board.lead, "Governance officer")
     correct_url = reverse("governance_admin:edition-correct", args=[edition.pk])
-    assert correct_url in lead.get(reverse("governance_admin:edition", args=[edition.pk])).text
+    assert correct_url in lead.get(reverse("governance_admin:edition-text", args=[edition.pk])).text
     assert "Kept." in lead.post(correct_url, {"reason": "Kept."}).text
     making.write(edition, "No child is heard.", author=send_board.lead)
     with django_capture_on_commit_callbacks(execute=True):

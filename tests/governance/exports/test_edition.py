@@ -68,7 +68,7 @@ def test_a_submitted_version_is_for_officers_only(client, send_board, route, edi
     assert by_style["Summary"] == page.summary
     assert by_style["Document Status"].startswith("Submitted version. Awaiting approval.")
     assert client.get(public_url(edition)).status_code == 404
-    screen = officer.get(reverse("governance_admin:edition", args=[edition.pk])).text
+    screen = officer.get(reverse("governance_admin:edition-text", args=[edition.pk])).text
     assert all(url in screen for url in admin_urls(edition))
 
 

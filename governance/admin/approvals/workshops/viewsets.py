@@ -100,7 +100,7 @@ class WorkshopViewSet(LedgerViewSet):
         ]
 
     def get_row_url(self, row: Workshop, by: Person | None) -> str:
-        return reverse("governance_admin:edition", args=[row.edition_id]) + "#workshop-section"
+        return reverse("governance_admin:edition-people", args=[row.edition_id]) + "#workshop-section"
 
     def get_index_context(self, request: HttpRequest, context: dict[str, Any]) -> dict[str, Any]:
         with_workshop = selectors.current_workshops().values("edition")

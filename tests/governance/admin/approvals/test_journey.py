@@ -64,7 +64,7 @@ def decision_data(item, present):
 
 def test_the_submit_form_saves_the_recommendation_and_a_later_boards_implication(cast, lead, edition):
     kind = implications.add_implication_type(body=cast.wellbeing, name="Finance", by=cast.clerk)
-    assert f"implication-{kind.pk}-text" in lead.get(url("edition", edition.pk)).text
+    assert kind.name in lead.get(url("edition", edition.pk)).text
 
     lead.post(url("edition-submit", edition.pk), submit_data(cast, kind))
 

@@ -6,7 +6,7 @@ from django.urls import reverse
 from governance.bodies.actions import registers
 from governance.models import Edition, Meeting
 from governance.states import EditionState
-from tests.governance.admin.support.edition_page import module_data, page
+from tests.governance.admin.support.edition_page import module_data, page, tab
 from tests.governance.support import approval_rounds, officers
 
 __all__ = ["module_data"]  # imported fixtures
@@ -23,16 +23,16 @@ def test_routes_are_offered_in_one_field(cast, lead, edition):
     stages = [{"body": cast.board, "accepts": ["approved"]}]
     registers.create_route(name="Another way", assumption="It is assumed.", stages=stages, by=approval_rounds.BY)
 
-    shown = officers.text(lead.get(page(edition)))
+    shown = officers.text(lead.get(tab(edition, "submit")))
 
-    assert shown.count("<h3>Submit for approval</h3>") == 1
+    assert shown.count(">Submit for approval</button>") == 1
     assert shown.count('name="route"') == 1
     assert f"Another way: it goes to {cast.board}. It is assumed." in shown
     assert f"{cast.route.name}: it goes to" in shown
 
 
 def test_the_lead_officer_submits_and_the_page_says_where_it_is(cast, lead, edition):
-    assert "Submit for approval" in officers.text(lead.get(page(edition)))
+    assert "Check and submit" in officers.text(lead.get(page(edition)))
 
     response = lead.post(
         reverse("governance_admin:edition-submit", args=[edition.pk]), {"route": cast.route.pk}, follow=True
@@ -41,16 +41,15 @@ def test_the_lead_officer_submits_and_the_page_says_where_it_is(cast, lead, edit
     shown = officers.text(response)
     assert "This version is now locked." in shown
     assert "Meeting date to be confirmed" in shown
-    assert "The draft matches this version." in shown
+    assert "The draft matches this version." in officers.text(lead.get(tab(edition, "text")))
     timeline = lead.get(reverse("governance_admin:edition-timeline", args=[edition.pk]))
     assert "Rowan Lead submitted Strategy 2026." in officers.text(timeline)
 
 
 def test_the_clerk_is_told_why_they_cannot_submit(cast, edition):
     clerk = officers.signed_in(cast.clerk)
-    shown = officers.text(clerk.get(page(edition)))
 
-    clerk.post(reverse("governance_admin:edition-submit", args=[edition.pk]), {"route": cast.route.pk})
+    shown = officers.text(clerk.post(tab(edition, "submit"), {"route": cast.route.pk}))
 
     assert "Only the lead officer of the SEND Board can do this. You do not currently hold that appointment." in shown
     edition.refresh_from_db()
@@ -63,7 +62,7 @@ def test_page_links_to_scheduling_when_there_is_no_meeting(cast, edition):
 
     shown = officers.text(officers.signed_in(cast.clerk).get(page(edition)))
 
-    assert "Waiting for a meeting of the SEND Board." in shown
+    assert "Waiting for the clerk of the SEND Board" in shown
     assert reverse("governance_admin:meeting-new") in shown
 
 
@@ -75,7 +74,8 @@ def test_the_clerk_puts_it_on_an_agenda(cast, edition):
 
     url, chosen = reverse("governance_admin:edition-list", args=[edition.pk]), {"meeting": Meeting.objects.get().pk}
 
-    offered = officers.text(clerk.get(page(edition)))
+    button = clerk.get(page(edition)).context["step"].main
+    offered = officers.text(clerk.get(button.url))
     response = clerk.post(url, chosen, follow=True)
     again = clerk.post(url, chosen, follow=True)
 

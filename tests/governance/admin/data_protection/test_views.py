@@ -68,7 +68,9 @@ def test_the_text_of_an_edition_is_withheld_from_the_page_of_the_edition(send_bo
     edition = making.adopted(send_board, text=SECRET)
     withhold = action_url("pin", edition.pins.get().pk, "withhold")
 
-    assert withhold in officers.text(client_for(monitoring).get(reverse("governance_admin:edition", args=[edition.pk])))
+    assert withhold in officers.text(
+        client_for(monitoring).get(reverse("governance_admin:edition-more", args=[edition.pk]))
+    )
     assert '<option value="html" selected>Text</option>' in officers.text(client_for(monitoring).get(withhold))
 
 

@@ -50,4 +50,4 @@ def test_clerk_adds_implication_type_in_admin(cast, clerk):
 
 
 def page(edition) -> str:
-    return reverse("governance_admin:edition", args=[edition.pk])
+    return reverse("governance_admin:edition-papers", args=[edition.pk])

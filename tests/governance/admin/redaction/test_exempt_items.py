@@ -187,7 +187,7 @@ def test_changes_to_exempt_text_are_restricted(committee, item, is_pinned):
     if is_pinned:
         pin = amend.amend_under(decision=item.decisions.get(), by=committee.lead)
         assert f"pin:{pin.pk}" in visibility.grounds()
-    page = reverse("governance_admin:edition", args=[edition.pk])
+    page = reverse("governance_admin:edition-text", args=[edition.pk])
 
     assert "pays less" in answers.response_text(
         officers.signed_in(committee.clerk, role="Governance officer").get(page)

@@ -35,8 +35,9 @@ def test_the_lead_officer_completes_it_in_the_admin(lead, draft, default):
     assert list(response.context["form"].errors) == ["held_on"]
     assert "Early help" in response.text
 
-    page = lead.post(url, DETAILS, follow=True).text
-    assert "Parent carer forum" in page
+    lead.post(url, DETAILS)
+    assert "Parent carer forum" in lead.get(reverse("governance_admin:edition-people", args=[draft.pk])).text
+    page = lead.get(reverse("governance_admin:edition-submit", args=[draft.pk])).text
     assert f'<option value="{default.pk}" selected>' in page
 
     assert lead.post(cancel, {"reason": "Wrong draft."}).status_code == 302

@@ -1,0 +1,1 @@
+"""An edition’s page: its route, next step, task list and tabs."""

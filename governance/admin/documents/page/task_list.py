@@ -1,0 +1,163 @@
+"""The tasks that prepare a draft for submission. Each status is worked out from what has been saved."""
+
+from dataclasses import dataclass, replace
+from enum import StrEnum
+
+from django.urls import reverse
+from django.utils import timezone
+
+from governance.admin.documents.page.facts import EditionFacts
+from governance.admin.record_urls import get_detail_url
+from governance.approvals.selectors import workshop_routes
+from governance.meetings.draft_papers.selectors import current_appendices
+from signpost.dates import format_date
+from signpost.errors import error_codes
+
+
+class Status(StrEnum):
+    NOT_STARTED = "Not started"
+    NEEDS_CHANGES = "Needs changes"
+    PLANNED = "Planned"
+    IN_PROGRESS = "In progress"
+    TO_CONFIRM = "To confirm"
+    # Only its author knows whether a text is finished.
+    SAVED = "Saved"
+    COMPLETED = "Completed"
+    OPTIONAL = "Optional"
+    NOT_NEEDED = "Not needed"
+    NOT_READY = "Not ready"
+    READY = "Ready"
+
+
+@dataclass(frozen=True, slots=True)
+class DraftTask:
+    """A task has a `button` while it is due. The first such task is the page's next step."""
+
+    title: str
+    status: Status
+    hint: str
+    url: str = ""
+    button: str = ""
+
+    @property
+    def tone(self) -> str:
+        if self.status in (Status.SAVED, Status.COMPLETED):
+            return "done"
+        if self.status in (Status.OPTIONAL, Status.NOT_NEEDED, Status.NOT_READY):
+            return "quiet"
+        return "due"
+
+
+def list_tasks(facts: EditionFacts) -> list[DraftTask]:
+    """Return the tasks in order, with links to the forms that the user may fill in."""
+    workshop = _workshop(facts)
+    for_lead = [workshop, _people(facts), _implications(facts), _papers(facts), _submit(facts, workshop)]
+    if not facts.is_lead:
+        for_lead = [replace(task, url="") for task in for_lead]
+    return [_text(facts), *for_lead]
+
+
+def _text(facts: EditionFacts) -> DraftTask:
+    title = "Text"
+    edition = facts.edition
+    url = ""
+    if facts.may_edit:
+        url = reverse("wagtailadmin_pages:edit", args=[edition.page_id])
+    codes = error_codes(facts.text_errors)
+    problems = " ".join(facts.text_errors)
+    if "no_priorities" in codes and facts.is_lead:
+        url = reverse("plan_admin:year", args=[edition.plan_year.pk])
+        return DraftTask(title, Status.NEEDS_CHANGES, problems, url, "Add priorities")
+    if edition.page is None or "no_text" in codes:
+        return DraftTask(title, Status.NOT_STARTED, problems, url, "Write the text")
+    if problems:
+        return DraftTask(title, Status.NEEDS_CHANGES, problems, url, "Edit text")
+    if facts.referral and facts.may_read and facts.draft.is_same:
+        hint = "The text has not changed since it was referred back."
+        return DraftTask(title, Status.NEEDS_CHANGES, hint, url, "Edit text")
+    saved_on = timezone.localdate(edition.page.latest_revision_created_at)
+    return DraftTask(title, Status.SAVED, f"Last saved on {format_date(saved_on)}.", url)
+
+
+def _workshop(facts: EditionFacts) -> DraftTask:
+    title = "Workshop"
+    url = reverse("workshops_admin:complete", args=[facts.edition.pk])
+    if workshop := facts.workshop:
+        day = format_date(workshop.held_on)
+        if workshop.is_completed:
+            return DraftTask(title, Status.COMPLETED, f"Held on {day}.", url)
+        hint = f"After the workshop on {day}, record who attended and what they agreed."
+        if workshop.held_on > timezone.localdate():
+            return DraftTask(title, Status.PLANNED, hint, reverse("workshops_admin:plan", args=[facts.edition.pk]))
+        return DraftTask(title, Status.PLANNED, hint, url, "Complete workshop")
+    if any(stage.is_workshop for stage in facts.expected_stages):
+        hint = "Record who attended the workshop and the priorities that they agreed."
+        return DraftTask(title, Status.NOT_STARTED, hint, url, "Complete workshop")
+    if workshop_routes().exists():
+        return DraftTask(title, Status.OPTIONAL, "Only needed for an approval route that starts with one.", url)
+    return DraftTask(title, Status.NOT_NEEDED, "No approval route starts with a workshop.")
+
+
+def _people(facts: EditionFacts) -> DraftTask:
+    title = "People involved"
+    edition = facts.edition
+    is_started = edition.engagements.filter(is_removed=False).exists()
+    url = reverse("engagements_admin:add", args=[edition.pk], query={"next": get_detail_url(edition)})
+    if not facts.not_engaged:
+        if is_started:
+            return DraftTask(title, Status.COMPLETED, "The boards will see who took part.", facts.get_url("people"))
+        return DraftTask(title, Status.OPTIONAL, "Record any groups that helped to shape the draft.", url)
+    names = "; ".join(group.name for group in facts.not_engaged)
+    hint = f"Not yet engaged: {names}. Log each group, or give a reason when you submit."
+    if is_started:
+        return DraftTask(title, Status.IN_PROGRESS, hint, url)
+    if facts.last_submission:  # It has already gone to a board without them.
+        return DraftTask(title, Status.NOT_STARTED, hint, url)
+    return DraftTask(title, Status.NOT_STARTED, hint, url, "Log engagement")
+
+
+def _implications(facts: EditionFacts) -> DraftTask:
+    title = "Implications"
+    lines = facts.statements
+    if not lines:
+        return DraftTask(title, Status.NOT_NEEDED, "The boards do not ask for any.")
+    url = facts.get_action_url("implication")
+    written = [line.name for line in lines if line.said]
+    if missing := [line.name for line in lines if line.is_missing]:
+        status = Status.IN_PROGRESS if written else Status.NOT_STARTED
+        hint = f"Needed before the agenda can be published: {'; '.join(missing)}."
+        return DraftTask(title, status, hint, url, "Add implications")
+    if not written:
+        return DraftTask(title, Status.OPTIONAL, f"You can add: {'; '.join(line.name for line in lines)}.", url)
+    if not facts.draft.is_same or any(line.needs_review for line in lines):
+        hint = "The text has changed. Confirm or renew each one when you submit."
+        return DraftTask(title, Status.TO_CONFIRM, hint, facts.get_url("papers"))
+    return DraftTask(title, Status.COMPLETED, f"Signed off: {'; '.join(written)}.", facts.get_url("papers"))
+
+
+def _papers(facts: EditionFacts) -> DraftTask:
+    title = "Papers"
+    url = facts.get_action_url("papers")
+    note = facts.edition.cover_notes.last()
+    added = []
+    if note and note.background:
+        added.append("background")
+    if note and note.contact:
+        added.append("contact officer")
+    if count := current_appendices(facts.edition).count():
+        added.append(f"appendices ({count})")
+    if added:
+        return DraftTask(title, Status.SAVED, f"Added: {', '.join(added)}.", url)
+    return DraftTask(title, Status.OPTIONAL, "Background, a contact officer and appendices for the boards.", url)
+
+
+def _submit(facts: EditionFacts, workshop: DraftTask) -> DraftTask:
+    title = "Check and submit"
+    if facts.expected_route is None:
+        return DraftTask(title, Status.NOT_READY, "No approval route is ready to use. Ask a clerk to set one up.")
+    if facts.text_errors:
+        return DraftTask(title, Status.NOT_READY, "Finish the text first.")
+    url = facts.get_url("submit")
+    if workshop.status in (Status.NOT_STARTED, Status.PLANNED):
+        return DraftTask(title, Status.NOT_READY, "Complete the workshop first, or choose a route without one.", url)
+    return DraftTask(title, Status.READY, "Submitting locks the text and sends it to the first board.", url, title)
