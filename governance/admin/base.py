@@ -47,8 +47,6 @@ class AvailableAction:
     note: str = ""
     # The action's key in the registry, if it has one.
     name: str = ""
-    # The heading of a next step, if its label does not say what it is about.
-    heading: str = ""
 
     @property
     def is_rare(self) -> bool:

@@ -1,11 +1,8 @@
-"""The next steps for a draft, and the page for a meeting, of a body that keeps its own record."""
+"""The page for a meeting of a body that keeps its own record."""
 
-from collections.abc import Iterator
-from dataclasses import replace
 from typing import Any
 
 from django.http import HttpRequest
-from django.urls import reverse
 
 from governance.admin.action_views import registry as action_registry
 from governance.admin.base import AvailableAction
@@ -13,37 +10,10 @@ from governance.admin.meetings.agenda.panel import get_current_decisions
 from governance.ledger import corrections
 from governance.meetings.actions import external as external_meetings
 from governance.meetings.actions import minutes as minutes_actions
-from governance.models import AgendaItem, Meeting, Person, Submission
+from governance.models import AgendaItem, Meeting, Person
 from governance.redaction import permissions as redaction_permissions
-from governance.rules import attendance
-from signpost.dates import format_weekday_date
 
 ITEM_ACTIONS = ("outcome", "recommend", "make-exempt", "make-public")
-
-
-def get_next_steps(submission: Submission, by: Person | None) -> Iterator[AvailableAction]:
-    edition = submission.passage.edition
-    sent = external_meetings.find_sent_item(submission)
-    if sent is None:
-        [send] = action_registry.get_all("edition", edition, by, names=("send",))
-        yield replace(
-            send, note=f"Another team runs the {submission.body}. Ask its clerk which meeting will take this draft."
-        )
-        yield from action_registry.get_available("edition", edition, by, names=("their-decision",))
-        return
-
-    url = reverse("governance_admin:submission-papers", args=[submission.pk])
-    yield AvailableAction(
-        "Download the papers",
-        [],
-        url,
-        note=f"Send the cover report, the draft and any appendices to the clerk of the {submission.body}.",
-    )
-    for correct in action_registry.get_available("edition", edition, by, names=("correct-date",)):
-        yield replace(
-            correct, heading="Date of their meeting", note=format_weekday_date(attendance.day_of(sent.meeting))
-        )
-    yield from action_registry.get_all("edition", edition, by, names=("their-decision",))
 
 
 def get_meeting_context(request: HttpRequest, meeting: Meeting, by: Person | None) -> dict[str, Any]:

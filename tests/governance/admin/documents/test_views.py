@@ -7,7 +7,7 @@ from governance.approvals.actions import submit
 from governance.bodies.actions import registers
 from governance.models import Body, Condition, Document, Edition
 from governance.states import EditionState
-from tests.governance.admin.support.edition_page import module_data, page
+from tests.governance.admin.support.edition_page import module_data, page, tab
 from tests.governance.support import approval_rounds, officers
 
 __all__ = ["module_data"]  # imported fixtures
@@ -112,7 +112,7 @@ def test_only_a_lead_officer_begins_an_edition(cast, edition):
 
 def test_withdrawal_requires_a_reason(lead, edition):
     url = reverse("governance_admin:act", args=["edition", edition.pk, "withdraw"])
-    assert url in officers.text(lead.get(page(edition)))
+    assert url in officers.text(lead.get(tab(edition, "more")))
 
     lead.post(url, {"reason": " "})
     edition.refresh_from_db()
@@ -126,7 +126,7 @@ def test_withdrawal_requires_a_reason(lead, edition):
 @pytest.mark.slow
 def test_unlisted_submission_can_return_to_draft(cast, lead, edition):
     approval_rounds.submit(cast, edition)
-    assert "Return to draft" in officers.text(lead.get(page(edition)))
+    assert "Return to draft" in officers.text(lead.get(tab(edition, "more")))
 
     lead.post(
         reverse("governance_admin:act", args=["edition", edition.pk, "return-to-draft"]), {"reason": "The wrong text"}
@@ -134,7 +134,7 @@ def test_unlisted_submission_can_return_to_draft(cast, lead, edition):
 
     edition.refresh_from_db()
     assert edition.state == EditionState.DRAFTING
-    assert "Submit for approval" in officers.text(lead.get(page(edition)))
+    assert "Check and submit" in officers.text(lead.get(page(edition)))
 
 
 @pytest.mark.slow
@@ -145,7 +145,7 @@ def test_a_draft_that_differs_from_the_pin_is_shown_line_by_line(cast, lead, edi
     draft.body = approval_rounds.body_of("Every child and young person is heard.")
     draft.save_revision(user=cast.lead.user)
 
-    shown = officers.text(lead.get(page(edition)))
+    shown = officers.text(lead.get(tab(edition, "text")))
 
     assert "The figures are of last year." in shown
     assert "The draft differs in 1 line." in shown
@@ -172,7 +172,7 @@ def test_the_list_shows_every_edition(cast, edition):
 
 
 def test_unavailable_actions_show_their_reason(lead, edition):
-    shown = officers.text(lead.get(page(edition)))
+    shown = officers.text(lead.get(tab(edition, "more")))
 
     assert "Not available now" in shown
     assert "<dt>Bring into force</dt><dd>Strategy 2026 has not been adopted." in shown
@@ -185,7 +185,7 @@ def test_condition_is_shown_with_its_actions(cast, edition):
     approval_rounds.decide(cast, edition, outcome="approved_with_conditions")
     condition = Condition.objects.get()
 
-    shown = officers.text(officers.signed_in(cast.clerk).get(page(edition)))
+    shown = officers.text(officers.signed_in(cast.clerk).get(tab(edition, "decisions")))
 
     assert condition.text in shown
     assert reverse("governance_admin:act", args=["condition", condition.pk, "discharge"]) in shown
