@@ -3,6 +3,7 @@
 from django.db.models import Model
 from django.urls import reverse
 
+from governance.admin.meetings.steps import Step, get_step_url
 from governance.models import (
     AgendaItem,
     Appendix,
@@ -29,7 +30,7 @@ from governance.models import (
 )
 
 
-def get_detail_url(about: Model) -> str:
+def get_detail_url(about: Model) -> str:  # noqa: C901 (one case for each page)
     """Return the URL of the admin page that shows `about`, which may be its parent's page."""
     if is_discarded(about):
         return get_record_url(about)
@@ -46,6 +47,8 @@ def get_detail_url(about: Model) -> str:
             return get_item_url(about)
         case Meeting():
             return reverse("governance_admin:meeting", args=[about.pk])
+        case Minutes():
+            return get_step_url(about.meeting, Step.MINUTES)
         case Body():
             return reverse("governance_bodies_modeladmin_inspect", args=[about.pk])
         case RouteStage():
@@ -76,8 +79,6 @@ def _get_parent(about: Model) -> Model | None:
             return about.passage
         case Paper() | Interest():
             return about.agenda_item
-        case Minutes():
-            return about.meeting
         case MeetingAction():
             return about.agenda_item or about.body
         case PlannedDecision():
@@ -86,5 +87,5 @@ def _get_parent(about: Model) -> Model | None:
 
 
 def get_item_url(item: AgendaItem) -> str:
-    """Return the URL of the meeting page with this item expanded."""
-    return f"{reverse('governance_admin:meeting', args=[item.meeting_id])}?item={item.pk}#item-{item.pk}"
+    """Return the URL of the item's own screen."""
+    return f"{reverse('governance_admin:meeting', args=[item.meeting_id])}?item={item.pk}"

@@ -69,6 +69,7 @@ urlpatterns = [
     path("meetings/<int:pk>/print/<slug:kind>/", meeting_views.printed, name="printed"),
     path("meetings/<int:pk>/print/<slug:kind>/<slug:form>/", meeting_views.printed_file, name="printed-file"),
     path("items/<int:pk>/", agenda_views.write_up, name="item"),
+    path("items/<int:pk>/heading/", agenda_views.preview_heading, name="item-heading"),
     path("papers/<int:pk>/", paper_views.open_paper, name="paper"),
     path("decisions/<int:pk>/confirm/", decision_views.confirm, name="decision-confirm"),
     path("decisions/<int:pk>/changes/", condition_views.changes, name="decision-changes"),

@@ -1,6 +1,8 @@
 """Find the decisions that a chair confirms together, and the queries and links that go with them."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
+from datetime import date
+from functools import cached_property
 
 from django.db.models import QuerySet
 from django.urls import reverse
@@ -14,9 +16,11 @@ from governance.models import (
     ConfirmationLink,
     Decision,
     DecisionQuery,
+    Interest,
     Meeting,
     Override,
     Person,
+    PinAuthor,
     Post,
     Terms,
 )
@@ -87,7 +91,9 @@ def list_unrecorded(meeting: Meeting) -> list[AgendaItem]:
     if meeting.state in (MeetingState.ADJOURNED, MeetingState.INQUORATE):
         return []
     undecided = meeting.agenda.filter(decisions=None).exclude(purpose=AgendaItem.Purpose.STANDING)
-    return [each for each in undecided.select_related("submission").order_by("number") if not each.is_withdrawn]
+    return [
+        each for each in undecided.select_related("submission", "work_item").order_by("number") if not each.is_withdrawn
+    ]
 
 
 def lacks_public_summary(decision: Decision) -> bool:
@@ -108,17 +114,72 @@ def has_conflict(person: Person, decision: Decision) -> bool:
     return bool(errors)
 
 
+class Confirmers:
+    """Finds who can confirm the decisions of one meeting, or one taken between meetings, sharing the queries."""
+
+    def __init__(self, decisions: Sequence[Decision]) -> None:
+        self._decisions = decisions
+
+    def find_recipients(self, decision: Decision) -> set[Person]:
+        """Return the people to email. A meeting's first link, and a signed sheet, are for the clerk to arrange."""
+        if self._methods[effective_dates.day_of(decision)] == Terms.Confirming.CHAIR:
+            return self.find(decision)
+        return self.find_link_holders(decision)
+
+    def find(self, decision: Decision) -> set[Person]:
+        """Return the chair, or the vice-chair if the chair cannot act, and anyone who decided between meetings."""
+        people = self._exclude_conflicts(self._chairs, decision) or self._exclude_conflicts(self._vice_chairs, decision)
+        if decision.decided_by:
+            people |= self._exclude_conflicts([decision.decided_by], decision)
+        return people
+
+    def find_link_holders(self, decision: Decision) -> set[Person]:
+        """Return the people who have a link to the decision and can confirm it."""
+        return self._exclude_conflicts(self._link_holders, decision)
+
+    def _exclude_conflicts(self, people: Iterable[Person], decision: Decision) -> set[Person]:
+        return {person for person in people if not self._has_conflict(person, decision)}
+
+    def _has_conflict(self, person: Person, decision: Decision) -> bool:
+        # At a meeting, only an author or someone who declared an interest can have a conflict.
+        if decision.agenda_item_id:
+            is_author = (decision.pin_id, person.pk) in self._authors
+            has_interest = (decision.agenda_item_id, person.pk) in self._interests
+            if not (is_author or has_interest):
+                return False
+        return has_conflict(person, decision)
+
+    @cached_property
+    def _methods(self) -> dict[date, Terms.Confirming]:
+        by_day = {effective_dates.day_of(each): each for each in self._decisions}
+        return {day: get_method(decision) for day, decision in by_day.items()}
+
+    @cached_property
+    def _authors(self) -> set[tuple[int | None, int]]:
+        authors = PinAuthor.objects.filter(pin__in=[each.pin_id for each in self._decisions])
+        return set(authors.values_list("pin", "person"))
+
+    @cached_property
+    def _interests(self) -> set[tuple[int, int]]:
+        interests = Interest.objects.filter(agenda_item__in=[each.agenda_item_id for each in self._decisions])
+        return set(interests.values_list("agenda_item", "membership__person"))
+
+    @cached_property
+    def _chairs(self) -> QuerySet[Person]:
+        return permissions.holders(post=Post.CHAIR, body=self._decisions[0].body, on=timezone.localdate())
+
+    @cached_property
+    def _vice_chairs(self) -> QuerySet[Person]:
+        return permissions.holders(post=Post.VICE_CHAIR, body=self._decisions[0].body, on=timezone.localdate())
+
+    @cached_property
+    def _link_holders(self) -> set[Person]:
+        first = self._decisions[0]
+        return {link.person for link in get_live_links(first) if is_confirmer(link.person, first)}
+
+
 def find_confirmers(decision: Decision) -> set[Person]:
-    """Return the chair, or the vice-chair if the chair cannot act, and anyone who decided between meetings."""
-    people: set[Person] = set()
-    for post in (Post.CHAIR, Post.VICE_CHAIR):
-        holders = permissions.holders(post=post, body=decision.body, on=timezone.localdate())
-        people = {person for person in holders if not has_conflict(person, decision)}
-        if people:
-            break
-    if decision.decided_by and not has_conflict(decision.decided_by, decision):
-        people.add(decision.decided_by)
-    return people
+    return Confirmers([decision]).find(decision)
 
 
 def get_open_queries() -> QuerySet[DecisionQuery]:
@@ -137,6 +198,4 @@ def get_live_links(decision: Decision) -> QuerySet[ConfirmationLink]:
 
 
 def find_link_holders(decision: Decision) -> set[Person]:
-    """Return the people who have a link to the decision and can confirm it."""
-    holders = {link.person for link in get_live_links(decision)}
-    return {person for person in holders if is_confirmer(person, decision) and not has_conflict(person, decision)}
+    return Confirmers([decision]).find_link_holders(decision)

@@ -166,7 +166,7 @@ def test_clerks(sign_in: SignIn, save: Save) -> None:
 
     open_entry(clerk, "Governance > Meetings", "Health and Wellbeing Board")
     last_paper = clerk.get_by_role("listitem").filter(has_text="Funding summary")
-    save("agenda.png", crop(heading(clerk, "Agenda"), last_paper))
+    save("agenda.png", crop(clerk.locator("h1"), last_paper))
     select(clerk, "Agenda pack")
     save("agenda-pack.png", crop(*clerk.locator(".governance-box").all()))
 
@@ -188,15 +188,15 @@ def test_tutorial(sign_in: SignIn, save: Save) -> None:
     select(lead, "Submit for approval")
 
     prepare_decision(clerk)
-    save("meeting.png", crop(clerk.get_by_role("row", name="Oscar Pym"), field(clerk, "Outcome")))
-    select(clerk, "Record decision")
+    save("meeting.png", crop(clerk.locator("h1"), clerk.locator(".meeting-publish")))
+    select(clerk, "Save and finish")
     chair = sign_in("chair")
     open_task(chair)
     save("confirm.png", crop(chair.locator(".governance")))
     select(chair, "Confirm decision")
 
     prepare_decision(clerk)
-    select(clerk, "Record decision")
+    select(clerk, "Save and finish")
     chair = sign_in("hwb-chair")
     open_task(chair)
     select(chair, "Confirm decision")
@@ -232,7 +232,10 @@ def prepare_decision(clerk: Page) -> None:
     select(clerk, "Schedule meeting")
     clerk.get_by_role("button", name="Mark all present").click()
     expect(clerk.locator("[data-quorum-sentence]")).to_contain_text("If saved:")
+    select(clerk, "Save attendance")
+    select(clerk, "Record decision for item 1")
     fill(clerk, {"Outcome": "Approved"})
+    expect(clerk.locator("[data-heading]")).to_contain_text("approved:")
     clerk.get_by_label("Reason for late").fill("The papers went out by email.")
 
 

@@ -54,9 +54,11 @@ def test_one_command_ten_forms_and_three_passwords_lead_to_an_approved_strategy(
         clerk.follow("/meetings/new/?submission=")
         clerk.submit("Schedule meeting", {"day": today, "begins": "00:00", "place": "Committee Room 3"})
         present = {radio["name"]: "present" for radio in clerk.page.select("[data-attendance] input[value=present]")}
+        clerk.submit("Save attendance", present)
+        clerk.follow("?item=")
         outcome = clerk.page.select_one("select[name$=outcome]")["name"]
         late = {box["name"]: "The papers went out by email." for box in clerk.page.select("[name$=shortfall_reason]")}
-        clerk.submit("Record decision", present | late | {outcome: "approved"})
+        clerk.submit("Save and finish", late | {outcome: "approved"})
         chair.open("/admin/")
         chair.follow("/confirm/")
         chair.submit("Confirm decision", {})

@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance.admin.dashboard.base import LOOK_AHEAD, LOOK_BACK, Task, TaskSource
+from governance.admin.meetings.steps import Step, get_step_url
 from governance.decisions.actions import correct, record
 from governance.meetings import papers as meeting_papers
 from governance.meetings import work_programme
@@ -75,7 +76,8 @@ def tabled_paper_tasks(bodies: list[Body]) -> TaskSource:
         for meeting in recent.distinct().select_related("body").order_by("starts_at"):
             if papers.has_unpublished(meeting):
                 day = timezone.localdate(meeting.starts_at)
-                yield Task(day, "Publish the tabled papers", "Publish papers", meeting, context=str(meeting))
+                url = get_step_url(meeting, Step.AGENDA)
+                yield Task(day, "Publish the tabled papers", "Publish papers", meeting, url, context=str(meeting))
 
     return TaskSource(recent, build)
 
@@ -140,10 +142,11 @@ def draft_minutes_tasks(bodies: list[Body]) -> TaskSource:
             next_met_at=Subquery(later.order_by("starts_at").values("starts_at")[:1]),
         )
         for minutes in annotated.select_related("meeting__body").order_by("meeting__starts_at"):
+            url = get_step_url(minutes.meeting, Step.MINUTES)
             if minutes.is_stale and minutes_actions.describe_stale_draft(minutes):
                 day = timezone.localdate(minutes.written_at)
                 context = f"{minutes.meeting}. The record has changed since they were written"
-                yield Task(day, "Update the minutes", "Update minutes", minutes.meeting, context=context)
+                yield Task(day, "Update the minutes", "Update minutes", minutes.meeting, url, context=context)
             if minutes.next_met_at:
                 day = timezone.localdate(minutes.next_met_at)
                 title = "Record approval of the minutes"
@@ -152,13 +155,14 @@ def draft_minutes_tasks(bodies: list[Body]) -> TaskSource:
                     title,
                     "Record approval",
                     minutes.meeting,
+                    url,
                     context=str(minutes.meeting),
                     group=Group.HOUSEKEEPING,
                 )
             if minutes.is_unpublished and minutes.meeting.starts_at < timezone.now() - MINUTES_GRACE_PERIOD:
                 day = timezone.localdate(minutes.meeting.starts_at)
                 title = "Publish the draft minutes"
-                yield Task(day, title, "Publish minutes", minutes.meeting, context=str(minutes.meeting))
+                yield Task(day, title, "Publish minutes", minutes.meeting, url, context=str(minutes.meeting))
 
     return TaskSource(drafts, build)
 
@@ -177,7 +181,8 @@ def minutes_correction_tasks(bodies: list[Body]) -> TaskSource:
             if lacking := minutes_actions.describe_missing_resolutions(minutes):
                 day = timezone.localdate(minutes.written_at)
                 context = f"{minutes.meeting}. {lacking}"
-                yield Task(day, "Add a missing resolution", "Correct minutes", minutes.meeting, context=context)
+                url = get_step_url(minutes.meeting, Step.MINUTES)
+                yield Task(day, "Add a missing resolution", "Correct minutes", minutes.meeting, url, context=context)
 
     return TaskSource(recorded_since, build)
 

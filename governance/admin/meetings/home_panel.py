@@ -9,7 +9,7 @@ from wagtail.admin.ui.components import Component
 
 from governance.admin.base import can_view_governance
 from governance.models import Appointment, Meeting, Membership, Post
-from governance.states import TO_COME, MeetingState
+from governance.states import TO_COME
 
 
 class NextMeetingPanel(Component):
@@ -30,14 +30,14 @@ class NextMeetingPanel(Component):
 def add_next_meeting_panel(request: HttpRequest, panels: list[Component]) -> None:
     """Show the next meeting of each of the user's bodies or, to an officer who sits on none, of every body.
 
-    A meeting stays all day, for reading the pack in the room.
+    A meeting stays all day, for reading the pack in the room, unless it is marked as held.
     """
     on_the_day = Q(person__user=request.user.pk, body=OuterRef("body"), valid_from__lte=OuterRef("day"))
     on_the_day &= Q(valid_to=None) | Q(valid_to__gte=OuterRef("day"))
     is_member = Exists(Membership.objects.filter(on_the_day))
     is_chair = Exists(Appointment.objects.filter(on_the_day, post__in=(Post.CHAIR, Post.VICE_CHAIR)))
     upcoming = Meeting.objects.annotate(day=TruncDate("starts_at")).filter(
-        day__gte=timezone.localdate(), state__in={*TO_COME, MeetingState.HELD}
+        day__gte=timezone.localdate(), state__in=TO_COME
     )
     meetings = upcoming.annotate(is_own=is_member | is_chair)
     if not can_view_governance(request.user):

@@ -10,8 +10,10 @@ from django.urls import reverse
 
 from governance.admin.approvals import next_steps
 from governance.admin.base import action_view, form_view, get_blocking_errors, read_only_view, render_admin, run_action
+from governance.admin.meetings.agenda.context import render_item
 from governance.admin.meetings.context import crumb, get_meeting, parts, render_meeting
 from governance.admin.meetings.forms import MeetingForm
+from governance.admin.meetings.steps import Step
 from governance.exports import registry as export_registry
 from governance.lib import dates
 from governance.meetings.actions import agenda
@@ -80,7 +82,11 @@ def _schedule(submission: Submission | None, *, by: Person, **values: Any) -> Me
 
 @read_only_view
 def meeting(request: HttpRequest, pk: int) -> HttpResponse:
-    return render_meeting(request, pk)
+    """Show the item in `?item=`, the step in `?step=`, or else the step that is due."""
+    if "item" in request.GET:
+        return render_item(request, pk, request.GET["item"])
+    step = request.GET.get("step", "")
+    return render_meeting(request, pk, Step(step) if step in Step.values else None)
 
 
 @action_view

@@ -15,6 +15,7 @@ from governance import permissions
 from governance.admin import base
 from governance.admin.form_pages import post_data
 from governance.admin.meetings.context import parts
+from governance.admin.meetings.steps import Step, get_step_url
 from governance.admin.reports.forms import AsAtForm, AttachForm
 from governance.exceptions import ActionError
 from governance.ledger.actors import Account
@@ -39,7 +40,7 @@ def detail(request: HttpRequest, by: Person | None, pk: int | None = None) -> Ht
     outline = _build(report, as_at)
     form = AttachForm(post_data(request), by=by)
     if by and form.is_valid() and _attach(request, form, outline, by, report, as_at):
-        return redirect("governance_admin:meeting", form.cleaned_data["agenda_item"].meeting_id)
+        return redirect(get_step_url(form.cleaned_data["agenda_item"].meeting, Step.AGENDA))
     downloads = [
         (file_format.label, reverse("governance_reports:download", args=[pk, extension] if report else [extension]))
         for extension, file_format in FORMATS.items()

@@ -101,21 +101,15 @@ def _ask_once(waiting: list[Decision], by: Actor) -> None:
 
 def _group_by_recipient(waiting: list[Decision]) -> dict[Person, list[Decision]]:
     by_person: dict[Person, list[Decision]] = {}
+    confirmers = sign_off.Confirmers(waiting)
     for decision in waiting:
-        for person in _find_recipients(decision):
+        for person in confirmers.find_recipients(decision):
             by_person.setdefault(person, []).append(decision)
     return by_person
 
 
 def _was_asked(person: Person, decisions: list[Decision]) -> bool:
     return ConfirmationRequest.objects.filter(person=person, decision__in=decisions).exists()
-
-
-def _find_recipients(decision: Decision) -> set[Person]:
-    """Return the people to email. A meeting's first link, and a signed sheet, are for the clerk to arrange."""
-    if sign_off.get_method(decision) == Terms.Confirming.CHAIR:
-        return sign_off.find_confirmers(decision)
-    return sign_off.find_link_holders(decision)
 
 
 def _ask(person: Person, decisions: list[Decision], by: Actor, news: str = "") -> None:

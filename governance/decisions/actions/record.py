@@ -69,27 +69,38 @@ def record_decision(
         raise_if_errors(
             validate_decision(agenda_item=item, by=by, resolution=resolution, submission=submission, replaces=replaces)
         )
-        corrected = resolution.concerns if resolution.kind == Decision.Kind.CORRECTION else None
-        submission = corrected.submission if corrected else item.submission
-        text = decision_base.snapshot_decided_on(item.submission, resolution)
-        decision = Decision(
-            body=item.meeting.body,
-            agenda_item=item,
-            submission=submission,
-            pin=text or (corrected.pin if corrected else None),
-            title=corrected.title if corrected else item.title,
-            # A correction needs its own quorum. `quorum_of_outcome` gives that of the original decision.
-            quorum=quorum.for_item(item).as_json(),
-            counted=[membership.pk for membership in attendance.entitled_members(item)],
-            shortfalls=shortfalls.find_for_item(item),
-            replaces=replaces,
-        )
+        decision = build_decision(item, resolution)
+        # A correction needs its own quorum. `quorum_of_outcome` gives that of the original decision.
+        decision.quorum = quorum.for_item(item).as_json()
+        decision.counted = [membership.pk for membership in attendance.entitled_members(item)]
+        decision.shortfalls = shortfalls.find_for_item(item)
+        decision.replaces = replaces
         if exempt_information.is_private(item):
             resolution = replace(resolution, public_title=exempt_information.title(item))
         decision_base.save_decision(decision=decision, resolution=resolution, by=by)
         if item.submission and item.submission.state in OPEN_STATES:
             decision_base.mark_decided(submission=item.submission, by=by)
         return decision
+
+
+def build_decision(item: AgendaItem, resolution: Resolution) -> Decision:
+    """Return an unsaved decision with its subject and outcome. A correction has the subject of what it corrects."""
+    decision = Decision(
+        body=item.meeting.body,
+        agenda_item=item,
+        submission=item.submission,
+        pin=decision_base.snapshot_decided_on(item.submission, resolution),
+        title=item.title,
+        outcome=resolution.outcome,
+        decided_on=resolution.decided_on,
+        kind=resolution.kind,
+        concerns=resolution.concerns,
+    )
+    if resolution.kind == Decision.Kind.CORRECTION and resolution.concerns:
+        decision.submission = resolution.concerns.submission
+        decision.pin = decision.pin or resolution.concerns.pin
+        decision.title = resolution.concerns.title
+    return decision
 
 
 def validate_decision(

@@ -13,5 +13,5 @@ def notify_appendices_changed(item: AgendaItem, change: str) -> None:
     meeting = item.meeting
     clerks = permissions.holders(post=Post.CLERK, body=meeting.body, on=timezone.localdate())
     url = absolute_url(reverse("governance_admin:meeting", args=[meeting.pk]))
-    message = f"The lead officer has changed the appendices for item {item.number}. {change}\n\n{url}"
+    message = f"The lead officer has changed the appendices for item {item.number}. {change}\n\n{url}?item={item.pk}"
     notify(clerks, f"Appendices changed: {meeting}", message)

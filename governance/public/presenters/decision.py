@@ -211,9 +211,9 @@ def _describe_outcome(decision: Decision, condition_count: int) -> str:
             return f"decided a condition was {'' if is_granted else 'not '}met"
         case _, 0:
             return VERBS[Outcome(decision.outcome)]
-        case _, 1:
-            return "approved, with one condition"
-    return f"approved, with {condition_count} conditions"
+    verb = "agreed in principle" if decision.outcome == Outcome.AGREED_IN_PRINCIPLE else "approved"
+    conditions = "one condition" if condition_count == 1 else f"{condition_count} conditions"
+    return f"{verb}, with {conditions}"
 
 
 def build_page(decision: Decision) -> DecisionPage:

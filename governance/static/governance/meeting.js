@@ -1,6 +1,7 @@
-// Progressive enhancement for the meeting page: a live quorum check, "Mark all present" and an unsaved-changes warning.
+// Progressive enhancement for a meeting: a live quorum check and public heading, "Mark all present" and an unsaved-changes warning.
 const attendance = document.querySelector("[data-attendance]");
 const allPresent = document.querySelector("[data-all-present]");
+const heading = document.querySelector("[data-heading]");
 const saved = document.querySelector("[data-saved]");
 
 // Apologies and absences that are already entered are kept, and substitutes are left for the clerk.
@@ -32,11 +33,28 @@ function toggle(event) {
   next.dispatchEvent(new Event("change", { bubbles: true }));
 }
 
+let headingRequest;
+
+async function showHeading() {
+  // A slow answer about an earlier outcome must not replace a later one.
+  headingRequest?.abort();
+  headingRequest = new AbortController();
+  const { signal } = headingRequest;
+  try {
+    const body = new URLSearchParams(new FormData(heading.closest("form")));
+    const response = await fetch(heading.dataset.heading, { method: "POST", body, signal });
+    const preview = await response.json();
+    if (heading.textContent !== preview.heading) heading.textContent = preview.heading;
+  } catch {
+    if (!signal.aborted) heading.textContent = "The heading could not be loaded. Check the outcome before you save.";
+  }
+}
+
 // Forms with unsaved input. Each is submitted separately, so submitting one loses the input in the others.
 const typed = new Set();
 
 function notSaved(event) {
-  if (typed.size === 0) saved.textContent = "You have unsaved changes.";
+  if (saved && typed.size === 0) saved.textContent = "You have unsaved changes.";
   typed.add(event.currentTarget);
 }
 
@@ -44,6 +62,7 @@ function warn(event) {
   if (typed.size > 0) event.preventDefault();
 }
 
+heading?.closest("form").addEventListener("change", showHeading);
 allPresent?.removeAttribute("hidden");
 allPresent?.addEventListener("click", markAllPresent);
 attendance?.addEventListener("change", ask);

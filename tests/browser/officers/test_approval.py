@@ -9,6 +9,7 @@ import pytest
 from django.utils import timezone
 from playwright.sync_api import Locator, Page, expect
 
+from governance.admin.meetings.steps import Step, get_step_url
 from governance.admin.record_urls import get_item_url
 from governance.meetings.actions import agenda, schedule
 from governance.models import AgendaItem, Body, Decision, Document, Edition, Meeting, Person, Seat
@@ -123,22 +124,27 @@ def take_attendance(clerk: Page) -> None:
         clerk.keyboard.press("ArrowRight")  # wraps from the last option to the first, "Present"
         assert row.get_by_label("Present").is_checked()
     clerk.locator("[data-quorum-sentence]", has_text=re.compile("If saved:.*was quorate")).wait_for()
+    assert clerk.locator("[data-saved]").inner_text() == "You have unsaved changes."
+    press(clerk.get_by_role("button", name="Save attendance"))
 
 
 def record(clerk: Page) -> None:
-    item = clerk.locator("details.governance-item", has_text="Strategy for the browser")
+    follow(clerk.get_by_role("link", name="Record decision for item 1"))
+    item = clerk.locator("#item-form")
     item.get_by_label("Outcome").focus()
     item.get_by_label("Outcome").select_option("referred_back")
     expect(item.get_by_role("textbox", name="Resolution")).to_have_value(re.compile("be referred back"))
     item.get_by_label("Outcome").select_option("approved_with_conditions")
     expect(item.get_by_role("textbox", name="Resolution")).to_have_value(re.compile("subject to the conditions"))
+    press(item.locator("summary", has_text="Interests declared"))
     item.get_by_label("Time considered").fill(f"{timezone.localtime():%H:%M}")
     type_into(item.get_by_role("textbox", name="Resolution"), "Resolved: that the strategy be approved.")
     type_into(item.get_by_label("Reason for late or missing papers"), "The papers went out by email.")
     set_a_condition(item)
-    assert clerk.locator("[data-saved]").inner_text().startswith("You have unsaved changes.")
-    press(item.get_by_role("button", name="Record decision"))
+    expect(item.locator("[data-heading]")).to_contain_text("approved, with one condition")
+    press(item.get_by_role("button", name="Save and finish"))
     clerk.get_by_text("The chair can confirm it now.").wait_for()
+    press(clerk.get_by_role("link", name="Strategy for the browser"))
     clerk.get_by_text("must be confirmed by someone other than the person who recorded it").wait_for()
     checks.assert_accessible_after_animation(clerk)
 
@@ -171,7 +177,7 @@ def confirm(chair: Page) -> None:
     chair.get_by_text("Reason given: The papers went out by email.").wait_for()
     press(chair.get_by_role("button", name="Confirm decision"))
     chair.get_by_role("heading", name="Decision confirmed").wait_for()
-    chair.goto(get_item_url(AgendaItem.objects.get(title="Strategy for the browser")))
+    chair.goto(get_step_url(AgendaItem.objects.get(title="Strategy for the browser").meeting, Step.MINUTES))
 
 
 def test_every_control_of_a_meeting_is_reached_with_the_tab_key(officer, current_meeting):
@@ -221,14 +227,14 @@ def test_form_input_survives_session_expiry(live_demonstration, officer, current
     schedule.hold_meeting(meeting=current_meeting, by=Person.objects.get(user__email="clerk@example.org"))
     item = current_meeting.agenda.get()
     clerk.goto(f"/admin/governance/meetings/{current_meeting.pk}/?item={item.pk}")
-    form = clerk.locator(f"#item-{item.pk}")
+    form = clerk.locator("#item-form")
     form.get_by_label("Outcome").select_option("noted")
     type_into(form.get_by_role("textbox", name="Resolution"), "Resolved: that the budget be noted.")
     type_into(form.get_by_label("Reason for late or missing papers"), "The papers went out by email.")
     session = clerk.context.cookies()
     clerk.context.clear_cookies(name="sessionid")
 
-    press(form.get_by_role("button", name="Record decision"))
+    press(form.get_by_role("button", name="Save and finish"))
     clerk.get_by_role("heading", name="Your session has expired").wait_for()
     expect(clerk.get_by_text("Resolved: that the budget be noted.")).to_be_visible()
     checks.assert_accessible_after_animation(clerk)
@@ -245,12 +251,12 @@ def test_unsaved_attendance_warns_before_leaving(officer, current_meeting):
     clerk.goto(f"/admin/governance/meetings/{current_meeting.pk}/")
     clerk.locator("#attendance").get_by_label("Absent").first.check()
     follow(clerk.get_by_role("button", name="Save attendance"))
-    clerk.get_by_text("View or edit attendance").click()
+    follow(clerk.get_by_role("link", name="Attendance"))
     clerk.on("dialog", lambda dialog: dialog.dismiss())
     press(clerk.locator("#attendance input[type=radio]:checked").first, "Space")
 
     with clerk.expect_event("dialog") as dialog_info:
-        press(clerk.get_by_role("button", name="Save time and interests"))
+        press(clerk.get_by_role("link", name="Agenda and papers"))
 
     assert dialog_info.value.type == "beforeunload"
     assert clerk.locator("#attendance").get_by_label("Present").first.is_checked()

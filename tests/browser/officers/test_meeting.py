@@ -124,7 +124,8 @@ def respond_to_scrutiny(clerk: Page) -> None:
 
 def request_override(clerk: Page, agenda_item: AgendaItem) -> None:
     clerk.goto(f"/admin/governance/meetings/{agenda_item.meeting_id}/")
-    open_by_tab(clerk.get_by_role("navigation", name="On this page").get_by_role("link", name="Agenda"))
+    open_by_tab(clerk.get_by_role("navigation", name="Steps").get_by_role("link", name="Agenda"))
+    open_by_tab(clerk.get_by_role("link", name=agenda_item.title))
     open_by_tab(clerk.locator("summary", has_text="More actions for item"))
     open_by_tab(clerk.get_by_role("link", name="Request permission for one person to hold two roles"))
     type_by_tab(clerk.get_by_label("Person who needs permission"), "Leo")

@@ -36,6 +36,8 @@ SCREENS = (
     "meetings/",
     "meetings/new/",
     "meetings/7/",
+    "meetings/7/?step=attendance",
+    "meetings/7/?step=decisions",
     "meetings/8/",
     "meetings/8/?item=20",
     "meetings/7/print/minutes/",

@@ -168,13 +168,15 @@ def hold_meeting(clerk: Page, edition: Edition) -> None:
     clerk.get_by_label("Start time").fill("00:00")
     click_button(clerk, "Schedule meeting")
     clerk.get_by_role("button", name="Mark all present").click()
+    click_button(clerk, "Save attendance")
 
 
 def record_approval(clerk: Page) -> None:
-    item = clerk.locator("details.governance-item", has_text=TITLE)
+    click_link(clerk, "Record decision for item 1")
+    item = clerk.locator("#item-form")
     item.get_by_label("Outcome").select_option("approved")
     item.get_by_label("Reason for late or missing papers").fill("The papers went out by email.")
-    follow(item.get_by_role("button", name="Record decision"))
+    follow(item.get_by_role("button", name="Save and finish"))
     expect(clerk.get_by_text("The chair can confirm it now.")).to_be_visible()
 
 

@@ -4,10 +4,11 @@ import re
 
 import pytest
 from django.test import Client
+from django.urls import reverse
 
 from governance.admin.dashboard import todo
 from governance.admin.decisions.correction_forms import CorrectDecisionForm
-from governance.admin.record_urls import get_item_url
+from governance.admin.meetings.steps import Step, get_step_url
 from governance.audit import integrity
 from governance.decisions import sign_off
 from governance.decisions.actions import ask_chair, confirm, correct, queries
@@ -197,17 +198,19 @@ def test_the_meeting_page_shows_when_the_chair_is_asked_and_what_they_queried(ca
     [decision] = case.record(case.items[:1])
     meeting = case.items[0].meeting
     clerk = officers.signed_in(case.board.clerk, role="Governance officer")
-    page = clerk.get(get_item_url(case.items[0]))
+    page = clerk.get(get_step_url(meeting, Step.DECISIONS))
     assert "once items 3 and 4 are recorded" in page.text
     assert_rejected("not_clerk", ask_chair.request_now, meeting=meeting, by=case.board.lead)
 
-    page = case.run(clerk.post, page.context["ask_chair"][0].url, follow=True)
+    ask_url = reverse("governance_admin:act", args=["meeting", meeting.pk, "ask-chair"])
+    assert ask_url in page.text
+    page = case.run(clerk.post, ask_url, follow=True)
 
     assert f"has emailed {case.board.chair.name}" in page.text
     assert_rejected("nobody_to_ask", ask_chair.request_now, meeting=meeting, by=case.board.clerk)
     case.query(decision)
-    page = clerk.get(get_item_url(case.items[0]))
-    assert page.context["next_step"].url == sign_off.get_url(decision)
+    page = clerk.get(get_step_url(meeting, Step.DECISIONS))
+    assert page.context["main_action"].url == sign_off.get_url(decision)
     assert page.text.count("Queried by the chair") == 1
 
 
@@ -220,7 +223,7 @@ def test_the_public_summary_releases_a_decision_that_was_made_private_later(case
     assert "2 decisions" in case.emails(case.board.chair)[0].subject
     case.open(confirm=f"{second.pk} {third.pk}")
     clerk = officers.signed_in(case.board.clerk, role="Governance officer")
-    step = clerk.get(get_item_url(item)).context["next_step"]
+    step = clerk.get(get_step_url(item.meeting, Step.DECISIONS)).context["main_action"]
 
     case.run(clerk.post, step.url, {"public_summary": "It was let."})
 

@@ -12,6 +12,8 @@ from governance.admin.approvals.viewsets import RouteAdmin, RouteStageAdmin
 from governance.admin.audit import record_views
 from governance.admin.bodies.viewsets import BodyAdmin, PersonAdmin
 from governance.admin.decisions.viewsets import DecisionAdmin
+from governance.admin.meetings.steps import Step, get_step_url
+from governance.admin.record_urls import get_item_url
 from governance.exports import registry as export_registry
 from governance.models import AgendaItem, LedgerEntry, LedgerPayload
 from signpost.exports.formats import FORMATS
@@ -21,7 +23,7 @@ def admin_urls_for(item: AgendaItem, *, words: str) -> list[str]:
     """Return every admin URL related to the item, and searches for `words`."""
     return [
         *_section_urls(item),
-        *_export_urls(item),
+        *_meeting_urls(item),
         *_record_urls(),
         *_register_urls(words),
         *_draft_urls(item, words),
@@ -43,7 +45,9 @@ def _section_urls(item: AgendaItem) -> Iterator[str]:
             yield from (f"{reverse(name)}?export={form}" for form in ("csv", "xlsx"))
 
 
-def _export_urls(item: AgendaItem) -> Iterator[str]:
+def _meeting_urls(item: AgendaItem) -> Iterator[str]:
+    yield get_item_url(item)
+    yield from (get_step_url(item.meeting, step) for step in Step)
     for kind in export_registry.KINDS:
         yield reverse("governance_admin:printed", args=[item.meeting_id, kind])
         for form in FORMATS:

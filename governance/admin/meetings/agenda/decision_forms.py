@@ -240,6 +240,9 @@ class FormalitiesForm(forms.Form):
 class ConditionForm(forms.Form):
     """A condition of an approval. Fields are optional here because the action validates completeness."""
 
+    # Marked as required, although a wholly blank condition is ignored.
+    NEEDED = ("text", "changes_text", "owner_title", "due_on")
+
     text = forms.CharField(required=False, widget=textarea(2), label="Condition")
     changes_text = forms.ChoiceField(
         choices=[("", "Choose"), ("yes", "Yes"), ("no", "No")],
@@ -262,6 +265,8 @@ class ConditionForm(forms.Form):
 
     def __init__(self, *args: Any, has_text: bool = True, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        for name in self.NEEDED:
+            self.fields[name].widget.attrs["aria-required"] = "true"
         if not has_text:
             del self.fields["changes_text"]
         self.met: Condition | None = None

@@ -1,8 +1,9 @@
-"""Build the panel for an agenda item on the meeting page, and save its interests and decision."""
+"""Build the contents of an agenda item's screen, and save its interests and decision."""
 
 from collections.abc import Sequence
 from copy import copy
 from dataclasses import dataclass
+from functools import cached_property
 from typing import Any
 
 from django.db import transaction
@@ -11,7 +12,7 @@ from django.utils import timezone
 
 from governance.admin.base import AvailableAction, get_blocking_errors
 from governance.admin.meetings.agenda.decision_forms import ItemForms
-from governance.admin.record_urls import get_item_url
+from governance.admin.meetings.agenda.public_heading import preview_heading
 from governance.coproduction import selectors as coproduction_selectors
 from governance.decisions import follow_up
 from governance.decisions import selectors as decision_selectors
@@ -42,58 +43,69 @@ from signpost.errors import ErrorDetail
 class ItemActions:
     """The actions available for an agenda item.
 
-    `interests`, `papers` and `actions` pair each record with its actions. `in_place` actions have inline forms,
-    `elsewhere` actions have their own pages, and `after` actions apply to the decision. `to_take_off` tells the
+    `interests`, `papers` and `actions` pair each record with its actions. `additions` add a paper or action,
+    `elsewhere` actions are the rare ones, and `after` actions apply to the decision. `to_take_off` tells the
     clerk what to do instead of removing the item once the agenda is published.
     """
 
     interests: Sequence[tuple[Interest, Sequence[AvailableAction]]] = ()
     papers: Sequence[tuple[Paper, Sequence[AvailableAction]]] = ()
     actions: Sequence[tuple[MeetingAction, Sequence[AvailableAction]]] = ()
-    in_place: Sequence[AvailableAction] = ()
+    additions: Sequence[AvailableAction] = ()
     outstanding: Sequence[AvailableAction] = ()
     elsewhere: Sequence[AvailableAction] = ()
     to_take_off: Sequence[str] = ()
     after: Sequence[AvailableAction] = ()
 
 
-@dataclass(frozen=True, slots=True)
-class ItemLine:
-    """A row of the agenda. Only the expanded row has a `panel`."""
-
-    item: AgendaItem
-    decision: Decision | None
-    panel: "ItemPanel | None" = None
-    is_queried: bool = False
-
-    @property
-    def is_for_decision(self) -> bool:
-        return self.item.submission_id is not None or bool(self.item.recommendation)
-
-    @property
-    def is_private(self) -> bool:
-        return exempt_information.is_private(self.item)
-
-    @property
-    def address(self) -> str:
-        return get_item_url(self.item)
-
-
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class ItemPanel:
-    """The agenda item that is expanded on the page."""
+    """The contents of an item's screen. Only the parts that the template shows are loaded."""
 
     item: AgendaItem
-    forms: ItemForms
-    quorum: quorum.Quorum
+    by: Person | None
     decision: Decision | None
-    replaces: Decision | None
-    to_write_up: list[str]
-    to_record: list[str]
-    to_confirm: list[str]
-    action_errors: list[str]
     available_actions: ItemActions
-    is_sent_back: bool
+    posted: ItemForms | None
+    action_errors: Sequence[str]
+
+    @cached_property
+    def forms(self) -> ItemForms:
+        return self.posted or build_forms(self.item, self.by)
+
+    @cached_property
+    def quorum_sentences(self) -> Sequence[str]:
+        return quorum.for_item(self.item).sentences
+
+    @cached_property
+    def replaces(self) -> Decision | None:
+        if self.decision is None or self.decision.is_settled:
+            return None
+        return _get_replaceable_decision(self.item, self.by)
+
+    @cached_property
+    def to_write_up(self) -> list[str]:
+        return get_blocking_errors(attendance.validate_item_editable, agenda_item=self.item, by=self.by)
+
+    @cached_property
+    def to_record(self) -> list[str]:
+        return get_blocking_errors(validate_recording, agenda_item=self.item, by=self.by, replaces=self.replaces)
+
+    @cached_property
+    def to_confirm(self) -> list[str]:
+        return get_blocking_errors(confirm.validate_confirmation, decision=self.decision, by=self.by)
+
+    @property
+    def opens_presence(self) -> bool:
+        """Whether to unfold the time and interests, because some are declared, wrong or needed for the quorum."""
+        if self.available_actions.interests or any(form.errors for form in self.forms.presence_forms):
+            return True
+        part_time = self.item.meeting.attendance.exclude(arrived_at=None, left_at=None)
+        return self.item.taken_at is None and part_time.exists()
+
+    @property
+    def public_heading(self) -> str:
+        return preview_heading(self.forms)
 
     @property
     def warnings(self) -> list[str]:
@@ -152,7 +164,7 @@ class ItemPanel:
     @property
     def problems(self) -> bool:
         """Whether the submitted forms have errors."""
-        return self.is_sent_back and (bool(self.action_errors) or any(form.errors for form in self.forms.all))
+        return self.posted is not None and (bool(self.action_errors) or any(form.errors for form in self.forms.all))
 
 
 def get_members(meeting: Meeting) -> QuerySet[Membership]:
@@ -240,29 +252,3 @@ def get_current_decisions(meeting: Meeting) -> dict[int, Decision]:
     decisions = Decision.objects.exclude_replaced().with_later_status().filter(agenda_item__meeting=meeting)
     related = decisions.select_related("body", "recorded_by", "confirmation__confirmed_by").reverse()
     return {decision.agenda_item_id: decision for decision in related if decision.agenda_item_id}
-
-
-def build_panel(
-    item: AgendaItem,
-    by: Person | None,
-    item_forms: ItemForms | None,
-    action_errors: Sequence[str],
-    *,
-    decision: Decision | None,
-    available_actions: ItemActions,
-) -> ItemPanel:
-    is_sent_back = item_forms is not None and item_forms.item.pk == item.pk
-    replaceable = _get_replaceable_decision(item, by)
-    return ItemPanel(
-        item=item,
-        forms=item_forms if item_forms and is_sent_back else build_forms(item, by),
-        quorum=quorum.for_item(item),
-        decision=decision,
-        replaces=replaceable,
-        to_write_up=get_blocking_errors(attendance.validate_item_editable, agenda_item=item, by=by),
-        to_record=get_blocking_errors(validate_recording, agenda_item=item, by=by, replaces=replaceable),
-        to_confirm=get_blocking_errors(confirm.validate_confirmation, decision=decision, by=by) if decision else [],
-        action_errors=list(action_errors) if is_sent_back else [],
-        available_actions=available_actions,
-        is_sent_back=is_sent_back,
-    )

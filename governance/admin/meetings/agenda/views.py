@@ -2,15 +2,19 @@
 
 from functools import partial
 
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import get_object_or_404, redirect
 from wagtail.admin import messages
 
 from governance.admin.base import action_view, run_action
 from governance.admin.meetings.agenda import panel as agenda_item_panel
+from governance.admin.meetings.agenda import public_heading
+from governance.admin.meetings.agenda.context import render_item
 from governance.admin.meetings.agenda.forms import AgendaItemForm
 from governance.admin.meetings.attendance.views import save_attendance
-from governance.admin.meetings.context import UnsavedInput, get_meeting, get_waiting_submissions, render_meeting
+from governance.admin.meetings.context import get_meeting, get_waiting_submissions, render_meeting
+from governance.admin.meetings.progress import Progress
+from governance.admin.meetings.steps import Step, get_step_url
 from governance.admin.record_urls import get_item_url
 from governance.decisions import sign_off
 from governance.decisions.actions import confirm as confirm_actions
@@ -18,7 +22,7 @@ from governance.exceptions import ActionError
 from governance.meetings.actions import agenda
 from governance.models import AgendaItem, Person, Terms
 from governance.rules import attendance as attendance_rules
-from governance.rules import terms_of_reference
+from governance.rules import exempt_information, terms_of_reference
 
 
 @action_view
@@ -29,8 +33,11 @@ def list_item(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     if item_form.is_valid():
         add_item = partial(agenda.list_item, meeting=meeting, by=by, **item_form.cleaned_data)
         if item := run_action(request, "Added to the agenda.", add_item):
-            return _redirect_to_item(item)
-    return render_meeting(request, pk, UnsavedInput(new_item=item_form))
+            # A private item still needs its ground and public title.
+            if exempt_information.is_private(item):
+                return redirect(get_item_url(item))
+            return redirect(get_step_url(meeting, Step.AGENDA))
+    return render_meeting(request, pk, Step.AGENDA, new_item=item_form)
 
 
 @action_view
@@ -40,11 +47,10 @@ def write_up(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     If the decision is refused, the rest stays saved and the page is shown again with the clerk's input.
     """
     item = _item(pk)
+    show_again = partial(render_item, request, item.meeting_id, str(pk))
     if "with-attendance" in request.POST and (rows := save_attendance(request, item.meeting, by)):
         item_forms = agenda_item_panel.build_forms(item, by, data=request.POST)
-        return render_meeting(
-            request, item.meeting_id, UnsavedInput(item=item_forms.without_validation(), attendance=rows)
-        )
+        return show_again(forms=item_forms.without_validation(), attendance=rows)
     item_forms = agenda_item_panel.build_forms(item, by, data=request.POST)
     try:
         agenda_item_panel.save_presence(item_forms, by)
@@ -52,12 +58,26 @@ def write_up(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
         if "record" in request.POST:
             agenda_item_panel.record(item_forms, by, replaces=request.POST.get("replaces", ""))
             messages.success(request, f"Decision recorded for item {item.display_number}. {_describe_sign_off(item)}")
-            return _redirect_to_item(item)
+            if request.POST["record"] == "next":
+                return redirect(_get_next_url(item, by))
+            return redirect(get_item_url(item))
     except ActionError as error:
-        return render_meeting(request, item.meeting_id, UnsavedInput(item=item_forms, action_errors=error.reasons))
-    messages.success(request, f"Attendance and interests saved for item {item.display_number}.")
+        return show_again(forms=item_forms, errors=error.reasons)
+    messages.success(request, f"Time and interests saved for item {item.display_number}.")
     more = "add-condition" in request.POST
-    return render_meeting(request, item.meeting_id, UnsavedInput(item=item_forms.without_validation(more=more)))
+    return show_again(forms=item_forms.without_validation(more=more))
+
+
+@action_view
+def preview_heading(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
+    """Return the public heading of an unsaved decision as JSON."""
+    item_forms = agenda_item_panel.build_forms(_item(pk), by, data=request.POST)
+    return JsonResponse({"heading": public_heading.preview_heading(item_forms)})
+
+
+def _get_next_url(item: AgendaItem, by: Person) -> str:
+    following = Progress(item.meeting, by).find_item_after(item)
+    return following.url if following else get_step_url(item.meeting, Step.DECISIONS)
 
 
 def _describe_sign_off(item: AgendaItem) -> str:
@@ -77,7 +97,3 @@ def _describe_sign_off(item: AgendaItem) -> str:
 
 def _item(pk: int) -> AgendaItem:
     return get_object_or_404(AgendaItem.objects.select_related("meeting__body", "submission__pin"), pk=pk)
-
-
-def _redirect_to_item(item: AgendaItem) -> HttpResponse:
-    return redirect(get_item_url(item))

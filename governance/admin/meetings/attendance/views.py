@@ -5,12 +5,12 @@ from typing import Any
 
 from django.http import HttpRequest, HttpResponse, JsonResponse, QueryDict
 from django.shortcuts import redirect
-from django.urls import reverse
 from wagtail.admin import messages
 
 from governance.admin.base import action_view, read_only_view
 from governance.admin.meetings.attendance.forms import AttendanceForm, attendance_forms
-from governance.admin.meetings.context import UnsavedInput, get_meeting, render_meeting
+from governance.admin.meetings.context import get_meeting, render_meeting
+from governance.admin.meetings.steps import Step, get_step_url
 from governance.audit import timeline
 from governance.exceptions import ActionError
 from governance.lib.dates import format_moment
@@ -26,9 +26,9 @@ def take_attendance(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     """Save all changed attendance rows, or none of them."""
     meeting = get_meeting(pk)
     if rows := save_attendance(request, meeting, by):
-        return render_meeting(request, pk, UnsavedInput(attendance=rows))
-    messages.success(request, "Attendance saved.")
-    return redirect(f"{reverse('governance_admin:meeting', args=[pk])}#attendance")
+        return render_meeting(request, pk, Step.ATTENDANCE, attendance=rows)
+    messages.success(request, " ".join(["Attendance saved.", *quorum.of_meeting(meeting).sentences]))
+    return redirect(get_step_url(meeting, Step.DECISIONS))
 
 
 def save_attendance(request: HttpRequest, meeting: Meeting, by: Person) -> list[AttendanceForm]:

@@ -13,6 +13,7 @@ from governance.admin.meetings.minutes.forms import (
     PublishMinutesForm,
     SignedForm,
 )
+from governance.admin.meetings.minutes.item_actions import ITEM
 from governance.meetings.actions import minutes as minutes_actions
 from governance.minutes import actions as note_actions
 from governance.models import Meeting, Minutes, Person
@@ -88,6 +89,7 @@ MEETING = {
         minutes_actions.validate_draft,
         form=MinutesForm,
         button="Save minutes",
+        opens_result=True,
     ),
     "record": GovernanceAction(
         "Save official record",
@@ -100,4 +102,4 @@ MEETING = {
     ),
 }
 
-ACTIONS = {"minutes": MINUTES, "meeting": MEETING}
+ACTIONS = {"minutes": MINUTES, "meeting": MEETING, "item": ITEM}

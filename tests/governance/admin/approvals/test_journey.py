@@ -100,7 +100,7 @@ def test_scheduling_from_a_draft_keeps_its_board_and_adds_it_to_the_agenda(cast,
 
     item = Meeting.objects.get().agenda.get()
     assert (item.submission, item.recommendation) == (submission, RECOMMENDATION)
-    assert response.context["next_step"].url == url("act", "meeting", item.meeting_id, "publish")
+    assert response.context["main_action"].url == url("act", "meeting", item.meeting_id, "publish")
 
 
 @pytest.mark.parametrize(("days", "reason"), [(21, ""), (2, "The grant ends.")])

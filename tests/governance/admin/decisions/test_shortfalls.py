@@ -41,7 +41,7 @@ def test_the_clerk_gives_a_reason_which_the_chair_and_the_public_see(send_board,
     clerk.post(item_url, data | {f"item-{item.pk}-shortfall_reason": REASON})
     decision = Decision.objects.get()
     statement = f"{NO_PAPERS} Reason given: {REASON}"
-    assert statement in officers.words(chair.get(meeting_url))
+    assert f"{NO_PAPERS} Reason for the shortfall {REASON}" in officers.words(chair.get(meeting_url))
     assert statement in officers.words(
         chair.get(reverse("governance_admin:act", args=["decision", decision.pk, "confirm"]))
     )

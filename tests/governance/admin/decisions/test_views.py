@@ -6,10 +6,11 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from governance.admin.record_urls import get_item_url
 from governance.bodies.actions import appointments
 from governance.models import Decision
 from tests.factories.governance import BY
-from tests.governance.admin.support.meeting_page import decision_data, item, meeting, page
+from tests.governance.admin.support.meeting_page import decision_data, item, meeting
 from tests.governance.support import officers
 
 __all__ = ["item", "meeting"]  # imported fixtures
@@ -36,14 +37,14 @@ def test_the_clerk_is_told_of_a_chair_whose_account_has_no_role(clerk, item):
 
 def test_the_clerk_records_and_the_chair_confirms(cast, clerk, item):
     chair = officers.signed_in(cast.chair)
-    assert "That it be approved." in officers.text(clerk.get(page(item.meeting)))
+    assert "That it be approved." in officers.text(clerk.get(get_item_url(item)))
 
     recorded = clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_data(item), follow=True)
     decision = Decision.objects.get()
     assert "The chair can confirm it now" in officers.text(recorded)
     assert f"{decision.outcome}, {decision.quorum['present']}" == "approved, 3"
 
-    assert "Review and confirm decision" in officers.text(chair.get(page(item.meeting)))
+    assert "Review and confirm decision" in officers.text(chair.get(get_item_url(item)))
     chair.post(reverse("governance_admin:decision-confirm", args=[decision.pk]))
     assert Decision.objects.confirmed_or_imported().get() == decision
 
@@ -66,7 +67,7 @@ def test_the_clerk_is_told_that_nobody_can_confirm_where_there_is_no_chair(cast,
 def test_the_clerk_is_told_that_the_chair_confirms(cast, clerk, item):
     clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_data(item))
 
-    shown = officers.text(clerk.get(page(item.meeting)))
+    shown = officers.text(clerk.get(get_item_url(item)))
     rejected = clerk.post(reverse("governance_admin:decision-confirm", args=[Decision.objects.get().pk]), follow=True)
 
     assert "must be confirmed by someone other than the person who recorded it" in shown

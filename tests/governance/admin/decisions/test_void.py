@@ -3,6 +3,7 @@
 import pytest
 from django.urls import reverse
 
+from governance.admin.record_urls import get_item_url
 from governance.models import Decision
 from tests.factories.governance import item, settle
 from tests.governance.decisions.test_void import WHY, decided
@@ -34,7 +35,7 @@ def test_void_in_admin(send_board):
 def test_void_outcome_is_offered_only_after_delegated_decision(send_board):
     clerk = officers.signed_in(send_board.clerk, role="Governance officer")
     listed = item(send_board)
-    url = reverse("governance_admin:meeting", args=[listed.meeting_id])
+    url = get_item_url(listed)
     assert "entered_by_mistake" not in officers.text(clerk.get(url))
 
     settle(send_board, decided(send_board))

@@ -30,23 +30,24 @@ def submission(initial_data):
 
 
 @pytest.mark.slow
-def test_unavailable_actions_show_their_reason(clerk, upcoming_meeting):
-    shown = officers.text(clerk.get(page(upcoming_meeting)))
+@pytest.mark.parametrize(("name", "code"), [("inquorate", "meeting_not_started"), ("adjourn", "meeting_not_held")])
+def test_an_unavailable_action_is_not_offered_and_its_page_says_why(clerk, upcoming_meeting, name, code):
+    url = reverse("governance_admin:act", args=["meeting", upcoming_meeting.pk, name])
 
-    assert "<dt>Mark as held</dt><dd>The meeting has not started yet.</dd>" in shown
-    assert "<dt>Record as inquorate</dt><dd>A meeting cannot be marked as inquorate before it starts" in shown
-    assert "<dt>Adjourn meeting</dt><dd>Mark the meeting as held before adjourning it" in shown
+    assert url not in officers.text(clerk.get(page(upcoming_meeting)))
+    assert [error.code for error in clerk.get(url).context["blocking_errors"]] == [code]
 
 
 @pytest.mark.slow
-def test_a_cancelled_meeting_is_relisted_in_two_clicks(cast, clerk, upcoming_meeting):
+def test_a_cancelled_meeting_is_relisted_from_its_main_button(cast, clerk, upcoming_meeting):
     post_action(clerk, upcoming_meeting, "cancel", reason="Snow")
     following = schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(days=60), by=cast.clerk)
 
-    shown = officers.text(clerk.get(page(upcoming_meeting)))  # the first
+    button = clerk.get(page(upcoming_meeting)).context["main_action"]
+    shown = officers.text(clerk.get(button.url))
     assert "Move items to another meeting" in shown
     assert f'<option value="{following.pk}">' in shown
-    response = post_action(clerk, upcoming_meeting, "move-items", onto=following.pk)  # the second
+    response = post_action(clerk, upcoming_meeting, "move-items", onto=following.pk)
 
     assert following.agenda.get().recommendation == "That it be approved."
     assert f'Continued at <a href="{page(following)}">' in officers.text(response)

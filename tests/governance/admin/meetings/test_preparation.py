@@ -75,4 +75,4 @@ def test_standing_items_go_first_until_the_agenda_is_published(cast, clerk, meet
     assert list_titles(meeting) == {1: "Apologies", 2: "News", 3: "Strategy 2026", 4: "Minutes"}
     assert [item.purpose for item in meeting.agenda] == ["standing", "standing", "decide", "standing"]
     page = clerk.get(reverse("governance_admin:meeting", args=[meeting.pk]))
-    assert [line.item.number for line in page.context["items"] if line.panel] == [3]
+    assert [line.item.number for line in page.context["progress"].lines if line.may_get_decision] == [3]

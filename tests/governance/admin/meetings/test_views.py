@@ -8,6 +8,8 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
 
+from governance.admin.meetings.steps import Step, get_step_url
+from governance.admin.record_urls import get_item_url
 from governance.meetings.actions import minutes as minutes_actions
 from governance.meetings.actions import schedule
 from governance.models import Decision, Meeting
@@ -64,7 +66,7 @@ def test_bad_input_is_named_and_kept(cast, clerk):
 def test_a_meeting_that_has_not_begun_cannot_be_held(cast, clerk):
     meeting = schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(days=3), by=cast.clerk)
 
-    assert "The meeting has not started yet." in officers.text(clerk.get(page(meeting)))
+    assert "Mark as held" not in officers.text(clerk.get(page(meeting)))
     response = clerk.post(reverse("governance_admin:meeting-hold", args=[meeting.pk]), follow=True)
 
     assert "The meeting has not started yet." in officers.text(response)
@@ -101,11 +103,14 @@ def test_later_decision_prompts_minutes_update(cast, clerk, item):
 def test_auditor_sees_no_buttons(item):
     auditor = officers.of_role("Auditor")
 
-    shown = officers.text(auditor.get(page(item.meeting)))
+    shown = officers.text(auditor.get(get_item_url(item)))
 
     assert "3 of 3 members were present for this item." in shown
     assert "<main" in shown
     assert 'type="submit"' not in shown.partition("<main")[2]
+    for step in Step:
+        shown = officers.text(auditor.get(get_step_url(item.meeting, step)))
+        assert 'type="submit"' not in shown.partition("<main")[2]
 
 
 @pytest.mark.slow

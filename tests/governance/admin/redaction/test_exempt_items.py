@@ -13,6 +13,7 @@ from django.utils.text import slugify
 from wagtail.models import Page
 
 from cms.models import StrategiesPage
+from governance.admin.record_urls import get_item_url
 from governance.audit import integrity
 from governance.bodies.actions import appointments, registers
 from governance.decisions.actions import amend, confirm
@@ -131,7 +132,7 @@ def test_exempt_text_is_hidden_from_other_boards(item, monitoring, role):
 def test_outsider_sees_public_title_and_notice(item):
     client = outsider_client("Governance officer")
 
-    page = officers.text(client.get(reverse("governance_admin:meeting", args=[item.meeting_id])))
+    page = officers.text(client.get(get_item_url(item)))
     decision = officers.text(
         client.get(reverse("governance_decisions_modeladmin_inspect", args=[item.decisions.get().pk]))
     )
@@ -144,19 +145,19 @@ def test_outsider_sees_public_title_and_notice(item):
 @pytest.mark.slow
 @pytest.mark.parametrize("who", ["clerk", "chair", "lead", "member", "monitoring officer", "data protection officer"])
 def test_members_and_officers_can_read_exempt_item(committee, item, who):
-    meeting = reverse("governance_admin:meeting", args=[item.meeting_id])
+    url = get_item_url(item)
 
-    assert SECRET in officers.text(_get_entitled_client(committee, who).get(meeting))
+    assert SECRET in officers.text(_get_entitled_client(committee, who).get(url))
 
 
 def test_an_auditor_reads_it_and_a_superuser_does_not(item):
-    meeting = reverse("governance_admin:meeting", args=[item.meeting_id])
+    url = get_item_url(item)
     administrator = get_user_model().objects.create_superuser("root@example.org")
     superuser = Client()
     superuser.force_login(administrator)
 
-    assert SECRET in officers.text(officers.of_role("Auditor").get(meeting))
-    assert SECRET not in answers.response_text(superuser.get(meeting))
+    assert SECRET in officers.text(officers.of_role("Auditor").get(url))
+    assert SECRET not in answers.response_text(superuser.get(url))
 
 
 def test_exempt_draft_preview_is_restricted(committee, item):
@@ -239,7 +240,7 @@ def test_a_seat_that_has_ended_gives_no_right(committee, item):
     appointments.end(dated=member, on=making.LONG_AGO, by=making.BY)
     client = officers.signed_in(Person.objects.get(name="Noor Former"), role="Governance officer")
 
-    assert SECRET not in officers.text(client.get(reverse("governance_admin:meeting", args=[item.meeting_id])))
+    assert SECRET not in officers.text(client.get(get_item_url(item)))
 
 
 def _with_account(person: Person) -> Person:

@@ -5,6 +5,7 @@ from django.urls import reverse
 from wagtail.models import Page
 
 from cms.models import StrategiesPage
+from governance.admin.record_urls import get_item_url
 from governance.meetings.actions import minutes as minutes_actions
 from governance.models import (
     AgendaItem,
@@ -60,16 +61,14 @@ def test_authorised_officers_can_read_withheld_text(send_board, withheld, monito
     }[who]()
 
     for url in (
-        reverse("governance_admin:meeting", args=[withheld.meeting_id]),
+        get_item_url(withheld),
         reverse("governance_admin:record", args=["decision", Decision.objects.get().pk]),
     ):
         assert SECRET in answers.response_text(client.get(url))
 
 
 def test_others_read_that_it_is_withheld_and_on_which_ground(withheld):
-    page = officers.text(
-        outsider_client("Governance officer").get(reverse("governance_admin:meeting", args=[withheld.meeting_id]))
-    )
+    page = officers.text(outsider_client("Governance officer").get(get_item_url(withheld)))
 
     assert "Withheld on" in page
     assert "personal data" in page

@@ -6,6 +6,7 @@ from zipfile import ZipFile
 import pytest
 from django.urls import reverse
 
+from governance.admin.meetings.steps import Step, get_step_url
 from governance.models import BoardReport, Paper
 from tests.governance.reports.conftest import save
 from tests.governance.support import officers
@@ -69,7 +70,7 @@ def test_the_clerk_attaches_a_report_in_one_step(send_board, upcoming_item, kind
         page, {"agenda_item": upcoming_item.pk}
     )
 
-    assert response.url == reverse("governance_admin:meeting", args=[upcoming_item.meeting_id])
+    assert response.url == get_step_url(upcoming_item.meeting, Step.AGENDA)
     paper = upcoming_item.papers.get()
     assert paper.title.startswith(kind.label if kind else "Inspection pack")
     assert paper.file.name.endswith((".pdf", ".docx"))

@@ -8,6 +8,8 @@ from django.db import transaction
 from django.urls import reverse
 from django.utils import timezone
 
+from governance.admin.meetings.steps import Step, get_step_url
+from governance.admin.record_urls import get_item_url
 from governance.bodies.actions import appointments, registers
 from governance.ledger.actors import declare_actor
 from governance.meetings.actions import agenda, schedule
@@ -24,7 +26,7 @@ from governance.models import (
     Terms,
 )
 from governance.states import Outcome
-from signpost.dates import format_time
+from signpost.dates import format_date_time
 from tests.factories.governance import recent_start_time, record_decision
 from tests.governance.admin.support.meeting_actions import (
     elsewhere,
@@ -61,12 +63,12 @@ def test_item_can_be_removed_until_agenda_is_published(cast, clerk, upcoming_mee
 
     shown = officers.text(clerk.get(page(upcoming_meeting)))
     assert "Removed from the agenda (1)" in shown
-    assert "1. The plan" in shown
+    assert "1 The plan" in officers.words(clerk.get(page(upcoming_meeting)))
     line = clerk.get(reverse("governance_admin:record", args=["agendaitem", strategy.pk]))
     assert "It comes in May." in officers.text(line)
-    agenda.list_item(meeting=upcoming_meeting, title="The budget", by=cast.clerk)
+    item = agenda.list_item(meeting=upcoming_meeting, title="The budget", by=cast.clerk)
     post_action(clerk, upcoming_meeting, "publish")
-    assert "record it as withdrawn at the meeting" in officers.text(clerk.get(page(upcoming_meeting)))
+    assert "record it as withdrawn at the meeting" in officers.text(clerk.get(get_item_url(item)))
 
 
 def test_item_is_made_private_with_public_title_and_summary(clerk, upcoming_meeting):
@@ -92,7 +94,7 @@ def test_item_is_made_private_with_public_title_and_summary(clerk, upcoming_meet
     )
     post_action(clerk, item, "summarise", public_summary="A provider was chosen.")
 
-    shown = officers.text(clerk.get(page(upcoming_meeting)))
+    shown = officers.text(clerk.get(get_item_url(item)))
     assert "Public title: “A contract”. A provider was chosen." in shown
 
 
@@ -107,7 +109,7 @@ def test_leaving_and_returning_is_recorded(clerk, item, members):
 
     attendance = Attendance.objects.get(membership=members[0])
     assert [each["arrived"] for each in attendance.came_back] == ["15:00"]
-    shown = officers.text(clerk.get(page(item.meeting)))
+    shown = officers.text(clerk.get(get_step_url(item.meeting, Step.ATTENDANCE)))
     assert 'value="15:00"' in shown
 
 
@@ -192,16 +194,16 @@ def test_concurrent_decision_preserves_every_field(cast, clerk, item, members):
 
 @pytest.mark.slow
 def test_page_shows_last_save_and_minutes_preview(clerk, item):
-    before = officers.text(clerk.get(page(item.meeting)))
+    before = officers.text(clerk.get(get_step_url(item.meeting, Step.MINUTES)))
     record(clerk, item)
 
-    shown = officers.text(clerk.get(page(item.meeting)))
+    shown = officers.text(clerk.get(get_step_url(item.meeting, Step.MINUTES)))
 
-    assert "Saved at" in before
     assert "<p>Resolved: that it be approved.</p>" not in before
     assert "<p>Resolved: that it be approved.</p>" in shown
     saved_at = datetime.fromisoformat(LedgerEntry.objects.latest("seq").at)
-    assert f"Saved at {format_time(saved_at)}" in shown
+    shown = officers.text(clerk.get(get_step_url(item.meeting, Step.DECISIONS)))
+    assert f"Saved {format_date_time(saved_at)}" in shown
     assert "recorded a decision" in shown
 
 
@@ -258,9 +260,9 @@ def test_external_record_needs_only_the_decision(cast, elsewhere, clerk):
     meeting = schedule.schedule_meeting(body=elsewhere, starts_at=recent_start_time(), in_the_past=True, by=cast.clerk)
     item = agenda.list_item(meeting=meeting, title="Budget", recommendation="That it be noted.", by=cast.clerk)
     schedule.hold_meeting(meeting=meeting, by=cast.clerk)
-    shown = officers.text(clerk.get(page(meeting)))
+    shown = officers.text(clerk.get(get_step_url(meeting, Step.MINUTES)))
     assert "The signed minutes are the official record" in shown
-    assert "Interests and quorum: see the signed minutes" in shown
+    assert "time considered: see the signed minutes" in officers.text(clerk.get(get_item_url(item)))
 
     record(clerk, item, outcome="noted", taken_at="", minute_number="14")
     rejected = post_action(clerk, meeting, "record", address="http://moderngov.example.org/mgMinutes.aspx?MId=3")

@@ -6,6 +6,8 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from governance.admin.meetings.steps import Step, get_step_url
+from governance.admin.record_urls import get_item_url
 from governance.meetings.actions import agenda, papers, schedule
 from governance.meetings.actions import attendance as attendance_actions
 from governance.models import Attendance, Decision, Meeting
@@ -13,7 +15,7 @@ from governance.states import MeetingState, Outcome
 from signpost.dates import format_time
 from tests import databases
 from tests.factories.governance import record_decision
-from tests.governance.admin.support.meeting_page import decision_data, item, meeting, page
+from tests.governance.admin.support.meeting_page import decision_data, item, meeting
 from tests.governance.support import officers
 
 __all__ = ["item", "meeting"]  # imported fixtures
@@ -35,7 +37,7 @@ def submission(initial_data):
 def test_an_item_that_came_up_at_the_meeting_is_added_with_the_chairs_reason(cast, clerk, item):
     papers.publish_papers(meeting=item.meeting, by=cast.clerk)
     adds = reverse("governance_admin:meeting-items", args=[item.meeting_id])
-    shown = officers.text(clerk.get(page(item.meeting)))
+    shown = officers.text(clerk.get(get_step_url(item.meeting, Step.AGENDA)))
     assert f'action="{adds}"' in shown
     assert "reason for taking this item without notice" in shown
 
@@ -73,7 +75,7 @@ def test_nothing_can_be_recorded_before_the_meeting_starts(cast, clerk, submissi
     meeting = schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(weeks=3), by=cast.clerk)
     item = agenda.list_item(meeting=meeting, submission=submission, by=cast.clerk)
 
-    shown = officers.text(clerk.get(page(meeting)))
+    shown = officers.text(clerk.get(get_item_url(item)))
     clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_data(item, taken_at="", outcome="noted"))
 
     assert not Decision.objects.exists()
@@ -135,7 +137,7 @@ def test_unconfirmed_decision_can_be_rerecorded(clerk, item):
     clerk.post(url, decision_data(item))
     first = Decision.objects.get()
 
-    shown = officers.text(clerk.get(page(item.meeting)))
+    shown = officers.text(clerk.get(f"{get_item_url(item)}&record"))
     clerk.post(url, decision_data(item, outcome="noted", wording="That it be noted.") | {"replaces": str(first.pk)})
 
     assert f'name="replaces" value="{first.pk}"' in shown

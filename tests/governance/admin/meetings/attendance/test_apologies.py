@@ -5,6 +5,7 @@ from django.http import QueryDict
 from django.urls import reverse
 
 from governance.admin.meetings.attendance.forms import ApologiesForm, attendance_forms
+from governance.admin.meetings.steps import Step, get_step_url
 from governance.audit import integrity
 from governance.meetings.actions import apologies
 from tests.governance.meetings.test_preparation import module_data
@@ -26,7 +27,8 @@ def test_apologies_can_be_withdrawn_and_prefill_attendance(cast, clerk, meeting,
 
     page = clerk.post(url, {"members": [members[1].pk]}, follow=True)
 
-    assert "Apologies: Bola Head" in officers.words(page)
+    assert "1 sent apologies" in officers.words(page)
+    assert "Apologies: Bola Head" in officers.words(clerk.get(get_step_url(meeting, Step.ATTENDANCE)))
     assert [row["state"].value() for row in attendance_forms(meeting)] == ["", "apologies", ""]
     assert not meeting.attendance.exists()
     assert integrity.verify().is_whole

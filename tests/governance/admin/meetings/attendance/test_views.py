@@ -3,9 +3,10 @@
 import pytest
 from django.urls import reverse
 
+from governance.admin.record_urls import get_item_url
 from governance.meetings.actions import attendance as attendance_actions
 from governance.models import Attendance, Decision, Interest
-from tests.governance.admin.support.meeting_page import decision_data, item, meeting, page
+from tests.governance.admin.support.meeting_page import decision_data, item, meeting
 from tests.governance.support import officers
 
 __all__ = ["item", "meeting"]  # imported fixtures
@@ -126,11 +127,11 @@ def test_voided_interest_is_shown_struck_out(clerk, item, members):
     )
     entered = Interest.objects.get()
     url = reverse("governance_admin:act", args=["interest", entered.pk, "void"])
-    before = officers.text(clerk.get(page(item.meeting)))
+    before = officers.text(clerk.get(get_item_url(item)))
 
     clerk.post(url, {"reason": "Entered for the wrong member."})
 
-    after = officers.text(clerk.get(page(item.meeting)))
+    after = officers.text(clerk.get(get_item_url(item)))
     assert url in before
     assert "declared an interest and left the room for this item." in before
     assert url not in after

@@ -3,6 +3,7 @@
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 
+from governance.admin.record_urls import get_item_url
 from governance.models import Paper
 from tests.governance.admin.support.meeting_actions import page, post_action, upcoming_meeting, upload
 from tests.governance.support import officers
@@ -31,7 +32,7 @@ def test_the_papers_go_out_from_the_meetings_page(clerk, upcoming_meeting):
     assert Paper.objects.get().published_at
     shown = officers.text(clerk.get(page(upcoming_meeting)))
     assert "clear days before the meeting; 5 are required." in shown
-    assert "All the papers for this meeting have already been published." in shown
+    assert "Publish agenda and papers" not in shown
 
 
 @pytest.mark.slow
@@ -39,7 +40,7 @@ def test_paper_is_listed_supplied_and_replaced(clerk, upcoming_meeting):
     item = upcoming_meeting.agenda.get()
     post_action(clerk, item, "paper", title="Costs")
     costs = Paper.objects.get(title="Costs")
-    assert 'Costs<span class="governance-quiet"> to follow' in officers.text(clerk.get(page(upcoming_meeting)))
+    assert 'Costs<span class="governance-quiet"> to follow' in officers.text(clerk.get(get_item_url(item)))
 
     post_action(clerk, costs, "upload", file=upload())
     post_action(clerk, costs, "correct", file=upload(b"without the slip"), why="A sum was wrong.")

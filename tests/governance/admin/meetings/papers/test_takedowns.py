@@ -9,6 +9,7 @@ from django.utils import timezone
 from wagtail.documents.models import Document
 
 from governance.admin.dashboard import todo
+from governance.admin.record_urls import get_item_url
 from governance.exceptions import ActionError
 from governance.files import storage
 from governance.meetings.actions import papers, schedule, takedowns
@@ -55,7 +56,7 @@ def test_replaced_paper_is_taken_down_after_the_meeting(client, send_board, meet
         making.record(send_board, paper.agenda_item)
         assert f"/meetings/{meeting.pk}/pack.pdf" in urls_containing(crawl(client), "Fallow")
         clerk = officers.signed_in(by, role="Governance officer")
-        assert action_url(paper, "take-down") in text_at(clerk, reverse("governance_admin:meeting", args=[meeting.pk]))
+        assert action_url(paper, "take-down") in text_at(clerk, get_item_url(paper.agenda_item))
 
         clerk.post(action_url(paper, "take-down"), {"reason": "It names Kit Fallow."})
 

@@ -54,7 +54,7 @@ def test_new_agenda_preselects_standing_items(cast, clerk, submission):
             agenda.list_item(meeting=meeting, title=title, presented_by="Chair", by=cast.clerk)
     url = reverse("governance_admin:act", args=["meeting", new.pk, "add-recurring"])
     shown = clerk.get(page(new))
-    (offered,) = shown.context["take_again"]
+    (offered,) = shown.context["recurring"]
     assert f'action="{url}"' in officers.text(shown)
     assert "Item 3: A burst pipe" in officers.text(shown)
 
