@@ -2,8 +2,8 @@
 
 from django.db.models import F
 
-from governance.models.decisions import DecisionQuerySet
-from governance.states import Event
+from governance.management.state_events import Event
+from governance.models.decisions.decision import DecisionQuerySet
 
 
 def with_fate(self: DecisionQuerySet) -> DecisionQuerySet:

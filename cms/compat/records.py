@@ -14,7 +14,7 @@ from governance.indicators import units
 from governance.indicators.dfe import Extract
 from governance.indicators.values import Unit, format_value, suppress
 from governance.models import BoardReport, Decision, Edition, Meeting
-from governance.models.decisions import NOT_STATED
+from governance.models.decisions.decision import NOT_STATED
 from governance.plan.selectors import NO_UPDATE, STATUS_LABELS, ActionProgress, PriorityProgress
 from governance.reports.selectors import reports
 from governance.signals import record_changed

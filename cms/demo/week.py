@@ -7,12 +7,12 @@ from django.utils.text import slugify
 from cms.demo.dates import as_of
 from cms.demo.governance.boards import COMMAND, COUNCIL, INVENTED, SINCE, moment
 from cms.demo.governance.executive import CLAUSE
-from governance.bodies.actions import appointments, registers
+from governance.bodies.actions import memberships, registers
 from governance.decisions.actions import delegated, publish, record
 from governance.documents.actions import reviews
 from governance.lib.dates import ENGLAND
 from governance.meetings import minutes_text
-from governance.meetings.actions import agenda, attendance, minutes, papers, schedule
+from governance.meetings.actions import agenda, attendance, minutes, papers, schedule, status
 from governance.minutes.actions import write_notes
 from governance.models import Attendance, Basis, Body, Edition, Meeting, Person, Post, Seat
 from governance.rules.types import Formalities, Mandate, Resolution
@@ -61,7 +61,7 @@ def _add_scrutiny_members(board: Body, clerk: Person) -> None:
     for name in SCRUTINY_MEMBERS:
         person = Person(name=name, organisation=COUNCIL, email=f"{slugify(name)}@example.org")
         person = registers.save_record(row=person, by=COMMAND)
-        appointments.seat_member(person=person, body=board, seat=Seat.COUNCILLOR, valid_from=SINCE, by=COMMAND)
+        memberships.seat_member(person=person, body=board, seat=Seat.COUNCILLOR, valid_from=SINCE, by=COMMAND)
     for meeting in board.meetings.filter(state=MeetingState.HELD, source=INVENTED):
         _mark_all_present(meeting, clerk)
 
@@ -101,7 +101,7 @@ def _hold_board_meeting(board: Body, day: date, clerk: Person) -> None:
             agenda.list_item(meeting=meeting, title=title, recommendation=wording, by=clerk)
         papers.publish_papers(meeting=meeting, by=clerk)
     with as_of(moment(day, hour=17)):
-        meeting = schedule.hold_meeting(meeting=meeting, by=clerk)
+        meeting = status.hold_meeting(meeting=meeting, by=clerk)
         _mark_all_present(meeting, clerk)
         for item, (_, wording, reasons) in zip(meeting.agenda.order_by("number"), BOARD_DECISIONS, strict=True):
             resolution = Resolution(outcome=Outcome.APPROVED, wording=wording, reasons=reasons, decided_on=day)
@@ -150,5 +150,5 @@ def _add_scrutiny_business(board: Body, today: date, clerk: Person) -> None:
         by=clerk,
     )
     agenda.list_item(meeting=meeting, title="School attendance of children with SEND", by=clerk)
-    meeting = schedule.hold_meeting(meeting=meeting, by=clerk)
+    meeting = status.hold_meeting(meeting=meeting, by=clerk)
     _mark_all_present(meeting, clerk)

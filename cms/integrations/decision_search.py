@@ -11,7 +11,7 @@ from django.db.models import Model
 from django.utils.html import strip_tags
 
 from governance.models import Decision, Edition
-from governance.models.decisions import DecisionQuerySet
+from governance.models.decisions.decision import DecisionQuerySet
 from governance.models.redaction import reader
 from governance.public.presenters import decision as decision_presenters
 from governance.public.presenters import decision_list

@@ -7,7 +7,7 @@ first decision is confirmed.
 from typing import Any
 
 from cms.models import User
-from governance.bodies.actions import appointments
+from governance.bodies.actions import base
 from governance.exceptions import ActionError
 from governance.ledger.actors import Actor, System
 from governance.models import Body, Decision, Person, Route
@@ -35,7 +35,7 @@ def validate_adding_people(user: User, body: Body | None = None) -> list[str]:
     person = Person.objects.filter(user=user).first()
     if person is None:
         return [ErrorDetail("Only a clerk can add members and officers.", code="not_clerk")]
-    return appointments.validate_register_access(by=person, body=body)
+    return base.validate_register_access(by=person, body=body)
 
 
 def validate_appointing_officers(user: User) -> list[str]:

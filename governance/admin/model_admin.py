@@ -14,7 +14,7 @@ from wagtail_modeladmin.helpers import ButtonHelper, PermissionHelper
 from wagtail_modeladmin.options import ModelAdmin
 from wagtail_modeladmin.views import IndexView, InspectView
 
-from governance.bodies.actions import appointments as appointment_actions
+from governance.bodies.actions import base as base_actions
 from governance.bodies.actions import registers
 from governance.models import Body, Person, Route
 from governance.models.redaction.reader import redacted_rows_filter
@@ -31,11 +31,7 @@ class RegisterPermissions(PermissionHelper):
 
     def user_can_create(self, user: Any) -> bool:
         person = getattr(user, "person", None)
-        return (
-            self.user_can_list(user)
-            and person is not None
-            and not appointment_actions.validate_register_access(by=person)
-        )
+        return self.user_can_list(user) and person is not None and not base_actions.validate_register_access(by=person)
 
     def user_can_edit_obj(self, user: Any, obj: Any) -> bool:
         return self.user_can_create(user) and not registers.validate_can_edit(row=obj, by=user.person)

@@ -10,7 +10,7 @@ from django.utils.text import capfirst
 
 from governance.documents import approval_status, text_diff
 from governance.models import Access, Decision, Edition, Passage, Person, Pin, Submission, TextCorrection, Workshop
-from governance.models.decisions import CONCERNS_PREFIXES
+from governance.models.decisions.decision import CONCERNS_PREFIXES
 from governance.states import GRANTING
 from governance.text_corrections import preview
 from signpost.dates import format_date

@@ -7,7 +7,7 @@ from governance.decisions import publication_warning, selectors, shortfalls
 from governance.ledger import chain
 from governance.lib.dates import format_moment
 from governance.models import Basis, Condition, Decision, LedgerEntry
-from governance.models.decisions import OUTSIDE_A_MEETING
+from governance.models.decisions.decision import OUTSIDE_A_MEETING
 from governance.models.redaction.reader import public_redactor
 from governance.models.redaction.related_rows import repeat_scopes
 from governance.rules import attendance, exempt_information, voting

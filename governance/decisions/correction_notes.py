@@ -21,6 +21,8 @@ def describe_decision(decision: Decision) -> list[str]:
     if not note or exempt_information.is_private_decision(decision):
         return note
     earlier_id = decision.concerns_id if decision.kind == Decision.Kind.CORRECTION else decision.replaces_id
+    if earlier_id is None:
+        return note
     earlier = Decision.objects.for_the_public().get(pk=earlier_id)
     if exempt_information.is_private_decision(earlier):
         return note

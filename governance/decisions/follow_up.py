@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from governance.ledger import corrections
 from governance.models import Basis, CallIn, Condition, Decision, DecisionNotice, Override
-from governance.models.decisions import FROM_ANOTHER_RECORD
+from governance.models.decisions.decision import FROM_ANOTHER_RECORD
 from governance.rules import effective_dates, exempt_information
 from governance.rules.notice_periods import CallInWindow
 from governance.states import GRANTING, CallInState, Outcome

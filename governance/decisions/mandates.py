@@ -16,7 +16,7 @@ from governance.models import (
     Pin,
     Post,
 )
-from governance.models.decisions import OUTSIDE_A_MEETING, LaterStatus
+from governance.models.decisions.decision import OUTSIDE_A_MEETING, LaterStatus
 from governance.rules import (
     resolutions,
     separation_of_duties,

@@ -11,7 +11,7 @@ from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
 from governance.ledger import chain
 from governance.models import Condition, Decision, Edition, Passage, Pin, RouteStage, TextCorrection
-from governance.models.decisions import OUTSIDE_A_MEETING, DecisionQuerySet
+from governance.models.decisions.decision import OUTSIDE_A_MEETING, DecisionQuerySet
 from governance.rules import approval_routes
 from governance.states import GRANTING, ConditionState, EditionState, Outcome
 

@@ -10,7 +10,7 @@ from governance.documents import approval_status
 from governance.documents.amendments import ENDED
 from governance.ledger import chain, visibility
 from governance.models import CLOSED, Decision, Document, Edition, Pin, Submission
-from governance.models.decisions import DecisionQuerySet
+from governance.models.decisions.decision import DecisionQuerySet
 from governance.states import EditionState, Outcome
 
 

@@ -15,7 +15,7 @@ from django.template.defaultfilters import pluralize
 
 from governance.documents import approval_status, snapshot_format
 from governance.models import Body, Decision, Pin, PlanYear
-from governance.models.decisions import DecisionQuerySet
+from governance.models.decisions.decision import DecisionQuerySet
 from governance.models.redaction.reader import is_field_withheld
 from governance.states import Outcome
 from signpost.text.word_diff import diff_words

@@ -34,7 +34,7 @@ from governance.models import (
     Submission,
     Workshop,
 )
-from governance.models.decisions import DecisionQuerySet
+from governance.models.decisions.decision import DecisionQuerySet
 from governance.models.redaction.reader import stored_value
 from governance.redaction import report_files
 from governance.rules import exempt_information

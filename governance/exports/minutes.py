@@ -21,7 +21,7 @@ from governance.ledger import checkpoints, corrections
 from governance.meetings import minutes_text, previous_minutes
 from governance.meetings.actions import minutes as minutes_actions
 from governance.models import AgendaItem, Condition, Decision, Meeting, MeetingAction, Minutes, redacted
-from governance.models.decisions import DecisionQuerySet, LaterStatus
+from governance.models.decisions.decision import DecisionQuerySet, LaterStatus
 from governance.rules import exempt_information
 from signpost.exports.outline import Bullets, Heading, Outline, Paragraph, Part, as_text, paragraphs
 from signpost.exports.outline import parse_text as as_parts

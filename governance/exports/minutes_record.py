@@ -11,7 +11,7 @@ from governance.decisions import selectors as decision_selectors
 from governance.exports import attendance_list, formatting, minutes_shortfalls
 from governance.meetings import minutes_text, previous_minutes
 from governance.models import AgendaItem, Condition, Decision, Interest, Meeting, MeetingAction, redacted
-from governance.models.decisions import LaterStatus
+from governance.models.decisions.decision import LaterStatus
 from governance.rules import attendance as attendance_rules
 from governance.rules import exempt_information, quorum, voting
 from governance.states import Outcome

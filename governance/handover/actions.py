@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from django.utils import timezone
 
 from governance import permissions
-from governance.bodies.actions import appointments
+from governance.bodies.actions import appointments, memberships
 from governance.exceptions import ActionError, raise_if_errors
 from governance.handover import emails
 from governance.handover.selectors import Responsibility, list_responsibilities
@@ -117,8 +117,8 @@ def _correct_holder(held: Held, successor: Person, by: Person) -> Held:
             message = f"{successor} is already a member. Leave this seat out, and set its end date instead."
             raise ActionError([ErrorDetail(message, code="already_member")])
         # One person's consent to be named does not pass to another.
-        public_form = appointments.default_public_form(successor, Seat(held.seat))
-        appointments.amend_member(membership=held, public_form=public_form, post_title=held.post_title, by=by)
+        public_form = memberships.default_public_form(successor, Seat(held.seat))
+        memberships.amend_member(membership=held, public_form=public_form, post_title=held.post_title, by=by)
     return appointments.reassign(held=held, person=successor, by=by)
 
 
@@ -129,7 +129,7 @@ def _add_successor(held: Held, successor: Person, starts_on: date, ends_on: date
         return posts.first() or appointments.appoint(
             person=successor, body=held.body, post=Post(held.post), valid_from=starts_on, valid_to=ends_on, by=by
         )
-    return _find_equal_seat(held, successor, starts_on) or appointments.seat_member(
+    return _find_equal_seat(held, successor, starts_on) or memberships.seat_member(
         person=successor,
         body=held.body,
         seat=Seat(held.seat),

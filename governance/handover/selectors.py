@@ -9,7 +9,7 @@ from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from governance import permissions
-from governance.bodies.actions import appointments
+from governance.bodies.actions import base
 from governance.decisions.selectors import open_conditions
 from governance.meetings.actions import action_items
 from governance.models import Appointment, Condition, Edition, MeetingAction, Membership, Person, PlanAction, Post
@@ -45,11 +45,11 @@ def _list_posts_and_seats(person: Person, by: Person) -> Iterator[Responsibility
     has_not_ended = Q(valid_to=None) | Q(valid_to__gte=timezone.localdate())
     for post in person.appointments.filter(has_not_ended).select_related("body"):
         label = describe_held(post)
-        errors = appointments.validate_can_change(post, by)
+        errors = base.validate_can_change(post, by)
         yield Responsibility(f"post-{post.pk}", label, [post], errors, _list_drafts(post))
     for seat in person.memberships.filter(has_not_ended).select_related("body"):
         label = describe_held(seat)
-        yield Responsibility(f"seat-{seat.pk}", label, [seat], appointments.validate_can_change(seat, by))
+        yield Responsibility(f"seat-{seat.pk}", label, [seat], base.validate_can_change(seat, by))
 
 
 def describe_held(held: Appointment | Membership) -> str:

@@ -28,7 +28,7 @@ from governance.models import (
     TextCorrection,
     Withholding,
 )
-from governance.models.decisions import CONCERNS_PREFIXES, kept_private
+from governance.models.decisions.decision import CONCERNS_PREFIXES, kept_private
 from governance.models.redaction.hidden import Hidden, withheld, withheld_parts
 from governance.models.redaction.kinds import KINDS, Kind
 from governance.models.redaction.reader import unredacted

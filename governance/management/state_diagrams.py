@@ -6,6 +6,7 @@ from typing import TypeVar
 from django.db.models import TextChoices
 
 from governance import states
+from governance.management import state_events
 
 State = TypeVar("State", bound=TextChoices)
 
@@ -14,29 +15,29 @@ def render_diagrams() -> dict[str, str]:
     """Return the state diagrams, keyed by heading."""
     return {
         "An edition": render_diagram(
-            states.EDITION_TRANSITIONS, states.EDITION_OWNERS, may_end={states.EditionState.SUPERSEDED}
+            states.EDITION_TRANSITIONS, state_events.EDITION_OWNERS, may_end={states.EditionState.SUPERSEDED}
         ),
         "A submission": render_diagram(
-            states.SUBMISSION_TRANSITIONS, states.SUBMISSION_OWNERS, may_end={states.SubmissionState.DECIDED}
+            states.SUBMISSION_TRANSITIONS, state_events.SUBMISSION_OWNERS, may_end={states.SubmissionState.DECIDED}
         ),
         "A meeting": render_diagram(
             states.MEETING_TRANSITIONS,
-            states.MEETING_OWNERS,
+            state_events.MEETING_OWNERS,
             begins=states.MEETING_BEGINNINGS,
             may_end={states.MeetingState.HELD, states.MeetingState.REPORTED},
         ),
-        "An agenda item": render_diagram(states.ITEM_TRANSITIONS, states.ITEM_OWNERS),
+        "An agenda item": render_diagram(states.ITEM_TRANSITIONS, state_events.ITEM_OWNERS),
         "A condition": render_diagram(
-            states.CONDITION_TRANSITIONS, states.CONDITION_OWNERS, may_end={states.ConditionState.MET}
+            states.CONDITION_TRANSITIONS, state_events.CONDITION_OWNERS, may_end={states.ConditionState.MET}
         ),
-        "A call-in": render_diagram(states.CALL_IN_TRANSITIONS, states.CALL_IN_OWNERS),
+        "A call-in": render_diagram(states.CALL_IN_TRANSITIONS, state_events.CALL_IN_OWNERS),
     }
 
 
 def render_table() -> str:
     """Return the transitions as a Markdown table."""
     rows = ["| Step | Event | Actor | Function | Validator | Recorded |", "|---|---|---|---|---|---|"]
-    for event in states.TRANSITIONS:
+    for event in state_events.TRANSITIONS:
         validator = f"`{event.asks}`" if event.asks else "-"
         cells = [event.step, event.happens, event.owner, f"`{event.writes}`", validator, event.evidence]
         rows.append(f"| {' | '.join(cells)} |")

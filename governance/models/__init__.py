@@ -22,18 +22,10 @@ from governance.models.coproduction.engagement import (
 )
 from governance.models.coproduction.workshops import Workshop
 from governance.models.data_protection import Erasure, ErasureRequest, LegalHold, Rectification
-from governance.models.decisions import (
-    Confirmation,
-    ConfirmationLink,
-    ConfirmationRequest,
-    DateCorrection,
-    Decision,
-    DecisionNotice,
-    DecisionQuery,
-    Opening,
-    Override,
-    OverrideProposal,
-)
+from governance.models.decisions.confirmations import Confirmation, ConfirmationLink, ConfirmationRequest, DecisionQuery
+from governance.models.decisions.decision import DateCorrection, Decision
+from governance.models.decisions.overrides import Override, OverrideProposal
+from governance.models.decisions.publication import DecisionNotice, Opening
 from governance.models.delivery.evidence import (
     Citation,
     Finding,

@@ -4,7 +4,7 @@ from django.db import models
 
 from governance.models.base import Ledgered
 from governance.models.bodies import Person
-from governance.models.decisions import Decision
+from governance.models.decisions.decision import Decision
 from governance.models.files import KeptFile
 from governance.models.meetings import Meeting
 from governance.models.redaction.matching import normalize_text

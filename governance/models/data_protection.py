@@ -7,7 +7,7 @@ from django.utils.formats import date_format
 
 from governance.models.base import AppendOnly, Ledgered
 from governance.models.bodies import Body, Person
-from governance.models.decisions import Decision
+from governance.models.decisions.decision import Decision
 from governance.models.meetings import Meeting
 from signpost.database.history import History
 

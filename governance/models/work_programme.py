@@ -7,7 +7,7 @@ from django.db.models import Q
 
 from governance.models.base import GovernedQuerySet, Ledgered
 from governance.models.bodies import Body, Person
-from governance.models.decisions import Decision
+from governance.models.decisions.decision import Decision
 from governance.models.documents import Document, Edition
 from governance.models.meetings import AgendaItem, Meeting
 from governance.models.submissions import CLOSED

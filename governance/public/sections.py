@@ -11,7 +11,7 @@ from django.utils import timezone
 from governance.documents.approval_status import BEGUN
 from governance.ledger import visibility
 from governance.models import Body, Decision, Edition, Indicator, Meeting, PlanYear
-from governance.models.decisions import taken_in_private
+from governance.models.decisions.decision import taken_in_private
 from governance.scrutiny.selectors import list_actions
 from signpost.caching.lookups import cache_until_changed
 from signpost.database.compiled import cache_sql, fetch_rows

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 from django.utils import timezone
 
 from governance.models import Body, Condition, Decision, PlannedDecision
-from governance.models.decisions import OUTSIDE_A_MEETING
+from governance.models.decisions.decision import OUTSIDE_A_MEETING
 from governance.rules import notice_periods, terms_of_reference
 from governance.rules.notice_periods import Publicity
 from governance.rules.types import Formalities, NewCondition, Resolution

@@ -15,13 +15,14 @@ from wagtail.models import Page
 
 from cms.models import StrategyPage
 from governance.approvals.actions import submit as submit_actions
-from governance.bodies.actions import appointments, registers
+from governance.bodies.actions import appointments, memberships, registers
+from governance.bodies.actions import terms as terms_actions
 from governance.decisions.actions import conditions, confirm, delegated, duty_overrides
 from governance.decisions.actions import record as record_actions
 from governance.documents.actions import editions
 from governance.ledger import actors
 from governance.ledger.actors import Command
-from governance.meetings.actions import agenda, attendance, schedule
+from governance.meetings.actions import agenda, attendance, schedule, status
 from governance.meetings.actions import minutes as minutes_actions
 from governance.models import (
     AgendaItem,
@@ -104,7 +105,7 @@ def board(
 ) -> Board:
     """Create a board with an optional quorum rule and one member per seat. `terms` sets other terms of reference."""
     body = registers.save_record(row=Body(name=name, slug=slugify(name), official_record=official_record), by=BY)
-    appointments.agree_terms(
+    terms_actions.agree_terms(
         body=body,
         legal_kind=kind,
         quorum_setting=Terms.Quorum.RULE if rule else Terms.Quorum.NONE,
@@ -128,7 +129,7 @@ def board(
 
 
 def member(body: Body, seat: Seat, name: str, *, voting: bool = True, valid_from: date = LONG_AGO) -> Membership:
-    return appointments.seat_member(
+    return memberships.seat_member(
         person=person(name),
         body=body,
         seat=seat,
@@ -238,7 +239,7 @@ def item(before: Board, submission: Submission | None = None, *, held: bool = Tr
     )
     listed = agenda.list_item(meeting=meeting, title="The strategy", submission=submission, by=before.clerk)
     if held:
-        schedule.hold_meeting(meeting=meeting, by=before.clerk)
+        status.hold_meeting(meeting=meeting, by=before.clerk)
     return AgendaItem.objects.get(pk=listed.pk)
 
 

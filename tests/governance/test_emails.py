@@ -13,10 +13,10 @@ from django.utils import timezone
 from governance import emails
 from governance.approvals.actions import adopt, submit
 from governance.audit import integrity, timeline
-from governance.bodies.actions import appointments
+from governance.bodies.actions import appointments, memberships
 from governance.decisions.actions import confirm, reminders, send_changes
 from governance.decisions.delegates.actions import review_changes
-from governance.meetings.actions import action_items, agenda, papers, schedule
+from governance.meetings.actions import action_items, agenda, papers, schedule, status
 from governance.models import Access, Basis, Condition, Decision, LegalKind, MeetingAction, Post, Seat
 from governance.redaction.actions import withhold
 from governance.scrutiny.actions import recommendations
@@ -90,7 +90,7 @@ def test_exempt_and_redacted_records_have_no_safe_name(send_board, edition, item
 
 def test_members_are_emailed_when_papers_are_published(send_board, sent):
     member = making.person("Mia Member", signs_in=True)
-    appointments.seat_member(
+    memberships.seat_member(
         person=member, body=send_board.body, seat=Seat.NHS, valid_from=making.LONG_AGO, by=making.BY
     )
     meeting = schedule.schedule_meeting(
@@ -267,7 +267,7 @@ def test_chairs_email_links_to_the_confirmation_page(send_board, item, sent):
 
 def test_cancellation_is_emailed_only_if_papers_were_published(send_board, sent):
     member = making.person("Mia Member", signs_in=True)
-    appointments.seat_member(
+    memberships.seat_member(
         person=member, body=send_board.body, seat=Seat.NHS, valid_from=making.LONG_AGO, by=making.BY
     )
     starts_at = timezone.now() + timedelta(days=14)
@@ -280,8 +280,8 @@ def test_cancellation_is_emailed_only_if_papers_were_published(send_board, sent)
     agenda.list_item(meeting=published, title="Short breaks", recommendation="To note.", by=send_board.clerk)
     papers.publish_papers(meeting=published, by=send_board.clerk)
 
-    assert sent(schedule.cancel_meeting, meeting=unpublished, reason="Snow.", by=send_board.clerk) == []
-    (mail,) = sent(schedule.cancel_meeting, meeting=published, reason="Sam is ill.", by=send_board.clerk)
+    assert sent(status.cancel_meeting, meeting=unpublished, reason="Snow.", by=send_board.clerk) == []
+    (mail,) = sent(status.cancel_meeting, meeting=published, reason="Sam is ill.", by=send_board.clerk)
 
     assert (mail[0], mail[1].startswith("Cancelled: ")) == (member.user.email, True)
     assert "Sam" not in mail[1] + mail[2]

@@ -11,7 +11,7 @@ from django.utils import timezone
 from governance.decisions.actions import confirm, publish
 from governance.files import actions as file_actions
 from governance.imports.actions import historic
-from governance.meetings.actions import action_items, agenda, attendance, papers, schedule
+from governance.meetings.actions import action_items, agenda, attendance, papers, schedule, status
 from governance.models import Attendance, Condition, Document, Meeting, Post
 from governance.states import EditionState, Outcome
 from tests import databases
@@ -38,7 +38,7 @@ def held_meeting(cast, members, count: int) -> Meeting:
     for item in items:
         file = file_actions.store_file(name="budget.txt", data=f"{meeting.pk}, {item.number}".encode(), by=cast.clerk)
         papers.attach_paper(agenda_item=item, file=file, title="Budget", by=cast.clerk)
-    schedule.hold_meeting(meeting=meeting, by=cast.clerk)
+    status.hold_meeting(meeting=meeting, by=cast.clerk)
     for member in members:
         attendance.record_attendance(meeting=meeting, membership=member, state=Attendance.State.PRESENT, by=cast.clerk)
     for item in list(Meeting.objects.get(pk=meeting.pk).agenda.order_by("number"))[:-1]:

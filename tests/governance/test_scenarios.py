@@ -20,7 +20,8 @@ from governance.documents.actions import snapshots
 from governance.exceptions import ActionError
 from governance.files import storage
 from governance.imports.actions import historic
-from governance.meetings.actions import action_items, agenda, attendance, papers, private_session, schedule
+from governance.meetings.actions import action_items, agenda, attendance, papers, private_session
+from governance.meetings.actions import status as status_actions
 from governance.models import (
     Access,
     Basis,
@@ -103,7 +104,7 @@ def test_scenario_02_second_recorder_sees_existing_decision(send_board, item):
 def test_scenario_03_meeting_cancelled_after_publication_decides_nothing(send_board, edition, submission):
     agenda_item = item(send_board, submission, held=False)
     papers.publish_papers(meeting=agenda_item.meeting, short_notice_reason="It cannot wait.", by=send_board.clerk)
-    schedule.cancel_meeting(meeting=agenda_item.meeting, reason="Snow.", by=send_board.clerk)
+    status_actions.cancel_meeting(meeting=agenda_item.meeting, reason="Snow.", by=send_board.clerk)
     agenda_item.refresh_from_db()
 
     assert pending_submission(edition) == submission
@@ -357,7 +358,7 @@ def test_scenario_17_exempt_decision_is_not_listed_publicly(db):
     private = agenda.list_item(meeting=with_closed.meeting, title="A contract with Larkspur", by=committee.clerk)
     ground = {"exempt_paragraph": 3, "public_title": "A contract", "closed_reason": "It would show the price."}
     private_session.make_item_private(agenda_item=private, access=Access.EXEMPT, by=committee.clerk, **ground)
-    schedule.hold_meeting(meeting=with_closed.meeting, by=committee.clerk)
+    status_actions.hold_meeting(meeting=with_closed.meeting, by=committee.clerk)
     private.refresh_from_db()
     decision = settle(committee, record(committee, private))
 

@@ -8,8 +8,8 @@ import pytest
 
 from governance import states
 from governance.decisions.actions import confirm
-from governance.management import state_diagrams
-from governance.meetings.actions import schedule
+from governance.management import state_diagrams, state_events
+from governance.meetings.actions import status
 from governance.models import Edition, Submission
 from governance.rules import approval_routes
 from tests import databases
@@ -17,12 +17,12 @@ from tests.databases import ROOT
 from tests.factories import governance as making
 
 TABLES = [
-    (states.EditionState, states.EDITION_TRANSITIONS, states.EDITION_OWNERS),
-    (states.SubmissionState, states.SUBMISSION_TRANSITIONS, states.SUBMISSION_OWNERS),
-    (states.MeetingState, states.MEETING_TRANSITIONS, states.MEETING_OWNERS),
-    (states.ItemState, states.ITEM_TRANSITIONS, states.ITEM_OWNERS),
-    (states.ConditionState, states.CONDITION_TRANSITIONS, states.CONDITION_OWNERS),
-    (states.CallInState, states.CALL_IN_TRANSITIONS, states.CALL_IN_OWNERS),
+    (states.EditionState, states.EDITION_TRANSITIONS, state_events.EDITION_OWNERS),
+    (states.SubmissionState, states.SUBMISSION_TRANSITIONS, state_events.SUBMISSION_OWNERS),
+    (states.MeetingState, states.MEETING_TRANSITIONS, state_events.MEETING_OWNERS),
+    (states.ItemState, states.ITEM_TRANSITIONS, state_events.ITEM_OWNERS),
+    (states.ConditionState, states.CONDITION_TRANSITIONS, state_events.CONDITION_OWNERS),
+    (states.CallInState, states.CALL_IN_TRANSITIONS, state_events.CALL_IN_OWNERS),
 ]
 
 
@@ -61,7 +61,7 @@ def import_function(name):
     return getattr(import_module(f"governance.{module}"), called)
 
 
-@pytest.mark.parametrize("transition", states.TRANSITIONS, ids=lambda each: each.writes)
+@pytest.mark.parametrize("transition", state_events.TRANSITIONS, ids=lambda each: each.writes)
 def test_every_transition_names_an_action_and_validator(transition):
     assert "by" in inspect.signature(import_function(transition.writes)).parameters
     assert transition.owner
@@ -84,7 +84,7 @@ def test_states_only_change_as_the_tables_allow(send_board, wellbeing):
     edition = making.draft(send_board)
     submission = making.submit(edition, approval_route, send_board)
     called_off = making.item(send_board, submission, held=False)
-    schedule.cancel_meeting(meeting=called_off.meeting, reason="Snow.", by=send_board.clerk)
+    status.cancel_meeting(meeting=called_off.meeting, reason="Snow.", by=send_board.clerk)
     held = making.item(send_board, submission)
 
     for outcome in possible_at(held):

@@ -21,7 +21,7 @@ from governance.approvals.actions import submit
 from governance.audit import integrity
 from governance.decisions.actions import confirm
 from governance.documents import approval_status
-from governance.meetings.actions import agenda, schedule
+from governance.meetings.actions import agenda, schedule, status
 from governance.models import AgendaItem, Decision, Edition, Route, Submission
 from governance.states import EditionState, MeetingState, SubmissionState
 from search.indexing import actions as indexing_actions
@@ -90,7 +90,7 @@ class ApprovalRun:
             decision = Decision.objects.exclude_replaced().get(agenda_item=item)
             return lambda: confirm.confirm_decision(decision=decision, by=board.chair)
         if item.meeting.state == MeetingState.SCHEDULED:
-            return lambda: schedule.hold_meeting(meeting=item.meeting, by=board.clerk)
+            return lambda: status.hold_meeting(meeting=item.meeting, by=board.clerk)
         return lambda: making.record(board, item)
 
     def _list(self, submission: Submission, board: making.Board) -> None:

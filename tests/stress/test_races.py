@@ -12,7 +12,7 @@ from governance.approvals.actions import submit
 from governance.audit import integrity
 from governance.bodies.actions import appointments
 from governance.decisions.actions import confirm
-from governance.meetings.actions import agenda, schedule
+from governance.meetings.actions import agenda, schedule, status
 from governance.models import AgendaItem, Confirmation, Decision, LedgerEntry, Meeting, Person, Post, Route, Submission
 from governance.states import MeetingState, Outcome, SubmissionState
 from search.indexing import outbox
@@ -202,8 +202,8 @@ def test_meeting_is_cancelled_while_being_marked_held(race, send, submissions):
         agenda_item = making.item(send, submission, held=False)
 
         results = race(
-            partial(schedule.hold_meeting, meeting=agenda_item.meeting, by=send.clerk),
-            partial(schedule.cancel_meeting, meeting=agenda_item.meeting, reason="Snow.", by=send.clerk),
+            partial(status.hold_meeting, meeting=agenda_item.meeting, by=send.clerk),
+            partial(status.cancel_meeting, meeting=agenda_item.meeting, reason="Snow.", by=send.clerk),
         )
 
         assert "invalid_meeting_transition" in loser_codes(results)

@@ -9,7 +9,7 @@ from django.utils.text import slugify
 
 from cms.demo.accounts import ACCOUNTS
 from cms.models import User
-from governance.bodies.actions import appointments, registers
+from governance.bodies.actions import appointments, memberships, registers, terms
 from governance.ledger.actors import Command
 from governance.models import (
     Body,
@@ -143,7 +143,7 @@ def create_bodies(people: dict[str, Person]) -> dict[str, Body]:
         appointments.appoint(person=people[person], body=bodies[body], post=post, valid_from=SINCE, by=COMMAND)
     for person, post in (("monitoring", Post.MONITORING_OFFICER), ("dpo", Post.DATA_PROTECTION_OFFICER)):
         appointments.appoint(person=people[person], body=None, post=post, valid_from=SINCE, by=COMMAND)
-    appointments.seat_member(
+    memberships.seat_member(
         person=people["cabinet"],
         body=bodies["cabinet"],
         seat=Seat.COUNCILLOR,
@@ -151,7 +151,7 @@ def create_bodies(people: dict[str, Person]) -> dict[str, Body]:
         valid_from=SINCE,
         by=COMMAND,
     )
-    appointments.seat_member(
+    memberships.seat_member(
         person=people["member"], body=bodies["board"], seat=Seat.VOLUNTARY, voting=False, valid_from=SINCE, by=COMMAND
     )
     return bodies
@@ -160,7 +160,7 @@ def create_bodies(people: dict[str, Person]) -> dict[str, Body]:
 def _create_body(name: str, slug: str, kind: LegalKind, quorum_rule: dict | None = None, **fields: Any) -> Body:
     body = registers.save_record(row=Body(name=name, slug=slug, **fields), by=COMMAND)
     can_be_called_in = kind in (LegalKind.EXECUTIVE, LegalKind.INDIVIDUAL_MEMBER)
-    appointments.agree_terms(
+    terms.agree_terms(
         body=body,
         legal_kind=kind,
         quorum_setting=Terms.Quorum.RULE if quorum_rule else Terms.Quorum.NOT_RECORDED,
@@ -177,7 +177,7 @@ def _create_body(name: str, slug: str, kind: LegalKind, quorum_rule: dict | None
 
 def _seat_members(body: Body, seats: tuple[tuple[Seat, str, str], ...], *, chair: Person) -> None:
     """Appoint the chair and the invented members to their seats."""
-    seat_member = partial(appointments.seat_member, body=body, valid_from=SINCE, by=COMMAND)
+    seat_member = partial(memberships.seat_member, body=body, valid_from=SINCE, by=COMMAND)
     seat_member(person=chair, seat=Seat.COUNCILLOR, public_form=Membership.PublicForm.NAME)
     for seat, post_title, name in seats:
         # One member of each board has no address, so that the clerk sees the warning.

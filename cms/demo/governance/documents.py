@@ -35,7 +35,7 @@ from governance.documents.implications import HEALTH_INEQUALITIES
 from governance.documents.pages import GovernedPage
 from governance.files.actions import store_file
 from governance.imports.actions import historic
-from governance.meetings.actions import agenda, attendance, papers, schedule
+from governance.meetings.actions import agenda, attendance, papers, schedule, status
 from governance.meetings.draft_papers import actions as draft_papers
 from governance.models import (
     AgendaItem,
@@ -446,7 +446,7 @@ def _decide(
 ) -> None:
     """Hold the meeting, record attendance, then record and confirm the item's decision."""
     with as_of(item.meeting.starts_at + timedelta(hours=3)):
-        schedule.hold_meeting(meeting=item.meeting, by=clerk)
+        status.hold_meeting(meeting=item.meeting, by=clerk)
         item.refresh_from_db()
         members = list(item.meeting.body.memberships.order_by("pk"))
         for number, member in enumerate(members):

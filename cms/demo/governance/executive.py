@@ -6,7 +6,7 @@ from cms.demo.dates import as_of
 from cms.demo.governance.boards import INVENTED, moment
 from governance.decisions.actions import confirm, delegated, publish
 from governance.forward_plan import actions as forward_plan_actions
-from governance.meetings.actions import agenda, schedule
+from governance.meetings.actions import agenda, schedule, status
 from governance.models import Access, Basis, Body, CallIn, Decision, Membership, Person, PlannedDecision, Post, Seat
 from governance.rules.types import Formalities, Mandate, Privacy, Resolution
 from governance.scrutiny.actions import call_in as call_in_actions
@@ -129,7 +129,7 @@ def _hold_call_in_hearing(call_in: CallIn, scrutiny: Body, clerk: Person) -> Non
     call_in_actions.answer_call_in(
         call_in=call_in,
         state=CallInState.UPHELD,
-        heard_at=schedule.hold_meeting(meeting=meeting, by=clerk),
+        heard_at=status.hold_meeting(meeting=meeting, by=clerk),
         answer="That the decision stand. The Board heard that one place is in the north of the city and one in the south.",
         by=clerk,
     )

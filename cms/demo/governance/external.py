@@ -4,7 +4,7 @@ from datetime import date, timedelta
 
 from cms.demo.dates import as_of, weekday
 from cms.demo.governance.boards import COMMAND, INVENTED, SINCE, moment
-from governance.bodies.actions import appointments, registers
+from governance.bodies.actions import registers, terms
 from governance.decisions.actions import correct, external
 from governance.models import Body, LegalKind, Person, Post
 from governance.rules.types import Resolution
@@ -24,7 +24,7 @@ def load(today: date) -> None:
     decided_on = weekday(today - timedelta(weeks=3))
     with as_of(moment(decided_on)):
         registers.save_record(row=committee, by=COMMAND)
-        appointments.agree_terms(body=committee, legal_kind=LegalKind.ORGANISATION, valid_from=SINCE, by=COMMAND)
+        terms.agree_terms(body=committee, legal_kind=LegalKind.ORGANISATION, valid_from=SINCE, by=COMMAND)
         stages = [{"body": body, "accepts": [Outcome.APPROVED]} for body in (board, committee)]
         registers.create_route(name="Partnership Board, then NHS Commissioning Committee", stages=stages, by=COMMAND)
         resolution = Resolution(

@@ -9,7 +9,7 @@ from cms.demo.dates import weekday
 from governance.corrections.actions import wording
 from governance.data_protection.actions import erase, rectify
 from governance.decisions.actions import duty_overrides
-from governance.meetings.actions import action_items, agenda, schedule
+from governance.meetings.actions import action_items, agenda, schedule, status
 from governance.models import (
     Body,
     Condition,
@@ -102,7 +102,7 @@ def _add_overdue_recommendation(scrutiny: Body, cabinet: Body, clerk: Person, to
         by=clerk,
     )
     agenda.list_item(meeting=meeting, title="Waiting times for EHC plans", by=clerk)
-    held = schedule.hold_meeting(meeting=meeting, by=clerk)
+    held = status.hold_meeting(meeting=meeting, by=clerk)
     recommendations.recommend(
         agenda_item=held.agenda.get(),
         to=cabinet,

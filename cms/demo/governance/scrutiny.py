@@ -6,7 +6,7 @@ from django.core.files.base import ContentFile
 
 from cms.demo.dates import as_of
 from cms.demo.governance.boards import INVENTED, moment
-from governance.meetings.actions import agenda, schedule
+from governance.meetings.actions import agenda, schedule, status
 from governance.models import Body, MeetingAction, Person, Post
 from governance.plan import selectors as plan_selectors
 from governance.scrutiny.actions import questions, recommendations
@@ -33,7 +33,7 @@ def load(today: date) -> None:
             by=clerk,
         )
         agenda.list_item(meeting=meeting, title="Specialist places and routes into work", by=clerk)
-        item = schedule.hold_meeting(meeting=meeting, by=clerk).agenda.get()
+        item = status.hold_meeting(meeting=meeting, by=clerk).agenda.get()
         questions.record_question(
             agenda_item=item,
             text="How are families involved in planning new places?",

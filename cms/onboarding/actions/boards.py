@@ -9,7 +9,7 @@ from cms.models import User
 from cms.onboarding.actions.people import NewPerson, add_people
 from cms.onboarding.permissions import SET_UP, validate_board_set_up
 from governance.approvals.actions.default_route import create_default_route
-from governance.bodies.actions import appointments, registers
+from governance.bodies.actions import registers, terms
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.models import Body, LegalKind, Terms
@@ -61,9 +61,7 @@ def _create_other_body(other: OtherBody, valid_from: date) -> Body:
         registers.save_record(row=body, by=SET_UP)
     if not body.terms.exists():
         call_in_days = CALL_IN_DAYS if other.kind == LegalKind.INDIVIDUAL_MEMBER else None
-        appointments.agree_terms(
-            body=body, legal_kind=other.kind, call_in_days=call_in_days, valid_from=valid_from, by=SET_UP
-        )
+        terms.agree_terms(body=body, legal_kind=other.kind, call_in_days=call_in_days, valid_from=valid_from, by=SET_UP)
     return body
 
 
@@ -72,7 +70,7 @@ def _create_body(board: NewBoard, kind: LegalKind, deciding: Terms.Deciding, val
         return _create_other_body(OtherBody(board.name, kind, board.people, is_recorded_elsewhere=True), valid_from)
     body = registers.get_or_create_body(name=board.name, by=SET_UP)
     if not body.terms.exists():
-        appointments.agree_terms(
+        terms.agree_terms(
             body=body,
             legal_kind=kind,
             deciding=deciding,

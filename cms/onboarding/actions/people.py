@@ -13,7 +13,7 @@ from cms.accounts.permissions import can_change_roles
 from cms.models import User
 from cms.onboarding.permissions import SET_UP, get_actor
 from governance.bodies.access import get_role
-from governance.bodies.actions import appointments, registers
+from governance.bodies.actions import appointments, memberships, registers
 from governance.exceptions import ActionError
 from governance.ledger import chain
 from governance.ledger.actors import Actor
@@ -62,7 +62,7 @@ def _add_person(body: Body, details: NewPerson, valid_from: date, *, user: User,
     if details.email and account is None:
         _set_email(person, details.email, by=by)
     if details.seat:
-        appointments.seat_member(
+        memberships.seat_member(
             person=person,
             body=body,
             seat=Seat(details.seat),

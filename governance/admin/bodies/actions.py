@@ -2,7 +2,7 @@
 
 from governance.admin.action_views.base import GovernanceAction
 from governance.admin.bodies.forms import AmendMemberForm, AmendTermsForm, AmendVoteForm, CorrectHolderForm
-from governance.bodies.actions import appointments
+from governance.bodies.actions import appointments, memberships, terms
 
 CORRECT_HOLDER = {
     "correct-person": GovernanceAction(
@@ -19,17 +19,17 @@ MEMBERSHIP = {
     "edit": GovernanceAction(
         "Edit public details",
         "Updated: {about}.",
-        appointments.amend_member,
+        memberships.amend_member,
         "membership",
-        appointments.validate_member_amendment,
+        memberships.validate_member_amendment,
         form=AmendMemberForm,
     ),
     "vote": GovernanceAction(
         "Correct voting rights",
         "Updated: {about}.",
-        appointments.amend_vote,
+        memberships.amend_vote,
         "membership",
-        appointments.validate_vote_amendment,
+        memberships.validate_vote_amendment,
         form=AmendVoteForm,
     ),
 }
@@ -37,9 +37,9 @@ TERMS = {
     "edit": GovernanceAction(
         "Correct terms of reference",
         "Updated: {about}.",
-        appointments.amend_terms,
+        terms.amend_terms,
         "mistaken",
-        appointments.validate_terms_amendment,
+        terms.validate_terms_amendment,
         form=AmendTermsForm,
     ),
 }

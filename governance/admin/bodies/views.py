@@ -12,7 +12,7 @@ from django.urls import reverse
 from governance.admin.base import form_view, get_blocking_errors, render_admin, run_action
 from governance.admin.bodies.access import report_access_problems
 from governance.admin.bodies.forms import AppointmentForm, EndForm, MembershipForm, TermsForm
-from governance.bodies.actions import appointments
+from governance.bodies.actions import appointments, base, memberships, terms
 from governance.models import Appointment, Body, Membership, Person, Terms
 
 DATED: dict[str, Any] = {"terms": Terms, "appointment": Appointment, "membership": Membership}
@@ -52,7 +52,7 @@ def end(request: HttpRequest, by: Person | None, kind: str, pk: int) -> HttpResp
 
 
 def _agree(body: Body, terms_form: Any, by: Person) -> Terms:
-    return appointments.agree_terms(body=body, by=by, quorum_rule=terms_form.rule, **terms_form.agreed)
+    return terms.agree_terms(body=body, by=by, quorum_rule=terms_form.rule, **terms_form.agreed)
 
 
 def _appoint(request: HttpRequest, body: Body, bound_form: Form, by: Person) -> Appointment:
@@ -62,7 +62,7 @@ def _appoint(request: HttpRequest, body: Body, bound_form: Form, by: Person) -> 
 
 
 def _seat(request: HttpRequest, body: Body, bound_form: Form, by: Person) -> Membership:
-    membership = appointments.seat_member(body=body, by=by, **bound_form.cleaned_data)
+    membership = memberships.seat_member(body=body, by=by, **bound_form.cleaned_data)
     report_access_problems(request, [membership])
     return membership
 
@@ -86,5 +86,5 @@ def _handle_form(
     if is_valid and run_action(request, "Saved.", partial(save, body, bound_form, by)):
         return redirect(body_url)
     crumbs = ("Committees and boards", reverse("governance_bodies_modeladmin_index")), (str(body), body_url)
-    errors = get_blocking_errors(appointments.validate_register_access, body=body, by=by)
+    errors = get_blocking_errors(base.validate_register_access, body=body, by=by)
     return render_admin(request, "form", title, *crumbs, form=bound_form, blocking_errors=errors, button="Save")

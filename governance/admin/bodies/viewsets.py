@@ -15,7 +15,7 @@ from governance.admin.bodies.forms import BodyForm
 from governance.admin.model_admin import GovernanceModelAdmin, Inspect, RegisterForm
 from governance.audit import timeline
 from governance.bodies import access
-from governance.bodies.actions import appointments as appointment_actions
+from governance.bodies.actions import base
 from governance.handover.actions import validate_handover
 from governance.models import Appointment, Body, Membership, Person, Post, Terms
 from governance.rules import quorum
@@ -68,7 +68,7 @@ class BodyInspect(Inspect):
             memberships=body.memberships.select_related("person").order_by("-valid_from", "seat"),
             today=today,
             has_clerk=permissions.has_clerk(body, today),
-            may_keep=by is not None and not appointment_actions.validate_register_access(by=by, body=body),
+            may_keep=by is not None and not base.validate_register_access(by=by, body=body),
             history=timeline.of_body(body),
             available_actions=action_registry.get_available("body", body, by),
             plans=[(each, action_registry.get_available("plan", each, by)) for each in body.planned_decisions.all()],

@@ -14,7 +14,7 @@ from governance.decisions.actions import correct, record
 from governance.meetings import papers as meeting_papers
 from governance.meetings import work_programme
 from governance.meetings.actions import minutes as minutes_actions
-from governance.meetings.actions import papers, schedule
+from governance.meetings.actions import papers, schedule, unfinished_business
 from governance.models import (
     CLOSED,
     AgendaItem,
@@ -89,7 +89,7 @@ def called_off_meeting_tasks(bodies: list[Body]) -> TaskSource:
 
     def build() -> Iterator[Task]:
         for meeting in recent.select_related("body").order_by("starts_at"):
-            if any(map(_needs_relisting, schedule.outstanding_items(meeting))):
+            if any(map(_needs_relisting, unfinished_business.outstanding_items(meeting))):
                 state = meeting.get_state_display().lower()
                 title = f"Move the items of this {state} meeting"
                 yield Task(timezone.localdate(meeting.starts_at), title, "Move items", meeting, context=str(meeting))

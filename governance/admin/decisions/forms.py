@@ -45,7 +45,7 @@ from governance.models import (
     Post,
     Submission,
 )
-from governance.models.decisions import OUTSIDE_A_MEETING, LaterStatus
+from governance.models.decisions.decision import OUTSIDE_A_MEETING, LaterStatus
 from governance.redaction.permissions import redactor_for
 from governance.rules import effective_dates, resolutions
 from governance.states import GRANTING, Outcome, SubmissionState

@@ -8,12 +8,12 @@ from governance.admin.base_forms import ReasonForm
 from governance.admin.meetings.forms import AmendMeetingForm, MeetingDateForm, RelistForm, RescheduleForm
 from governance.decisions.actions import ask_chair, meeting_dates
 from governance.lib import dates
-from governance.meetings.actions import schedule
+from governance.meetings.actions import status, unfinished_business
 from governance.states import MeetingState
 
 
 def _call_off_validator(state: MeetingState) -> partial[list[str]]:
-    return partial(schedule.validate_call_off, state=state)
+    return partial(status.validate_call_off, state=state)
 
 
 def _start_time_warning(data: dict[str, Any]) -> str:
@@ -41,16 +41,16 @@ MEETING = {
     "postpone": GovernanceAction(
         "Postpone meeting",
         "Meeting postponed: {about}.",
-        schedule.postpone_meeting,
+        status.postpone_meeting,
         "meeting",
-        schedule.validate_postponement,
+        status.validate_postponement,
         form=RescheduleForm,
         get_warning=_start_time_warning,
     ),
     "cancel": GovernanceAction(
         "Cancel meeting",
         "Cancelled: {about}.",
-        schedule.cancel_meeting,
+        status.cancel_meeting,
         "meeting",
         _call_off_validator(MeetingState.CANCELLED),
         form=ReasonForm,
@@ -58,7 +58,7 @@ MEETING = {
     "inquorate": GovernanceAction(
         "Record as inquorate",
         "Recorded as inquorate: {about}.",
-        schedule.mark_inquorate,
+        status.mark_inquorate,
         "meeting",
         _call_off_validator(MeetingState.INQUORATE),
         form=ReasonForm,
@@ -66,34 +66,34 @@ MEETING = {
     "not-held": GovernanceAction(
         "Mark as not held",
         "Marked as not held: {about}.",
-        schedule.undo_hold,
+        status.undo_hold,
         "meeting",
-        schedule.validate_undo_hold,
+        status.validate_undo_hold,
         form=ReasonForm,
     ),
     "adjourn": GovernanceAction(
         "Adjourn meeting",
         "Meeting adjourned: {about}.",
-        schedule.adjourn_meeting,
+        status.adjourn_meeting,
         "meeting",
-        schedule.validate_adjournment,
+        status.validate_adjournment,
         form=RescheduleForm,
         get_warning=_start_time_warning,
     ),
     "move-items": GovernanceAction(
         "Move items to another meeting",
         "Items moved to another meeting: {about}.",
-        schedule.carry_forward,
+        unfinished_business.carry_forward,
         "meeting",
-        schedule.validate_carry_forward,
+        unfinished_business.validate_carry_forward,
         form=RelistForm,
     ),
     "move-items-to-new": GovernanceAction(
         "Move items to a new meeting",
         "Items moved to a new meeting: {about}.",
-        schedule.carry_forward_to_new_meeting,
+        unfinished_business.carry_forward_to_new_meeting,
         "meeting",
-        schedule.validate_carry_forward_to_new_meeting,
+        unfinished_business.validate_carry_forward_to_new_meeting,
         form=MeetingDateForm,
         get_warning=_start_time_warning,
     ),

@@ -15,7 +15,8 @@ from governance.admin.meetings.progress import Progress
 from governance.admin.meetings.steps import Step, get_step_url
 from governance.decisions import mandates, sign_off
 from governance.decisions.actions import confirm, correct
-from governance.meetings.actions import schedule
+from governance.meetings.actions import status as status_actions
+from governance.meetings.actions import unfinished_business
 from governance.models import Meeting, Minutes, Person, Terms
 from governance.states import CALLED_OFF, TO_COME, MeetingState
 
@@ -88,7 +89,7 @@ def build_publish_action(progress: Progress) -> AvailableAction | None:
 
 def _build_hold_action(meeting: Meeting, clerk: Person) -> AvailableAction:
     url = reverse("governance_admin:meeting-hold", args=[meeting.pk])
-    return AvailableAction("Mark as held", schedule.validate_hold(meeting=meeting, by=clerk), url, name="held")
+    return AvailableAction("Mark as held", status_actions.validate_hold(meeting=meeting, by=clerk), url, name="held")
 
 
 def _offer(step: Step, status: str, about: Model, name: str, by: Person) -> Iterator[NextStep]:
@@ -108,7 +109,7 @@ def _find_clerks_steps(progress: Progress, clerk: Person) -> Iterator[NextStep]:
 
 
 def _find_items_to_move(meeting: Meeting, clerk: Person) -> Iterator[NextStep]:
-    if meeting.state in {*CALLED_OFF, MeetingState.ADJOURNED} and schedule.outstanding_items(meeting):
+    if meeting.state in {*CALLED_OFF, MeetingState.ADJOURNED} and unfinished_business.outstanding_items(meeting):
         name = "move-items" if get_scheduled_meetings(meeting.body).exists() else "move-items-to-new"
         yield from _offer(Step.AGENDA, "The remaining items need another meeting", meeting, name, clerk)
 

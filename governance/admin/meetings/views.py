@@ -16,7 +16,7 @@ from governance.admin.meetings.forms import MeetingForm
 from governance.admin.meetings.steps import Step
 from governance.exports import registry as export_registry
 from governance.lib import dates
-from governance.meetings.actions import agenda
+from governance.meetings.actions import agenda, status
 from governance.meetings.actions import base as meeting_base
 from governance.meetings.actions import schedule as schedule_actions
 from governance.models import Body, Meeting, Person, Submission
@@ -91,9 +91,7 @@ def meeting(request: HttpRequest, pk: int) -> HttpResponse:
 
 @action_view
 def hold(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
-    run_action(
-        request, "Meeting marked as held.", partial(schedule_actions.hold_meeting, meeting=get_meeting(pk), by=by)
-    )
+    run_action(request, "Meeting marked as held.", partial(status.hold_meeting, meeting=get_meeting(pk), by=by))
     return redirect("governance_admin:meeting", pk)
 
 

@@ -5,7 +5,7 @@ from django.utils import timezone
 from django.utils.text import slugify
 
 from governance.approvals import selectors
-from governance.bodies.actions import appointments, registers
+from governance.bodies.actions import base, registers, terms
 from governance.documents.implications import HEALTH_INEQUALITIES
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
@@ -31,7 +31,7 @@ def create_default_route(
         if partnership_board == health_board:
             errors.append(ErrorDetail("Choose two different boards.", code="same_board"))
         raise_if_errors(
-            errors or [error for body in boards for error in appointments.validate_register_access(by=by, body=body)]
+            errors or [error for body in boards for error in base.validate_register_access(by=by, body=body)]
         )
         workshop = {
             "body": workshop_body or _get_or_create_workshop_body(by=by),
@@ -63,13 +63,13 @@ def validate_default_route(*, by: Actor) -> list[str]:
                 f"Strategies already have a route that starts with a workshop: “{existing}”.", code="route_exists"
             )
         ]
-    return appointments.validate_register_access(by=by)
+    return base.validate_register_access(by=by)
 
 
 def _get_or_create_workshop_body(*, by: Actor) -> Body:
     body = registers.get_or_create_body(name=WORKSHOP_NAME, by=by)
     if not body.terms.exists():
-        appointments.agree_terms(body=body, legal_kind=LegalKind.WORKSHOP, valid_from=timezone.localdate(), by=by)
+        terms.agree_terms(body=body, legal_kind=LegalKind.WORKSHOP, valid_from=timezone.localdate(), by=by)
     return body
 
 

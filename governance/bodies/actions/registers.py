@@ -11,7 +11,7 @@ from django.db.models import Q
 from django.utils import timezone
 from django.utils.text import slugify
 
-from governance.bodies.actions import appointments
+from governance.bodies.actions import base
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor, System
@@ -32,7 +32,7 @@ def save_record(*, row: Row, by: Actor, why: str = "", is_respelt: bool = False)
     with chain.write_transaction():
         if isinstance(row, Body) and not is_respelt:
             _store_former_name(row)
-        raise_if_errors(appointments.model_errors(row) + validate_record(row=row, by=by))
+        raise_if_errors(base.model_errors(row) + validate_record(row=row, by=by))
         verb = "entered" if row._state.adding else "changed"
         if isinstance(row, Person):
             row.salt = new_salt()
@@ -45,9 +45,9 @@ def _link_account(person: Person, *, by: Actor, why: str) -> Person:
     """Save an existing person with their new account, which gains all their posts and seats."""
     chain.save_with_entry(person, action="person.account_linked", by=by, why=why)
     for appointment in person.appointments.all():
-        appointments.send_access_granted(appointment, by=by)
+        base.send_access_granted(appointment, by=by)
     for membership in person.memberships.all():
-        appointments.send_access_granted(membership, by=by)
+        base.send_access_granted(membership, by=by)
     return person
 
 
@@ -132,8 +132,8 @@ def validate_can_edit(*, row: Row, by: Person) -> list[str]:
     """Return errors unless `by` is the clerk of a body related to the row, or any clerk if there is no such body."""
     bodies = related_bodies(row)
     if not bodies:
-        return appointments.validate_register_access(by=by)
-    results = [appointments.validate_register_access(by=by, body=body) for body in bodies]
+        return base.validate_register_access(by=by)
+    results = [base.validate_register_access(by=by, body=body) for body in bodies]
     return [] if any(not errors for errors in results) else results[0]
 
 
@@ -181,7 +181,7 @@ def _validate_account_link(person: Person, by: Person) -> list[str]:
                 code="account_for_council_wide_post",
             )
         ]
-    lacking = [body for body in related_bodies(person) if appointments.validate_register_access(by=by, body=body)]
+    lacking = [body for body in related_bodies(person) if base.validate_register_access(by=by, body=body)]
     return [
         ErrorDetail(
             f"This person holds a post or seat at the {body}. Only someone who is clerk of all their bodies "

@@ -18,7 +18,7 @@ from governance.ledger import chain, corrections
 from governance.meetings.actions import private_session
 from governance.meetings.actions.base import validate_clerk
 from governance.models import AgendaItem, Basis, Condition, Decision, Override, Person, PlannedDecision
-from governance.models.decisions import OUTSIDE_A_MEETING
+from governance.models.decisions.decision import OUTSIDE_A_MEETING
 from governance.rules import (
     approval_routes,
     effective_dates,

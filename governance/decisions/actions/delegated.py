@@ -29,7 +29,7 @@ from governance.models import (
     Submission,
     WorkItem,
 )
-from governance.models.decisions import OUTSIDE_A_MEETING
+from governance.models.decisions.decision import OUTSIDE_A_MEETING
 from governance.redaction import actions as redaction_actions
 from governance.rules import (
     approval_routes,

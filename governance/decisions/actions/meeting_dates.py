@@ -12,7 +12,7 @@ from governance.ledger import chain, corrections
 from governance.meetings.actions import external, merge, schedule
 from governance.meetings.actions.base import validate_clerk
 from governance.models import Basis, DateCorrection, Decision, Edition, Meeting, Person
-from governance.models.decisions import DecisionQuerySet
+from governance.models.decisions.decision import DecisionQuerySet
 from governance.rules import attendance, effective_dates, terms_of_reference
 from governance.signals import record_changed
 from governance.states import HAS_MET, MeetingState

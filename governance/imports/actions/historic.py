@@ -13,7 +13,7 @@ from governance.ledger import chain
 from governance.ledger.actors import Actor, person_of
 from governance.ledger.serializers import subject_of
 from governance.models import AgendaItem, Basis, Body, Decision, Document, Edition, Passage, Person, Post, Submission
-from governance.models.decisions import NOT_STATED
+from governance.models.decisions.decision import NOT_STATED
 from governance.models.redaction.hidden import withheld
 from governance.signals import record_changed
 from governance.states import GRANTING, RESOLVABLE, EditionState, Outcome, SubmissionState

@@ -29,7 +29,7 @@ from governance.models import (
     Person,
     Post,
 )
-from governance.models.decisions import DecisionQuerySet
+from governance.models.decisions.decision import DecisionQuerySet
 from governance.models.redaction.boilerplate import is_boilerplate
 from governance.rules import exempt_information
 from governance.states import HAS_MET, MeetingState

@@ -24,7 +24,7 @@ from governance.models import (
     Post,
     Submission,
 )
-from governance.models.decisions import kept_private, taken_in_private
+from governance.models.decisions.decision import kept_private, taken_in_private
 from governance.models.redaction.related_rows import dependent_decisions
 from governance.redaction import actions as redaction_actions
 from governance.rules import agenda, exempt_information

@@ -4,7 +4,7 @@ from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.meetings import previous_minutes
 from governance.meetings.actions import minutes as minutes_actions
-from governance.meetings.actions import schedule
+from governance.meetings.actions import status
 from governance.meetings.actions.base import validate_clerk
 from governance.minutes.actions import refresh_draft
 from governance.models import AgendaItem, KeptFile, Meeting, Minutes, Person
@@ -45,7 +45,7 @@ def approve_minutes(
         raise_if_errors(validate_approval(agenda_item=item, by=by))
         meeting = item.meeting
         if meeting.state in TO_COME:
-            meeting = schedule.hold_meeting(meeting=meeting, by=by)
+            meeting = status.hold_meeting(meeting=meeting, by=by)
         minutes = previous_minutes.get_versions(item).latest("version")
         refresh_draft(minutes=minutes, by=by)
         return minutes_actions.confirm_minutes(
@@ -62,4 +62,4 @@ def validate_approval(*, agenda_item: AgendaItem, by: Person) -> list[str]:
     if meeting.state not in TO_COME:
         return errors + minutes_actions.validate_confirmation(minutes=minutes, at_meeting=meeting, by=by)
     errors += minutes_actions.validate_confirmation(minutes=minutes, by=by)
-    return errors or schedule.validate_hold(meeting=meeting, by=by)
+    return errors or status.validate_hold(meeting=meeting, by=by)

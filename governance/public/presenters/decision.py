@@ -34,10 +34,10 @@ from governance.models import (
     Rectification,
     Terms,
 )
-from governance.models.decisions import OUTSIDE_A_MEETING, RECORDING_ACTIONS, DecisionQuerySet
-from governance.public import selectors as public_selectors
+from governance.models.decisions.decision import OUTSIDE_A_MEETING, RECORDING_ACTIONS, DecisionQuerySet
+from governance.public import decision_records, route_steps
 from governance.public.cache import cache_as_public
-from governance.public.selectors import IN_FORCE, RouteOutline, Step
+from governance.public.route_steps import IN_FORCE, RouteOutline, Step
 from governance.rules import attendance, effective_dates, quorum, terms_of_reference, voting
 from governance.states import GRANTING, ConditionState, Outcome
 from governance.text_corrections import selectors as correction_selectors
@@ -109,7 +109,7 @@ class DecisionPage:
 
     @property
     def audit_notes(self) -> list[str]:
-        return [*follow_up.describe_recording(self.aftermath), *public_selectors.describe_source(self.decision)]
+        return [*follow_up.describe_recording(self.aftermath), *decision_records.describe_source(self.decision)]
 
     @property
     def status_notices(self) -> list[str]:
@@ -155,7 +155,7 @@ class DecisionPage:
     def external_source(self) -> str:
         if not self.decision.original.is_external:
             return ""
-        return public_selectors.describe_external_source(self.decision)
+        return decision_records.describe_external_source(self.decision)
 
     @property
     def can_be_compared(self) -> bool:
@@ -252,7 +252,7 @@ def build_page(decision: Decision) -> DecisionPage:
 
 
 def build_route(edition: Edition) -> tuple[Step, ...]:
-    return public_selectors.get_route_steps(edition, outline=_load_route_outline(edition.pk))
+    return route_steps.get_route_steps(edition, outline=_load_route_outline(edition.pk))
 
 
 # These lookups read tables that change much less often than the decisions and the ledger.
@@ -267,7 +267,7 @@ def _load_terms(body_id: int) -> list[Terms]:
 
 @cache_as_public
 def _load_route_outline(edition_id: int) -> RouteOutline:
-    return public_selectors.load_route_outline(Edition.objects.get(pk=edition_id))
+    return route_steps.load_route_outline(Edition.objects.get(pk=edition_id))
 
 
 @cache_as_public
@@ -358,11 +358,11 @@ def build_verifiable_record(
     With `in_part`, return only the public part of a private decision. `by_checkpoint` selects an earlier checkpoint
     by its size, for a reader who holds that one. The body has the name that it had in the entry.
     """
-    entry = public_selectors.get_entry(decision)
+    entry = decision_records.get_entry(decision)
     exported_entry = serialize_entry(entry, ground=visibility.PayloadFilter().ground_of(entry))
     # Older entries do not include the body's name.
     name = exported_entry.get("payload", {}).get("reads", {}).get("body")
-    public_data = public_selectors.public_part(decision) if in_part else public_selectors.public_record(decision)
+    public_data = decision_records.public_part(decision) if in_part else decision_records.public_record(decision)
     record = public_data | ({"body": name} if name else {}) | {"entry": exported_entry}
     if name and decision.pin and snapshots.is_fully_readable(decision.pin):
         record["exact_text"] = snapshots.get_snapshot_data(decision.pin)

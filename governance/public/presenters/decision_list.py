@@ -10,7 +10,7 @@ from django.db.models import Exists, OuterRef, Q
 from django.utils.http import urlencode
 
 from governance.models import Body, Decision, Override
-from governance.models.decisions import DecisionQuerySet
+from governance.models.decisions.decision import DecisionQuerySet
 from governance.public import selectors as public_selectors
 from governance.public.cache import cache_as_public
 from governance.rules import exempt_information

@@ -11,7 +11,7 @@ from governance.documents.selectors import DocumentOverview, list_referred_back
 from governance.models import Consultation, Decision, Document, Edition, FeedbackTheme, Paper, Pin
 from governance.prior_approvals import selectors as prior_approvals
 from governance.public.cache import cache_as_public
-from governance.public.selectors import Step, get_route_steps
+from governance.public.route_steps import Step, get_route_steps
 from governance.states import EditionState
 
 _MAX_CHANGES = 3

@@ -14,7 +14,7 @@ from governance.decisions import follow_up, shortfalls
 from governance.decisions import selectors as decision_selectors
 from governance.lib import csv_export
 from governance.models import Decision
-from governance.public import selectors as public_selectors
+from governance.public import decision_records
 from governance.public.cache import cache_as_public
 from governance.public.presenters import decision as decision_presenters
 from governance.public.presenters import decision_list
@@ -33,9 +33,9 @@ def register(request: HttpRequest) -> HttpResponse:
 def register_json(request: HttpRequest) -> JsonResponse:
     """Return a page of the register as JSON."""
     page = decision_list.build_page(request.GET)
-    records = public_selectors.public_summaries(page.decisions)
+    records = decision_records.public_summaries(page.decisions)
     data = {"total": page.total, "page": page.page, "pages": page.pages, "decisions": records}
-    in_part = [public_selectors.public_part(each) for each, _ in page.in_part]
+    in_part = [decision_records.public_part(each) for each, _ in page.in_part]
     return JsonResponse(data | ({"in_part": in_part} if in_part else {}))
 
 
@@ -44,14 +44,14 @@ def register_csv(request: HttpRequest) -> HttpResponse:
     """Return the whole filtered register as CSV."""
     mark = letterhead.get_letterhead(request).mark
     columns = [*COLUMNS, "note"] if mark else COLUMNS
-    in_part = map(public_selectors.public_part, decision_list.filter_partly_public(request.GET))
+    in_part = map(decision_records.public_part, decision_list.filter_partly_public(request.GET))
     rows = (
         [
             *(summary.get(name, "") for name in COLUMNS[:-1]),
             " ".join(filter(None, (summary.get("ground"), *summary.get("notice", ())))),
             *([mark] if mark else []),
         ]
-        for summary in (*public_selectors.public_summaries(decision_list.filter_public(request.GET)), *in_part)
+        for summary in (*decision_records.public_summaries(decision_list.filter_public(request.GET)), *in_part)
     )
     response = HttpResponse(csv_export.to_csv(columns, rows), content_type="text/csv; charset=utf-8")
     response["Content-Disposition"] = 'attachment; filename="decisions.csv"'
@@ -115,7 +115,7 @@ def _render_public_summary(request: HttpRequest, pk: int) -> HttpResponse:
         return response
     context = {
         "decision": in_part,
-        "part": public_selectors.public_part(in_part),
+        "part": decision_records.public_part(in_part),
         "status": [
             *decision_presenters.describe_status(follow_up.for_decision(in_part)),
             *follow_up.describe_correction(in_part),

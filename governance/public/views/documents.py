@@ -14,8 +14,7 @@ from governance.files import storage
 from governance.ledger import visibility
 from governance.models import Document, Edition, KeptFile, PinnedFile
 from governance.prior_approvals import selectors as prior_approvals
-from governance.public import open_consultations
-from governance.public import selectors as public_selectors
+from governance.public import open_consultations, route_steps
 from governance.public.extracts import find_extracts
 from governance.public.presenters import document as presenters
 from governance.public.slugs import get_by_slug
@@ -66,7 +65,7 @@ def edition(request: HttpRequest, document: str, edition: str) -> HttpResponse:
     public = document_selectors.public_edition(found)
     if public is None:
         return _redirect_if_once_public(found)
-    route = public_selectors.get_route_steps(public.edition, public)
+    route = route_steps.get_route_steps(public.edition, public)
     kind = None if public.edition.is_withheld else public.edition.document.kind
     prior = prior_approvals.find_accepted(public.edition)
     context = {

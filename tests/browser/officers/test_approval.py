@@ -11,7 +11,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from governance.admin.meetings.steps import Step, get_step_url
 from governance.admin.record_urls import get_item_url
-from governance.meetings.actions import agenda, schedule
+from governance.meetings.actions import agenda, schedule, status
 from governance.models import AgendaItem, Body, Decision, Document, Edition, Meeting, Person, Seat
 from governance.states import EditionState
 from tests.browser.conftest import SIZES
@@ -209,7 +209,7 @@ def test_long_word_does_not_overflow(officer, current_meeting):
     clerk = Person.objects.get(user__email="clerk@example.org")
     member(current_meeting.body, Seat.NHS, long)
     item = agenda.list_item(meeting=current_meeting, title=long, recommendation=long, by=clerk)
-    schedule.hold_meeting(meeting=current_meeting, by=clerk)
+    status.hold_meeting(meeting=current_meeting, by=clerk)
     page = officer("clerk")
 
     for url in (get_item_url(item), "/admin/", "/admin/governance/ledger/"):
@@ -224,7 +224,7 @@ def test_long_word_does_not_overflow(officer, current_meeting):
 def test_form_input_survives_session_expiry(live_demonstration, officer, current_meeting):
     """Submit after the session ends, sign in again and resubmit without losing anything."""
     clerk = officer("clerk")
-    schedule.hold_meeting(meeting=current_meeting, by=Person.objects.get(user__email="clerk@example.org"))
+    status.hold_meeting(meeting=current_meeting, by=Person.objects.get(user__email="clerk@example.org"))
     item = current_meeting.agenda.get()
     clerk.goto(f"/admin/governance/meetings/{current_meeting.pk}/?item={item.pk}")
     form = clerk.locator("#item-form")
@@ -247,7 +247,7 @@ def test_form_input_survives_session_expiry(live_demonstration, officer, current
 
 def test_unsaved_attendance_warns_before_leaving(officer, current_meeting):
     clerk = officer("clerk")
-    schedule.hold_meeting(meeting=current_meeting, by=Person.objects.get(user__email="clerk@example.org"))
+    status.hold_meeting(meeting=current_meeting, by=Person.objects.get(user__email="clerk@example.org"))
     clerk.goto(f"/admin/governance/meetings/{current_meeting.pk}/")
     clerk.locator("#attendance").get_by_label("Absent").first.check()
     follow(clerk.get_by_role("button", name="Save attendance"))

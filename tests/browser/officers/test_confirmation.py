@@ -7,7 +7,7 @@ from playwright.sync_api import Page
 
 from governance.decisions import sign_off
 from governance.decisions.actions import confirm
-from governance.meetings.actions import agenda, schedule
+from governance.meetings.actions import agenda, status
 from governance.models import Confirmation, Terms
 from tests.browser.conftest import force_login
 from tests.browser.support import checks
@@ -42,7 +42,7 @@ def test_a_signed_in_chair_queries_one_decision_and_confirms_another(live_demons
     own = board("Phone Board")
     first = item(own, held=False)
     second = agenda.list_item(meeting=first.meeting, title="School travel", by=own.clerk)
-    schedule.hold_meeting(meeting=first.meeting, by=own.clerk)
+    status.hold_meeting(meeting=first.meeting, by=own.clerk)
     wrong = record(own, first)
     right = record(own, second)
     officers.signed_in(own.chair, role="Chair")

@@ -15,7 +15,7 @@ from django.utils import timezone
 from cms.accounts.sign_in.identities import match_identity
 from cms.bootstrap.administrator import create_first_administrator
 from governance.audit import integrity, timeline
-from governance.bodies.actions import appointments, registers
+from governance.bodies.actions import appointments, memberships, registers
 from governance.data_protection import subject_access
 from governance.ledger import chain
 from governance.models import LedgerPayload, Post, Seat, Withholding
@@ -238,7 +238,7 @@ def test_a_seat_is_reported_once_its_holder_has_an_account(board, admin):
 def test_a_reassigned_seat_is_reported_but_not_one_that_has_ended(board):
     seat = making.member(board.body, Seat.NHS, "Nia Cole")
     past = {"valid_from": making.LONG_AGO, "valid_to": timezone.localdate() - timedelta(days=1)}
-    appointments.seat_member(person=board.lead, body=board.body, seat=Seat.OTHER, by=board.clerk, **past)
+    memberships.seat_member(person=board.lead, body=board.body, seat=Seat.OTHER, by=board.clerk, **past)
     assert not told()
 
     appointments.reassign(held=seat, person=board.lead, by=board.clerk)

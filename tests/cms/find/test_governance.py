@@ -6,7 +6,7 @@ from cms.accounts.groups import ROLES
 from cms.models import StrategiesPage, StrategyPage, User
 from governance.documents.actions import editions
 from governance.ledger import chain
-from governance.meetings.actions import action_items, papers, private_session, schedule
+from governance.meetings.actions import action_items, papers, private_session, status
 from governance.meetings.actions.minutes import confirm_minutes
 from governance.minutes.actions import write_notes
 from governance.models import Access, AgendaItem, Document, LegalKind, Minutes, Person, Post, Seat, Withholding
@@ -42,7 +42,7 @@ def create_business(board, word, **privacy):
             agenda_item=item, public_title="A contract", closed_reason="It is commercial.", by=board.clerk, **privacy
         )
     papers.publish_papers(meeting=item.meeting, short_notice_reason="Urgent.", by=board.clerk)
-    schedule.hold_meeting(meeting=item.meeting, by=board.clerk)
+    status.hold_meeting(meeting=item.meeting, by=board.clerk)
     item = AgendaItem.objects.get(pk=item.pk)
     making.attend(item, board.clerk, *board.members)
     decision = making.settle(board, making.record(board, item, wording=f"To share personal files with {word} members."))

@@ -11,7 +11,7 @@ from governance.data_protection import subject_access
 from governance.data_protection.actions import dispose, erase
 from governance.files import storage
 from governance.files.actions import store_file
-from governance.meetings.actions import action_items, papers, private_session, schedule, takedowns
+from governance.meetings.actions import action_items, papers, private_session, status, takedowns
 from governance.models import Access, ErasureRequest, LegalKind, Post, Withholding
 from governance.redaction.actions import withhold
 from tests.cms.find.support import add_role, create_user, find
@@ -59,7 +59,7 @@ def publish(board, paper):
 
 def hold_meeting(board, paper):
     publish(board, paper)
-    schedule.hold_meeting(meeting=paper.meeting, by=board.clerk)
+    status.hold_meeting(meeting=paper.meeting, by=board.clerk)
     paper.refresh_from_db()
 
 

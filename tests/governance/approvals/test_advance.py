@@ -8,7 +8,7 @@ from governance.approvals.actions import submit as submit_actions
 from governance.bodies.actions import registers
 from governance.documents.actions import snapshots
 from governance.exceptions import ActionError
-from governance.meetings.actions import schedule
+from governance.meetings.actions import status
 from governance.models import Condition, Decision, Edition, Route, Submission
 from governance.states import EditionState, Outcome, SubmissionState
 from signpost.errors import error_codes
@@ -123,7 +123,7 @@ def test_unconfirmed_decision_has_no_effect(send_board, edition, submission):
 def test_a_cancelled_meeting_leaves_the_edition_waiting(send_board, edition, submission):
     agenda_item = item(send_board, submission, held=False)
 
-    schedule.cancel_meeting(meeting=agenda_item.meeting, reason="Snow.", by=send_board.clerk)
+    status.cancel_meeting(meeting=agenda_item.meeting, reason="Snow.", by=send_board.clerk)
 
     assert pending_submission(edition) == submission
     decide(send_board, edition)
@@ -132,7 +132,7 @@ def test_a_cancelled_meeting_leaves_the_edition_waiting(send_board, edition, sub
 def test_inquorate_meeting_leaves_edition_waiting(send_board, edition, submission):
     agenda_item = item(send_board, submission, held=False)
 
-    schedule.mark_inquorate(meeting=agenda_item.meeting, reason="Three came.", by=send_board.clerk)
+    status.mark_inquorate(meeting=agenda_item.meeting, reason="Three came.", by=send_board.clerk)
 
     assert pending_submission(edition) == submission
 

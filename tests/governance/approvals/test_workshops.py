@@ -16,7 +16,7 @@ from governance.documents.actions.implications import record_implication
 from governance.exceptions import ActionError
 from governance.ledger import visibility
 from governance.models import Access, BoardReport, Document, Route, RouteStage, Workshop
-from governance.public.selectors import get_route_steps
+from governance.public.route_steps import get_route_steps
 from governance.reports import briefing_note
 from governance.rules import approval_routes
 from governance.rules.types import Privacy

@@ -4,7 +4,7 @@ import pytest
 from django.contrib.auth.models import Group
 
 from governance.bodies import access
-from governance.bodies.actions import appointments
+from governance.bodies.actions import appointments, memberships
 from governance.models import LegalKind, Post, Seat, Terms
 from tests.factories import governance as making
 
@@ -38,7 +38,7 @@ def test_a_role_is_missing_only_if_its_permissions_are(send_board, post, role, m
 def test_only_a_cabinet_members_seat_needs_a_role(kind, missing):
     person = making.person("Sam Next", signs_in=True)
     body = making.board(kind=kind).body
-    appointments.seat_member(person=person, body=body, seat=Seat.COUNCILLOR, valid_from=making.LONG_AGO, by=making.BY)
+    memberships.seat_member(person=person, body=body, seat=Seat.COUNCILLOR, valid_from=making.LONG_AGO, by=making.BY)
 
     assert list_missing_roles(person) == missing
 

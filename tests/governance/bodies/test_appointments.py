@@ -8,7 +8,8 @@ from django.utils import timezone
 
 from governance import permissions
 from governance.admin.dashboard import todo
-from governance.bodies.actions import appointments, registers
+from governance.bodies.actions import appointments, memberships, registers
+from governance.bodies.actions import terms as terms_actions
 from governance.exceptions import ActionError
 from governance.models import LegalKind, Post, Seat, Terms
 from governance.rules import terms_of_reference as terms_of_bodies
@@ -50,10 +51,10 @@ def test_other_clerk_cannot_add_themselves_to_body_without_clerk(send_board):
     """A seat would let them read the body's private items."""
     body = registers.get_or_create_body(name="Schools Forum", by=BY)
     seat = {"body": body, "seat": Seat.SCHOOL, "valid_from": LONG_AGO, "by": send_board.clerk}
-    another = appointments.seat_member(person=person("A head teacher"), **seat)
+    another = memberships.seat_member(person=person("A head teacher"), **seat)
 
     with raises_code(ActionError, "self_membership"):
-        appointments.seat_member(person=send_board.clerk, **seat)
+        memberships.seat_member(person=send_board.clerk, **seat)
     with raises_code(ActionError, "self_membership"):
         appointments.reassign(held=another, person=send_board.clerk, by=send_board.clerk)
 
@@ -94,16 +95,16 @@ def test_terms_cannot_overlap(send_board):
     again = {"body": send_board.body, "legal_kind": LegalKind.PARTNERSHIP, "by": BY}
     today = timezone.localdate()
     with raises_code(ActionError, "terms_overlap"):
-        appointments.agree_terms(**again, valid_from=today)
+        terms_actions.agree_terms(**again, valid_from=today)
 
     appointments.end(dated=send_board.body.terms.get(), on=today - timedelta(days=1), by=BY)
 
-    assert appointments.agree_terms(**again, valid_from=today).quorum == Terms.Quorum.NOT_RECORDED
+    assert terms_actions.agree_terms(**again, valid_from=today).quorum == Terms.Quorum.NOT_RECORDED
 
 
 def test_quorum_rule_must_be_well_formed(send_board):
     with raises_code(ActionError, "quorum_minimum_required"):
-        appointments.agree_terms(
+        terms_actions.agree_terms(
             body=send_board.body,
             legal_kind=LegalKind.PARTNERSHIP,
             quorum_setting=Terms.Quorum.RULE,
@@ -145,7 +146,7 @@ def replace_terms(body, **terms):
     today = timezone.localdate()
     appointments.end(dated=body.terms.get(), on=today - timedelta(days=1), by=BY)
     defaults = {"legal_kind": LegalKind.PARTNERSHIP, "valid_from": today, "by": BY}
-    return appointments.agree_terms(body=body, **defaults | terms)
+    return terms_actions.agree_terms(body=body, **defaults | terms)
 
 
 @pytest.mark.django_db
@@ -173,14 +174,14 @@ def test_unreachable_quorum_is_rejected(rule, expected):
 
 
 def test_backdated_quorum_is_checked_against_current_seats(send_board):
-    appointments.seat_member(
+    memberships.seat_member(
         person=person("A member"), body=send_board.body, seat=Seat.NHS, valid_from=timezone.localdate(), by=BY
     )
     since = timezone.localdate() - timedelta(days=700)
     appointments.end(dated=send_board.body.terms.get(), on=since - timedelta(days=1), by=BY)
 
     with raises_code(ActionError, "quorum_unreachable"):
-        appointments.agree_terms(
+        terms_actions.agree_terms(
             body=send_board.body,
             legal_kind=LegalKind.PARTNERSHIP,
             quorum_setting=Terms.Quorum.RULE,
@@ -210,14 +211,14 @@ def test_terms_must_suit_type_of_body(send_board, terms, expected):
 
 def test_overlapping_membership_is_rejected(send_board):
     seat = {"person": person("A member"), "body": send_board.body, "by": BY}
-    first = appointments.seat_member(**seat, seat=Seat.NHS, valid_from=LONG_AGO)
+    first = memberships.seat_member(**seat, seat=Seat.NHS, valid_from=LONG_AGO)
     with raises_code(ActionError, "membership_overlap"):
-        appointments.seat_member(**seat, seat=Seat.NHS, valid_from=timezone.localdate())
+        memberships.seat_member(**seat, seat=Seat.NHS, valid_from=timezone.localdate())
 
-    appointments.seat_member(**seat, seat=Seat.PARENT_CARER, valid_from=timezone.localdate())
+    memberships.seat_member(**seat, seat=Seat.PARENT_CARER, valid_from=timezone.localdate())
     appointments.end(dated=first, on=timezone.localdate() - timedelta(days=1), by=BY)
 
-    assert appointments.seat_member(**seat, seat=Seat.NHS, valid_from=timezone.localdate())
+    assert memberships.seat_member(**seat, seat=Seat.NHS, valid_from=timezone.localdate())
 
 
 def test_overlapping_appointment_is_rejected(send_board):

@@ -10,7 +10,7 @@ from django.core.management import call_command
 from django.utils import timezone
 
 from governance.audit import integrity, timeline
-from governance.bodies.actions import appointments, registers
+from governance.bodies.actions import appointments, memberships, registers
 from governance.exceptions import ActionError
 from governance.exports import minutes
 from governance.meetings.actions import schedule
@@ -203,7 +203,7 @@ def test_spelling_correction_applies_to_past_business(send_board):
 def test_linking_an_account_needs_the_right_to_grant_every_seat(send_board, wellbeing):
     member = making.member(wellbeing.body, Seat.PARENT_CARER, "Robin Vale").person
     seat = {"person": member, "seat": Seat.PARENT_CARER, "valid_from": making.LONG_AGO}
-    appointments.seat_member(body=send_board.body, by=send_board.clerk, **seat)
+    memberships.seat_member(body=send_board.body, by=send_board.clerk, **seat)
     member.user = account("robin")
 
     with raises_code(ActionError, "account_for_other_body"):

@@ -10,7 +10,7 @@ from django.utils import timezone
 from governance.admin.dashboard import todo
 from governance.approvals.actions import submit
 from governance.audit import integrity
-from governance.bodies.actions import appointments, registers
+from governance.bodies.actions import memberships, registers
 from governance.data_protection import retention
 from governance.data_protection.actions import dispose, erase
 from governance.decisions.actions import confirm, queries
@@ -440,7 +440,7 @@ class TestDisposal:
     def seat(self, send_board):
         dispose.create_default_rules(by=BY)
         person = making.person("Nia Nurse")
-        return appointments.seat_member(
+        return memberships.seat_member(
             person=person,
             public_form="seat",
             body=send_board.body,
@@ -479,7 +479,7 @@ class TestDisposal:
         dispose.create_default_rules(by=BY)
         over = {"body": send_board.body, "valid_from": LONG_AGO, "valid_to": date(2020, 2, 1), "by": BY}
         by_name, by_post = (
-            appointments.seat_member(
+            memberships.seat_member(
                 person=making.person(name), seat=Seat.NHS, post_title="Head of Nursing", public_form=form, **over
             )
             for name, form in (("Nia Nurse", Membership.PublicForm.NAME), ("Bo Matron", Membership.PublicForm.POST))

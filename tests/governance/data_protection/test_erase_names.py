@@ -11,14 +11,14 @@ from django.utils import timezone
 from governance.admin.bodies.forms import AppointmentForm
 from governance.approvals.actions import submit
 from governance.audit import integrity
-from governance.bodies.actions import appointments, registers
+from governance.bodies.actions import memberships, registers
 from governance.data_protection.actions import erase
 from governance.decisions.actions import base as decision_base
 from governance.decisions.actions import confirm
 from governance.documents.actions import snapshots
 from governance.exceptions import ActionError
 from governance.ledger import chain
-from governance.meetings.actions import agenda, schedule
+from governance.meetings.actions import agenda, schedule, status
 from governance.meetings.actions import minutes as minutes_actions
 from governance.models import (
     Membership,
@@ -41,7 +41,7 @@ pytestmark = pytest.mark.django_db
 
 def test_a_name_is_erased_from_people_history_and_texts(monitoring, protection, send_board, item):
     person = registers.save_record(row=Person(name="Nia Nurse", organisation="Nia Nurse Ltd"), by=BY)
-    seat = appointments.seat_member(
+    seat = memberships.seat_member(
         person=person,
         public_form="seat",
         body=send_board.body,
@@ -155,7 +155,7 @@ def test_decision_can_be_confirmed_and_corrected_after_name_is_erased(monitoring
         body=cast.board, starts_at=making.recent_start_time(), in_the_past=True, by=cast.clerk
     )
     item = agenda.list_item(meeting=meeting, title="Minutes", by=cast.clerk)
-    schedule.hold_meeting(meeting=meeting, by=cast.clerk)
+    status.hold_meeting(meeting=meeting, by=cast.clerk)
     corrected = making.record_decision(
         agenda_item=item, **resolution, kind="correction", concerns=decision, reasons="A slip.", by=cast.clerk
     )
@@ -183,7 +183,7 @@ def test_tampering_after_erasure_is_detected(monitoring, protection, cast):
 def test_error_lists_seats_where_name_is_public(protection, send_board):
     person = registers.save_record(row=Person(name="Nia Nurse"), by=BY)
     over = {"valid_from": LONG_AGO, "valid_to": date(2021, 1, 1), "public_form": Membership.PublicForm.NAME}
-    seat = appointments.seat_member(person=person, body=send_board.body, seat=Seat.NHS, by=BY, **over)
+    seat = memberships.seat_member(person=person, body=send_board.body, seat=Seat.NHS, by=BY, **over)
 
     with raises_code(ActionError, "still_public") as raised:
         erase.request_erasure(subject=person, basis="person", reason="They asked.", by=protection)

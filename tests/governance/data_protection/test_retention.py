@@ -7,7 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance.audit import integrity
-from governance.bodies.actions import appointments, registers
+from governance.bodies.actions import memberships, registers
 from governance.data_protection import retention
 from governance.data_protection.actions import dispose
 from governance.exceptions import ActionError
@@ -60,7 +60,7 @@ def test_rule_change_is_validated(send_board, protection):
 def test_seat_and_name_become_due_after_retention_period(send_board):
     dispose.create_default_rules(by=making.BY)
     person = registers.save_record(row=Person(name="Nia Nurse"), by=making.BY)
-    seat = appointments.seat_member(
+    seat = memberships.seat_member(
         person=person,
         public_form="seat",
         body=send_board.body,

@@ -14,7 +14,7 @@ from governance.documents import approval_status
 from governance.documents.actions import snapshots
 from governance.ledger import chain
 from governance.models import Decision, Passage, RouteStage
-from governance.public import selectors as public_selectors
+from governance.public import route_steps
 from governance.states import EditionState, Outcome, SubmissionState
 from signpost.errors import error_codes
 from tests import databases
@@ -99,7 +99,7 @@ class TestMinorAndMaterial:
         again = resubmitted(send_board, edition)
         amend_actions.agree_minor(passage=again.passage, by=wellbeing.clerk)
         edition.refresh_from_db()
-        assert [step.state for step in public_selectors.get_route_steps(edition)] == ["done", "here", "ahead"]
+        assert [step.state for step in route_steps.get_route_steps(edition)] == ["done", "here", "ahead"]
 
         decide(wellbeing, edition)
 

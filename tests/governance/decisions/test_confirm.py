@@ -29,7 +29,7 @@ from governance.models import (
     Seat,
     Terms,
 )
-from governance.public import selectors as public_selectors
+from governance.public import decision_records
 from governance.rules.types import Votes
 from governance.states import Outcome
 from signpost.dates import format_date, format_time
@@ -525,7 +525,7 @@ def test_public_record_shows_confirmation_method(send_board, by_sheet):
     confirm.confirm_against_sheet(decision=compared, sheet=sheet, by=by_sheet.lead)
 
     def status_text(decision):
-        return " ".join(public_selectors.public_record(Decision.objects.get(pk=decision.pk))["since"])
+        return " ".join(decision_records.public_record(Decision.objects.get(pk=decision.pk))["since"])
 
     assert status_text(signed).startswith("The chair confirmed it on ")
     assert status_text(compared).startswith("A second officer compared it with the signed sheet on ")

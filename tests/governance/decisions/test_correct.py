@@ -22,7 +22,7 @@ from governance.meetings.actions.minutes import confirm_minutes
 from governance.minutes.actions import write_notes
 from governance.models import OPEN_STATES, Access, Basis, Body, Condition, Decision, LedgerPayload, Post
 from governance.public.presenters.decision import build_page
-from governance.public.selectors import get_route_steps
+from governance.public.route_steps import get_route_steps
 from governance.redaction.actions import withhold
 from governance.reports import sections
 from governance.rules.types import Privacy, Resolution

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from governance.admin.decisions.forms import BetweenMeetingsForm
 from governance.audit import integrity
-from governance.bodies.actions import appointments
+from governance.bodies.actions import appointments, memberships
 from governance.decisions import mandates
 from governance.decisions.actions import confirm
 from governance.ledger import visibility
@@ -99,7 +99,7 @@ def test_chairs_action_is_recorded_with_its_authority(send_board):
 
 
 def named_councillor_kwargs(deciding_board):
-    seat = appointments.seat_member(
+    seat = memberships.seat_member(
         person=person("Ada Okafor"),
         body=deciding_board.body,
         seat=Seat.COUNCILLOR,

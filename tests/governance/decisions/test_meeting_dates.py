@@ -16,7 +16,7 @@ from governance.decisions.actions.meeting_dates import correct_meeting
 from governance.exceptions import ActionError
 from governance.exports import minutes as minutes_export
 from governance.ledger import chain, checkpoints
-from governance.meetings.actions import minutes, papers, schedule
+from governance.meetings.actions import minutes, papers, status
 from governance.meetings.actions.external import send_to_board
 from governance.models import Body, DateCorrection, Decision, LegalKind, Meeting, Submission
 from governance.rules import effective_dates
@@ -94,7 +94,7 @@ def test_shortfall_follows_the_date_into_written_minutes(send_board):
     item = making.item(send_board, held=False, days_ago=1)
     with making.clock(timezone.now() - timedelta(days=30)):
         papers.publish_papers(meeting=item.meeting, by=send_board.clerk)
-    item.meeting = schedule.hold_meeting(meeting=item.meeting, by=send_board.clerk)
+    item.meeting = status.hold_meeting(meeting=item.meeting, by=send_board.clerk)
     decision = making.record(send_board, item)
     written = making.minutes(send_board, item.meeting, minutes_export.generate_draft(item.meeting))
 

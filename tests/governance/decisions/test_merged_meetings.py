@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from governance.admin.record_urls import get_detail_url
 from governance.audit import integrity
-from governance.bodies.actions import appointments, registers
+from governance.bodies.actions import registers, terms
 from governance.data_protection.actions import dispose
 from governance.decisions.actions import external, meeting_dates
 from governance.files.actions import store_file
@@ -32,9 +32,7 @@ MINUTES = "https://democracy.example.org/minutes"
 def module_data(module_db):
     body = Body(name="Cabinet", slug="cabinet", official_record=Body.OfficialRecord.EXTERNAL)
     registers.save_record(row=body, by=making.BY)
-    appointments.agree_terms(
-        body=body, legal_kind=LegalKind.COUNCIL_COMMITTEE, valid_from=making.LONG_AGO, by=making.BY
-    )
+    terms.agree_terms(body=body, legal_kind=LegalKind.COUNCIL_COMMITTEE, valid_from=making.LONG_AGO, by=making.BY)
     return {"body": body, "clerk": making.board().clerk}
 
 

@@ -6,13 +6,13 @@ import pytest
 from django.utils import timezone
 
 from governance.admin.meetings.agenda.decision_forms import ItemForms
-from governance.bodies.actions import appointments
+from governance.bodies.actions import appointments, memberships
 from governance.decisions.actions import confirm
 from governance.decisions.actions import record as record_actions
 from governance.exports.minutes import generate_draft
 from governance.files import storage
 from governance.ledger import chain
-from governance.meetings.actions import agenda, attendance, schedule
+from governance.meetings.actions import agenda, attendance, status
 from governance.models import (
     AgendaItem,
     Confirmation,
@@ -97,13 +97,13 @@ def test_nothing_is_recorded_before_the_meeting_was_held(send_board, submission)
 
     assert_rejected("meeting_not_held", record_decision, **record_kwargs(send_board, item))
 
-    schedule.hold_meeting(meeting=item.meeting, by=send_board.clerk)
+    status.hold_meeting(meeting=item.meeting, by=send_board.clerk)
     assert recording_errors(agenda_item=AgendaItem.objects.get(pk=item.pk), by=send_board.clerk) == []
 
 
 def test_cancelled_meeting_cannot_have_decision(send_board, submission):
     item = on_the_agenda(send_board, submission, held=False)
-    schedule.cancel_meeting(meeting=item.meeting, reason="Snow.", by=send_board.clerk)
+    status.cancel_meeting(meeting=item.meeting, reason="Snow.", by=send_board.clerk)
     item = AgendaItem.objects.get(pk=item.pk)
 
     assert_rejected("meeting_called_off", record_decision, **record_kwargs(send_board, item))
@@ -138,7 +138,7 @@ def test_author_cannot_record(send_board, route):
 
 
 def test_clerk_with_interest_cannot_record(send_board, item):
-    seat = appointments.seat_member(
+    seat = memberships.seat_member(
         person=send_board.clerk, body=send_board.body, seat=Seat.COUNCIL_OFFICER, valid_from=LONG_AGO, by=BY
     )
     attendance.declare_interest(agenda_item=item, membership=seat, by=send_board.clerk)
@@ -221,7 +221,7 @@ def test_inquorate_meeting_cannot_agree_recommendation(client, db):
     short = board("Forum", rule={"at_least": 2}, seats=(Seat.NHS, Seat.SCHOOL))
     meeting = on_the_agenda(short, held=False).meeting
     listed = agenda.list_item(meeting=meeting, title="A grant", recommendation="That it be granted.", by=short.clerk)
-    schedule.hold_meeting(meeting=meeting, by=short.clerk)
+    status.hold_meeting(meeting=meeting, by=short.clerk)
     listed.refresh_from_db()
     attend(listed, short.clerk, short.members[0])
     possible = [Outcome.NOTED, Outcome.DEFERRED]
@@ -359,7 +359,7 @@ def test_an_author_does_not_confirm_even_as_chair(send_board, route):
 
 
 def test_a_chair_with_an_interest_does_not_confirm(send_board, item):
-    seat = appointments.seat_member(
+    seat = memberships.seat_member(
         person=send_board.chair, body=send_board.body, seat=Seat.COUNCILLOR, valid_from=LONG_AGO, by=BY
     )
     attendance.declare_interest(agenda_item=item, membership=seat, by=send_board.clerk)

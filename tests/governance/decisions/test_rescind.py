@@ -16,7 +16,7 @@ from governance.decisions.actions import amend, confirm
 from governance.decisions.actions import record as record_actions
 from governance.documents import approval_status
 from governance.documents import selectors as document_selectors
-from governance.meetings.actions import schedule
+from governance.meetings.actions import status as status_actions
 from governance.models import AgendaItem, Condition, Decision, RouteStage, Seat, Submission
 from governance.rules import resolutions
 from governance.states import ConditionState, EditionState, Outcome, SubmissionState
@@ -661,11 +661,11 @@ def test_correction_withdraws_item_from_next_agenda(client, send_board, edition,
 def test_adjourned_item_is_not_withdrawn_when_decided_at_next_meeting(send_board, edition, submission):
     not_taken = item(send_board, submission)
     in_a_week = timezone.now() + timedelta(days=7)
-    meeting = schedule.adjourn_meeting(
+    meeting = status_actions.adjourn_meeting(
         meeting=not_taken.meeting, starts_at=in_a_week, reason="A fire alarm.", by=send_board.clerk
     )
     with clock(in_a_week + timedelta(hours=1)):
-        schedule.hold_meeting(meeting=meeting, by=send_board.clerk)
+        status_actions.hold_meeting(meeting=meeting, by=send_board.clerk)
         first = settle(send_board, record(send_board, meeting.agenda.get(submission=submission)))
     with clock(in_a_week + timedelta(days=1)):
         revisit(send_board, first, CORRECTION, wording="That it be approved, with thanks.")

@@ -16,9 +16,9 @@ from governance.decisions.actions import confirm
 from governance.documents.actions import implications
 from governance.exports.decision_notice import notice
 from governance.exports.minutes import minutes
-from governance.meetings.actions import agenda, papers, private_session, schedule
+from governance.meetings.actions import agenda, papers, private_session, schedule, status
 from governance.models import Access, Decision, ErasureRequest, LegalKind, Membership, Terms, Withholding
-from governance.public import selectors as public_selectors
+from governance.public import decision_records
 from governance.redaction import actions as redaction_actions
 from governance.states import Outcome
 from tests.factories import governance as making
@@ -63,7 +63,7 @@ def test_papers_published_in_time_need_no_reason(send_board, edition, submission
     with making.clock(days_before_meeting(9)):
         set_out(send_board, edition, kind)
     item = publish_agenda(send_board, submission, days_before=8)
-    schedule.hold_meeting(meeting=item.meeting, by=send_board.clerk)
+    status.hold_meeting(meeting=item.meeting, by=send_board.clerk)
     item.refresh_from_db()
 
     assert "shortfall_reason" not in decision_form(item).fields
@@ -139,7 +139,7 @@ def test_an_exempt_decision_states_the_shortfall_but_not_the_reason(client):
         closed_reason="It would harm negotiations.",
         by=board.clerk,
     )
-    schedule.hold_meeting(meeting=item.meeting, by=board.clerk)
+    status.hold_meeting(meeting=item.meeting, by=board.clerk)
     item.refresh_from_db()
     decision = making.settle(board, making.record(board, item, shortfall_reason=REASON))
 
@@ -166,5 +166,5 @@ def test_the_reason_can_be_withheld_and_erased(send_board, item, monitoring, pro
 
     request = erase.request_erasure(**target, basis=ErasureRequest.Basis.PERSON, reason="Names a child.", by=protection)
     erase.approve_erasure(request=request, by=monitoring)
-    assert public_selectors.public_record(Decision.objects.get())["shortfall_reason"] != REASON
+    assert decision_records.public_record(Decision.objects.get())["shortfall_reason"] != REASON
     assert integrity.verify().is_whole

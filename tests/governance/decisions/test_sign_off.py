@@ -12,7 +12,7 @@ from governance.admin.meetings.steps import Step, get_step_url
 from governance.audit import integrity
 from governance.decisions import sign_off
 from governance.decisions.actions import ask_chair, confirm, correct, queries
-from governance.meetings.actions import agenda, private_session, schedule
+from governance.meetings.actions import agenda, private_session, schedule, status
 from governance.models import Access, Decision, DecisionQuery, LedgerPayload, Terms
 from tests.factories import governance as making
 from tests.governance.support import officers
@@ -32,7 +32,7 @@ def module_data(module_db):
         )
         agenda.list_item(meeting=meeting, title="Apologies for absence", by=board.clerk)
         items = [agenda.list_item(meeting=meeting, title=title, by=board.clerk) for title in TITLES]
-        schedule.hold_meeting(meeting=meeting, by=board.clerk)
+        status.hold_meeting(meeting=meeting, by=board.clerk)
         data[method.value] = board, items
     return data
 

@@ -14,7 +14,15 @@ from governance.documents import approval_status, text_diff
 from governance.forward_plan import actions as forward_plan_actions
 from governance.imports.actions import historic
 from governance.ledger import chain
-from governance.meetings.actions import agenda, papers, private_session, schedule, work_programme
+from governance.meetings.actions import (
+    agenda,
+    papers,
+    private_session,
+    schedule,
+    status,
+    unfinished_business,
+    work_programme,
+)
 from governance.models import Access, Basis, Condition, Decision, LegalKind, PlannedDecision, WorkItem
 from governance.rules import effective_dates
 from governance.rules.types import Formalities, Privacy
@@ -373,12 +381,12 @@ def test_noting_item_on_published_agenda_shows_withdrawn(client, send_board):
     mistake = void(send_board, decision)
 
     assert all("withdrawn" in officers.text(client.get(each)).lower() for each in agendas)
-    schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=send_board.clerk)
-    assert schedule.outstanding_items(meeting) == []
+    status.cancel_meeting(meeting=meeting, reason="Snow.", by=send_board.clerk)
+    assert unfinished_business.outstanding_items(meeting) == []
 
     decided(send_board, replaces=mistake)
 
-    assert schedule.outstanding_items(meeting)
+    assert unfinished_business.outstanding_items(meeting)
 
 
 def test_conditions_lapse(send_board):

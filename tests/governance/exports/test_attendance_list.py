@@ -2,7 +2,7 @@
 
 import pytest
 
-from governance.bodies.actions import appointments, registers
+from governance.bodies.actions import memberships, registers
 from governance.exports.attendance_list import build_attendance
 from governance.meetings.actions import attendance
 from governance.models import Attendance, Membership, Person, Seat
@@ -21,7 +21,7 @@ def board():
 def add_member(board, person, seat, **options):
     if isinstance(person, str):
         person = registers.save_record(row=Person(name=person, organisation="Anytown Trust"), by=BY)
-    return appointments.seat_member(person=person, body=board.body, seat=seat, valid_from=LONG_AGO, by=BY, **options)
+    return memberships.seat_member(person=person, body=board.body, seat=seat, valid_from=LONG_AGO, by=BY, **options)
 
 
 def hold_meeting(board, *members):

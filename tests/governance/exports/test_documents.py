@@ -17,9 +17,10 @@ from governance.exports import registry as export_registry
 from governance.exports.formatting import format_condition as in_words
 from governance.exports.minutes import generate_draft
 from governance.ledger import chain, checkpoints
-from governance.meetings.actions import action_items, papers, schedule
+from governance.meetings.actions import action_items, papers, schedule, unfinished_business
 from governance.meetings.actions import agenda as agenda_actions
 from governance.meetings.actions import minutes as minutes_actions
+from governance.meetings.actions import status as status_actions
 from governance.models import Condition, LegalKind, MeetingAction, Seat
 from governance.scrutiny.actions import recommendations
 from governance.states import Outcome
@@ -358,8 +359,8 @@ def test_the_notice_names_the_conditions_of_an_approval(send_board, item):
 
 def test_the_agenda_of_a_cancelled_meeting_says_so_and_when_its_items_are_taken(send_board, submission):
     meeting = making.item(send_board, submission, held=False).meeting
-    schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=send_board.clerk)
-    schedule.carry_forward_to_new_meeting(
+    status_actions.cancel_meeting(meeting=meeting, reason="Snow.", by=send_board.clerk)
+    unfinished_business.carry_forward_to_new_meeting(
         meeting=meeting, starts_at=timezone.now() + timedelta(days=21), by=send_board.clerk
     )
 

@@ -6,11 +6,11 @@ import pytest
 from django.utils import timezone
 
 from governance import permissions
-from governance.bodies.actions import appointments
+from governance.bodies.actions import memberships
 from governance.exceptions import ActionError
 from governance.handover import actions, selectors
 from governance.indicators.actions import create_default_indicators, save_indicator
-from governance.meetings.actions import action_items, agenda, private_session, schedule
+from governance.meetings.actions import action_items, agenda, private_session, schedule, status
 from governance.models import Access, Indicator, Membership, Post, Seat
 from tests.errors import raises_code
 from tests.factories import governance as making
@@ -129,7 +129,7 @@ def test_the_wrong_successor_is_corrected_by_handing_over_again(cast, successor)
 @pytest.mark.parametrize("days_served", [0, 30])
 def test_a_seat_keeps_its_term_but_not_the_leavers_consent_to_be_named(cast, successor, days_served):
     today = timezone.localdate()
-    seat = appointments.seat_member(
+    seat = memberships.seat_member(
         person=making.person("Named Parent"),
         body=cast.board,
         seat=Seat.PARENT_CARER,
@@ -170,7 +170,7 @@ def test_another_bodys_clerk_is_not_told_of_a_private_action(cast, successor):
         closed_reason="It would harm negotiations.",
         by=cast.clerk,
     )
-    item = schedule.hold_meeting(meeting=meeting, by=cast.clerk).agenda.get()
+    item = status.hold_meeting(meeting=meeting, by=cast.clerk).agenda.get()
     action_items.assign_action(agenda_item=item, text="Offer less", owner=successor, by=cast.clerk)
 
     assert selectors.list_responsibilities(successor, by=cast.clerk)

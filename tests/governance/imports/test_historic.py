@@ -10,6 +10,7 @@ from governance.exceptions import ActionError
 from governance.imports.actions import historic
 from governance.ledger import corrections
 from governance.models import Decision
+from governance.public import decision_records, route_steps
 from governance.public import selectors as public_selectors
 from governance.redaction import actions as redaction_actions
 from governance.states import EditionState, Outcome
@@ -66,12 +67,12 @@ def test_a_decision_keeps_the_words_of_its_source(old, send_board, wellbeing):
     )
 
     assert (board.date_stated, health.date_stated) == ("June 2024", "not stated")
-    assert [step.title for step in public_selectors.get_route_steps(old)] == [
+    assert [step.title for step in route_steps.get_route_steps(old)] == [
         "SEND Board",
         "Health and Wellbeing Board",
     ]
-    assert {step.state for step in public_selectors.get_route_steps(old)} == {"done"}
-    assert public_selectors.public_record(health) == {
+    assert {step.state for step in route_steps.get_route_steps(old)} == {"done"}
+    assert decision_records.public_record(health) == {
         "id": health.pk,
         "title": "SEND Strategy 2019 to 2022",
         "body": "Health and Wellbeing Board",
@@ -79,7 +80,7 @@ def test_a_decision_keeps_the_words_of_its_source(old, send_board, wellbeing):
         "outcome": "approved",
         "adopted": True,
         "page_url": "/strategies/send-strategy/2019-to-2022/",
-        "record": public_selectors.get_entry_hash(health),
+        "record": decision_records.get_entry_hash(health),
         "text": "not held",
         "wording": "not stated",
         "basis": "imported",
@@ -102,7 +103,7 @@ def test_correction_replaces_decision_and_keeps_both(client, old, send_board):
 
     assert Decision.objects.count() == 2
     note = corrections.format_note(timezone.localdate())
-    assert [step.detail for step in public_selectors.get_route_steps(old)] == [f"Noted. {note}"]
+    assert [step.detail for step in route_steps.get_route_steps(old)] == [f"Noted. {note}"]
     assert client.get(f"/decisions/{wrong.pk}/").url == f"/decisions/{right.pk}/"
     assert [each["id"] for each in client.get("/decisions.json").json()["decisions"]] == [right.pk]
     assert error_codes(historic.validate_correct_imported_decision(decision=wrong, by=send_board.clerk)) == [

@@ -8,9 +8,10 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from governance.admin.meetings.attendance.forms import attendance_forms
-from governance.bodies.actions import appointments
+from governance.bodies.actions import appointments, memberships
+from governance.bodies.actions import terms as terms_actions
 from governance.exceptions import ActionError
-from governance.meetings.actions import agenda, attendance, schedule
+from governance.meetings.actions import agenda, attendance, schedule, status
 from governance.meetings.actions import minutes as minutes_actions
 from governance.models import AgendaItem, Attendance, Interest, LedgerEntry, LegalKind, Membership, Post, Seat, Terms
 from governance.rules import attendance as attendance_rules
@@ -43,7 +44,7 @@ def _replace_terms(body, kind=LegalKind.PARTNERSHIP, rule=RULE, **terms):
     before = body.terms.get()
     since = timezone.localdate() - timedelta(days=300)
     appointments.end(dated=before, on=since - timedelta(days=1), by=BY)
-    return appointments.agree_terms(
+    return terms_actions.agree_terms(
         body=body,
         legal_kind=kind,
         quorum_setting=Terms.Quorum.RULE,
@@ -55,7 +56,7 @@ def _replace_terms(body, kind=LegalKind.PARTNERSHIP, rule=RULE, **terms):
 
 
 def substitute(body, seat=Seat.NHS, name="Stand-in"):
-    return appointments.seat_member(
+    return memberships.seat_member(
         person=person(name), public_form="seat", body=body, seat=seat, substitute=True, valid_from=LONG_AGO, by=BY
     )
 
@@ -86,7 +87,7 @@ def test_attendance_is_recorded_once_the_meeting_has_begun(send_board):
 
 def test_cancelled_meeting_cannot_have_attendance(send_board):
     meeting = item(send_board, held=False).meeting
-    schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=send_board.clerk)
+    status.cancel_meeting(meeting=meeting, reason="Snow.", by=send_board.clerk)
 
     with raises_code(ActionError, "meeting_called_off"):
         attendance.record_attendance(
@@ -375,7 +376,7 @@ def test_attendance_is_locked_once_minutes_are_confirmed(send_board, agenda_item
 
 def test_person_with_two_seats_counts_once(send_board, agenda_item):
     nurse = send_board.members[0]
-    twice = appointments.seat_member(
+    twice = memberships.seat_member(
         person=nurse.person, body=send_board.body, seat=Seat.COUNCILLOR, valid_from=LONG_AGO, by=BY
     )
     attend(agenda_item, send_board.clerk, nurse, twice)
@@ -385,7 +386,7 @@ def test_person_with_two_seats_counts_once(send_board, agenda_item):
 
 def test_nobody_declares_an_interest_at_a_meeting_that_was_cancelled(send_board):
     listed = item(send_board, held=False)
-    schedule.cancel_meeting(meeting=listed.meeting, reason="Snow.", by=send_board.clerk)
+    status.cancel_meeting(meeting=listed.meeting, reason="Snow.", by=send_board.clerk)
 
     with raises_code(ActionError, "meeting_called_off"):
         attendance.declare_interest(agenda_item=listed, membership=send_board.members[0], by=send_board.clerk)
@@ -401,7 +402,7 @@ def test_nobody_declares_an_interest_at_a_meeting_that_was_cancelled(send_board)
     ],
 )
 def test_dispensation_text_is_public_only_for_named_members(send_board, agenda_item, form, says):
-    seat = appointments.seat_member(
+    seat = memberships.seat_member(
         person=person("Sam"), body=send_board.body, seat=Seat.OTHER, public_form=form, valid_from=LONG_AGO, by=BY
     )
     interest = Interest(
@@ -422,7 +423,7 @@ def evening_item(send, *, begins=time(19)):
         by=send.clerk,
     )
     listed = agenda.list_item(meeting=meeting, title="The budget", by=send.clerk)
-    schedule.hold_meeting(meeting=meeting, by=send.clerk)
+    status.hold_meeting(meeting=meeting, by=send.clerk)
     return AgendaItem.objects.get(pk=listed.pk)
 
 
@@ -523,7 +524,7 @@ def test_future_times_are_rejected(send_board):
         )
         listed = agenda.list_item(meeting=meeting, title="The strategy", by=send_board.clerk)
     with clock(afternoon):
-        schedule.hold_meeting(meeting=meeting, by=send_board.clerk)
+        status.hold_meeting(meeting=meeting, by=send_board.clerk)
         agenda_item = AgendaItem.objects.get(pk=listed.pk)
         for times in ({"arrived_at": time(23)}, {"left_at": time(23)}):
             with raises_code(ActionError, "time_in_future"):

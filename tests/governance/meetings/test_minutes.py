@@ -6,7 +6,7 @@ from governance.exceptions import ActionError
 from governance.files import actions as file_actions
 from governance.ledger import visibility
 from governance.meetings.actions import minutes as minutes_actions
-from governance.meetings.actions import schedule
+from governance.meetings.actions import status
 from governance.models import LedgerEntry, Minutes
 from signpost.errors import error_codes
 from tests.errors import raises_code
@@ -92,7 +92,7 @@ def test_a_later_meeting_confirms_them(send_board, draft, next_meeting):
     )
     with raises_code(ActionError, "minutes_confirmed"):
         minutes_actions.write_minutes(meeting=draft.meeting, text="Something else.", by=send_board.clerk)
-    assert "minutes_confirmed" in error_codes(schedule.validate_adjournment(meeting=draft.meeting, by=send_board.clerk))
+    assert "minutes_confirmed" in error_codes(status.validate_adjournment(meeting=draft.meeting, by=send_board.clerk))
 
 
 def test_confirmation_requires_later_meeting_of_same_body(send_board, wellbeing, draft):
@@ -159,6 +159,6 @@ def test_signed_file_can_only_be_uploaded_once(send_board, draft):
 
 def test_a_cancelled_meeting_has_no_minutes(send_board):
     meeting = item(send_board, held=False).meeting
-    schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=send_board.clerk)
+    status.cancel_meeting(meeting=meeting, reason="Snow.", by=send_board.clerk)
 
     assert minutes_actions.validate_draft(meeting=meeting, by=send_board.clerk)

@@ -18,7 +18,7 @@ from governance.exceptions import ActionError
 from governance.files import actions as file_actions
 from governance.files import storage
 from governance.meetings import papers as meeting_papers
-from governance.meetings.actions import agenda, papers, schedule
+from governance.meetings.actions import agenda, papers, schedule, status
 from governance.models import Access, AgendaItem, KeptFile, Paper
 from governance.states import MeetingState, SubmissionState
 from signpost.errors import error_codes
@@ -199,7 +199,7 @@ def test_private_item_needs_public_title_to_publish(send_board, meeting):
 def test_an_empty_agenda_and_a_meeting_that_was_called_off_publish_nothing(send_board, meeting):
     with raises_code(ActionError, "agenda_empty"):
         publish(meeting, send_board.clerk)
-    schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=send_board.clerk)
+    status.cancel_meeting(meeting=meeting, reason="Snow.", by=send_board.clerk)
 
     with raises_code(ActionError, "papers_locked"):
         publish(meeting, send_board.clerk)
@@ -232,7 +232,7 @@ def test_papers_follow_item_to_postponed_meeting(send_board, meeting, submission
     papers.attach_paper(agenda_item=listed, file=report(send_board.clerk), by=send_board.clerk)
     publish(meeting, send_board.clerk)
 
-    later = schedule.postpone_meeting(
+    later = status.postpone_meeting(
         meeting=meeting, starts_at=MEETS_AT + timedelta(days=14), reason="The hall is flooded.", by=send_board.clerk
     )
 

@@ -11,7 +11,7 @@ from governance.bodies.actions import registers
 from governance.decisions.actions.meeting_dates import correct_meeting
 from governance.exceptions import ActionError
 from governance.files.actions import store_file
-from governance.meetings.actions import agenda, apologies, papers, schedule, work_programme
+from governance.meetings.actions import agenda, apologies, papers, schedule, status, work_programme
 from governance.models import AgendaItem, LedgerPayload, LegalKind, Seat
 from governance.rules.agenda import is_standing_title
 from governance.rules.attendance import members_with_apologies
@@ -79,7 +79,7 @@ def test_calendar_entry_follows_venue_change_and_postponement(meeting, email_fro
 
     first = read_event(email_from(papers.publish_papers), "REQUEST")
     moved = read_event(email_from(schedule.amend_meeting, starts_at=meeting.starts_at, place="Library"), "REQUEST")
-    mail = email_from(schedule.postpone_meeting, starts_at=later, reason="Snow.")
+    mail = email_from(status.postpone_meeting, starts_at=later, reason="Snow.")
 
     postponed = read_event(mail, "CANCEL")
     assert first["uid"] == moved["uid"] == postponed["uid"]
@@ -88,7 +88,7 @@ def test_calendar_entry_follows_venue_change_and_postponement(meeting, email_fro
     assert f"{timezone.localdate(later).day} {timezone.localdate(later):%B %Y}" in mail.body
 
 
-@pytest.mark.parametrize("action", [correct_meeting, schedule.postpone_meeting])
+@pytest.mark.parametrize("action", [correct_meeting, status.postpone_meeting])
 def test_later_start_updates_the_same_meeting_and_calendar_entry(cast, meeting, email_from, action):
     ten = timezone.localtime(meeting.starts_at).replace(hour=10, minute=0)
     schedule.amend_meeting(meeting=meeting, starts_at=ten, place="", by=cast.clerk)

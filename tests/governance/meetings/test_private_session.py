@@ -17,7 +17,15 @@ from governance.exceptions import ActionError
 from governance.exports.minutes import generate_draft
 from governance.files import actions as file_actions
 from governance.ledger import chain, visibility
-from governance.meetings.actions import action_items, agenda, private_session, schedule, work_programme
+from governance.meetings.actions import (
+    action_items,
+    agenda,
+    private_session,
+    schedule,
+    status,
+    unfinished_business,
+    work_programme,
+)
 from governance.meetings.actions import minutes as minutes_actions
 from governance.meetings.actions import papers as paper_actions
 from governance.models import (
@@ -115,7 +123,7 @@ def test_urgency_is_public_but_its_reason_is_not(client, committee):
 def test_earlier_minutes_are_redacted_when_item_becomes_private(client, committee, tmp_path):
     meeting = making.item(committee, days_ago=14, held=False).meeting
     secret = agenda.list_item(meeting=meeting, title=SECRET, by=committee.clerk)
-    schedule.hold_meeting(meeting=meeting, by=committee.clerk)
+    status.hold_meeting(meeting=meeting, by=committee.clerk)
     secret.refresh_from_db()
     making.record(committee, secret, wording=f"{SECRET} is let.", decided_on=attendance.day_of(secret.meeting))
     minutes = making.minutes(committee, secret.meeting, f"{generate_draft(secret.meeting)}\nWarmly welcomed.")
@@ -468,7 +476,7 @@ def postponed(committee, **listed):
     paper_actions.attach_paper(agenda_item=item, title="Offers compared", file=offers, by=committee.clerk)
     paper_actions.publish_papers(meeting=first, by=committee.clerk)
     then = soon + timedelta(days=7)
-    return first, schedule.postpone_meeting(meeting=first, starts_at=then, reason="Snow.", by=committee.clerk)
+    return first, status.postpone_meeting(meeting=first, starts_at=then, reason="Snow.", by=committee.clerk)
 
 
 @pytest.mark.slow
@@ -502,11 +510,11 @@ def test_privacy_applies_to_the_postponed_agenda_too(client, committee, has_a_te
 def test_confirmed_minutes_stay_public_when_carried_item_becomes_private(client, committee):
     first = making.item(committee, held=False, days_ago=7).meeting
     agenda.list_item(meeting=first, title=SECRET, by=committee.clerk)
-    schedule.mark_inquorate(meeting=first, reason="Two came.", by=committee.clerk)
+    status.mark_inquorate(meeting=first, reason="Two came.", by=committee.clerk)
     minutes = minutes_actions.write_minutes(meeting=first, text="Two came, and went home.", by=committee.clerk)
     last = making.item(committee, held=False).meeting
-    schedule.carry_forward(meeting=first, onto=last, by=committee.clerk)
-    last = schedule.hold_meeting(meeting=last, by=committee.clerk)
+    unfinished_business.carry_forward(meeting=first, onto=last, by=committee.clerk)
+    last = status.hold_meeting(meeting=last, by=committee.clerk)
     minutes_actions.confirm_minutes(minutes=minutes, at_meeting=last, by=committee.clerk)
 
     taken = last.agenda.get(title=SECRET)
@@ -562,7 +570,7 @@ def approve_in_private(board, then):
     submission = making.submit(edition, making.route(board, then), board)
     item = making.item(board, submission, held=False)
     make_private(board, item)
-    schedule.hold_meeting(meeting=item.meeting, by=board.clerk)
+    status.hold_meeting(meeting=item.meeting, by=board.clerk)
     return making.settle(board, making.record(board, AgendaItem.objects.get(pk=item.pk)))
 
 

@@ -12,7 +12,7 @@ from governance.admin.meetings.papers.forms import PublishForm
 from governance.data_protection.actions import erase
 from governance.decisions.actions import confirm
 from governance.files.actions import store_file
-from governance.meetings.actions import agenda, papers, schedule, takedowns
+from governance.meetings.actions import agenda, papers, schedule, status, takedowns
 from governance.models import Access, ErasureRequest, Paper, Post
 from governance.redaction.actions import withhold
 from governance.states import Outcome
@@ -34,7 +34,7 @@ def module_data(module_db):
     papers.attach_paper(agenda_item=item, title="Never supplied", by=by)
     papers.publish_papers(meeting=meeting, by=by)
     takedowns.take_down_paper(paper=item.papers.get(title="Wrong"), reason="The wrong file.", by=by)
-    schedule.hold_meeting(meeting=meeting, by=by)
+    status.hold_meeting(meeting=meeting, by=by)
     decision = record_decision(
         agenda_item=item,
         submission=submission,
@@ -95,7 +95,7 @@ def test_erasure_reaches_the_copy(item, monitoring):
 def test_postponing_the_second_meeting_copies_each_paper_once(cast, item):
     later = item.meeting.starts_at + timedelta(days=7)
 
-    schedule.postpone_meeting(meeting=item.meeting, starts_at=later, reason="Snow.", by=cast.clerk)
+    status.postpone_meeting(meeting=item.meeting, starts_at=later, reason="Snow.", by=cast.clerk)
 
     assert Paper.objects.filter(meeting__starts_at=later).count() == 3
 

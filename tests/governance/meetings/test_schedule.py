@@ -13,7 +13,16 @@ from governance.documents import approval_status
 from governance.exceptions import ActionError
 from governance.lib import dates
 from governance.meetings import papers as meeting_papers
-from governance.meetings.actions import action_items, attendance, papers, private_session, schedule, work_programme
+from governance.meetings.actions import (
+    action_items,
+    attendance,
+    papers,
+    private_session,
+    schedule,
+    status,
+    unfinished_business,
+    work_programme,
+)
 from governance.meetings.actions import agenda as agenda_actions
 from governance.models import (
     Access,
@@ -26,7 +35,7 @@ from governance.models import (
     Seat,
     Submission,
 )
-from governance.public import selectors as public_selectors
+from governance.public import route_steps
 from governance.public.presenters import meeting as meeting_presenters
 from governance.rules.notice_periods import LONDON
 from governance.states import EditionState, MeetingState, Outcome, SubmissionState
@@ -59,20 +68,20 @@ def test_only_clerk_schedules(send_board, post):
 
 def test_a_meeting_is_held_once_it_has_begun(send_board):
     with raises_code(ActionError, "meeting_not_started"):
-        schedule.hold_meeting(meeting=schedule_in(send_board, hours=1), by=send_board.clerk)
+        status.hold_meeting(meeting=schedule_in(send_board, hours=1), by=send_board.clerk)
 
     assert (
-        schedule.hold_meeting(meeting=schedule_in(send_board, hours=-1), by=send_board.clerk).state == MeetingState.HELD
+        status.hold_meeting(meeting=schedule_in(send_board, hours=-1), by=send_board.clerk).state == MeetingState.HELD
     )
 
 
-@pytest.mark.parametrize("act", [schedule.cancel_meeting, schedule.mark_inquorate])
+@pytest.mark.parametrize("act", [status.cancel_meeting, status.mark_inquorate])
 def test_a_meeting_is_called_off_with_a_reason_and_before_it_was_held(send_board, act):
     meeting = schedule_in(send_board, hours=-1)
     with raises_code(ActionError, "reason_required"):
         act(meeting=meeting, reason=" ", by=send_board.clerk)
 
-    schedule.hold_meeting(meeting=meeting, by=send_board.clerk)
+    status.hold_meeting(meeting=meeting, by=send_board.clerk)
 
     with raises_code(ActionError, "invalid_meeting_transition"):
         act(meeting=meeting, reason="Snow.", by=send_board.clerk)
@@ -187,7 +196,7 @@ def test_past_meeting_must_be_flagged_as_past(send_board):
 
     entered = schedule.schedule_meeting(body=send_board.body, starts_at=long_ago, in_the_past=True, by=send_board.clerk)
 
-    assert schedule.hold_meeting(meeting=entered, by=send_board.clerk).state == MeetingState.HELD
+    assert status.hold_meeting(meeting=entered, by=send_board.clerk).state == MeetingState.HELD
     with raises_code(ActionError, "held_date_in_future"):
         schedule.schedule_meeting(
             body=send_board.body, starts_at=timezone.now() + timedelta(days=2), in_the_past=True, by=send_board.clerk
@@ -200,7 +209,7 @@ def test_duplicate_meeting_is_rejected_unless_called_off(send_board):
     with raises_code(ActionError, "duplicate_meeting"):
         schedule.schedule_meeting(**again)
 
-    schedule.cancel_meeting(meeting=meeting, reason="The wrong room.", by=send_board.clerk)
+    status.cancel_meeting(meeting=meeting, reason="The wrong room.", by=send_board.clerk)
 
     assert schedule.schedule_meeting(**again)
 
@@ -236,41 +245,41 @@ def test_historic_meeting_is_in_the_past_and_takes_no_decisions(send_board, subm
     with pytest.raises(ActionError):
         record(send_board, spoken_of)
     with pytest.raises(ActionError):
-        schedule.hold_meeting(meeting=reported, by=send_board.clerk)
-    assert public_selectors.get_route_steps(submission.passage.edition)[0].detail == "Historical record"
+        status.hold_meeting(meeting=reported, by=send_board.clerk)
+    assert route_steps.get_route_steps(submission.passage.edition)[0].detail == "Historical record"
 
 
-def called_off(send, submission, by_what=schedule.cancel_meeting):
+def called_off(send, submission, by_what=status.cancel_meeting):
     """Return a called-off meeting with the submission and an ordinary item on its agenda."""
     meeting = item(send, submission, held=False).meeting
     agenda_actions.list_item(meeting=meeting, title="Apologies", by=send.clerk)
     return by_what(meeting=meeting, reason="Snow.", by=send.clerk)
 
 
-@pytest.mark.parametrize("act", [schedule.cancel_meeting, schedule.mark_inquorate])
+@pytest.mark.parametrize("act", [status.cancel_meeting, status.mark_inquorate])
 def test_outstanding_items_are_carried_forward(send_board, submission, act):
     meeting, onto = called_off(send_board, submission, act), schedule_in(send_board, days=7)
     agenda_actions.list_item(meeting=onto, title="Apologies", by=send_board.clerk)
 
-    moved = schedule.carry_forward(meeting=meeting, onto=onto, by=send_board.clerk)
+    moved = unfinished_business.carry_forward(meeting=meeting, onto=onto, by=send_board.clerk)
 
     meeting.refresh_from_db()
     submission.refresh_from_db()
     assert [(each.title, each.number, each.submission) for each in moved] == [("The strategy", 2, submission)]
     assert (meeting.continued_as, submission.state) == (onto, SubmissionState.SCHEDULED)
     with raises_code(ActionError, "items_already_moved"):
-        schedule.carry_forward(meeting=meeting, onto=onto, by=send_board.clerk)
+        unfinished_business.carry_forward(meeting=meeting, onto=onto, by=send_board.clerk)
 
 
 def test_carry_forward_needs_unpublished_meeting_of_same_body(send_board, wellbeing, submission):
     meeting = called_off(send_board, submission)
 
     with raises_code(ActionError, "meeting_of_other_body"):
-        schedule.carry_forward(meeting=meeting, onto=schedule_in(wellbeing, days=7), by=send_board.clerk)
+        unfinished_business.carry_forward(meeting=meeting, onto=schedule_in(wellbeing, days=7), by=send_board.clerk)
     with raises_code(ActionError, "target_meeting_not_scheduled"):
-        schedule.carry_forward(meeting=meeting, onto=item(send_board).meeting, by=send_board.clerk)
+        unfinished_business.carry_forward(meeting=meeting, onto=item(send_board).meeting, by=send_board.clerk)
     with raises_code(ActionError, "items_not_movable"):
-        schedule.carry_forward(
+        unfinished_business.carry_forward(
             meeting=schedule_in(send_board, days=1), onto=schedule_in(send_board, days=7), by=send_board.clerk
         )
 
@@ -278,12 +287,14 @@ def test_carry_forward_needs_unpublished_meeting_of_same_body(send_board, wellbe
 def test_carry_forward_to_new_meeting_is_atomic(send_board, submission):
     meeting, soon = called_off(send_board, submission), timezone.now() + timedelta(days=40)
     schedule.schedule_meeting(body=send_board.body, starts_at=soon, by=send_board.clerk)
-    assert schedule.validate_carry_forward_to_new_meeting(meeting=meeting, starts_at=soon, by=send_board.lead)
+    assert unfinished_business.validate_carry_forward_to_new_meeting(
+        meeting=meeting, starts_at=soon, by=send_board.lead
+    )
     with raises_code(ActionError, "duplicate_meeting"):
-        schedule.carry_forward_to_new_meeting(meeting=meeting, starts_at=soon, by=send_board.clerk)
+        unfinished_business.carry_forward_to_new_meeting(meeting=meeting, starts_at=soon, by=send_board.clerk)
     assert Meeting.objects.count() == 2
 
-    new_meeting = schedule.carry_forward_to_new_meeting(
+    new_meeting = unfinished_business.carry_forward_to_new_meeting(
         meeting=meeting, starts_at=soon + timedelta(hours=1), by=send_board.clerk
     )
 
@@ -291,14 +302,16 @@ def test_carry_forward_to_new_meeting_is_atomic(send_board, submission):
     assert [each.title for each in new_meeting.agenda.order_by("number")] == ["Apologies", "The strategy"]
     assert (submission.state, new_meeting.place) == (SubmissionState.SCHEDULED, meeting.place)
     with raises_code(ActionError, "items_already_moved"):
-        schedule.carry_forward_to_new_meeting(meeting=meeting, starts_at=soon + timedelta(hours=2), by=send_board.clerk)
+        unfinished_business.carry_forward_to_new_meeting(
+            meeting=meeting, starts_at=soon + timedelta(hours=2), by=send_board.clerk
+        )
 
 
 def test_carry_forward_needs_outstanding_items(send_board):
-    meeting = schedule.cancel_meeting(meeting=schedule_in(send_board, days=7), reason="Snow.", by=send_board.clerk)
+    meeting = status.cancel_meeting(meeting=schedule_in(send_board, days=7), reason="Snow.", by=send_board.clerk)
 
     assert "no_outstanding_items" in error_codes(
-        schedule.validate_carry_forward_to_new_meeting(meeting=meeting, by=send_board.clerk)
+        unfinished_business.validate_carry_forward_to_new_meeting(meeting=meeting, by=send_board.clerk)
     )
 
 
@@ -313,7 +326,7 @@ def test_a_postponed_meeting_takes_its_agenda_along(send_board, submission):
     meeting = item(send_board, submission, held=False).meeting
     later = timezone.now() + timedelta(days=7)
 
-    put_off = schedule.postpone_meeting(
+    put_off = status.postpone_meeting(
         meeting=meeting, starts_at=later, reason="The hall is closed.", by=send_board.clerk
     )
 
@@ -321,7 +334,7 @@ def test_a_postponed_meeting_takes_its_agenda_along(send_board, submission):
     assert (meeting.state, meeting.continued_as) == (MeetingState.POSTPONED, put_off)
     assert put_off.agenda.get().submission == submission
     with raises_code(ActionError, "new_date_too_early"):
-        schedule.postpone_meeting(meeting=put_off, starts_at=timezone.now(), reason="Again.", by=send_board.clerk)
+        status.postpone_meeting(meeting=put_off, starts_at=timezone.now(), reason="Again.", by=send_board.clerk)
 
 
 def test_date_locks_on_publication_but_venue_does_not(send_board):
@@ -350,7 +363,7 @@ def test_item_time_is_ignored_when_meeting_is_called_off(send_board, submission)
     begins = timezone.localtime(began.meeting.starts_at).time()
     attendance.record_item_time(agenda_item=began, taken_at=begins, by=send_board.clerk)
 
-    schedule.mark_inquorate(meeting=began.meeting, reason="Three came.", by=send_board.clerk)
+    status.mark_inquorate(meeting=began.meeting, reason="Three came.", by=send_board.clerk)
 
     submission.refresh_from_db()
     assert submission.state == SubmissionState.PROPOSED
@@ -359,7 +372,7 @@ def test_item_time_is_ignored_when_meeting_is_called_off(send_board, submission)
 def adjourn_then_record_time(send, submission):
     """Adjourn a meeting, then record that its item was taken. Return the item and the new meeting."""
     strategy = item(send, submission)
-    onto = schedule.adjourn_meeting(
+    onto = status.adjourn_meeting(
         meeting=strategy.meeting, starts_at=timezone.now() + timedelta(days=7), reason="It is late.", by=send.clerk
     )
     begins = timezone.localtime(strategy.meeting.starts_at).time()
@@ -387,7 +400,7 @@ def test_item_deferred_before_adjournment_is_decided_at_new_meeting(send_board, 
     making.settle(send_board, put_off)
 
     with clock(onto.starts_at + timedelta(hours=1)):
-        schedule.hold_meeting(meeting=onto, by=send_board.clerk)
+        status.hold_meeting(meeting=onto, by=send_board.clerk)
         assert record(send_board, onto.agenda.get()).outcome == Outcome.APPROVED
 
 
@@ -397,7 +410,7 @@ def test_deferral_confirmed_after_new_meeting_still_allows_decision(send_board, 
     put_off = record(send_board, taken, Outcome.DEFERRED, wording="Put off to the next meeting.")
 
     with clock(onto.starts_at + timedelta(hours=1)):
-        schedule.hold_meeting(meeting=onto, by=send_board.clerk)
+        status.hold_meeting(meeting=onto, by=send_board.clerk)
         making.settle(send_board, put_off)
         assert record(send_board, onto.agenda.get()).outcome == Outcome.APPROVED
 
@@ -406,14 +419,14 @@ def test_adjournment_carries_forward_untaken_items(send_board, submission):
     meeting = item(send_board, held=False, days_ago=1).meeting
     agenda_actions.list_item(meeting=meeting, submission=submission, title="The plan", by=send_board.clerk)
     with raises_code(ActionError, "meeting_not_held"):
-        schedule.adjourn_meeting(
+        status.adjourn_meeting(
             meeting=meeting, starts_at=timezone.now() + timedelta(days=1), reason="It is late.", by=send_board.clerk
         )
-    schedule.hold_meeting(meeting=meeting, by=send_board.clerk)
+    status.hold_meeting(meeting=meeting, by=send_board.clerk)
     taken, not_taken = meeting.agenda.order_by("number")
     attendance.record_item_time(agenda_item=taken, taken_at=time(14, 30), by=send_board.clerk)
 
-    goes_on = schedule.adjourn_meeting(
+    goes_on = status.adjourn_meeting(
         meeting=meeting, starts_at=timezone.now() + timedelta(days=1), reason="It is late.", by=send_board.clerk
     )
 
@@ -425,7 +438,7 @@ def test_adjournment_carries_forward_untaken_items(send_board, submission):
 
 def test_cannot_mark_inquorate_before_start(send_board):
     with raises_code(ActionError, "meeting_not_started"):
-        schedule.mark_inquorate(meeting=schedule_in(send_board, days=1), reason="Holidays.", by=send_board.clerk)
+        status.mark_inquorate(meeting=schedule_in(send_board, days=1), reason="Holidays.", by=send_board.clerk)
 
 
 @pytest.mark.parametrize("year", [1, 206, 2206, 9999])
@@ -460,7 +473,7 @@ def test_partnership_cannot_list_exempt_items(send_board):
 
     agenda_actions.list_item(meeting=meeting, title="A child", access=Access.NOT_FOR_PUBLICATION, by=send_board.clerk)
     with raises_code(ActionError, "public_title_required"):
-        schedule.hold_meeting(meeting=meeting, by=send_board.clerk)
+        status.hold_meeting(meeting=meeting, by=send_board.clerk)
 
 
 def test_item_is_editable_until_agenda_is_published(send_board):
@@ -501,8 +514,8 @@ def test_backdated_item_is_editable_until_decided(send_board):
 def test_undo_hold_allows_calling_off(send_board, submission):
     meeting = item(send_board, submission).meeting
 
-    schedule.undo_hold(meeting=meeting, reason="The wrong button.", by=send_board.clerk)
-    schedule.mark_inquorate(meeting=meeting, reason="Two of seven came.", by=send_board.clerk)
+    status.undo_hold(meeting=meeting, reason="The wrong button.", by=send_board.clerk)
+    status.mark_inquorate(meeting=meeting, reason="Two of seven came.", by=send_board.clerk)
 
     submission.refresh_from_db()
     assert submission.state == SubmissionState.PROPOSED
@@ -513,7 +526,7 @@ def test_cannot_undo_hold_once_business_is_recorded(send_board):
     record(send_board, agenda_item)
 
     with raises_code(ActionError, "meeting_has_records"):
-        schedule.undo_hold(meeting=agenda_item.meeting, reason="A slip.", by=send_board.clerk)
+        status.undo_hold(meeting=agenda_item.meeting, reason="A slip.", by=send_board.clerk)
 
 
 def test_decided_item_keeps_its_number(send_board):

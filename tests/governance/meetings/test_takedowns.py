@@ -14,7 +14,7 @@ from governance.data_protection.actions import erase
 from governance.exceptions import ActionError
 from governance.files import storage
 from governance.files.actions import store_file
-from governance.meetings.actions import agenda, papers, schedule, takedowns
+from governance.meetings.actions import agenda, papers, schedule, status, takedowns
 from governance.meetings.papers import current_papers, is_taken_down, status_label
 from governance.models import ErasureRequest, Post, Withholding
 from governance.packs.content import load_content
@@ -147,7 +147,7 @@ def test_removed_paper_is_in_no_pack(client, meeting, unpublished, by):
 
 def test_taken_down_paper_can_be_erased(meeting, paper, by):
     with making.clock(meeting.starts_at):
-        schedule.hold_meeting(meeting=meeting, by=by)
+        status.hold_meeting(meeting=meeting, by=by)
     protection = making.council_officer(Post.DATA_PROTECTION_OFFICER)
     monitoring = making.council_officer(Post.MONITORING_OFFICER)
     takedowns.take_down_paper(paper=paper, reason="Private.", by=by)

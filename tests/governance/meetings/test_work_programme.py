@@ -8,7 +8,7 @@ from django.utils import timezone
 from governance.exceptions import ActionError
 from governance.files import actions as file_actions
 from governance.meetings import work_programme
-from governance.meetings.actions import action_items, agenda, papers, schedule
+from governance.meetings.actions import action_items, agenda, papers, schedule, status
 from governance.meetings.actions import work_programme as work_programme_actions
 from governance.models import Decision, MeetingAction, WorkItem
 from governance.states import Outcome
@@ -117,7 +117,7 @@ def test_work_item_follows_postponed_meeting(send_board, next_meeting):
     planned = plan(send_board)
     work_programme_actions.add_to_agenda(work_item=planned, meeting=next_meeting, by=send_board.clerk)
 
-    later = schedule.postpone_meeting(
+    later = status.postpone_meeting(
         meeting=next_meeting, starts_at=next_meeting.starts_at + timedelta(days=7), reason="Snow.", by=send_board.clerk
     )
 

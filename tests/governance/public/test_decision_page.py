@@ -11,7 +11,7 @@ from governance.bodies.actions import registers
 from governance.decisions.actions import confirm
 from governance.files import actions as file_actions
 from governance.ledger import checkpoints
-from governance.meetings.actions import agenda, attendance, papers, schedule
+from governance.meetings.actions import agenda, attendance, papers, schedule, status
 from governance.models import Membership, Post, Seat, Withholding
 from governance.redaction import actions as redaction_actions
 from governance.rules.types import NewCondition, Votes
@@ -96,7 +96,7 @@ def test_decision_lists_the_paper_version_the_body_saw(client, send_board, publi
     if published_first:
         papers.publish_papers(meeting=meeting, by=send_board.clerk)
     with making.clock(timezone.now() + timedelta(days=31)):
-        schedule.hold_meeting(meeting=meeting, by=send_board.clerk)
+        status.hold_meeting(meeting=meeting, by=send_board.clerk)
         if not published_first:
             papers.publish_papers(meeting=meeting, by=send_board.clerk)
         decision = making.record(send_board, listed)

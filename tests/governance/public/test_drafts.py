@@ -12,7 +12,7 @@ from governance.documents import selectors as document_selectors
 from governance.documents.actions import editions
 from governance.imports.actions import historic
 from governance.ledger import chain
-from governance.meetings.actions import agenda, private_session, schedule
+from governance.meetings.actions import agenda, private_session, schedule, status
 from governance.models import Access, Decision, Edition, Pin
 from governance.states import EditionState, Outcome
 from tests.factories.governance import recent_start_time, record_decision
@@ -175,7 +175,7 @@ def test_exempt_decision_and_text_are_hidden(client, cast):
     item = agenda.list_item(meeting=meeting, submission=submission, by=cast.clerk)
     ground = {"access": Access.NOT_FOR_PUBLICATION, "public_title": "A text", "closed_reason": "It names a child."}
     private_session.make_item_private(agenda_item=item, by=cast.clerk, **ground)
-    schedule.hold_meeting(meeting=meeting, by=cast.clerk)
+    status.hold_meeting(meeting=meeting, by=cast.clerk)
     decision = record_decision(
         agenda_item=item,
         submission=submission,

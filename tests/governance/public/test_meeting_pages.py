@@ -8,7 +8,7 @@ from django.utils import timezone
 from governance.approvals.actions import advance
 from governance.files import actions as file_actions
 from governance.ledger import chain
-from governance.meetings.actions import agenda, papers, schedule
+from governance.meetings.actions import agenda, papers, schedule, status
 from governance.models import Access, AgendaItem, Meeting, Paper, PlannedDecision, Seat
 from governance.public.presenters import meeting_list
 from governance.states import MeetingState
@@ -129,7 +129,7 @@ def test_paper_shows_its_purpose_and_later_status(client, upcoming_meeting, send
     assert "To note" in report
     with making.clock(upcoming_meeting.starts_at + timedelta(days=1)):
         assert all("Was for the meeting of" in page for page in get_paper_pages())
-    schedule.cancel_meeting(meeting=upcoming_meeting, reason="Snow.", by=send_board.clerk)
+    status.cancel_meeting(meeting=upcoming_meeting, reason="Snow.", by=send_board.clerk)
     assert all("This meeting did not take place" in page for page in get_paper_pages())
 
 
@@ -191,7 +191,7 @@ def test_past_meeting_not_marked_held_shows_not_recorded(client, upcoming_meetin
 
 
 def test_cancelled_meeting_says_it_did_not_take_place(client, upcoming_meeting, send_board):
-    schedule.cancel_meeting(meeting=upcoming_meeting, reason="Snow", by=send_board.clerk)
+    status.cancel_meeting(meeting=upcoming_meeting, reason="Snow", by=send_board.clerk)
 
     assert "did not take place" in text_at(client, f"/meetings/{upcoming_meeting.pk}/")
 
@@ -199,10 +199,10 @@ def test_cancelled_meeting_says_it_did_not_take_place(client, upcoming_meeting, 
 @pytest.mark.parametrize("state", [MeetingState.CANCELLED, MeetingState.POSTPONED])
 def test_calling_a_meeting_off_publishes_no_draft_agenda(client, upcoming_meeting, send_board, state):
     if state == MeetingState.CANCELLED:
-        schedule.cancel_meeting(meeting=upcoming_meeting, reason="Snow", by=send_board.clerk)
+        status.cancel_meeting(meeting=upcoming_meeting, reason="Snow", by=send_board.clerk)
     else:
         then = upcoming_meeting.starts_at + timedelta(days=7)
-        schedule.postpone_meeting(meeting=upcoming_meeting, starts_at=then, reason="Snow", by=send_board.clerk)
+        status.postpone_meeting(meeting=upcoming_meeting, starts_at=then, reason="Snow", by=send_board.clerk)
 
     text = text_at(client, f"/meetings/{upcoming_meeting.pk}/")
 
@@ -212,7 +212,7 @@ def test_calling_a_meeting_off_publishes_no_draft_agenda(client, upcoming_meetin
 
 def test_published_agenda_stays_public_after_cancellation(client, upcoming_meeting, send_board):
     publish_papers(upcoming_meeting, send_board.clerk)
-    schedule.cancel_meeting(meeting=upcoming_meeting, reason="Snow", by=send_board.clerk)
+    status.cancel_meeting(meeting=upcoming_meeting, reason="Snow", by=send_board.clerk)
 
     assert "1. The strategy" in text_at(client, f"/meetings/{upcoming_meeting.pk}/")
 

@@ -7,8 +7,9 @@ from django.utils import timezone
 
 from cms.integrations import decision_search
 from governance.decisions.actions import confirm
-from governance.meetings.actions import agenda, attendance, private_session, schedule
+from governance.meetings.actions import agenda, attendance, private_session, schedule, status
 from governance.models import Access, Decision, LedgerEntry
+from governance.public import decision_records, route_steps
 from governance.public import selectors as public_selectors
 from governance.states import Outcome
 from signpost.dates import format_date
@@ -25,7 +26,7 @@ def module_data(submitted_edition_data):
 
 def states(edition):
     edition.refresh_from_db()
-    return [(step.title, step.state) for step in public_selectors.get_route_steps(edition)]
+    return [(step.title, step.state) for step in route_steps.get_route_steps(edition)]
 
 
 @pytest.mark.slow
@@ -40,14 +41,14 @@ def test_route_step_states_follow_decisions(send_board, wellbeing, edition, subm
 
 
 def test_route_step_has_date_and_detail(send_board, edition, submission):
-    assert public_selectors.get_route_steps(edition)[0].detail == "Meeting date to be confirmed"
+    assert route_steps.get_route_steps(edition)[0].detail == "Meeting date to be confirmed"
 
     listed = item(send_board, submission)
-    assert public_selectors.get_route_steps(edition)[0].detail == "On the agenda"
-    assert public_selectors.get_route_steps(edition)[0].date == TODAY()
+    assert route_steps.get_route_steps(edition)[0].detail == "On the agenda"
+    assert route_steps.get_route_steps(edition)[0].date == TODAY()
 
     decision = record(send_board, listed)
-    step = public_selectors.get_route_steps(edition)[0]
+    step = route_steps.get_route_steps(edition)[0]
     assert (step.state, step.detail, step.href) == (
         "here",
         "Approved, not yet confirmed",
@@ -57,13 +58,13 @@ def test_route_step_has_date_and_detail(send_board, edition, submission):
 
 def test_route_step_mentions_a_deferral_until_the_next_decision(send_board, edition, submission):
     deferred = f"Deferred on {format_date(decide(send_board, edition, Outcome.DEFERRED).decided_on)}."
-    assert public_selectors.get_route_steps(edition)[0].detail == f"{deferred} Meeting date to be confirmed"
+    assert route_steps.get_route_steps(edition)[0].detail == f"{deferred} Meeting date to be confirmed"
 
     listed = item(send_board, submission)
-    assert public_selectors.get_route_steps(edition)[0].detail == f"{deferred} On the agenda"
+    assert route_steps.get_route_steps(edition)[0].detail == f"{deferred} On the agenda"
 
     record(send_board, listed)
-    assert public_selectors.get_route_steps(edition)[0].detail == "Approved, not yet confirmed"
+    assert route_steps.get_route_steps(edition)[0].detail == "Approved, not yet confirmed"
 
 
 def test_a_route_that_ended_early_says_where_it_stopped(send_board, edition, submission):
@@ -73,7 +74,7 @@ def test_a_route_that_ended_early_says_where_it_stopped(send_board, edition, sub
 
 
 def test_an_edition_that_was_never_submitted_has_no_route(send_board):
-    assert public_selectors.get_route_steps(making.draft(send_board, slug="2030")) == ()
+    assert route_steps.get_route_steps(making.draft(send_board, slug="2030")) == ()
 
 
 @pytest.mark.slow
@@ -108,7 +109,7 @@ def test_adopted_edition_is_in_force_on_its_date_before_job_runs(send_board, wel
 def test_a_decision_in_the_register(send_board, edition, submission):
     decision = record(send_board, item(send_board, submission))
 
-    assert public_selectors.public_summaries([decision])[0] == {
+    assert decision_records.public_summaries([decision])[0] == {
         "id": decision.pk,
         "title": "The strategy",
         "body": "SEND Board",
@@ -126,7 +127,7 @@ def test_a_decision_in_the_register(send_board, edition, submission):
 def test_record_lists_later_events(send_board, wellbeing, edition, submission):
     first = decide(send_board, edition)
     decide(wellbeing, edition)
-    record_now = public_selectors.public_record(type(first).objects.get(pk=first.pk))
+    record_now = decision_records.public_record(type(first).objects.get(pk=first.pk))
 
     assert record_now["adopted"] is True
     assert record_now["wording"] == WORDING
@@ -141,7 +142,7 @@ def test_record_lists_later_events(send_board, wellbeing, edition, submission):
 def test_record_has_draft_and_late_notices(send_board, edition, submission):
     listed = item(send_board, submission, days_ago=30)
 
-    notices = public_selectors.public_record(record(send_board, listed))["notice"]
+    notices = decision_records.public_record(record(send_board, listed))["notice"]
 
     assert notices[:2] == ["Draft, not yet confirmed.", "This decision was recorded 30 days after it was taken."]
     assert "after it was decided on" in notices[2]
@@ -151,7 +152,7 @@ def test_record_warns_of_snapshot_taken_after_item(send_board, route):
     with clock(timezone.localtime().replace(hour=20, minute=30)):
         listed = item(send_board, making.submit(making.draft(send_board, slug="2030"), route, send_board))
         attendance.record_item_time(agenda_item=listed, taken_at=time(9, 5), by=send_board.clerk)
-        notices = public_selectors.public_record(record(send_board, listed))["notice"]
+        notices = decision_records.public_record(record(send_board, listed))["notice"]
 
     assert any("after it was decided on" in notice for notice in notices)
 
@@ -162,7 +163,7 @@ def test_an_exempt_item_is_in_no_register(send_board):
     private = agenda.list_item(meeting=exempt, title="A child", by=send_board.clerk)
     ground = {"access": Access.NOT_FOR_PUBLICATION, "public_title": "A person", "closed_reason": "One child."}
     private_session.make_item_private(agenda_item=private, by=send_board.clerk, **ground)
-    schedule.hold_meeting(meeting=exempt, by=send_board.clerk)
+    status.hold_meeting(meeting=exempt, by=send_board.clerk)
     open_decision, private_decision = record(send_board, listed), record(send_board, private)
 
     assert list(public_selectors.decisions_register()) == [open_decision]
@@ -175,7 +176,7 @@ def test_a_text_taken_in_private_is_not_shown(send_board, wellbeing, edition, su
 
     submission.refresh_from_db()
     assert submission.access == Access.NOT_FOR_PUBLICATION
-    assert public_selectors.get_route_steps(edition)[0].detail == ""
+    assert route_steps.get_route_steps(edition)[0].detail == ""
 
 
 @pytest.mark.slow
@@ -186,7 +187,7 @@ def test_meeting_date_uses_london_time(send_board, edition, submission, hour):
         decision = record(send_board, listed)
         confirm.confirm_decision(decision=decision, by=send_board.chair)
 
-    assert public_selectors.public_summaries([decision])[0]["meeting_date"] == decision.decided_on.isoformat()
+    assert decision_records.public_summaries([decision])[0]["meeting_date"] == decision.decided_on.isoformat()
 
 
 def test_decision_without_ledger_entry_is_not_in_register(send_board):
@@ -204,7 +205,7 @@ def test_decision_without_ledger_entry_is_not_in_register(send_board):
 
     assert list(public_selectors.decisions_register()) == [decision]
     with pytest.raises(LookupError):
-        public_selectors.get_entry_hash(forged)
+        decision_records.get_entry_hash(forged)
 
 
 def test_unconfirmed_decision_is_marked_as_draft(client, send_board):

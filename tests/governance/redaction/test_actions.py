@@ -10,7 +10,7 @@ from governance.audit import integrity
 from governance.exceptions import ActionError
 from governance.files import actions as file_actions
 from governance.ledger import chain, visibility
-from governance.meetings.actions import action_items, papers, schedule, work_programme
+from governance.meetings.actions import action_items, papers, schedule, status, unfinished_business, work_programme
 from governance.meetings.actions import minutes as minutes_actions
 from governance.models import LedgerEntry, MeetingAction, Membership, Minutes, Paper, Post, Seat, Withholding, WorkItem
 from governance.models.redaction.reader import as_the_public
@@ -169,7 +169,7 @@ def test_redaction_follows_item_to_later_agendas(client, officer, send_board):
     paper = papers.attach_paper(agenda_item=again, title=SECRET, by=send_board.clerk)
     redaction_actions.withhold(subject=paper, ground=PERSONAL, by=officer)
 
-    last = schedule.postpone_meeting(
+    last = status.postpone_meeting(
         meeting=next_one, starts_at=timezone.now() + timedelta(60), reason="Snow.", by=send_board.clerk
     )
     papers.publish_papers(meeting=last, by=send_board.clerk)
@@ -202,8 +202,8 @@ def test_redaction_applies_to_earlier_agendas(client, officer, send_board):
     kept = file_actions.store_file(name="letter.txt", data=b"Dear all", by=send_board.clerk)
     papers.attach_paper(agenda_item=again, file=kept, title=SECRET, by=send_board.clerk)
     papers.publish_papers(meeting=soon, by=send_board.clerk)
-    schedule.cancel_meeting(meeting=soon, reason="Snow.", by=send_board.clerk)
-    schedule.carry_forward(meeting=soon, onto=later, by=send_board.clerk)
+    status.cancel_meeting(meeting=soon, reason="Snow.", by=send_board.clerk)
+    unfinished_business.carry_forward(meeting=soon, onto=later, by=send_board.clerk)
     pages = [f"/meetings/{each.pk}/" for each in (put_off.meeting, soon, later)]
     last = later.agenda.get()
 

@@ -9,7 +9,7 @@ from governance.audit import integrity
 from governance.data_protection.actions import erase
 from governance.decisions.actions import amend, delegated
 from governance.ledger import chain, visibility
-from governance.meetings.actions import papers, private_session, schedule, work_programme
+from governance.meetings.actions import papers, private_session, schedule, status, work_programme
 from governance.models import (
     Access,
     Basis,
@@ -72,7 +72,7 @@ def noted(send):
     decision = making.settle(send, between_meetings(send))
     meeting = on_the_next_agenda(send)
     with making.clock(meeting.starts_at + timedelta(hours=2)):
-        schedule.hold_meeting(meeting=meeting, by=send.clerk)
+        status.hold_meeting(meeting=meeting, by=send.clerk)
         listed = meeting.agenda.get()
         making.settle(send, making.record(send, listed, Outcome.NOTED, wording=f"Noted: {SECRET}."))
         making.minutes(send, meeting, f"We spoke of {SECRET}.")
@@ -82,7 +82,7 @@ def noted(send):
 def noted_later(send):
     """Postpone the meeting that was to note the decision."""
     decision = making.settle(send, between_meetings(send))
-    schedule.postpone_meeting(
+    status.postpone_meeting(
         meeting=on_the_next_agenda(send), starts_at=timezone.now() + timedelta(60), reason="Snow.", by=send.clerk
     )
     return decision

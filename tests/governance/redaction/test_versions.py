@@ -20,7 +20,7 @@ from governance.exceptions import ActionError
 from governance.files import actions as file_actions
 from governance.imports.actions import historic
 from governance.ledger import visibility
-from governance.meetings.actions import action_items, agenda, minutes, papers, schedule
+from governance.meetings.actions import action_items, agenda, minutes, papers, status
 from governance.models import ErasureRequest, LedgerEntry, Post, Withholding
 from governance.plan.actions import amendments, content, revisions
 from governance.redaction import actions as redaction_actions
@@ -160,7 +160,7 @@ def meeting_action(board):
 def agenda_item(board):
     meeting = making.item(board, held=False).meeting
     item = agenda.list_item(meeting=meeting, title="Transport", recommendation=TYPO, by=board.clerk)
-    schedule.hold_meeting(meeting=meeting, by=board.clerk)
+    status.hold_meeting(meeting=meeting, by=board.clerk)
     return [wording.correct_recommendation(agenda_item=item, recommendation=FIXED, reason=REASON, by=board.clerk)]
 
 

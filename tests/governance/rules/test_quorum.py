@@ -7,7 +7,7 @@ from django.utils import timezone
 from hypothesis import given
 from hypothesis import strategies as st
 
-from governance.bodies.actions import appointments
+from governance.bodies.actions import memberships
 from governance.meetings.actions import attendance
 from governance.models import Attendance, Body, LegalKind, Seat, Terms
 from governance.rules import quorum
@@ -248,9 +248,7 @@ def test_missing_attendance_is_unknown_if_minutes_are_elsewhere(official_record,
 def test_interest_applies_to_all_of_a_persons_seats():
     send = board(rule={"at_least": 1, "among_them": [{"seat": Seat.NHS, "at_least": 1}]}, seats=[Seat.COUNCILLOR])
     councillor = send.members[0]
-    nurse = appointments.seat_member(
-        person=councillor.person, body=send.body, seat=Seat.NHS, valid_from=LONG_AGO, by=BY
-    )
+    nurse = memberships.seat_member(person=councillor.person, body=send.body, seat=Seat.NHS, valid_from=LONG_AGO, by=BY)
     agenda_item = item(send)
     attend(agenda_item, send.clerk, councillor, nurse)
     assert quorum.for_item(agenda_item).met

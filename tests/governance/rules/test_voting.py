@@ -6,6 +6,7 @@ import pytest
 from django.utils import timezone
 
 from governance.bodies.actions import appointments
+from governance.bodies.actions import terms as terms_actions
 from governance.meetings.actions import attendance
 from governance.models import Body, LegalKind, Seat, Terms
 from governance.rules import voting
@@ -34,7 +35,7 @@ def agenda_item(initial_data):
 def agree(body, **terms):
     since = timezone.localdate() - timedelta(days=300)
     appointments.end(dated=body.terms.get(), on=since - timedelta(days=1), by=BY)
-    appointments.agree_terms(body=body, legal_kind=LegalKind.PARTNERSHIP, valid_from=since, by=BY, **terms)
+    terms_actions.agree_terms(body=body, legal_kind=LegalKind.PARTNERSHIP, valid_from=since, by=BY, **terms)
 
 
 def test_a_partnership_needs_neither_votes_nor_movers(agenda_item):

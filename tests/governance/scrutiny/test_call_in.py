@@ -14,7 +14,7 @@ from governance.admin.scrutiny.call_in.forms import CallInOutcomeForm
 from governance.approvals.actions import adopt
 from governance.approvals.actions import submit as submit_actions
 from governance.audit import integrity
-from governance.bodies.actions import appointments, registers
+from governance.bodies.actions import appointments, memberships, registers, terms
 from governance.decisions import follow_up
 from governance.decisions import selectors as decision_selectors
 from governance.decisions.actions import amend, publish
@@ -266,7 +266,7 @@ class TestRequest:
 
     def test_executive_member_cannot_sign_from_another_seat(self, executive, published):
         (ada,) = councillors("Ada")
-        appointments.seat_member(
+        memberships.seat_member(
             person=ada, body=executive.body, seat=Seat.COUNCILLOR, valid_from=date(2020, 1, 1), by=Command("tests")
         )
         with clock(may(6, 10)):
@@ -333,8 +333,8 @@ class TestRequest:
         amending = {"mistaken": executive.body.terms.get(), "by": executive.clerk}
 
         for less in ({"call_in_days": 3}, {"call_in_days": None, "call_in_until": None}):
-            assert_rejected("call_in_would_be_late", appointments.amend_terms, agreed=less, **amending)
-        appointments.amend_terms(agreed={"call_in_days": 10}, **amending)
+            assert_rejected("call_in_would_be_late", terms.amend_terms, agreed=less, **amending)
+        terms.amend_terms(agreed={"call_in_days": 10}, **amending)
 
         assert effective_dates.was_received_in_time(call_in)
         assert effective_dates.is_suspended(draft_of_it)
@@ -571,7 +571,7 @@ class TestHearing:
             answering = {"call_in": call_in, "state": CallInState.UPHELD, "answer": "Resolved.", "by": mistaken.clerk}
             assert_rejected("wrong_body", call_in_actions.answer_call_in, heard_at=meeting, **answering)
             appointments.end(dated=mistaken.body.terms.get(), on=may(19).date(), by=mistaken.clerk)
-            appointments.agree_terms(
+            terms.agree_terms(
                 body=mistaken.body,
                 legal_kind=LegalKind.SCRUTINY,
                 quorum_setting=Terms.Quorum.NONE,

@@ -11,11 +11,11 @@ from wagtail.models import Page, Site
 
 from cms.models import HomePage, StrategiesPage, StrategyPage
 from governance.approvals.actions import submit as submit_actions
-from governance.bodies.actions import appointments, registers
+from governance.bodies.actions import appointments, registers, terms
 from governance.decisions.actions import confirm
 from governance.documents.actions import editions
 from governance.ledger.actors import Command
-from governance.meetings.actions import agenda, schedule
+from governance.meetings.actions import agenda, schedule, status
 from governance.models import Body, Decision, Edition, LegalKind, Person, Post, Route, RouteStage, Submission
 from governance.states import Outcome, SubmissionState
 from tests.factories.governance import recent_start_time, record_decision, required_fields
@@ -61,7 +61,7 @@ def _person(post: str) -> Person:
 
 def _body(name: str, lead: Person, clerk: Person, chair: Person) -> Body:
     body = registers.save_record(row=Body(name=name, slug=name.lower().replace(" ", "-")), by=BY)
-    appointments.agree_terms(body=body, legal_kind=LegalKind.PARTNERSHIP, valid_from=LONG_AGO, by=BY)
+    terms.agree_terms(body=body, legal_kind=LegalKind.PARTNERSHIP, valid_from=LONG_AGO, by=BY)
     for person, post in ((lead, Post.LEAD_OFFICER), (clerk, Post.CLERK), (chair, Post.CHAIR)):
         appointments.appoint(person=person, body=body, post=post, valid_from=LONG_AGO, by=BY)
     return body
@@ -116,7 +116,7 @@ def decide(
         body=submission.body, starts_at=recent_start_time(), in_the_past=True, by=cast.clerk
     )
     item = agenda.list_item(meeting=meeting, submission=submission, by=cast.clerk)
-    schedule.hold_meeting(meeting=meeting, by=cast.clerk)
+    status.hold_meeting(meeting=meeting, by=cast.clerk)
     decision = record_decision(
         agenda_item=item,
         submission=submission,

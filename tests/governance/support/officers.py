@@ -7,7 +7,7 @@ from django.contrib.auth import get_user_model
 from django.contrib.auth.models import Group
 from django.test import Client
 
-from governance.bodies.actions import appointments, registers
+from governance.bodies.actions import appointments, memberships, registers, terms
 from governance.models import Body, LedgerEntry, LegalKind, Membership, Person, Seat, Terms
 from tests.governance.support import approval_rounds
 
@@ -43,7 +43,7 @@ def with_quorum(board: Body) -> list[Membership]:
     """Add three members and a quorum of two, including one from the NHS."""
     today_terms = board.terms.get()
     appointments.end(dated=today_terms, on=today_terms.valid_from, by=approval_rounds.BY)
-    appointments.agree_terms(
+    terms.agree_terms(
         body=board,
         legal_kind=LegalKind.PARTNERSHIP,
         quorum_setting=Terms.Quorum.RULE,
@@ -52,7 +52,7 @@ def with_quorum(board: Body) -> list[Membership]:
         by=approval_rounds.BY,
     )
     return [
-        appointments.seat_member(
+        memberships.seat_member(
             person=registers.save_record(row=Person(name=name), by=approval_rounds.BY),
             public_form="seat",
             body=board,

@@ -29,7 +29,7 @@ from governance.decisions.actions import confirm as confirm_actions
 from governance.decisions.actions import publish as publish_actions
 from governance.documents import approval_status
 from governance.exceptions import ActionError
-from governance.meetings.actions import agenda, attendance, papers
+from governance.meetings.actions import agenda, attendance, papers, status
 from governance.meetings.actions import schedule as schedule_actions
 from governance.models import (
     OPEN_STATES,
@@ -187,16 +187,14 @@ class RandomWalk(RuleBasedStateMachine):
     @rule(which=which, lately=lately, who=who)
     def hold(self, which: int, lately: bool, who: str) -> None:
         meeting = self._pick(Meeting, which, lately)
-        self._try(
-            lambda: schedule_actions.hold_meeting(meeting=meeting, by=self._who(who, "clerk", self._board(meeting)))
-        )
+        self._try(lambda: status.hold_meeting(meeting=meeting, by=self._who(who, "clerk", self._board(meeting))))
 
     @precondition(lambda self: Meeting.objects.exists())
     @rule(
         which=which,
         lately=lately,
         who=who,
-        how=st.sampled_from([schedule_actions.cancel_meeting, schedule_actions.mark_inquorate]),
+        how=st.sampled_from([status.cancel_meeting, status.mark_inquorate]),
         reason=st.sampled_from(["Snow.", "Snow.", ""]),
     )
     def call_off(self, which: int, lately: bool, who: str, how: Callable[..., Meeting], reason: str) -> None:
@@ -208,9 +206,7 @@ class RandomWalk(RuleBasedStateMachine):
         which=which,
         lately=lately,
         who=who,
-        how=st.sampled_from(
-            [schedule_actions.adjourn_meeting, schedule_actions.adjourn_meeting, schedule_actions.postpone_meeting]
-        ),
+        how=st.sampled_from([status.adjourn_meeting, status.adjourn_meeting, status.postpone_meeting]),
         hours=st.sampled_from([25, 25, -1]),
     )
     def go_on_another_day(self, which: int, lately: bool, who: str, how: Callable[..., Meeting], hours: int) -> None:
@@ -403,7 +399,7 @@ class RandomWalk(RuleBasedStateMachine):
             return lambda: confirm_actions.confirm_decision(decision=decision, by=board.chair)
         if item.meeting.state in schedule_actions.TO_COME:
             self.now = max(self.now, item.meeting.starts_at)
-            return lambda: schedule_actions.hold_meeting(meeting=item.meeting, by=board.clerk)
+            return lambda: status.hold_meeting(meeting=item.meeting, by=board.clerk)
         if board.members and not item.meeting.attendance.exists():
             return lambda: making.attend(item, board.clerk, *board.members)
         outcome = Outcome.APPROVED if quorum.for_item(item).met is not False else Outcome.DEFERRED

@@ -1,7 +1,7 @@
 """The approval route at the top of an edition's page."""
 
 from governance.admin.documents.page.facts import EditionFacts
-from governance.public.selectors import IN_FORCE, Step, get_route_steps
+from governance.public.route_steps import IN_FORCE, Step, get_route_steps
 
 
 def list_steps(facts: EditionFacts) -> list[Step]:

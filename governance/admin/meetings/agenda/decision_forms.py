@@ -21,7 +21,7 @@ from governance.admin.fields import (
 )
 from governance.decisions import shortfalls
 from governance.models import AgendaItem, Body, Condition, Decision, Interest, Membership, Pin, PlannedDecision
-from governance.models.decisions import OUTSIDE_A_MEETING
+from governance.models.decisions.decision import OUTSIDE_A_MEETING
 from governance.rules import attendance, effective_dates, exempt_information, resolutions
 from governance.rules.types import NO_FORMALITIES, Formalities, NewCondition, Resolution, Votes
 from governance.states import OUTCOMES_WITHOUT_QUORUM, Outcome

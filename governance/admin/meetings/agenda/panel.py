@@ -20,7 +20,7 @@ from governance.decisions.actions import confirm
 from governance.decisions.actions import record as record_actions
 from governance.documents import text_diff
 from governance.exceptions import ActionError, raise_if_errors
-from governance.meetings.actions import attendance, schedule
+from governance.meetings.actions import attendance, status
 from governance.models import (
     AgendaItem,
     Condition,
@@ -215,7 +215,7 @@ def validate_recording(*, agenda_item: AgendaItem, by: Person, replaces: Decisio
     """Return the reasons why a decision cannot be recorded, given that recording one marks its meeting as held."""
     item = agenda_item
     if item.meeting.state in TO_COME:
-        if errors := schedule.validate_hold(meeting=item.meeting, by=by):
+        if errors := status.validate_hold(meeting=item.meeting, by=by):
             return errors
         item = copy(agenda_item)
         item.meeting = copy(agenda_item.meeting)
@@ -237,7 +237,7 @@ def record(item_forms: ItemForms, by: Person, *, replaces: str) -> Decision:
         )
     with transaction.atomic():
         if item.meeting.state in TO_COME:
-            schedule.hold_meeting(meeting=item.meeting, by=by)
+            status.hold_meeting(meeting=item.meeting, by=by)
         return record_actions.record_decision(
             agenda_item=item,
             submission=item.submission,

@@ -4,7 +4,7 @@ import pytest
 from django.utils import timezone
 
 from governance import permissions
-from governance.bodies.actions import appointments
+from governance.bodies.actions import appointments, memberships
 from governance.models import Membership, Post, Seat, Withholding
 from governance.redaction import actions as redaction_actions
 from tests.factories import governance as making
@@ -41,7 +41,7 @@ def test_public_name_is_editable_unless_withheld(send_board, clerk, monitoring):
     )
     assert_rejected(
         "name_withheld",
-        appointments.seat_member,
+        memberships.seat_member,
         person=seat.person,
         body=making.board("Schools Forum").body,
         seat=Seat.COUNCILLOR,
@@ -76,7 +76,7 @@ def test_appointment_and_membership_can_be_reassigned(send_board, clerk):
     wrong, meant = making.person("Ada Lovelace"), making.person("Ada Lovelock")
     today = timezone.localdate()
     post = appointments.appoint(person=wrong, body=send_board.body, post=Post.CLERK, valid_from=today, by=making.BY)
-    seat = appointments.seat_member(person=wrong, body=send_board.body, seat=Seat.NHS, valid_from=today, by=making.BY)
+    seat = memberships.seat_member(person=wrong, body=send_board.body, seat=Seat.NHS, valid_from=today, by=making.BY)
     for kind, held in (("appointment", post), ("membership", seat)):
         submit_action(clerk, kind, held, "correct-person", person=meant.pk)
         held.refresh_from_db()

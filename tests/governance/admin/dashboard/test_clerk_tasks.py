@@ -7,14 +7,14 @@ from django.utils import timezone
 
 from governance.admin.dashboard import blockers, todo
 from governance.approvals.actions import submit as submit_actions
-from governance.bodies.actions import appointments, registers
+from governance.bodies.actions import appointments, registers, terms
 from governance.data_protection.actions import erase
 from governance.decisions import follow_up
 from governance.decisions.actions import confirm, duty_overrides, publish
 from governance.exceptions import ActionError
 from governance.files import actions as file_actions
 from governance.forward_plan import actions as forward_plan_actions
-from governance.meetings.actions import action_items, agenda, papers, schedule
+from governance.meetings.actions import action_items, agenda, papers, schedule, status, unfinished_business
 from governance.meetings.actions import minutes as minutes_actions
 from governance.models import Condition, ImplicationType, LegalKind, Override, Post, Seat, Terms, Withholding
 from governance.redaction import actions as redaction_actions
@@ -81,13 +81,13 @@ def test_supplementary_papers_task(send_board, upcoming_meeting):
 
 
 def test_cancelled_meeting_task_lasts_until_items_are_moved(send_board, upcoming_meeting):
-    schedule.cancel_meeting(meeting=upcoming_meeting, reason="Snow.", by=send_board.clerk)
+    status.cancel_meeting(meeting=upcoming_meeting, reason="Snow.", by=send_board.clerk)
     assert task_summaries(send_board.clerk) == [("Move items", "Move the items of this cancelled meeting")]
 
     onto = schedule.schedule_meeting(
         body=send_board.body, starts_at=timezone.now() + timedelta(days=60), by=send_board.clerk
     )
-    schedule.carry_forward(meeting=upcoming_meeting, onto=onto, by=send_board.clerk)
+    unfinished_business.carry_forward(meeting=upcoming_meeting, onto=onto, by=send_board.clerk)
 
     assert task_summaries(send_board.clerk) == []
 
@@ -199,7 +199,7 @@ def test_ended_terms_create_a_task_and_block_decisions(send_board):
     with raises_code(ActionError, "terms_ended"):
         record(send_board, listed)
 
-    appointments.agree_terms(body=send_board.body, legal_kind=LegalKind.PARTNERSHIP, valid_from=today, by=making.BY)
+    terms.agree_terms(body=send_board.body, legal_kind=LegalKind.PARTNERSHIP, valid_from=today, by=making.BY)
 
     assert record(send_board, listed)
     assert task_summaries(send_board.clerk) == []

@@ -9,7 +9,7 @@ from django.utils import timezone
 from governance.admin.dashboard import todo
 from governance.bodies.actions import appointments
 from governance.documents.actions import reviews
-from governance.meetings.actions import agenda, schedule
+from governance.meetings.actions import agenda, schedule, status
 from governance.models import Edition
 from governance.states import Outcome
 from signpost.home.tasks import Group
@@ -67,7 +67,7 @@ def test_meeting_tasks_follow_its_status(cast, submission):
         "Prepare the agenda",
     ]
 
-    schedule.hold_meeting(meeting=over, by=cast.clerk)
+    status.hold_meeting(meeting=over, by=cast.clerk)
     assert task_sentences(cast.clerk)[0].startswith("Record the outcome of item 1: Strategy 2026 (SEND Board")
 
 

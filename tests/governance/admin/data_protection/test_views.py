@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance.admin.data_protection import views as data_protection
-from governance.bodies.actions import appointments
+from governance.bodies.actions import memberships
 from governance.data_protection.actions import dispose, erase
 from governance.meetings.actions import minutes as minutes_actions
 from governance.models import Basis, Decision, ErasureRequest, LegalHold, Person, Post, Seat, Withholding
@@ -154,7 +154,7 @@ def test_erasure_form_shows_legal_hold(protection, decision):
 @pytest.fixture
 def seat(send_board):
     dispose.create_default_rules(by=BY)
-    return appointments.seat_member(
+    return memberships.seat_member(
         person=making.person("Nia Nurse"),
         public_form="seat",
         body=send_board.body,

@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance.admin.action_views.registry import get_available
-from governance.bodies.actions import appointments
+from governance.bodies.actions import appointments, memberships
 from governance.decisions.actions import amend
 from governance.forward_plan import actions as forward_plan_actions
 from governance.models import Basis, Decision, DecisionNotice, Override, OverrideProposal, PlannedDecision, Seat, Terms
@@ -163,7 +163,7 @@ def test_individual_executive_decision_is_recorded_corrected_and_confirmed():
     executive = making.cabinet()
     councillor = making.person("Nkechi Frost", signs_in=True)
     seat = {"body": executive.body, "seat": Seat.COUNCILLOR, "valid_from": making.LONG_AGO, "by": making.BY}
-    appointments.seat_member(person=councillor, **seat)
+    memberships.seat_member(person=councillor, **seat)
     with making.clock(timezone.now() - timedelta(days=29)):
         named_first, planned = (
             forward_plan_actions.give_notice(

@@ -12,7 +12,7 @@ from governance.corrections.actions import discard
 from governance.data_protection.actions import erase
 from governance.documents.actions import editions
 from governance.ledger import chain
-from governance.meetings.actions import agenda, schedule
+from governance.meetings.actions import agenda, schedule, status, unfinished_business
 from governance.models import Document, PlanYear
 from governance.plan.actions import content, years
 from governance.redaction import actions as redaction_actions
@@ -131,13 +131,13 @@ def test_meeting_releases_its_draft_and_its_time(cast, meeting):
     submission = approval_rounds.submit(cast, approval_rounds.draft(cast))
     agenda.list_item(meeting=meeting, submission=submission, by=cast.clerk)
     later = meeting.starts_at + timedelta(days=1)
-    onto = schedule.postpone_meeting(meeting=meeting, starts_at=later, reason="Snow.", by=cast.clerk)
+    onto = status.postpone_meeting(meeting=meeting, starts_at=later, reason="Snow.", by=cast.clerk)
 
     discard.discard_meeting(meeting=onto, reason=REASON, by=cast.clerk)
 
     submission.refresh_from_db()
     assert submission.state == SubmissionState.PROPOSED
-    again = schedule.carry_forward_to_new_meeting(meeting=meeting, starts_at=later, by=cast.clerk)
+    again = unfinished_business.carry_forward_to_new_meeting(meeting=meeting, starts_at=later, by=cast.clerk)
     assert again.agenda.get().submission == submission
 
 
@@ -153,7 +153,7 @@ def test_records_in_use_are_refused(cast, meeting):
     approval_rounds.submit(cast, edition)
     assert error_codes(discard.validate_draft(edition=edition, by=cast.lead)) == ["not_a_new_draft"]
 
-    cancelled = schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=cast.clerk)
+    cancelled = status.cancel_meeting(meeting=meeting, reason="Snow.", by=cast.clerk)
     assert error_codes(discard.validate_meeting(meeting=cancelled, by=cast.clerk)) == ["meeting_not_discardable"]
 
 

@@ -17,7 +17,7 @@ from governance.exports import cover_report
 from governance.files import storage
 from governance.files.actions import store_file
 from governance.ledger import chain, visibility
-from governance.meetings.actions import agenda, external, papers, private_session, schedule, takedowns
+from governance.meetings.actions import agenda, external, papers, private_session, schedule, status, takedowns
 from governance.meetings.draft_papers import actions
 from governance.models import Access, Appendix, ErasureRequest, Paper, Post, Submission
 from governance.models.redaction.reader import as_the_public
@@ -174,7 +174,7 @@ def test_a_postponed_meeting_gets_only_the_current_appendices(cast, edition, app
     actions.remove_appendix(appendix=appendix, by=cast.lead)
 
     later = item.meeting.starts_at + timedelta(days=7)
-    schedule.postpone_meeting(meeting=item.meeting, starts_at=later, reason="Snow.", by=cast.clerk)
+    status.postpone_meeting(meeting=item.meeting, starts_at=later, reason="Snow.", by=cast.clerk)
 
     assert list_titles(cast.board.meetings.get(starts_at=later)) == ["Costs"]
 
@@ -230,7 +230,7 @@ def test_a_takedown_keeps_the_appendix_from_later_agendas(cast, item):
     assert "Appendix: Withheld" in read_cover(item)
 
     later = item.meeting.starts_at + timedelta(days=7)
-    schedule.postpone_meeting(meeting=item.meeting, starts_at=later, reason="Snow.", by=cast.clerk)
+    status.postpone_meeting(meeting=item.meeting, starts_at=later, reason="Snow.", by=cast.clerk)
 
     assert list_titles(cast.board.meetings.get(starts_at=later)) == []
 

@@ -16,6 +16,7 @@ from governance.admin.record_urls import get_detail_url
 from governance.approvals.actions import submit
 from governance.audit import integrity
 from governance.bodies.actions import appointments, registers
+from governance.bodies.actions import terms as terms_actions
 from governance.decisions.actions import conditions as condition_actions
 from governance.decisions.actions import correct, external, send_changes
 from governance.documents import amendments, approval_status
@@ -23,7 +24,7 @@ from governance.exceptions import ActionError
 from governance.imports.actions.meetings import import_meeting
 from governance.imports.moderngov import PublishedItem, PublishedMeeting
 from governance.meetings.actions import external as external_meetings
-from governance.meetings.actions import schedule
+from governance.meetings.actions import status
 from governance.models import Body, Decision, LegalKind, Post
 from governance.rules.types import Resolution
 from governance.states import EditionState, MeetingState, Outcome
@@ -40,7 +41,7 @@ MINUTES = "https://democracy.example.org/minutes"
 
 def create_body(name, kind, record=Body.OfficialRecord.EXTERNAL, **terms):
     body = registers.save_record(row=Body(name=name, slug=slugify(name), official_record=record), by=making.BY)
-    appointments.agree_terms(body=body, legal_kind=kind, valid_from=making.LONG_AGO, by=making.BY, **terms)
+    terms_actions.agree_terms(body=body, legal_kind=kind, valid_from=making.LONG_AGO, by=making.BY, **terms)
     return body
 
 
@@ -191,7 +192,7 @@ def test_deferred_draft_is_sent_again_and_referred_back(case):
 
 def test_sent_draft_can_be_taken_back(case):
     item = send(case, 5)
-    assert error_codes(schedule.validate_hold(meeting=item.meeting, by=case.clerk)) == ["run_elsewhere"]
+    assert error_codes(status.validate_hold(meeting=item.meeting, by=case.clerk)) == ["run_elsewhere"]
 
     submit.return_to_draft(edition=case.edition, reason="Not ready.", by=case.lead)
 

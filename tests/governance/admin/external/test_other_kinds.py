@@ -5,7 +5,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance.admin.decisions.correction_forms import CorrectDecisionForm
-from governance.bodies.actions import appointments
+from governance.bodies.actions import appointments, terms
 from governance.decisions import follow_up
 from governance.decisions.actions import correct
 from governance.imports.actions.meetings import import_meeting
@@ -75,9 +75,9 @@ def test_call_in_period_is_fixed_once_an_edition_rests_on_it():
     record(case)
     values = {"mistaken": case.body.terms.get(), "by": case.clerk}
 
-    assert_rejected("terms_in_use", appointments.amend_terms, agreed={"call_in_days": 5}, **values)
+    assert_rejected("terms_in_use", terms.amend_terms, agreed={"call_in_days": 5}, **values)
     assert_rejected("end_before_decision", appointments.end, dated=case.body.terms.get(), on=day(-1), by=case.clerk)
-    assert appointments.amend_terms(agreed={"clause": "Part 3"}, **values).clause == "Part 3"
+    assert terms.amend_terms(agreed={"clause": "Part 3"}, **values).clause == "Part 3"
 
 
 def test_scrutiny_business_needs_no_draft():

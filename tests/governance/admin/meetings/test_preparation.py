@@ -6,7 +6,7 @@ import pytest
 from django.urls import reverse
 
 from governance.bodies.actions import registers
-from governance.meetings.actions import agenda, papers, schedule
+from governance.meetings.actions import agenda, papers, schedule, status
 from governance.models import AgendaItem
 from tests.factories import governance as making
 from tests.governance.meetings.test_preparation import attach_appendix, module_data
@@ -48,7 +48,7 @@ def test_home_page_shows_members_next_meeting_and_published_pack(cast, meeting, 
     assert "pack.pdf" not in before
     assert f"/meetings/{meeting.pk}/pack.pdf" in officers.text(client.get("/admin/"))
     assert "Your next meeting" not in officers.text(lead.get("/admin/"))
-    schedule.cancel_meeting(meeting=meeting, reason="Snow.", by=cast.clerk)
+    status.cancel_meeting(meeting=meeting, reason="Snow.", by=cast.clerk)
     assert "Café; Room 1" not in officers.text(client.get("/admin/"))
 
 

@@ -8,7 +8,7 @@ from django.utils import timezone
 from governance.admin.meetings.steps import Step, get_step_url
 from governance.admin.record_urls import get_item_url
 from governance.files import actions as file_actions
-from governance.meetings.actions import action_items, agenda, papers, schedule
+from governance.meetings.actions import action_items, agenda, papers, schedule, status
 from governance.models import Seat
 from tests import databases
 from tests.factories import governance as making
@@ -52,7 +52,7 @@ def count_at_each_stage(item_count: int) -> dict[tuple[str, str, str], int]:
         making.attend(items[0], board.clerk, *board.members)
         count("started")
         decisions = []
-        schedule.hold_meeting(meeting=meeting, by=board.clerk)
+        status.hold_meeting(meeting=meeting, by=board.clerk)
         meeting.refresh_from_db()
         for item in items:
             decisions.append(making.record(board, item))

@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from governance.admin.meetings.steps import Step, get_step_url
 from governance.admin.record_urls import get_item_url
-from governance.meetings.actions import agenda, private_session, schedule
+from governance.meetings.actions import agenda, private_session, schedule, status
 from governance.models import Access, Seat
 from tests.factories import governance as making
 from tests.governance.admin.support.meeting_actions import item_form_data, page
@@ -151,7 +151,7 @@ def test_a_private_item_is_previewed_under_its_public_title(board, clerk):
 def test_a_task_about_minutes_opens_them_although_another_step_is_due(board, clerk):
     meeting = making.item(board, held=False, days_ago=20).meeting
     agenda.list_item(meeting=meeting, title="Fees", recommendation="That they stay.", by=board.clerk)
-    making.minutes(board, schedule.hold_meeting(meeting=meeting, by=board.clerk), "It was agreed.")
+    making.minutes(board, status.hold_meeting(meeting=meeting, by=board.clerk), "It was agreed.")
     making.item(board)
 
     assert get_step_url(meeting, Step.MINUTES) in officers.text(clerk.get("/admin/"))
@@ -162,6 +162,6 @@ def test_a_meeting_held_today_is_no_longer_next(board, clerk):
     link = f".home-card h3 a[href='{page(meeting)}']"
     assert read(clerk.get("/admin/")).select(link)
 
-    schedule.hold_meeting(meeting=meeting, by=board.clerk)
+    status.hold_meeting(meeting=meeting, by=board.clerk)
 
     assert not read(clerk.get("/admin/")).select(link)

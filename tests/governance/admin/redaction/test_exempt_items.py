@@ -15,12 +15,19 @@ from wagtail.models import Page
 from cms.models import StrategiesPage
 from governance.admin.record_urls import get_item_url
 from governance.audit import integrity
-from governance.bodies.actions import appointments, registers
+from governance.bodies.actions import appointments, memberships, registers
 from governance.decisions.actions import amend, confirm
 from governance.files import actions as file_actions
 from governance.ledger import chain, visibility
 from governance.ledger.serializers import subject_of
-from governance.meetings.actions import action_items, attendance, papers, private_session, schedule, work_programme
+from governance.meetings.actions import (
+    action_items,
+    attendance,
+    papers,
+    private_session,
+    status,
+    work_programme,
+)
 from governance.models import (
     Access,
     AgendaItem,
@@ -79,7 +86,7 @@ def _exempt_item(committee) -> AgendaItem:
         closed_reason=f"It would harm {SECRET}.",
         by=committee.clerk,
     )
-    schedule.hold_meeting(meeting=item.meeting, by=committee.clerk)
+    status.hold_meeting(meeting=item.meeting, by=committee.clerk)
     item = AgendaItem.objects.get(pk=item.pk)
     member = making.member(committee.body, Seat.COUNCILLOR, "Bola Seat")
     making.attend(item, committee.clerk, member)
@@ -225,7 +232,7 @@ def _get_entitled_client(committee, who):
         return officers.signed_in(getattr(committee, who), role="Governance officer")
     person = making.person("Noor Entitled", signs_in=True)
     if who == "member":
-        appointments.seat_member(
+        memberships.seat_member(
             person=person, body=committee.body, seat=Seat.NHS, valid_from=making.LONG_AGO, by=making.BY
         )
     else:

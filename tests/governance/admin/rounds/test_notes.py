@@ -4,7 +4,7 @@ import pytest
 from django.urls import reverse
 
 from governance.audit import integrity
-from governance.bodies.actions import appointments
+from governance.bodies.actions import appointments, memberships
 from governance.data_protection import subject_access
 from governance.data_protection.actions import erase
 from governance.ledger import chain
@@ -27,7 +27,7 @@ def test_the_lead_and_members_read_it_even_after_a_correction(cast, lead, plan, 
     member, url = officers.signed_in(plan.owner, role="Board member"), reverse("rounds_admin:notes")
     assert NOTE not in member.get(url).text
 
-    appointments.seat_member(
+    memberships.seat_member(
         person=plan.owner, public_form="seat", body=cast.board, seat=Seat.NHS, valid_from=LONG_AGO, by=BY
     )
 

@@ -13,7 +13,7 @@ from django.utils import timezone
 from governance.admin.dashboard import todo
 from governance.admin.scrutiny.forms import ResponseForm
 from governance.audit import integrity
-from governance.bodies.actions import appointments, registers
+from governance.bodies.actions import appointments, memberships, registers, terms
 from governance.corrections.actions import wording
 from governance.data_protection.actions import erase
 from governance.decisions.actions import reminders
@@ -44,7 +44,7 @@ def module_data(module_db):
     monitoring = making.person("Mona Monitoring", signs_in=True)
     appointments.appoint(person=officer, body=board.body, post=Post.SCRUTINY_OFFICER, **SINCE)
     appointments.appoint(person=monitoring, body=None, post=Post.MONITORING_OFFICER, **SINCE)
-    appointments.seat_member(person=member, body=executive.body, seat=Seat.COUNCILLOR, **SINCE)
+    memberships.seat_member(person=member, body=executive.body, seat=Seat.COUNCILLOR, **SINCE)
     item = making.item(board, days_ago=70)
     day = timezone.localdate(item.meeting.starts_at)
     action = recommendations.recommend(agenda_item=item, to=executive.body, text=TEXT, received_on=day, by=officer)
@@ -119,7 +119,7 @@ def test_cabinet_member_responds_from_their_task(council, client, emails_of, rol
 
 def test_non_voting_member_has_no_task_and_cannot_respond(council):
     observer = making.person("Opposition Leader")
-    appointments.seat_member(person=observer, body=council.executive.body, seat=Seat.COUNCILLOR, voting=False, **SINCE)
+    memberships.seat_member(person=observer, body=council.executive.body, seat=Seat.COUNCILLOR, voting=False, **SINCE)
 
     assert todo.get_tasks(observer) == []
     assert not recommendations.can_respond(council.action, observer)
@@ -137,7 +137,7 @@ def test_overdue_response_is_chased(council, emails_of):
 def test_officer_records_a_recommendation_of_a_board_that_another_team_runs(council, emails_of):
     today = timezone.localdate()
     body = registers.save_record(row=Body(name="Overview", slug="overview", official_record="external"), by=making.BY)
-    appointments.agree_terms(body=body, legal_kind=LegalKind.SCRUTINY, **SINCE)
+    terms.agree_terms(body=body, legal_kind=LegalKind.SCRUTINY, **SINCE)
     appointments.appoint(person=council.officer, body=body, post=Post.SCRUTINY_OFFICER, **SINCE)
     officers.signed_in(council.member, role="Board member")
 

@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance.bodies.actions import registers
-from governance.meetings.actions import agenda, schedule
+from governance.meetings.actions import agenda, schedule, status
 from governance.meetings.actions import attendance as attendance_actions
 from governance.models import AgendaItem, Attendance, Body, Meeting, MeetingAction
 from tests.factories.files import pdf
@@ -35,7 +35,7 @@ def item(cast, submission) -> AgendaItem:
         body=cast.board, starts_at=recent_start_time() - timedelta(days=1), in_the_past=True, by=cast.clerk
     )
     item = agenda.list_item(meeting=meeting, submission=submission, recommendation="That it go.", by=cast.clerk)
-    schedule.hold_meeting(meeting=meeting, by=cast.clerk)
+    status.hold_meeting(meeting=meeting, by=cast.clerk)
     for membership in cast.board.memberships.all():
         attendance_actions.record_attendance(
             meeting=meeting, membership=membership, state=Attendance.State.PRESENT, by=cast.clerk

@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
-from governance.meetings.actions import agenda, schedule
+from governance.meetings.actions import agenda, schedule, status
 from governance.meetings.actions import attendance as attendance_actions
 from governance.models import AgendaItem, Attendance, Meeting
 from tests.factories.governance import recent_start_time
@@ -24,7 +24,7 @@ def meeting(cast, submission) -> Meeting:
 @pytest.fixture
 def item(cast, meeting) -> AgendaItem:
     """The strategy item at a held meeting that every member attended."""
-    schedule.hold_meeting(meeting=meeting, by=cast.clerk)
+    status.hold_meeting(meeting=meeting, by=cast.clerk)
     for membership in cast.board.memberships.all():
         attendance_actions.record_attendance(
             meeting=meeting, membership=membership, state=Attendance.State.PRESENT, by=cast.clerk

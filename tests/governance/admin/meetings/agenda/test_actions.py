@@ -12,7 +12,7 @@ from governance.admin.meetings.steps import Step, get_step_url
 from governance.admin.record_urls import get_item_url
 from governance.bodies.actions import appointments, registers
 from governance.ledger.actors import declare_actor
-from governance.meetings.actions import agenda, schedule
+from governance.meetings.actions import agenda, schedule, status
 from governance.models import (
     Attendance,
     Body,
@@ -259,7 +259,7 @@ def test_a_decision_is_published_from_the_item(clerk, item):
 def test_external_record_needs_only_the_decision(cast, elsewhere, clerk):
     meeting = schedule.schedule_meeting(body=elsewhere, starts_at=recent_start_time(), in_the_past=True, by=cast.clerk)
     item = agenda.list_item(meeting=meeting, title="Budget", recommendation="That it be noted.", by=cast.clerk)
-    schedule.hold_meeting(meeting=meeting, by=cast.clerk)
+    status.hold_meeting(meeting=meeting, by=cast.clerk)
     shown = officers.text(clerk.get(get_step_url(meeting, Step.MINUTES)))
     assert "The signed minutes are the official record" in shown
     assert "time considered: see the signed minutes" in officers.text(clerk.get(get_item_url(item)))

@@ -11,7 +11,7 @@ from governance.exceptions import ActionError
 from governance.exports.registry import KINDS
 from governance.ledger import chain
 from governance.meetings import minutes_text
-from governance.meetings.actions import agenda, private_session, schedule
+from governance.meetings.actions import agenda, private_session, schedule, status
 from governance.meetings.actions import minutes as minutes_actions
 from governance.minutes.actions import write_notes
 from governance.models import Access, Minutes, Person, Post
@@ -79,7 +79,7 @@ def test_a_draft_follows_the_record_until_it_is_approved_and_can_then_be_correct
 
     later = schedule.schedule_meeting(body=cast.board, starts_at=recent_start_time(), in_the_past=True, by=cast.clerk)
     agenda.list_item(meeting=later, title="Minutes", by=cast.clerk)
-    schedule.hold_meeting(meeting=later, by=cast.clerk)
+    status.hold_meeting(meeting=later, by=cast.clerk)
     clerk.post(get_url(minutes, "confirm"), {"at_meeting": later.pk})
     minutes.refresh_from_db()
     assert "That it be approved." in minutes.text

@@ -12,7 +12,7 @@ from governance.exports import formatting
 from governance.files import actions as file_actions
 from governance.files import storage
 from governance.meetings.actions import minutes as minutes_actions
-from governance.meetings.actions import schedule
+from governance.meetings.actions import schedule, status
 from tests.factories import governance as making
 from tests.factories.governance import recent_start_time
 from tests.governance.support import officers
@@ -23,7 +23,7 @@ pytestmark = pytest.mark.django_db
 @pytest.fixture
 def minutes(cast):
     meeting = schedule.schedule_meeting(body=cast.board, starts_at=recent_start_time(), in_the_past=True, by=cast.clerk)
-    schedule.hold_meeting(meeting=meeting, by=cast.clerk)
+    status.hold_meeting(meeting=meeting, by=cast.clerk)
     return minutes_actions.write_minutes(
         meeting=meeting, text="# 1. Buses\nThe schools asked for more buses.", by=cast.clerk
     )

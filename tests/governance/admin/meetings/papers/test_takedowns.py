@@ -12,7 +12,7 @@ from governance.admin.dashboard import todo
 from governance.admin.record_urls import get_item_url
 from governance.exceptions import ActionError
 from governance.files import storage
-from governance.meetings.actions import papers, schedule, takedowns
+from governance.meetings.actions import papers, status, takedowns
 from governance.models import Post
 from tests import answers
 from tests.errors import raises_code
@@ -52,7 +52,7 @@ def test_replaced_paper_is_taken_down_after_the_meeting(client, send_board, meet
     corrected = replace(paper, by)
     papers.publish_papers(meeting=meeting, by=by)
     with making.clock(timezone.now() + timedelta(days=22)):
-        schedule.hold_meeting(meeting=meeting, by=by)
+        status.hold_meeting(meeting=meeting, by=by)
         making.record(send_board, paper.agenda_item)
         assert f"/meetings/{meeting.pk}/pack.pdf" in urls_containing(crawl(client), "Fallow")
         clerk = officers.signed_in(by, role="Governance officer")

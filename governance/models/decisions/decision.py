@@ -1,4 +1,4 @@
-"""Decisions and their confirmations. Decisions are append-only, so a correction is a new decision."""
+"""A decision and its queries. Decisions are append-only, so a correction is a new decision."""
 
 from collections.abc import Collection
 from datetime import date, datetime
@@ -13,16 +13,14 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance.lib.corrected_fields import CorrectedDateField, CorrectedJSONField
-from governance.models.base import AppendOnly, GovernedQuerySet, Ledgered
-from governance.models.bodies import Body, Membership, Person, Terms
-from governance.models.files import KeptFile
+from governance.models.base import AppendOnly, GovernedQuerySet
+from governance.models.bodies import Body, Membership, Person
 from governance.models.ledger import LedgerEntry
 from governance.models.meetings import AgendaItem
 from governance.models.snapshots import Pin
 from governance.models.submissions import CLOSED, Access, Basis, Submission
 from governance.states import GRANTING, CallInState, Outcome
 from signpost.database.compiled import as_subquery, cache_sql
-from signpost.database.history import History
 from signpost.dates import format_date
 
 # The bases of decisions made between meetings.
@@ -404,7 +402,7 @@ class Decision(AppendOnly):
             return self.title
         return f"{self.body_name}: {self.get_outcome_display().lower()}, {self.title}"
 
-    def get_outcome_display(self) -> str:
+    def get_outcome_display(self) -> str:  # type: ignore[no-redef]
         """A sign-off is stored as approved or rejected, which would read as a decision on the document itself."""
         if self.outcome in _FINDINGS and self.original.kind == self.Kind.DISCHARGE:
             return _FINDINGS[self.outcome]
@@ -557,151 +555,3 @@ class DateCorrection(AppendOnly):
 
     def __str__(self) -> str:
         return f"Decision {self.decision_id}, {format_date(self.decided_on)}"
-
-
-class Confirmation(AppendOnly):
-    """Sign-off that a decision was recorded correctly, by the chair or by a second officer who checked the signed
-    sheet.
-    """
-
-    decision = models.OneToOneField(Decision, on_delete=models.PROTECT, related_name="confirmation")
-    confirmed_at = models.DateTimeField()
-    confirmed_by = models.ForeignKey(Person, on_delete=models.PROTECT, related_name="+")
-    manner = models.CharField(
-        "sign-off method", max_length=10, choices=Terms.Confirming, default=Terms.Confirming.CHAIR
-    )
-    sheet = models.ForeignKey(KeptFile, null=True, on_delete=models.PROTECT, related_name="+")
-    # The hash of the sheet that was checked.
-    sheet_sha256 = models.CharField(max_length=64, blank=True)
-
-    def __str__(self) -> str:
-        return f"{self.decision}, confirmed"
-
-
-class ConfirmationLink(Ledgered):
-    """A one-time link that lets a chair confirm a decision, and the others of its meeting, without signing in.
-
-    Its code is in the email body, never in the URL, and only the code's hash is stored.
-    """
-
-    decision = models.ForeignKey(Decision, on_delete=models.PROTECT, related_name="confirmation_links")
-    person = models.ForeignKey(Person, on_delete=models.PROTECT, related_name="+")
-    secret_sha256 = models.CharField(max_length=64, unique=True)
-    sent_at = models.DateTimeField()
-    expires_at = models.DateTimeField()
-    used_at = models.DateTimeField(null=True, blank=True)
-
-    history = History()
-
-    def __str__(self) -> str:
-        return f"Link for {self.decision}"
-
-
-class ConfirmationRequest(models.Model):
-    """A note that a person has been sent to the page that confirms a decision, so that they are not emailed again."""
-
-    decision = models.ForeignKey(Decision, on_delete=models.CASCADE, related_name="confirmation_requests")
-    person = models.ForeignKey(Person, on_delete=models.CASCADE, related_name="+")
-
-    class Meta:
-        constraints = [models.UniqueConstraint(fields=["decision", "person"], name="confirmation_request_once")]
-
-    def __str__(self) -> str:
-        return f"Request to confirm decision {self.decision_id}"
-
-
-class DecisionQuery(Ledgered):
-    """A chair's note that a record is wrong. It is open until the clerk corrects it or replies, or it is confirmed."""
-
-    MAX_LENGTH = 2000
-
-    decision = models.ForeignKey(Decision, on_delete=models.PROTECT, related_name="queries")
-    text = models.TextField("what is wrong")
-    raised_by = models.ForeignKey(Person, on_delete=models.PROTECT, related_name="+")
-    raised_at = models.DateTimeField()
-    reply = models.TextField(blank=True)
-    replied_at = models.DateTimeField(null=True, blank=True)
-
-    history = History()
-
-    class Meta:
-        ordering = ["pk"]
-        verbose_name_plural = "decision queries"
-
-    def __str__(self) -> str:
-        return f"Query on {self.decision}"
-
-
-class Opening(AppendOnly):
-    """The release to the public of a decision taken in private between meetings.
-
-    The decision is append-only, so its own access level does not change. The reason is in the ledger.
-    """
-
-    decision = models.OneToOneField(Decision, on_delete=models.PROTECT, related_name="opening")
-    opened_at = models.DateTimeField()
-    opened_by = models.ForeignKey(Person, on_delete=models.PROTECT, related_name="+")
-
-    def __str__(self) -> str:
-        return f"{self.decision}, opened to the public"
-
-
-class DecisionNotice(AppendOnly):
-    """The publication of a decision, which starts the call-in period."""
-
-    decision = models.OneToOneField(Decision, on_delete=models.PROTECT, related_name="published_notice")
-    published_at = models.DateTimeField()
-    published_by = models.ForeignKey(Person, on_delete=models.PROTECT, related_name="+")
-
-    def __str__(self) -> str:
-        return f"Notice of {self.decision}"
-
-
-class Override(AppendOnly):
-    """An exception to separation of duties, which a small council sometimes needs.
-
-    Two other officers approve it with a reason, and the decision is flagged permanently.
-    """
-
-    class Duty(models.TextChoices):
-        RECORD = "record", "record the decision"
-        CONFIRM = "confirm", "confirm the decision"
-        DISCHARGE = "discharge", "discharge the condition"
-
-    agenda_item = models.ForeignKey(AgendaItem, on_delete=models.PROTECT, related_name="overrides")
-    person = models.ForeignKey(Person, on_delete=models.PROTECT, related_name="+", help_text="Who does both duties.")
-    duty = models.CharField(max_length=10, choices=Duty)
-    reason = models.TextField()
-    asked_by = models.ForeignKey(Person, on_delete=models.PROTECT, related_name="+")
-    agreed_by = models.ForeignKey(Person, on_delete=models.PROTECT, related_name="+")
-    at = models.DateTimeField()
-
-    class Meta:
-        verbose_name = "two-role permission"
-        ordering = ["-at"]
-        constraints = [
-            models.UniqueConstraint(fields=["agenda_item", "person", "duty"], name="override_once"),
-            models.CheckConstraint(condition=~Q(asked_by=F("agreed_by")), name="override_by_two_officers"),
-        ]
-
-    def __str__(self) -> str:
-        return f"{self.person} may {self.get_duty_display()} on {self.agenda_item}"
-
-
-class OverrideProposal(AppendOnly):
-    """A request for an exception to separation of duties. It has no effect until another officer approves it."""
-
-    agenda_item = models.ForeignKey(AgendaItem, on_delete=models.PROTECT, related_name="override_proposals")
-    person = models.ForeignKey(Person, on_delete=models.PROTECT, related_name="+", help_text="Who does both duties.")
-    duty = models.CharField(max_length=10, choices=Override.Duty)
-    reason = models.TextField()
-    asked_by = models.ForeignKey(Person, on_delete=models.PROTECT, related_name="+")
-    asked_at = models.DateTimeField()
-    expires_at = models.DateTimeField()
-
-    class Meta:
-        verbose_name = "two-role permission request"
-        ordering = ["-asked_at"]
-
-    def __str__(self) -> str:
-        return f"{self.person} may {self.get_duty_display()} on {self.agenda_item}, asked for by {self.asked_by}"

@@ -1,0 +1,194 @@
+"""Record and correct a body's terms of reference, which set its authority and quorum."""
+
+from collections.abc import Collection, Mapping
+from datetime import date, time
+from typing import Any
+
+from django.utils import timezone
+
+from governance.bodies.actions.base import (
+    filter_overlapping,
+    has_confirmed_decisions,
+    model_errors,
+    validate_register_access,
+)
+from governance.exceptions import raise_if_errors
+from governance.ledger import chain
+from governance.ledger.actors import Actor
+from governance.models import (
+    Basis,
+    Body,
+    CallIn,
+    Decision,
+    Document,
+    Edition,
+    LegalKind,
+    Person,
+    Terms,
+)
+from governance.rules import effective_dates, quorum, terms_of_reference
+from governance.states import CallInState
+from signpost.errors import ErrorDetail
+
+
+def agree_terms(
+    *,
+    body: Body,
+    legal_kind: LegalKind,
+    by: Actor,
+    valid_from: date,
+    valid_to: date | None = None,
+    quorum_setting: Terms.Quorum = Terms.Quorum.NOT_RECORDED,
+    quorum_rule: dict[str, Any] | None = None,
+    clause: str = "",
+    edition: Edition | None = None,
+    deciding: Terms.Deciding = Terms.Deciding.NOT_RECORDED,
+    casting_vote: bool = False,
+    substitutes: bool = False,
+    confirming: Terms.Confirming = Terms.Confirming.CHAIR,
+    papers_days: int = 5,
+    call_in_days: int | None = None,
+    call_in_until: time | None = None,
+    call_in_members: int = 3,
+) -> Terms:
+    """Add terms of reference for a body, starting on `valid_from`.
+
+    `edition` is the terms document, if it is held here, and `clause` cites the relevant part.
+    """
+    with chain.write_transaction():
+        agreed = Terms(
+            body=body,
+            legal_kind=legal_kind,
+            quorum=quorum_setting,
+            quorum_rule=quorum_rule or {},
+            clause=clause,
+            edition=edition,
+            valid_from=valid_from,
+            valid_to=valid_to,
+            deciding=deciding,
+            casting_vote=casting_vote,
+            substitutes=substitutes,
+            confirming=confirming,
+            papers_days=papers_days,
+            call_in_days=call_in_days,
+            call_in_until=call_in_until,
+            call_in_members=call_in_members,
+        )
+        raise_if_errors(model_errors(agreed) + validate_register_access(by=by, body=body) + validate_terms(agreed))
+        return chain.save_with_entry(agreed, action="terms.agreed", by=by)
+
+
+def amend_terms(*, mistaken: Terms, agreed: Mapping[str, Any], by: Person) -> Terms:
+    """Correct terms that were entered wrongly, for their whole period. `agreed` maps field names to new values."""
+    with chain.write_transaction():
+        row = Terms.objects.select_for_update().get(pk=mistaken.pk)
+        raise_if_errors(validate_terms_amendment(mistaken=row, by=by))
+        in_time = _timely_call_ins(row.body)
+        starts = _get_external_starts(row.body)
+        for name, value in agreed.items():
+            setattr(row, name, value)
+        raise_if_errors(model_errors(row) + validate_terms(row))
+        chain.save_with_entry(row, action="terms.amended", by=by)
+        raise_if_errors(_late_call_in_errors(in_time - _timely_call_ins(row.body)))
+        if starts != _get_external_starts(row.body):
+            message = (
+                "An edition was adopted under this call-in period. To change it, end these terms and add new ones."
+            )
+            raise_if_errors([ErrorDetail(message, code="terms_in_use")])
+        return row
+
+
+def _get_external_starts(body: Body) -> dict[Decision, date | None]:
+    """Map each decision from the body's own record that an edition's effective date rests on to its first day."""
+    decisions = body.decisions.still_valid().filter(
+        basis=Basis.EXTERNAL, submission__passage__edition__effective_on__isnull=False
+    )
+    return {decision: effective_dates.starts_on(decision) for decision in decisions}
+
+
+def validate_terms_amendment(*, mistaken: Terms, by: Person) -> list[str]:
+    """Return errors unless `by` is the clerk and no decision has been confirmed under the terms."""
+    errors = validate_register_access(by=by, body=mistaken.body)
+    if has_confirmed_decisions(mistaken):
+        errors.append(
+            ErrorDetail(
+                "These terms of reference cannot be changed because decisions have been confirmed under them. End "
+                "them and add new terms.",
+                code="terms_in_use",
+            )
+        )
+    return errors
+
+
+def _timely_call_ins(body: Body) -> set[CallIn]:
+    """Return the body's call-ins that were received within the call-in period."""
+    call_ins = CallIn.objects.filter(decision__body=body).exclude(state=CallInState.REFUSED).select_related("decision")
+    return {call_in for call_in in call_ins if effective_dates.was_received_in_time(call_in)}
+
+
+def _late_call_in_errors(call_ins: Collection[CallIn]) -> list[str]:
+    """Return an error for each valid call-in that a change to the call-in period would make late."""
+    return [
+        ErrorDetail(
+            f"{call_in.decision} was called in within the period set by these terms. Leave the call-in period "
+            "unchanged, or end these terms and add new ones.",
+            code="call_in_would_be_late",
+        )
+        for call_in in call_ins
+    ]
+
+
+def validate_terms(agreed: Terms) -> list[str]:
+    """Check that the quorum is achievable, the powers suit the type of body, and no other terms overlap."""
+    errors: list[str] = []
+    if agreed.quorum == Terms.Quorum.RULE:
+        # Terms often start long before they are entered, but seats only from the date of entry.
+        today = timezone.localdate()
+        latest = max(agreed.valid_from, min(agreed.valid_to or today, today))
+        errors = quorum.validate_rule(agreed.quorum_rule) or quorum.validate_rule_achievable(
+            agreed.quorum_rule, body=agreed.body, on=latest
+        )
+    powers = terms_of_reference.powers_of(agreed)
+    kind = agreed.get_legal_kind_display().lower()
+    if agreed.casting_vote and not powers.votes:
+        errors.append(
+            ErrorDetail(
+                f"This type of body ({kind}) does not vote, so it cannot have a casting vote.",
+                code="casting_vote_not_applicable",
+            )
+        )
+    if agreed.call_in_days and not powers.call_in:
+        errors.append(
+            ErrorDetail(
+                f"Only executive decisions can be called in, and this body’s type is {kind}. Leave the call-in "
+                "period blank.",
+                code="call_in_not_applicable",
+            )
+        )
+    if agreed.call_in_until and not agreed.call_in_days:
+        errors.append(
+            ErrorDetail("Enter the number of call-in days as well as the deadline time.", code="call_in_days_required")
+        )
+    if agreed.edition and agreed.edition.document.kind != Document.Kind.TERMS:
+        errors.append(
+            ErrorDetail(
+                f"“{agreed.edition}” is not a terms of reference document. Choose an edition of the terms of "
+                "reference.",
+                code="not_terms_of_reference",
+            )
+        )
+    return errors + _validate_no_terms_overlap(agreed)
+
+
+def _validate_no_terms_overlap(agreed: Terms) -> list[str]:
+    others = filter_overlapping(agreed.body.terms.exclude(pk=agreed.pk), agreed)
+    return (
+        [
+            ErrorDetail(
+                f"The {agreed.body} already has terms of reference for that period. End those first.",
+                code="terms_overlap",
+            )
+        ]
+        if others.exists()
+        else []
+    )

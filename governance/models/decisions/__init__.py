@@ -1,0 +1,1 @@
+"""Models for decisions, their confirmation and their publication."""
