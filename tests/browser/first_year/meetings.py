@@ -1,8 +1,9 @@
 """The clerk's and chair's steps for a meeting. A meeting is identified by the path of its admin page."""
 
+import re
 from urllib.parse import urlsplit
 
-from tests.browser.first_year.steps import fill, menu, read, read_file, save, select
+from tests.browser.first_year.steps import fill, menu, open_tab, read, read_file, save, select
 from tests.browser.support.navigation import follow
 
 
@@ -34,12 +35,16 @@ def open_meeting(council, meeting):
     return council.sign_in("clerk", meeting)
 
 
-def open_item(page, title):
-    """Return an agenda item's panel on the meeting's page."""
-    closed = page.locator("a.governance-item", has_text=title)
-    if closed.count():
-        follow(closed)
-    return page.locator("details[id^=item-]")
+def open_step(council, meeting, step):
+    page = open_meeting(council, meeting)
+    open_tab(page, step)
+    return page
+
+
+def open_item(council, meeting, title):
+    page = open_step(council, meeting, "Decisions")
+    follow(page.locator(".meeting-items__title", has_text=title))
+    return page
 
 
 def expand(scope, summary):
@@ -51,7 +56,7 @@ def expand(scope, summary):
 
 
 def add_item(council, meeting, title, fields=None):
-    form = expand(open_meeting(council, meeting), "Add agenda item")
+    form = expand(open_step(council, meeting, "Agenda and papers"), "Add agenda item")
     fill(form, {"Title": title, **(fields or {})})
     save(form, "Add to agenda")
 
@@ -83,15 +88,11 @@ def send_pack(council, meeting, member, subject="Agenda published"):
 def record(council, meeting, title, outcome, fields=None):
     """Record an item's outcome once the meeting has started, with everyone present who has not sent apologies."""
     page = open_meeting(council, meeting)
-    item = open_item(page, title)
-    all_present = page.get_by_role("button", name="Mark all present")
-    if all_present.count():
-        all_present.click()
-        if not item.locator("[data-attendance]").count():
-            save(page, "Save attendance")
-            item = open_item(page, title)
-    fill(item, {"Outcome": outcome, **(fields or {})})
-    save(item, "Record decision")
+    page.get_by_role("button", name="Mark all present").click()
+    save(page, "Save attendance")
+    page = open_item(council, meeting, title)
+    fill(page, {"Outcome": outcome, **(fields or {})})
+    save(page, re.compile("Save and (next item|finish)"))
     return page
 
 
@@ -104,7 +105,7 @@ def confirm(council, chair, title):
 
 
 def publish_minutes(council, meeting):
-    page = open_meeting(council, meeting)
+    page = open_step(council, meeting, "Minutes")
     select(page, "Write minutes")
     save(page, "Save minutes")
     select(page, "Publish draft minutes")

@@ -21,6 +21,11 @@ def menu(page, path):
     follow(sidebar.get_by_role("link", name=entry, exact=True).last)
 
 
+def open_tab(page, name):
+    """Open a tab of a draft's page, or a step of a meeting's."""
+    follow(page.locator("a.w-tabs__tab", has_text=name))
+
+
 def control(scope, name):
     """Return the first button or link with this name, in a page's main content or in a part of it."""
     area = scope.locator("main") if hasattr(scope, "goto") else scope

@@ -1,7 +1,7 @@
 """21 to 28 February 2028: a second strategy goes to a board that another team runs, with two mistakes on the way."""
 
-from tests.browser.first_year import meetings, strategy_file
-from tests.browser.first_year.steps import control, fill, menu, read, read_file, save, select
+from tests.browser.first_year import drafts, meetings, strategy_file
+from tests.browser.first_year.steps import control, fill, menu, open_tab, read, read_file, save, select
 from tests.browser.support.navigation import follow
 
 BOARD = "Health and Wellbeing Board"
@@ -41,11 +41,12 @@ def submit(council):
     save(page, "Preview import")
     fill(page, {"Summary": "How we will help children before and after a diagnosis."})
     save(page, "Save draft")
-    page.get_by_label("Reason for submitting before every group").fill("All were invited to the workshop.")
+    select(page, "Complete workshop")
     fill(page, {"Date of workshop": "2028-02-07", "Organisations that attended": "Parent Carer Forum"})
     fill(page, {"Shared priorities agreed": "Help without a diagnosis"})
-    fill(page, {"Implications": "Girls are diagnosed later.", "Signed off by": "Director of Public Health"})
-    save(page, "Submit for approval")
+    save(page, "Complete workshop")
+    drafts.add_implications(page, "Girls are diagnosed later.")
+    drafts.submit(page, reason="All were invited to the workshop.")
 
 
 def endorse(council):
@@ -79,6 +80,7 @@ def record_wrong_outcome(council):
     fill(page, {"Outcome": "Deferred", "Resolution": "That the item be deferred.", "Link to the minutes": MINUTES})
     save(page, "Record their decision")
     assert "Deferred on 28 February 2028" in read(council.visitor(PUBLIC_URL))
+    open_tab(page, "Decisions")
     select(page, f"{BOARD}: deferred")
     select(page, "Correct")
     fill(page, {"Outcome": "Approved", "Resolution": RESOLUTION})

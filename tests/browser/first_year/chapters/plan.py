@@ -5,7 +5,7 @@ from datetime import date
 
 from openpyxl import Workbook
 
-from tests.browser.first_year import meetings
+from tests.browser.first_year import drafts, meetings
 from tests.browser.first_year.steps import control, fill, menu, read, read_file, save, select
 
 PLAN = "SEND action plan 2027/28"
@@ -102,11 +102,8 @@ def add_measure(council):
 def submit(council):
     page = open_plan(council)
     select(page, "Submit for approval")
-    fill(page, {"Recommendation": "That the action plan be approved."})
-    fill(
-        page, {"Implications": "Waits are longest in the poorest wards.", "Signed off by": "Director of Public Health"}
-    )
-    save(page, "Submit for approval")
+    drafts.add_implications(page, "Waits are longest in the poorest wards.")
+    drafts.submit(page, {"Recommendation": "That the action plan be approved."})
 
 
 def approve(council, day, chair):

@@ -1,8 +1,8 @@
 """March to July 2027: take the new strategy from an editor's Word file to publication, with setbacks at both boards."""
 
-from tests.browser.first_year import meetings, strategy_file
+from tests.browser.first_year import drafts, meetings, strategy_file
 from tests.browser.first_year.chapters import already_in_force
-from tests.browser.first_year.steps import control, fill, menu, read, read_file, save, select
+from tests.browser.first_year.steps import control, fill, menu, open_tab, read, read_file, save, select
 from tests.browser.first_year.strategy_file import PRIVATE_COMMENT, TITLE
 from tests.browser.support.navigation import follow
 
@@ -15,6 +15,7 @@ WHILE_WAITING = "Every family on a waiting list will have a named contact."
 TRAVEL = "We will offer travel training from age 14."
 REPORTING = "We will report our progress to families each autumn."
 REVIEWING = "The NHS will review its share of the budget each July."
+ALL_INVITED = "All were invited to the consultation."
 ASSESSMENT = "Girls wait longest for an autism assessment."
 
 
@@ -29,8 +30,8 @@ def rehearse(council):
     submit(council)
     first_meeting = refer_back(council)
     resubmit(council)
-    approve_subject_to_changes(council)
-    approve_minutes(council, first_meeting)
+    second_meeting = approve_subject_to_changes(council)
+    approve_minutes(council, first_meeting, second_meeting)
     make_changes(council, "2027-06-14 10:00", REPORTING)
     sign_off_changes(council, "chair", REPORTING)
     defer(council)
@@ -70,6 +71,7 @@ def hold_workshop(council):
 
 def circulate(council):
     page = open_draft(council)
+    open_tab(page, "Co-production")
     select(page, "Circulate for comment")
     reviewers = "Ackroyd, Bev <bev@example.org>; Dr Anil Rao <anil@example.org>"
     fill(page, {"Reviewers": reviewers, "Message to reviewers": "Is anything missing?"})
@@ -112,9 +114,11 @@ def consult(council):
 def respond_to_feedback(council):
     council.move_to("2027-05-04 10:00")
     page = open_draft(council)
+    open_tab(page, "Text and versions")
     select(page, "Import from Word")
     upload_revision(council, page, WHILE_WAITING)
-    select(open_draft(council), "Engagement and feedback")
+    open_tab(open_draft(council), "Co-production")
+    select(page, "Engagement and feedback")
     select(page, "Add theme")
     fill(page, {"Theme": "Waiting", "You said": "Nobody keeps in touch while we wait."})
     save(page, "Save theme")
@@ -125,6 +129,7 @@ def respond_to_feedback(council):
 
 def publish_results(council):
     page = open_draft(council)
+    open_tab(page, "Co-production")
     select(page, f"Consultation: {CONSULTATION}")
     follow(page.get_by_role("listitem").filter(has_text=COMMENT).get_by_role("link"))
     fill(page, {"Publish with the results": True, "Text to publish": COMMENT, "Waiting": True})
@@ -142,7 +147,7 @@ def publish_results(council):
 
 def add_papers(council):
     page = open_draft(council)
-    select(page, "Add background and appendices")
+    select(page, "Papers")
     title = "Equality impact assessment"
     fill(page, {"Background": "The last strategy ends this year.", "Contact officer": "Head of SEND"})
     fill(page, {"Appendix file": strategy_file.write_short(council.files, title, ASSESSMENT), "Appendix title": title})
@@ -151,9 +156,8 @@ def add_papers(council):
 
 def submit(council):
     page = meetings.open_task(council, "lead", TITLE, "submit it")
-    page.get_by_label("Reason for submitting before every group").fill("All were invited to the consultation.")
-    fill(page, {"Implications": "Waits will fall most in poorer wards.", "Signed off by": "Director of Public Health"})
-    save(page, "Submit for approval")
+    drafts.add_implications(page, "Waits will fall most in poorer wards.")
+    drafts.submit(page, reason=ALL_INVITED)
     already_in_force.read_strategy(council)
 
 
@@ -177,9 +181,7 @@ def resubmit(council):
     select(page, "Import from Word")
     upload_revision(council, page, WHILE_WAITING, TRAVEL)
     page = open_draft(council)
-    page.get_by_label("Reason for submitting before every group").fill("All were invited to the consultation.")
-    fill(page, {"Confirm: the changes do not affect it": True})
-    save(page, "Submit for approval")
+    drafts.submit(page, {"Confirm: the changes do not affect it": True}, reason=ALL_INVITED)
 
 
 def approve_subject_to_changes(council):
@@ -188,10 +190,12 @@ def approve_subject_to_changes(council):
     pack = meetings.send_pack(council, meeting, "bev")
     assert "Changes since the SEND Partnership Board last considered it" in pack
     assert TRAVEL in pack
+    assert REFERRAL in pack
 
     council.move_to("2027-06-09 16:00")
     condition = describe_condition(CONDITION, "2027-06-16")
     assert CONDITION in decide(council, meeting, "chair", "Approved with conditions", condition)
+    return meeting
 
 
 def describe_condition(text, due_on):
@@ -205,10 +209,11 @@ def describe_condition(text, due_on):
     }
 
 
-def approve_minutes(council, meeting):
-    page = meetings.open_meeting(council, meeting)
+def approve_minutes(council, meeting, later_meeting):
+    page = meetings.open_item(council, later_meeting, "Minutes of the last meeting")
     select(page, "Record approval of minutes")
     save(page, "Record approval of minutes")
+    page = meetings.open_step(council, meeting, "Minutes")
     assert "at the meeting of 9 June 2027" in read_file(council.download(control(page, "Minutes as Word")))
 
 
@@ -269,6 +274,7 @@ def read_published_strategy(council):
 
 def audit(council):
     page = open_draft(council, "auditor")
+    open_tab(page, "Text and versions")
     table = page.get_by_role("table", name="Versions").inner_text()
     assert "Health and Wellbeing Board, confirmed by Councillor Alan Birkby" in table
     assert table.count("1 paragraph changed.") == 4, table
