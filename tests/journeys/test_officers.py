@@ -20,7 +20,7 @@ def invitation_to(address):
     return next(email.body for email in mail.outbox if email.to == [address])
 
 
-def test_one_command_ten_forms_and_three_passwords_lead_to_an_approved_strategy(no_area, client):
+def test_one_command_fourteen_forms_and_three_passwords_lead_to_an_approved_strategy(no_area, client):
     """The administrator is the lead officer, and one person chairs both boards: the fewest people allowed."""
     forms, output, today = [], io.StringIO(), timezone.localdate().isoformat()
     lead, clerk, chair = Browser(forms), Browser(forms), Browser(forms)
@@ -38,17 +38,18 @@ def test_one_command_ten_forms_and_three_passwords_lead_to_an_approved_strategy(
     board = Body.objects.get(name="SEND Partnership Board")
     lead.submit("Create draft", {"title": TITLE, "kind": "strategy", "overseen_by": board.pk, "period": "2040 to 2043"})
     lead.submit("Save and continue to submit", {"summary": SUMMARY, "body-count": 0})
+    lead.open(lead.page.find("a", string="Complete workshop")["href"])
     lead.submit(
-        "Submit for approval",
-        {
-            "engagement_reason": "Sessions are booked for next month.",
-            "workshop-held_on": today,
-            "workshop-organisations": "Parent carer forum",
-            "workshop-shared_priorities": "Earlier help",
-            "implication-health-text": "It will narrow the gap in waiting times.",
-            "implication-health-signed_off_by_post": "Director of Public Health",
-        },
+        "Complete workshop",
+        {"held_on": today, "organisations": "Parent carer forum", "shared_priorities": "Earlier help"},
     )
+    lead.open(lead.page.find("a", string="Implications")["href"])
+    lead.submit(
+        "Add implications",
+        {"text": "It will narrow the gap in waiting times.", "signed_off_by_post": "Director of Public Health"},
+    )
+    lead.follow("/submit/")
+    lead.submit("Submit for approval", {"engagement_reason": "Sessions are booked for next month."})
     for _ in range(2):
         clerk.open("/admin/")
         clerk.follow("/meetings/new/?submission=")
@@ -66,7 +67,7 @@ def test_one_command_ten_forms_and_three_passwords_lead_to_an_approved_strategy(
     assert Edition.objects.get().state == EditionState.IN_FORCE
     assert SUMMARY in client.get(chair.page.find("a", string="View the published document")["href"], follow=True).text
     assert (Decision.objects.confirmed_or_imported().count(), Override.objects.count()) == (2, 0)
-    assert (len(forms), forms.count("Choose a password")) == (13, 3), forms
+    assert (len(forms), forms.count("Choose a password")) == (17, 3), forms
 
     lead.open("/admin/set-up/people/add/")
     assert not any(lead.page.select("#main form [name=post]")), "after set-up, only a clerk adds people"

@@ -86,9 +86,11 @@ def record_response(*, question: MeetingAction, answer: str, answered_on: date, 
 
 
 def validate_response(*, question: MeetingAction, by: Person) -> list[str]:
+    if errors := permissions.validate_scrutiny_officer(by, body=question.body):
+        return errors
     if not ScrutinyDetail.objects.filter(meeting_action=question, is_question=True).exists():
         return [ErrorDetail("This is not a scrutiny question.", code="not_a_question")]
-    return permissions.validate_scrutiny_officer(by, body=question.body)
+    return []
 
 
 def validate_response_date(*, question: MeetingAction, answered_on: date) -> list[str]:

@@ -123,14 +123,19 @@ def write_draft(journey: Journey, lead: Page) -> None:
 
 
 def submit(journey: Journey, lead: Page) -> None:
-    journey.fill(lead.get_by_label("Recommendation"), RECOMMENDATION)
-    journey.fill(lead.get_by_label("Reason for submitting before every group"), "Sessions are booked for next month.")
+    journey.follow(lead.get_by_role("link", name="Complete workshop"))
     journey.fill(lead.get_by_label("Date of workshop"), timezone.localdate().isoformat())
     journey.fill(lead.get_by_label("Organisations that attended"), "Parent carer forum")
     journey.fill(lead.get_by_label("Shared priorities agreed"), "Earlier help")
-    for implication in lead.get_by_role("group").filter(has_text="Date signed off").all():
-        journey.fill(implication.get_by_label("Implications"), "Set out in section 4 of the strategy.")
-        journey.fill(implication.get_by_label("Signed off by"), "Director of Children’s Services")
+    journey.follow(lead.get_by_role("button", name="Complete workshop"))
+    while lead.get_by_text("Needed before the agenda").count():
+        journey.follow(lead.get_by_role("link", name="Implications", exact=True))
+        journey.fill(lead.locator("#id_text"), "Set out in section 4 of the strategy.")
+        journey.fill(lead.get_by_label("Signed off by"), "Director of Children’s Services")
+        journey.follow(lead.get_by_role("button", name="Add implications"))
+    journey.follow(lead.get_by_role("link", name="Check and submit").first)
+    journey.fill(lead.get_by_label("Recommendation"), RECOMMENDATION)
+    journey.fill(lead.get_by_label("Reason for submitting before every group"), "Sessions are booked for next month.")
     checks.assert_accessible_after_animation(lead)
     journey.follow(lead.get_by_role("button", name="Submit for approval"))
     expect(lead.get_by_text("This version is now locked.")).to_be_visible()

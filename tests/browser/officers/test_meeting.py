@@ -169,7 +169,7 @@ def decide_between_meetings(clerk: Page) -> None:
 
 def add_implications(lead: Page) -> None:
     edition = Edition.objects.get(slug="refresh")
-    lead.goto(f"/admin/governance/editions/{edition.pk}/")
+    lead.goto(f"/admin/governance/editions/{edition.pk}/papers/")
     open_by_tab(lead.get_by_role("link", name="Add implications").first)
     type_by_tab(lead.get_by_label("Type of implication"), "Equality")
     type_by_tab(lead.locator("#id_text"), "Disabled children gain most of all.")
