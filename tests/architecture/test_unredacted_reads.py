@@ -54,7 +54,7 @@ CHECKED = {
         "governance/ledger/serializers.py:_select_values",
         "governance/ledger/serializers.py:serialize_rows",
         "governance/meetings/actions/papers.py:_validate_not_already_decided",
-        "governance/meetings/actions/schedule.py:outstanding_items",
+        "governance/meetings/actions/unfinished_business.py:outstanding_items",
         "governance/meetings/work_programme.py:previous_items",
         "governance/plan/actions/content.py:next_action_number",
         "governance/redaction/actions.py:on_other_agendas",
@@ -66,7 +66,7 @@ CHECKED = {
     "applies redactions itself": (
         "governance/audit/descriptions.py:_load_payloads",
         "governance/decisions/confirmation_summary.py:_get_correction_reason",
-        "governance/models/decisions.py:made_private",
+        "governance/models/decisions/decision.py:made_private",
     ),
 }
 
