@@ -200,7 +200,7 @@ def _describe_wait(submission: Submission, name: str) -> str:
             f"{name} is ready to send to the {body}. "
             "Enter the date of its meeting, and download the papers to send to its clerk:"
         )
-    return f"{name} is waiting for a decision of the {body}. Follow its progress:"
+    return f"{name} is waiting for a decision of the {body}. Check whether that board needs anything more from you:"
 
 
 def _needs_changes(decision: Decision) -> bool:

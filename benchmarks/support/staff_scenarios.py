@@ -83,4 +83,5 @@ def _with_tabs(page: StaffPage) -> Iterator[StaffPage]:
     for link in BeautifulSoup(response.content, "html.parser").select("a.w-tabs__tab"):
         url = urldefrag(urljoin(page.url, link["href"])).url
         if url != page.url:
-            yield StaffPage(f"{page.name}, {next(link.stripped_strings).lower()}", url, page.cookie)
+            label = next(text for text in link.stripped_strings if not text.isdigit())
+            yield StaffPage(f"{page.name}, {label.lower()}", url, page.cookie)
