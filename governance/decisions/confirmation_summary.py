@@ -4,6 +4,7 @@ import json
 from collections.abc import Iterator
 
 from governance.decisions import publication_warning, selectors, shortfalls
+from governance.decisions.condition_items import selectors as condition_items
 from governance.ledger import chain
 from governance.lib.dates import format_moment
 from governance.models import Basis, Condition, Decision, LedgerEntry
@@ -88,6 +89,8 @@ def _describe_condition(condition: Condition) -> str:
     owner = condition.owner_title or str(condition.owner or "not assigned")
     due = f", by {format_date(condition.due_on)}" if condition.due_on else ", with no due date"
     discharger = str(condition.discharger or condition.get_discharging_display())
+    if condition_items.needs_meeting(condition):
+        discharger += ", at a later meeting"
     effect = (
         "The document cannot proceed until it is met."
         if condition.suspensive
@@ -95,9 +98,11 @@ def _describe_condition(condition: Condition) -> str:
     )
     change = "It needs a change to the text." if condition.changes_text else "It needs no change to the text."
     about_text = f"{change} {effect}" if condition.decision.pin_id else effect
+    label = "To be signed off by"
     if condition.state == ConditionState.MET:
+        label = "Signed off by"
         about_text = "It has been met, and will not be signed off again."
-    return f"{condition.text.rstrip('.')}. Owner: {owner}{due}. Signed off by: {discharger}. {about_text}"
+    return f"{condition.text.rstrip('.')}. Owner: {owner}{due}. {label}: {discharger}. {about_text}"
 
 
 def _optional_rows(decision: Decision) -> Iterator[tuple[str, str]]:

@@ -10,9 +10,10 @@ from datetime import datetime
 from django.template.defaultfilters import pluralize
 
 from governance.documents import implications
+from governance.emails import get_safe_name
 from governance.meetings import papers
 from governance.models import AgendaItem, Basis, Decision, Implication, Meeting, PlannedDecision, Submission
-from governance.rules import attendance, notice_periods, resolutions
+from governance.rules import attendance, exempt_information, notice_periods, resolutions
 from governance.rules.types import Formalities
 
 NO_REASON = "No reason was given."
@@ -24,6 +25,18 @@ def find_for_item(item: AgendaItem) -> list[str]:
     # Read the meeting again: the caller's copy may predate the publication of its papers.
     meeting = Meeting.objects.select_related("body").get(pk=item.meeting_id)
     return _find_late_papers(item, meeting) + find_missing_implications(item.submission, before=meeting.starts_at)
+
+
+def suggest_reason(item: AgendaItem, found: list[str]) -> str:
+    """Return a reason that the clerk has already given for the shortfalls `found`, or an empty string."""
+    if not found:
+        return ""
+    last = Decision.objects.exclude_replaced().filter(agenda_item__meeting=item.meeting_id).order_by("pk").last()
+    repeated = ""
+    # A redacted decision has no safe name, and its reason must not be published again.
+    if last and last.shortfalls == found and not exempt_information.is_private_decision(last) and get_safe_name(last):
+        repeated = last.shortfall_reason
+    return item.urgent_reason or repeated or item.meeting.short_notice_reason
 
 
 def find_for_decision(decision: Decision) -> list[str]:

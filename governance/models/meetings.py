@@ -206,6 +206,10 @@ class AgendaItem(Ledgered):
         related_name="discussed",
         help_text="What it is about.",
     )
+    # The condition that the body is asked to sign off.
+    condition = models.ForeignKey(
+        "governance.Condition", null=True, blank=True, on_delete=models.PROTECT, related_name="+"
+    )
     # The earlier meeting whose minutes the body is asked to approve.
     minutes_of = models.ForeignKey(Meeting, null=True, blank=True, on_delete=models.PROTECT, related_name="+")
     access = models.CharField(max_length=20, choices=Access, default=Access.OPEN)

@@ -8,8 +8,10 @@ from django.utils import timezone
 
 from governance.admin.dashboard.base import Task, TaskSource
 from governance.admin.decisions.conditions import presenters
+from governance.admin.record_urls import get_item_url
 from governance.decisions import selectors as decision_selectors
 from governance.decisions import text_changes
+from governance.decisions.condition_items import selectors as condition_items
 from governance.decisions.delegates import selectors as delegate_selectors
 from governance.documents import amendments
 from governance.models import Body, Condition, Edition, Person
@@ -86,7 +88,12 @@ def clerk_tasks(bodies: list[Body], on: date) -> TaskSource:
             if condition.pk not in ids:
                 continue
             about, day = f"{condition.text} ({condition.decision.title})", condition.due_on or on
-            if sent := text_changes.get_sent_version(condition):
+            sent = text_changes.get_sent_version(condition)
+            needs_chasing = day <= on + CONDITION_NOTICE
+            is_ready = sent or not (condition.changes_text or needs_chasing)
+            if is_ready and condition_items.needs_meeting(condition):
+                yield from _build_meeting_tasks(condition, about, on)
+            elif sent:
                 url = presenters.get_changes_url(condition.decision)
                 day = timezone.localdate(sent.pinned_at)
                 is_late = owed.is_overdue or on >= day + _DELEGATE_WAIT
@@ -95,7 +102,7 @@ def clerk_tasks(bodies: list[Body], on: date) -> TaskSource:
                 title = "Get the changes signed off"
                 context = f"Ready for {presenters.describe_signer(condition)}: {about}"
                 yield Task(day, title, "Arrange sign-off", condition, url, context=context)
-            elif day <= on + CONDITION_NOTICE:
+            elif needs_chasing:
                 who = condition.owner_title or str(condition.owner or "no owner")
                 verb = "is overdue" if owed.is_overdue else "falls due"
                 context = f"{about}, owned by {who}"
@@ -108,6 +115,15 @@ def clerk_tasks(bodies: list[Body], on: date) -> TaskSource:
                 )
 
     return TaskSource(candidates, build)
+
+
+def _build_meeting_tasks(condition: Condition, context: str, on: date) -> Iterator[Task]:
+    item = condition_items.find_item(condition)
+    if item is None:
+        url = presenters.get_listing_url(condition)
+        yield Task(on, "Take a condition to the board", "Add to agenda", condition, url, context=context)
+    elif item.meeting.starts_at <= timezone.now():
+        yield Task(on, "Sign off a condition", "Record sign-off", condition, get_item_url(item), context=context)
 
 
 def _holding() -> QuerySet[Condition]:

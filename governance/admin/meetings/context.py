@@ -23,6 +23,7 @@ from governance.admin.meetings.progress import Progress
 from governance.admin.meetings.steps import Step
 from governance.admin.record_urls import get_record_url
 from governance.audit import timeline
+from governance.decisions.condition_items import selectors as condition_items
 from governance.exports import minutes as minutes_export
 from governance.exports import registry as export_registry
 from governance.ledger import corrections
@@ -32,6 +33,7 @@ from governance.meetings.actions import attendance as attendance_actions
 from governance.meetings.actions import minutes as minutes_actions
 from governance.meetings.actions import schedule
 from governance.models import (
+    Condition,
     Meeting,
     MeetingAction,
     Paper,
@@ -184,9 +186,23 @@ def _get_new_item_context(progress: Progress, posted: AgendaItemForm | None) -> 
     return {
         "new_item": posted or AgendaItemForm(waiting=get_waiting_submissions(meeting), meeting=meeting),
         "late_item_advice": agenda_actions.validate_new_item(meeting=meeting, by=by, urgent_reason=""),
+        "waiting_conditions": _list_waiting_conditions(meeting, by),
         "recurring": action_registry.get_available("meeting", meeting, by, names=("add-recurring",), in_place=True),
         "planned": action_registry.get_available("meeting", meeting, by, names=("draft-agenda",), in_place=True),
     }
+
+
+def _list_waiting_conditions(meeting: Meeting, by: Person) -> list[tuple[Condition, AvailableAction]]:
+    if meeting.state not in TO_COME:
+        return []
+    waiting = condition_items.get_waiting(meeting.body).exclude(
+        decision__decided_on__gt=attendance_rules.day_of(meeting)
+    )
+    return [
+        (condition, action)
+        for condition in waiting
+        for action in action_registry.get_available("condition", condition, by, names=("list",))
+    ]
 
 
 def get_attendance_context(progress: Progress, posted: list[AttendanceForm] | None) -> dict[str, Any]:

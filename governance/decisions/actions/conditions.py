@@ -46,6 +46,7 @@ def discharge_condition(
     shortfall_reason: str = "",
     unchanged_reason: str = "",
     correction_reason: str = "",
+    public_wording: str = "",
 ) -> Decision:
     """Record that a condition is met or, with `Outcome.REJECTED`, that it is not.
 
@@ -92,6 +93,7 @@ def discharge_condition(
             shortfall_reason=shortfall_reason,
             unchanged_reason=unchanged_reason.strip() if is_unchanged else "",
             correction_reason=correction_reason,
+            public_wording=public_wording,
         )
         title = f"Condition {condition.number}: {original.title}"[:255]
         if condition.is_external:

@@ -6,6 +6,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance import permissions
+from governance.decisions.condition_items import selectors as condition_items
 from governance.decisions.delegates import selectors
 from governance.emails import absolute_url, get_safe_name
 from governance.models import Condition, Decision, Person, Post
@@ -39,6 +40,10 @@ def notify_changes_sent(decision: Decision, conditions: Iterable[Condition]) -> 
 
 
 def _describe_clerk_step(condition: Condition) -> str:
+    if condition_items.needs_meeting(condition):
+        if condition_items.find_item(condition):
+            return "This is already on an agenda. Check that the board has the latest changes:"
+        return "The board signs this off at a meeting. Select “Add to agenda”:"
     if selectors.needs_clerk(condition):
         return "Send the changes to whoever signs them off, and record their decision:"
     return "We have asked the person who signs this off. If they give you their answer instead, record it here:"

@@ -17,6 +17,7 @@ from governance.models import (
     CLOSED,
     Access,
     AgendaItem,
+    Condition,
     Decision,
     Edition,
     LegalKind,
@@ -52,6 +53,7 @@ def list_item(
     urgent_reason: str = "",
     edition: Edition | None = None,
     came_from: AgendaItem | None = None,
+    condition: Condition | None = None,
 ) -> AgendaItem:
     """Add an item to the agenda, at the end unless `number` is given. A submission's text becomes its paper.
 
@@ -60,7 +62,7 @@ def list_item(
 
     `urgent_reason` is the chair's reason for adding it without notice after the papers are published. `edition`
     links an edition that is discussed but not decided on. The item inherits the privacy of its submission or of
-    `came_from`, even if `access` is open.
+    `came_from`, even if `access` is open. `condition` is the one that the item signs off.
     """
     with chain.write_transaction():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
@@ -90,6 +92,7 @@ def list_item(
             presented_by=presented_by,
             submission=submission,
             edition=edition,
+            condition=condition,
             minutes_of=_default_minutes(meeting, title, came_from),
             urgent_reason=urgent_reason,
             **private | {"access": access},

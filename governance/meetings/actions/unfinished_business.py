@@ -132,6 +132,7 @@ def _copy_item(item: AgendaItem, onto: Meeting, *, by: Person) -> AgendaItem:
         purpose=AgendaItem.Purpose(item.purpose),
         presented_by=item.presented_by,
         edition=item.edition,
+        condition=item.condition,
         came_from=item,
     )
     redaction_actions.copy_redactions(came_from=item, onto=moved, by=by)

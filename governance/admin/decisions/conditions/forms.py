@@ -9,14 +9,24 @@ from django.utils.html import format_html
 
 from governance.admin.base_forms import BaseActionForm, BaseCorrectionForm, correction_reason_field
 from governance.admin.decisions import resolution_wording
-from governance.admin.decisions.conditions.presenters import describe_signer
+from governance.admin.decisions.conditions.presenters import describe_signer, get_listing_url
 from governance.admin.documents.implication_forms import ImplicationReviewMixin
-from governance.admin.fields import DayInput, DocumentField, build_reason_field, require_reason, set_queryset, textarea
+from governance.admin.fields import (
+    DayInput,
+    DocumentField,
+    MeetingChoiceField,
+    build_reason_field,
+    require_reason,
+    set_queryset,
+    textarea,
+)
 from governance.admin.hidden_content import DraftAttachmentsMixin
 from governance.decisions import mandates, shortfalls, text_changes
+from governance.decisions.condition_items import selectors as condition_items
 from governance.documents import amendments, implications
-from governance.models import AgendaItem, Condition, Decision, Person, Pin
-from governance.states import Outcome
+from governance.models import AgendaItem, Condition, Decision, Meeting, Person, Pin
+from governance.rules import attendance, exempt_information
+from governance.states import TO_COME, Outcome
 from signpost.dates import format_date
 
 
@@ -76,6 +86,35 @@ class ReviewChangesForm(BaseActionForm):
         return data
 
 
+class ListConditionForm(BaseActionForm):
+    meeting = MeetingChoiceField(Meeting.objects.none(), empty_label=None)
+    urgent_reason = forms.CharField(
+        required=False,
+        widget=textarea(2),
+        label="Reason for urgency",
+        help_text="If the agenda is published, give the chair’s reason for a late item.",
+    )
+
+    def configure(self, about: Condition) -> None:
+        self.intro = f"Condition {about.number}: {about.text}"
+        decision = about.decision
+        meetings = decision.body.meetings.filter(state__in=TO_COME).order_by("starts_at")
+        if decision.decided_on:
+            meetings = meetings.filter(starts_at__date__gte=decision.decided_on)
+        set_queryset(self, "meeting", meetings)
+        if self.request:
+            self.initial["meeting"] = self.request.GET.get("meeting")
+        self.fields["meeting"].help_text = format_html(
+            'If it is not listed, <a href="{}?body={}">schedule a meeting</a>. Its agenda will offer this condition.',
+            reverse("governance_admin:meeting-new"),
+            decision.body_id,
+        )
+        if not meetings:
+            self.warning = f"The {decision.body} has no meeting scheduled."
+        if not any(meeting.papers_published_at for meeting in meetings):
+            del self.fields["urgent_reason"]
+
+
 class DischargeForm(BaseActionForm):
     is_met = forms.TypedChoiceField(
         choices=[("", "Choose"), (Outcome.APPROVED, "Yes"), (Outcome.REJECTED, "No")],
@@ -83,6 +122,12 @@ class DischargeForm(BaseActionForm):
         label="Has the condition been met?",
     )
     wording = forms.CharField(widget=textarea(2), label="Wording of decision")
+    public_wording = forms.CharField(
+        required=False,
+        widget=textarea(2),
+        label="Public summary of the resolution",
+        help_text="Needed for a private item.",
+    )
     evidence = forms.CharField(
         required=False,
         widget=textarea(2),
@@ -124,30 +169,41 @@ class DischargeForm(BaseActionForm):
     def _configure_signer(self, about: Condition) -> None:
         """Offer the body's agenda items and, if sign-off was delegated, only the people it was delegated to."""
         if about.is_external:
-            for name in ("decided_by", "agenda_item", "shortfall_reason"):
+            for name in ("decided_by", "agenda_item", "shortfall_reason", "public_wording"):
                 del self.fields[name]
             self.fields[
                 "is_met"
             ].help_text = f"Enter the answer from {describe_signer(about)}. It applies as soon as you save."
             return
         body = about.decision.body
-        items = AgendaItem.objects.listed().filter(meeting__body=body, submission=None, decisions=None)
-        if about.decision.decided_on:
-            items = items.filter(meeting__starts_at__date__gte=about.decision.decided_on)
-        set_queryset(self, "agenda_item", items.select_related("meeting__body"))
+        self._configure_items(about)
         if about.discharging == Condition.Discharging.BODY:
             del self.fields["decided_by"]
-            self.fields["agenda_item"].help_text = format_html(
-                'Only the board can sign this off. Add an item for it to <a href="{}">a meeting</a>. Afterwards, record '
-                "the attendance and mark the meeting as held, then record the decision here.",
-                reverse("governance_admin:meetings"),
-            )
+            if not self.initial.get("agenda_item"):
+                self.fields["agenda_item"].help_text = format_html(
+                    'The board signs this off at a meeting. If it has no item yet, <a href="{}">add it to an agenda</a>.',
+                    get_listing_url(about),
+                )
             return
         chairs = Person.objects.filter(appointments__body=body, appointments__post__in=mandates.CHAIRS).distinct()
         is_chair = about.discharging == Condition.Discharging.CHAIR
         set_queryset(self, "decided_by", chairs if is_chair else Person.objects.filter(pk__in=[about.discharger_id]))
         self.fields["decided_by"].required = self.fields["agenda_item"].required = False
         self.fields["agenda_item"].label = "Or the agenda item at which the board signed it off"
+
+    def _configure_items(self, about: Condition) -> None:
+        """Prefill the item that the clerk came from, or else the one that is listed for the condition."""
+        items = condition_items.get_candidates(about)
+        set_queryset(self, "agenda_item", items)
+        was_private = about.discharge and exempt_information.was_taken_in_private(about.discharge)
+        if not was_private and not any(map(exempt_information.is_private, items)):
+            del self.fields["public_wording"]
+        requested_id = self.request.GET.get("item") if self.request else None
+        requested = next((each for each in items if str(each.pk) == requested_id), None)
+        if item := requested or condition_items.find_item(about):
+            self.initial["agenda_item"] = item.pk
+            self.initial["decided_on"] = attendance.day_of(item.meeting)
+            self.initial["shortfall_reason"] = shortfalls.suggest_reason(item, shortfalls.find_for_item(item))
 
     def _configure_sent_version(self, about: Condition) -> None:
         """Show the version that was sent. There is a choice only if the lead officer sent more than one."""
@@ -222,7 +278,15 @@ class RerecordDischargeForm(DischargeForm):
             return
         if recorded.agenda_item and "agenda_item" in self.fields:
             set_queryset(self, "agenda_item", AgendaItem.objects.filter(pk=recorded.agenda_item.pk))
-        copied = ("wording", "decided_by", "agenda_item", "decided_on", "shortfall_reason", "unchanged_reason")
+        copied = (
+            "wording",
+            "public_wording",
+            "decided_by",
+            "agenda_item",
+            "decided_on",
+            "shortfall_reason",
+            "unchanged_reason",
+        )
         self.initial.update({name: getattr(recorded, name) for name in copied})
         self.initial.update({"is_met": recorded.outcome, "evidence": about.evidence})
         if recorded.pin or (recorded.outcome == Outcome.APPROVED and not about.changes_text):

@@ -5,12 +5,17 @@ from dataclasses import dataclass
 from django.urls import reverse
 
 from governance.admin.base import get_blocking_errors
+from governance.admin.record_urls import get_item_url
 from governance.decisions import text_changes
 from governance.decisions.actions import conditions, confirm
+from governance.decisions.condition_items import actions as item_actions
+from governance.decisions.condition_items import selectors as condition_items
 from governance.decisions.delegates import actions as delegate_actions
 from governance.decisions.delegates import selectors as delegate_selectors
 from governance.models import Condition, Decision, Person
+from governance.rules import attendance
 from governance.states import GRANTING
+from signpost.dates import format_date
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,12 +38,25 @@ def get_next_step(condition: Condition, by: Person | None) -> NextStep:
         return NextStep(
             condition, "It is waiting for you.", "Accept or return changes", delegate_selectors.get_url(condition)
         )
+    if condition_items.needs_meeting(condition):
+        return _get_meeting_step(condition, by)
     status = f"It is waiting for {describe_signer(condition)} to say whether it is met."
-    if condition.discharging == Condition.Discharging.BODY and not condition.is_external:
-        status = f"It is waiting for a meeting of the {condition.decision.body}. The clerk adds it to an agenda."
     if get_blocking_errors(conditions.validate_discharge, condition=condition, by=by):
         return NextStep(condition, status)
     return NextStep(condition, status, "Record sign-off", get_discharge_url(condition))
+
+
+def _get_meeting_step(condition: Condition, by: Person | None) -> NextStep:
+    item = condition_items.find_item(condition)
+    if item is None:
+        status = f"It is waiting for a meeting of the {condition.decision.body}. The clerk adds it to an agenda."
+        if get_blocking_errors(item_actions.validate_listing, condition=condition, by=by):
+            return NextStep(condition, status)
+        return NextStep(condition, status, "Add to agenda", get_listing_url(condition))
+    status = f"It is on the agenda for {format_date(attendance.day_of(item.meeting))}."
+    if get_blocking_errors(conditions.validate_discharge, condition=condition, by=by):
+        return NextStep(condition, status)
+    return NextStep(condition, status, "Open agenda item", get_item_url(item))
 
 
 def _get_confirmation_step(condition: Condition, discharge: Decision, by: Person | None) -> NextStep:
@@ -64,6 +82,10 @@ def describe_signer(condition: Condition) -> str:
     if condition.discharging == Condition.Discharging.OFFICER:
         return str(condition.discharger)
     return "the chair" if condition.discharging == Condition.Discharging.CHAIR else f"the {condition.decision.body}"
+
+
+def get_listing_url(condition: Condition) -> str:
+    return reverse("governance_admin:act", args=["condition", condition.pk, "list"])
 
 
 def get_discharge_url(condition: Condition) -> str:

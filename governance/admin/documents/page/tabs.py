@@ -84,7 +84,7 @@ def _decisions(facts: EditionFacts) -> dict[str, Any]:
     for condition in current.select_related("decision__body", "owner").order_by("due_on", "pk"):
         names = ["re-record"]
         if condition.state == ConditionState.OPEN:
-            names = ["review", "discharge", *names]
+            names = ["list", "review", "discharge", *names]
         conditions.append((condition, action_registry.get_available("condition", condition, facts.by, names=names)))
     listed = decisions.with_later_status().select_related("body", "confirmation", "replaced_by")
     return {"decisions": listed.order_by("recorded_at", "pk"), "conditions": conditions}

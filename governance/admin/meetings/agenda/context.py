@@ -99,7 +99,7 @@ def _shows_form(request: HttpRequest, line: ItemLine, panel: ItemPanel) -> bool:
         return True
     is_requested = panel.posted is not None or "record" in request.GET
     is_only_minutes = line.item.minutes_of_id and not line.is_outstanding
-    if (panel.replaces or is_only_minutes) and not is_requested:
+    if (panel.replaces or panel.condition or is_only_minutes) and not is_requested:
         return False
     return not panel.to_write_up
 

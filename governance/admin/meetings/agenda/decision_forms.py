@@ -132,8 +132,7 @@ class DecisionForm(forms.Form):
             del self.fields[name]
         self.shortfalls = shortfalls.find_for_item(item)
         if self.shortfalls:
-            # The clerk may already have given a reason when adding the item or publishing the papers.
-            self.fields["shortfall_reason"].initial = item.urgent_reason or item.meeting.short_notice_reason
+            self.fields["shortfall_reason"].initial = shortfalls.suggest_reason(item, self.shortfalls)
         else:
             del self.fields["shortfall_reason"]
         is_inquorate = not set(outcomes) - OUTCOMES_WITHOUT_QUORUM
@@ -257,7 +256,11 @@ class ConditionForm(forms.Form):
     due_on = forms.DateField(required=False, widget=DayInput(), label="Due date")
     suspensive = forms.BooleanField(required=False, label="Must be met before the edition can proceed")
     discharging = forms.ChoiceField(
-        choices=Condition.Discharging, required=False, initial=Condition.Discharging.BODY, label="To be signed off by"
+        choices=Condition.Discharging,
+        required=False,
+        initial=Condition.Discharging.BODY,
+        label="To be signed off by",
+        help_text="The body needs another meeting to do this. The chair or an officer can do it between meetings.",
     )
     discharger = forms.ModelChoiceField(
         selectable_people(), required=False, label="Officer who signs off", empty_label="Not specified"

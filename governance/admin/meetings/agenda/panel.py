@@ -15,9 +15,9 @@ from governance.admin.meetings.agenda.decision_forms import ItemForms
 from governance.admin.meetings.agenda.public_heading import preview_heading
 from governance.coproduction import selectors as coproduction_selectors
 from governance.decisions import follow_up
-from governance.decisions import selectors as decision_selectors
 from governance.decisions.actions import confirm
 from governance.decisions.actions import record as record_actions
+from governance.decisions.condition_items import selectors as condition_items
 from governance.documents import text_diff
 from governance.exceptions import ActionError, raise_if_errors
 from governance.meetings.actions import attendance, status
@@ -117,14 +117,15 @@ class ItemPanel:
         """The conditions that hold up an edition until this body signs them off, which this item may be for."""
         if self.decision or self.item.submission_id:
             return []
-        waiting = decision_selectors.open_conditions().filter(
-            decision__body=self.item.meeting.body_id,
-            decision__confirmation__isnull=False,
-            discharging=Condition.Discharging.BODY,
-            suspensive=True,
-            discharge=None,
-        )
-        return list(waiting.select_related("decision"))
+        waiting = condition_items.get_waiting(self.item.meeting.body).filter(suspensive=True)
+        return [each for each in waiting if condition_items.get_candidates(each).contains(self.item)]
+
+    @cached_property
+    def condition(self) -> Condition | None:
+        """The condition that the item was listed for, while it still needs signing off."""
+        if self.decision or self.item.condition_id is None:
+            return None
+        return condition_items.get_waiting(self.item.meeting.body).filter(pk=self.item.condition_id).first()
 
     @property
     def public_part_missing(self) -> list[str]:

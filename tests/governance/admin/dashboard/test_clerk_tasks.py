@@ -262,7 +262,7 @@ def test_a_condition_is_due_from_the_clerk_a_week_before_its_day(send_board, wel
     owed = condition(due_on=today + timedelta(days=8), suspensive=True)
     edition = submission.passage.edition
     decide(send_board, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[owed])
-    assert [action for action, _ in task_summaries(send_board.clerk)] == ["Record sign-off"]
+    assert [action for action, _ in task_summaries(send_board.clerk)] == ["Add to agenda"]
 
     tomorrow = todo.get_tasks(send_board.clerk, on=today + timedelta(days=1))
     late = todo.get_tasks(send_board.clerk, on=today + timedelta(days=9))

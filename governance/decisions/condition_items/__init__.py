@@ -1,0 +1,1 @@
+"""The agenda items at which a body signs off its conditions."""
