@@ -78,7 +78,7 @@ def business(meeting: Meeting, *, has_cover_reports: bool = False) -> Iterator[P
             ),
         )
     current_papers = papers.printed_papers(meeting)
-    related = "submission__passage__edition__document", "work_item__decision"
+    related = "submission__passage__edition__document", "work_item__decision", "minutes_of"
     agenda = meeting.agenda.order_by("number").select_related(*related).for_the_public()
     corrected = corrections.get_public_corrections(item for item in agenda if item.recommendation)
     for item in agenda:

@@ -126,7 +126,12 @@ def printed_papers(meeting: Meeting) -> list[Paper]:
 
     A draft agenda lists all the current papers.
     """
-    current = list(current_papers(meeting).for_the_public())
+    for_cover_reports = (
+        "agenda_item__work_item",
+        "agenda_item__submission__body",
+        "agenda_item__submission__passage__edition__document__overseen_by",
+    )
+    current = list(current_papers(meeting).select_related(*for_cover_reports).for_the_public())
     if meeting.papers_published_at is None:
         return current
     versions = (each if is_to_follow(each) else _last_published(each) for each in current)

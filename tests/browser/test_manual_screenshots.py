@@ -146,7 +146,7 @@ def test_moderators(sign_in: SignIn, save: Save) -> None:
 def test_lead_officers(sign_in: SignIn, save: Save) -> None:
     lead = sign_in("lead")
     open_entry(lead, "Governance > Strategies and plans", "Draft SEND and AP Strategy")
-    save("approval-route.png", crop(lead.get_by_role("region", name="Approval route")))
+    save("approval-route.png", crop(lead.locator("h1"), lead.locator(".w-tabs")))
 
     open_entry(lead, "Delivery > Action plan", "SEND reform plan")
     save("plan.png", crop(lead.locator(".plan-facts"), lead.locator(".plan-table tbody")))

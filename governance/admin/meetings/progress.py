@@ -178,8 +178,10 @@ class Progress:
 
     def _describe_attendance(self) -> tuple[str, bool]:
         if self.attendance:
-            present = sum(each.state == Attendance.State.PRESENT for each in self.attendance)
-            return f"{present} present", True
+            present = [each.membership for each in self.attendance if each.state == Attendance.State.PRESENT]
+            if non_voting := sum(not member.voting for member in present):
+                return f"{len(present)} present ({non_voting} non-voting)", True
+            return f"{len(present)} present", True
         if self.is_upcoming and (apologies := attendance_rules.members_with_apologies(self.meeting)):
             return f"{len(apologies)} sent apologies", False
         if self.meeting.body.has_minutes_elsewhere:
