@@ -199,6 +199,7 @@ def test_the_auditor_reads_every_screen(admin_url_map):
         "disposal-request",
         "disposal-approve",
         "discard-edits",
+        "item-heading",
     )
 
     for name, url in admin_url_map.items():

@@ -47,11 +47,12 @@ def get_warned() -> set[str]:
 
 def test_only_administrators_can_open_the_page(healthy):
     url = reverse("system-status")
-    response = signed_in("Administrator").get(url)
+    administrator = signed_in("Administrator")
+    response = administrator.get(url)
     text = BeautifulSoup(response.content, "html.parser").get_text()
     assert get_version() in text
     assert "Tell whoever runs the server" not in text
-    assert f'"{url}"' in response.content.decode()
+    assert f'"{url}"' in administrator.get("/admin/settings/").content.decode()
 
     response = signed_in("Editor").get(url, follow=True)
     assert response.redirect_chain
