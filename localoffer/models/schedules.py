@@ -15,6 +15,7 @@ from localoffer.models.base import History, PreDeleteMixin, PreDeleteQuerySet, T
 from localoffer.models.fields import Dates
 from localoffer.models.services.listing import Service
 from localoffer.models.services.parts import ServiceAtLocation
+from localoffer.models.time_checks import TimeChecked
 
 # An Open Referral UK day code, such as "MO" or "2SA".
 DAY = re.compile(r"([+-]?\d{1,2})?(MO|TU|WE|TH|FR|SA|SU)", re.IGNORECASE)
@@ -68,7 +69,7 @@ class ScheduleQuerySet(models.QuerySet["Schedule"]):
         return self.filter(models.Q(service__in=ids) | models.Q(service_at_location__service__in=ids))
 
 
-class Schedule(Part):
+class Schedule(TimeChecked, Part):
     """Opening times, in local time. A one-off has the same `valid_from` and `valid_to`."""
 
     valid_from = models.DateField("from", null=True, blank=True)

@@ -15,6 +15,7 @@ from localoffer.imports.formats.row import Row
 from localoffer.imports.types import Values
 from localoffer.lib.parsers import parse_days
 from localoffer.models import Frequency
+from localoffer.models.time_checks import NO_DATES
 from localoffer.schedules.descriptions import describe_pattern
 from localoffer.schedules.occurrences import DAYS, Timetable, rule_days, weekdays
 from signpost.dates import format_date, format_time
@@ -32,11 +33,6 @@ BYDAY = re.compile(r"(?:[+-]?[1-5])?(?:MO|TU|WE|TH|FR|SA|SU)")
 BYMONTHDAY = re.compile(r"[+-]?(?:0?[1-9]|[12]\d|3[01])")
 # A series that is still running this long after its start is treated as having no end.
 LONGEST_SERIES = timedelta(days=30 * 365)
-NO_DATES: Values = {
-    **dict.fromkeys(("valid_from", "dtstart", "opens_at", "closes_at")),
-    **dict.fromkeys(("freq", "byday", "bymonthday"), ""),
-    "interval": 1,
-}
 
 
 def read_rule(row: Row, schedule: Values) -> Values:

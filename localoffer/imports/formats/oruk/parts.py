@@ -6,6 +6,7 @@ from uuid import UUID, uuid5
 from localoffer.imports.formats.base import Mapper
 from localoffer.imports.formats.recurrence import read_rule
 from localoffer.imports.formats.row import Row
+from localoffer.imports.formats.unsure import mark_unsure
 from localoffer.imports.types import Values
 from localoffer.lib.contacts import is_personal_name
 from localoffer.models import Payer, Season
@@ -65,6 +66,9 @@ class PartsMapper(Mapper):
             "notes": strip_generated_text(row.text("notes") or "", describe_schedule(season, cancelled)),
         }
         values = read_rule(row, values)
+        if check := row.object("time_check"):
+            guesses = [self.schedule(guess) for guess in check.objects("guesses")]
+            values = mark_unsure(values, check.text("words") or "", guesses, check.text("reason") or "")
         self.store_extra(send)
         self.store_child_extra(row)
         return values

@@ -1,0 +1,20 @@
+"""Hand a session to Check times. Until an editor answers, families see the source's words and no dates."""
+
+from collections.abc import Iterable
+
+from localoffer.imports.types import Values
+from localoffer.models.time_checks import NO_DATES, build_time_check
+
+
+def unsure_session(words: str, guesses: Iterable[Values], reason: str) -> Values:
+    """Return an Open Referral UK schedule, from `guesses` in that format. Only `words` is public."""
+    return {"description": words, "time_check": {"words": words, "guesses": list(guesses), "reason": reason}}
+
+
+def mark_unsure(schedule: Values, words: str, guesses: Iterable[Values], reason: str) -> Values:
+    """Like `unsure_session()`, for a schedule and guesses that are already mapped to model fields."""
+    description = schedule["description"]
+    if words not in description:
+        description = f"{words}\n{description}".strip()
+    time_check = build_time_check(words, guesses, reason)
+    return schedule | NO_DATES | {"description": description, "time_check": time_check, "is_unsure": True}
