@@ -13,7 +13,7 @@ from localoffer.lib.contacts import is_personal_name
 from localoffer.lib.parsers import parse_days
 from localoffer.models.base import History, PreDeleteMixin, PreDeleteQuerySet, Tracked
 from localoffer.models.fields import Dates
-from localoffer.models.services.listing import Service
+from localoffer.models.services.listing import AGE, Service
 from localoffer.models.services.parts import ServiceAtLocation
 
 # An Open Referral UK day code, such as "MO" or "2SA".
@@ -93,6 +93,19 @@ class Schedule(Part):
     schedule_link = models.URLField("timetable", max_length=500, blank=True)
     attending_type = models.CharField("how to attend", max_length=255, blank=True)
     notes = models.TextField(blank=True)
+    # A session with no ages or price of its own has its listing's.
+    minimum_age = models.FloatField(null=True, blank=True, validators=AGE)
+    maximum_age = models.FloatField(null=True, blank=True, validators=AGE)
+    age_description = models.TextField(
+        "ages in words", blank=True, help_text="Shown instead of the numbers. For example, “Years 7 to 11”."
+    )
+    price = models.DecimalField(
+        "price in pounds", max_digits=10, decimal_places=2, null=True, blank=True, validators=[MinValueValidator(0)]
+    )
+    price_description = models.TextField(
+        "price in words", blank=True, help_text="Shown instead of the number. For example, “£30 a term”."
+    )
+    is_online = models.BooleanField("online only", default=False)
 
     objects = ScheduleQuerySet.as_manager()
     history = History()
