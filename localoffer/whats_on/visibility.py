@@ -1,0 +1,69 @@
+"""Tell editors whether a listing is in What's on, and why not."""
+
+from collections import defaultdict
+from datetime import timedelta
+from uuid import UUID
+
+from django.db.models import QuerySet, TextChoices
+
+from localoffer.listings.sessions import ACTIVITY_KINDS, get_open_listings, is_local
+from localoffer.models import Service
+from localoffer.schedules.holiday_schemes import match_holiday_schemes
+from localoffer.schedules.school_calendar import school_calendar
+from localoffer.schedules.slots import Slot, load_slots
+from search.areas.current import area
+from search.lib import dates
+from signpost.caching.expiry import has_passed
+
+_LOOK_AHEAD = timedelta(days=366)
+
+
+class Visibility(TextChoices):
+    """Each label is a message for an editor."""
+
+    SHOWN = "shown", "In What’s on."
+    WRONG_TYPE = "wrong_type", "Not in What’s on: its type is not Activity or Event, and it is not a holiday scheme."
+    NO_DATES = "no_dates", "Not in What’s on: it has no dates with a start time in the next 12 months."
+    OUT_OF_AREA = "out_of_area", "Not in What’s on: its venues are outside your area and its neighbours."
+    NOT_PUBLIC = "not_public", "Not in What’s on until it is public."
+    CLOSED = "closed", "Not in What’s on: it is temporarily closed, or its provider says that it has closed."
+
+
+def find_visibility(listings: QuerySet[Service]) -> dict[UUID, Visibility]:
+    """Return whether each listing is in What's on, by ID, or else the first reason why not.
+
+    The status is checked last, so that a draft's other problems show before it is published.
+    """
+    upcoming = _load_upcoming_slots(listings)
+    schemes = set(listings.filter(match_holiday_schemes()).values_list("pk", flat=True))
+    open_ids = set(get_open_listings().filter(pk__in=listings.values("pk")).values_list("pk", flat=True))
+    return {
+        listing.pk: _explain(
+            listing, upcoming[listing.pk], is_scheme=listing.pk in schemes, is_open=listing.pk in open_ids
+        )
+        for listing in listings
+    }
+
+
+def _load_upcoming_slots(listings: QuerySet[Service]) -> defaultdict[UUID, list[Slot]]:
+    now = dates.now()
+    upcoming = defaultdict(list)
+    for slot in load_slots(listings, now.date(), now.date() + _LOOK_AHEAD, school_calendar()):
+        if not slot.is_cancelled and not has_passed(slot.ends or slot.starts, now):
+            upcoming[slot.service_id].append(slot)
+    return upcoming
+
+
+def _explain(listing: Service, slots: list[Slot], *, is_scheme: bool, is_open: bool) -> Visibility:
+    if not slots:
+        return Visibility.NO_DATES
+    if listing.kind not in ACTIVITY_KINDS:
+        slots = [slot for slot in slots if is_scheme and slot.is_holiday_only]
+    if not slots:
+        return Visibility.WRONG_TYPE
+    local = area()
+    if local.codes and not any(is_local(slot.locations, local) for slot in slots):
+        return Visibility.OUT_OF_AREA
+    if not listing.is_public:
+        return Visibility.NOT_PUBLIC
+    return Visibility.SHOWN if is_open else Visibility.CLOSED
