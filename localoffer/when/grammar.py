@@ -1,0 +1,152 @@
+"""Join tokens into larger parts, such as a range of days or a list of dates.
+
+A rule is a regular expression over the names of kinds. The rules apply once each, in order.
+"""
+
+import re
+from collections.abc import Callable, Sequence
+from functools import lru_cache
+from typing import Any
+
+from localoffer.when.tokens import tokenise
+from localoffer.when.types import DAY_CODES, Clock, Kind, Part, Repeat, WrittenDate
+
+_Parts = Sequence[Part]
+
+
+def get_values(parts: _Parts, *kinds: Kind) -> list[Any]:
+    return [part.value for part in parts if part.kind in kinds]
+
+
+def _no_value(_parts: _Parts) -> None:
+    return None
+
+
+def _day_range(parts: _Parts) -> tuple[str, ...]:
+    first = DAY_CODES.index(parts[0].value[0])
+    length = (DAY_CODES.index(parts[-1].value[-1]) - first) % 7 + 1
+    return (2 * DAY_CODES)[first : first + length]
+
+
+def _day_list(parts: _Parts) -> tuple[str, ...]:
+    named = get_values(parts, Kind.DAY, Kind.DAYS)
+    return tuple(code for code in DAY_CODES if any(code in days for days in named))
+
+
+def _monthly_days(parts: _Parts) -> tuple[str, ...]:
+    return tuple(f"{week}{day}" for week in get_values(parts, Kind.ORDINAL) for day in _day_list(parts))
+
+
+def _months(parts: _Parts) -> tuple[int, ...]:
+    return tuple(get_values(parts, Kind.MONTH))
+
+
+def _date(parts: _Parts) -> tuple[WrittenDate]:
+    (day,) = get_values(parts, Kind.NUMBER, Kind.ORDINAL)
+    (month,) = _months(parts)
+    return (WrittenDate(day, month, *get_values(parts, Kind.YEAR)),)
+
+
+def _dates(parts: _Parts) -> tuple[WrittenDate, ...]:
+    """A number takes its month from the next date."""
+    dates: list[WrittenDate] = []
+    for part in reversed(parts):
+        if part.kind == Kind.DATES:
+            dates[:0] = part.value
+        elif part.kind in (Kind.NUMBER, Kind.ORDINAL):
+            dates.insert(0, dates[0]._replace(day=part.value, weekday=""))
+        elif part.kind == Kind.DAY:
+            dates[0] = dates[0]._replace(weekday=part.value[0])
+    return tuple(dates)
+
+
+def _hours(parts: _Parts) -> tuple[Clock, ...]:
+    clocks = []
+    for part in parts:
+        if part.kind == Kind.CLOCK:
+            clocks.append(part.value)
+        elif part.kind == Kind.NUMBER:
+            clocks.append(Clock(part.value))
+        elif part.kind == Kind.YEAR:
+            clocks.append(Clock(part.value // 100, part.value % 100))
+    return tuple(clocks)
+
+
+def _repeat(parts: _Parts) -> Repeat:
+    (unit,) = get_values(parts, Kind.UNIT) or ["week"]
+    (interval,) = get_values(parts, Kind.NUMBER, Kind.ORDINAL) or [1]
+    if unit == "fortnight":
+        return Repeat("week", 2)
+    return Repeat(unit, 2 if parts[0].kind == Kind.OTHER else interval)
+
+
+def _left_out(parts: _Parts) -> tuple[Part, ...]:
+    return tuple(part for part in parts if part.kind.is_about_time and part.kind not in (Kind.EXCEPT, Kind.CLOSED))
+
+
+_DAY = "[DAY DAYS]"
+_NTH = "[NUMBER ORDINAL]"
+_TIME = "[CLOCK NUMBER YEAR]"
+_TO = "[TO UNTIL]"
+_AND = "[AND COMMA]{1,2}"
+_FILL = "FILLER{0,3}"
+_TIME_OFF = "[DAY DAYS MONTHLY_DAYS DATES PERIOD MONTH MONTH_RANGE SEASON HOLIDAY BANK_HOLIDAY]"
+
+_RULES: tuple[tuple[Kind, str, Callable[[_Parts], Any]], ...] = (
+    # ages 8-12; 8-12 yrs; years 7-9
+    (Kind.LABEL, "AGE NUMBER (TO NUMBER)? YEARS? (?! UNIT)", _no_value),
+    (Kind.LABEL, "NUMBER (TO NUMBER)? YEARS | YEARS NUMBER TO NUMBER", _no_value),
+    # Mon-Wed-Fri; Mon-Fri; Mon, Wed and Fri
+    (Kind.DAYS, f"{_DAY} (TO {_DAY}){{2,}}", _day_list),
+    (Kind.DAYS, f"{_DAY} {_TO} {_DAY}", _day_range),
+    (Kind.DAYS, f"{_DAY} (({_AND})? {_DAY})+", _day_list),
+    # April to October; February half term
+    (Kind.MONTH_RANGE, f"MONTH {_TO} MONTH | BETWEEN MONTH AND MONTH", _months),
+    (Kind.HOLIDAY, f"((?<! {_NTH}) MONTH)? HOLIDAY SEASON?", _no_value),
+    # 16 Feb 2027; Feb 16th
+    (Kind.DATES, f"({_NTH} MONTH | MONTH {_NTH} (?! TO {_TIME})) (COMMA? YEAR)?", _date),
+    # 1st and 3rd Saturday; every Saturday
+    (Kind.MONTHLY_DAYS, f"EVERY? ORDINAL (({_AND})? ORDINAL){{0,4}} {_DAY}", _monthly_days),
+    (Kind.DAYS, f"EVERY {_DAY}", _day_list),
+    # Tues 16 Feb; 15-19 Feb
+    (Kind.DATES, "(?<! OTHER) DAY COMMA? DATES", _dates),
+    (Kind.PERIOD, f"(DATES | DAY? (?<! TO) {_NTH}) {_TO} DATES | BETWEEN DATES AND DATES", _dates),
+    # 4-6pm; 4pm
+    (Kind.HOURS, f"{_TIME} FILLER? {_TO} {_TIME} (?! UNIT) | BETWEEN {_TIME} AND {_TIME}", _hours),
+    (Kind.HOURS, "(?<! UNTIL) (?<! UNTIL FILLER) CLOCK", _hours),
+    # from 5 Jan; until 23 March; 16 and 18 Feb
+    (Kind.PERIOD, "FROM FILLER? DATES | DATES ONWARDS", lambda parts: (*_dates(parts), None)),
+    (Kind.PERIOD, "(UNTIL | ^ TO) FILLER? DATES", lambda parts: (None, *_dates(parts))),
+    (Kind.DATES, f"((DATES | DAY? {_NTH}) {_AND}){{1,50}} DATES", _dates),
+    # every 2 weeks; alternate; (first Saturday) of the month
+    (Kind.REPEAT, f"EVERY {_NTH}? UNIT | OTHER UNIT?", _repeat),
+    (Kind.REPEAT, "((?<= MONTHLY_DAYS) | (?<= MONTHLY_DAYS PART_OF_DAY)) FILLER? UNIT", _repeat),
+    # not in August or at Christmas; Sunday closed
+    (Kind.EXCEPTION, f"[EXCEPT CLOSED] {_FILL} {_TIME_OFF} (AND {_FILL} {_TIME_OFF})*", _left_out),
+    (Kind.EXCEPTION, f"{_TIME_OFF} TO? CLOSED", _left_out),
+)
+
+# Each kind stands for one letter that has no special meaning in a regular expression.
+_LETTERS = {kind: chr(0x100 + kind) for kind in Kind}
+
+
+def _compile(rule: str) -> re.Pattern[str]:
+    return re.compile(re.sub("[A-Z_]+", lambda name: _LETTERS[Kind[name[0]]], rule).replace(" ", ""))
+
+
+_COMPILED = [(kind, _compile(rule), build) for kind, rule, build in _RULES]
+
+
+@lru_cache(maxsize=512)
+def find_parts(text: str) -> tuple[Part, ...]:
+    """Return the typed parts of a cell or of prose, in order."""
+    parts = tokenise(text)
+    letters = "".join(_LETTERS[part.kind] for part in parts)
+    for kind, pattern, build in _COMPILED:
+        for match in reversed(list(pattern.finditer(letters))):
+            first, last = match.span()
+            start = parts[first].start
+            end = parts[last - 1].end
+            parts[first:last] = [Part(kind, build(parts[first:last]), text[start:end], start, end)]
+            letters = letters[:first] + _LETTERS[kind] + letters[last:]
+    return tuple(parts)

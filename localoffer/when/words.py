@@ -1,0 +1,96 @@
+"""The words that the reader knows. Case, spaces, hyphens and apostrophes make no difference."""
+
+from collections.abc import Iterator
+from typing import Any
+
+from localoffer.when.types import DAY_CODES, Clock, Kind, Repeat
+from search.lib.calendar_words import DAY_WORDS, MONTH_WORDS, ORDINALS
+
+MORNING = range(5, 12)
+EVENING = range(16, 24)
+IGNORED = {"the", "of", ":", "*", '"', "“", "”"}
+
+_NUMBERS = ("one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve")
+_TABLE: tuple[tuple[Kind, Any, str], ...] = (
+    (Kind.DAYS, DAY_CODES[:5], "weekday, weekdays, wkdays, m-f"),
+    (Kind.DAYS, DAY_CODES[5:], "weekend, weekends, wkends"),
+    (Kind.DAYS, DAY_CODES, "7 days a week, seven days a week"),
+    (Kind.ORDINAL, 5, "fifth"),
+    (Kind.ORDINAL, -1, "final"),
+    (Kind.CLOCK, Clock(12, half="pm"), "noon, midday"),
+    (Kind.CLOCK, Clock(12, half="am"), "midnight"),
+    (Kind.PART_OF_DAY, MORNING, "morning, mornings, morn, am, before school"),
+    (Kind.PART_OF_DAY, range(11, 15), "lunchtime, lunchtimes"),
+    (Kind.PART_OF_DAY, range(12, 18), "afternoon, afternoons"),
+    (Kind.PART_OF_DAY, range(12, 24), "pm, after school"),
+    (Kind.PART_OF_DAY, EVENING, "evening, evenings, eve, eves, night, nights"),
+    (Kind.SEASON, "term_time", "term time, term times, school term time, school term, school terms"),
+    (Kind.SEASON, "term_time", "in term, during term, term only, tto, tt, t/t"),
+    (Kind.SEASON, "school_holidays", "school holidays, school holiday, school hols, holidays, hols, holiday time"),
+    (Kind.SEASON, "all_year", "all year, all year round, year round, throughout the year"),
+    (Kind.HOLIDAY, None, "half term, half terms, summer, easter, christmas, xmas"),
+    (Kind.BANK_HOLIDAY, None, "bank holiday, bank holidays, bank hols, public holidays, bh"),
+    (Kind.REPEAT, Repeat("once"), "one off, once only, one day only, single session"),
+    (Kind.REPEAT, Repeat("day"), "daily, every day"),
+    (Kind.REPEAT, Repeat("week"), "weekly, wkly, twice weekly, ongoing, no end date"),
+    (Kind.REPEAT, Repeat("week", 2), "fortnightly, bi-weekly"),
+    (Kind.REPEAT, Repeat("month"), "monthly, mthly, twice monthly"),
+    (Kind.REPEAT, Repeat("month", 2), "bi-monthly"),
+    (Kind.REPEAT, Repeat("month", 3), "quarterly"),
+    (Kind.REPEAT, Repeat("term"), "termly, half termly"),
+    (Kind.REPEAT, Repeat("year"), "annually, yearly"),
+    (Kind.UNIT, "day", "day, days, date, dates"),
+    (Kind.UNIT, "week", "week, weeks, wk, wks"),
+    (Kind.UNIT, "fortnight", "fortnight"),
+    (Kind.UNIT, "month", "month, months, mth, calendar month"),
+    (Kind.UNIT, "term", "term, terms"),
+    (Kind.NO_TIMES, None, "various, various times, varies, variable, times vary, days vary, dates vary, flexible"),
+    (Kind.NO_TIMES, None, "ad hoc, occasional, occasionally, as required, as needed, on request, see website"),
+    (Kind.NO_TIMES, None, "by appointment, appointment only, by arrangement, any time, 24/7, 24 hours"),
+    (Kind.VAGUE, None, "usually, normally, mostly, most, sometimes, some, selected, certain, vary, tbc, tba, ?"),
+    (Kind.VAGUE, None, "late, next, soon, was, moved, moving, change, changes, spring, autumn, winter, season"),
+    (Kind.STOPPED, None, "suspended, paused, postponed, cancelled, on hold, ended, finished, stopped, no longer"),
+    (Kind.OTHER, None, "every other, alternate, alternating, alt"),
+    (Kind.EXCEPT, None, "except, except for, excluding, excl, exc, ex, not, no, apart from, outside, but not"),
+    (Kind.CLOSED, None, "closed, shut"),
+    (Kind.EVERY, None, "every, each, once a, once per, once every, twice a, twice per"),
+    (Kind.FROM, None, "from, starts, start, starting, begins, beginning, commencing"),
+    (Kind.BETWEEN, None, "between"),
+    (Kind.ONWARDS, None, "onwards"),
+    (Kind.TO, None, "-, to, through, through to, thru"),
+    (Kind.UNTIL, None, "until, untill, till, til, ends, ending, finishes"),
+    (Kind.AND, None, "and, &, +, /, plus, also, then"),
+    (Kind.BRACKET, None, "(, ), [, ]"),
+    (Kind.BREAK, None, "., !, ;, |, •, \n"),
+    (Kind.FILLER, None, "on, at, @, in, during, a, only, we, is, are, it, o'clock, hrs, approx, ish, open, held"),
+    (Kind.FILLER, None, "run, runs, running, meet, meets, meeting, session, sessions, class, club, group, event"),
+    (Kind.AGE, None, "age, ages, aged, under, over, u, year, yr, ks, key stage"),
+    (Kind.YEARS, None, "years, yrs, year olds, years old, yo, s"),
+    (Kind.LABEL, None, "junior, juniors, senior, seniors, teens, adults, primary, secondary, beginners, all ages"),
+    (Kind.LABEL, None, "girls, boys, free, online, zoom, drop in"),
+    (Kind.REMARK, None, "book, booking, bookings, booked, pre-book, no booking, no need, turn up, register, referral"),
+    (Kind.REMARK, None, "places, spaces, welcome, bring, provided, parents, carers, siblings, members"),
+    (Kind.REMARK, None, "hall, centre, library, room, pool, park"),
+    (Kind.WORD, None, "may be, may not, may need, may stay, may bring, may attend"),
+)
+
+
+def _list_words() -> Iterator[tuple[str, Kind, Any]]:
+    yield ",", Kind.COMMA, None
+    for code, names in zip(DAY_CODES, DAY_WORDS, strict=True):
+        yield from ((f"{name}s", Kind.DAYS, (code,)) for name in names)
+        yield from ((name, Kind.DAY, (code,)) for name in names)
+    for month, spellings in enumerate(MONTH_WORDS, 1):
+        yield from ((name, Kind.MONTH, month) for name in spellings)
+    yield from ((word, Kind.ORDINAL, number) for word, number in ORDINALS.items())
+    yield from ((word, Kind.NUMBER, number) for number, word in enumerate(_NUMBERS, 1))
+    for kind, value, phrases in _TABLE:
+        yield from ((phrase, kind, value) for phrase in phrases.split(", "))
+
+
+def squash(phrase: str) -> str:
+    """Return a phrase's key in `WORDS`."""
+    return phrase.lower().replace(" ", "").replace("-", "").replace("'", "") or phrase
+
+
+WORDS = {squash(phrase): (kind, value) for phrase, kind, value in _list_words()}
