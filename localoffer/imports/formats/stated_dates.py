@@ -1,83 +1,82 @@
-"""Correct the weekly schedules that a listing's own text contradicts. Many directories can store only a weekday."""
+"""Send a session to Check times if the rest of its listing or row disagrees with it."""
 
 import re
-from collections import defaultdict
-from uuid import uuid5
 
 from django.utils.text import capfirst
 
-from localoffer.imports.formats.recurrence import MONTHLY, NO_DATES, as_timetable, describe_hours
+from localoffer.imports.formats.recurrence import as_timetable, describe_hours, describe_period
+from localoffer.imports.formats.unsure import mark_unsure
 from localoffer.imports.formats.warnings import warn
 from localoffer.imports.types import Listing, Values
-from localoffer.schedules.conflicts import Conflict, find_conflicts
-from localoffer.schedules.descriptions import DAY_NAMES, join_with_and
-from localoffer.schedules.occurrences import DAYS
-from localoffer.schedules.statements import DAY, WEEKDAY
+from localoffer.models.time_checks import build_time_check
+from localoffer.schedules.descriptions import describe_pattern, describe_season, join_with_and
+from localoffer.when.claims import find_claims
+from localoffer.when.disagreements import Disagreement, Verdict, check_session
+from localoffer.when.fitting import is_weekly, says_weekly
 
-SAYS_WEEKLY = re.compile(rf"(?<!bi-)(?<!not )\b(?:weekly|(?:every|each) (?:week\b|{DAY}))", re.IGNORECASE)
+# The key under which a table's schedule brings its row's other cells, which may be private.
+OTHER_CELLS = "other_cells"
+_MAX_QUOTE_LENGTH = 80
 
 
 def apply_stated_dates(listing: Listing) -> None:
-    """Give each contradicted schedule the pattern in the text, or no dates, with a warning."""
+    """Apply what the listing's text plainly adds to each schedule, and mark the schedule as unsure for the rest."""
     owners = (listing.parts, *(place.parts for place in listing.places or ()))
     groups = [parts["schedules"] for parts in owners if parts.get("schedules")]
-    timetables = [as_timetable(schedule) for group in groups for schedule in group]
-    conflicts = iter(find_conflicts(listing.name, listing.values.get("description") or "", timetables))
+    sessions = [session for group in groups for schedule in group for session in _get_sessions(schedule)]
+    description = listing.values.get("description") or ""
     for group in groups:
-        corrected = []
-        for schedule in group:
-            corrected += _split(schedule, next(conflicts))
-        group[:] = corrected
+        for position, schedule in enumerate(group):
+            cells = schedule.pop(OTHER_CELLS, {})
+            own = _get_sessions(schedule)
+            verdicts = [check_session(session, sessions, listing.name, description, cells) for session in own]
+            group[position] = _correct(schedule, verdicts)
 
 
-def _split(schedule: Values, conflicts: dict[str, Conflict | None]) -> list[Values]:
-    """Return a schedule for each set of days that the text treats alike."""
-    if not any(conflicts.values()):
-        return [schedule]
-    days_by_conflict = defaultdict(list)
-    for day, conflict in conflicts.items():
-        days_by_conflict[conflict].append(day)
-    parts: list[Values] = []
-    for conflict, days in days_by_conflict.items():
-        part = schedule | {"byday": ",".join(days)}
-        if parts:
-            part["oruk_id"] = uuid5(schedule["oruk_id"], part["byday"])
-        if conflict:
-            part = _correct(part, conflict, days)
-        parts.append(part)
-    return parts
+def _get_sessions(schedule: Values) -> list[Values]:
+    return schedule["time_check"]["guesses"] if schedule.get("is_unsure") else [schedule]
 
 
-def _correct(schedule: Values, conflict: Conflict, days: list[str]) -> Values:
-    if not conflict.has_dates:
-        warn("Dates", f"the listing says “{conflict.words}”, so no dates are shown")
-        return _without_dates(_without_weekly_wording(schedule), conflict, days)
-    warn("Dates", f"the listing says “{conflict.words}”, so that is used instead of every week")
-    if conflict.season:
-        schedule = schedule | {"season": conflict.season}
-    if conflict.only_date:
-        dates = dict.fromkeys(("dtstart", "valid_from", "valid_to"), conflict.only_date)
-        return _without_weekly_wording(schedule) | dates | {"freq": "", "byday": ""}
-    if conflict.weeks:
-        byday = ",".join(f"{week}{day}" for day in days for week in conflict.weeks)
-        return _without_weekly_wording(schedule) | {"freq": MONTHLY, "byday": byday}
-    return schedule
+def _correct(schedule: Values, verdicts: list[Verdict]) -> Values:
+    disagreements = [each for verdict in verdicts for each in verdict.disagreements]
+    if not disagreements:
+        return schedule
+    reason = join_with_and(list(dict.fromkeys(map(_quote, disagreements))))
+    guesses = [_without_weekly_wording(guess) for verdict in verdicts for guess in verdict.guesses]
+    if schedule.get("is_unsure"):
+        check = schedule["time_check"]
+        reasons = f"{check['reason'].rstrip('.')}. {capfirst(reason)}."
+        return schedule | {"time_check": build_time_check(check["words"], guesses, reasons)}
+    if verdicts[0].is_sure:
+        warn("Dates", f"{reason}, so that is used instead of every week")
+        return guesses[0]
+    warn("Dates", f"{reason}, so no dates are shown until you answer it in Check times")
+    return mark_unsure(_without_weekly_wording(schedule), _describe(schedule), guesses, f"{capfirst(reason)}.")
+
+
+def _quote(disagreement: Disagreement) -> str:
+    """Quote only the words about time, because the rest of a cell may be personal."""
+    claim, column = disagreement
+    source = f"the “{column}” column" if column else "the listing"
+    return f"{source} says “{claim.words[:_MAX_QUOTE_LENGTH]}”"
+
+
+def _describe(schedule: Values) -> str:
+    """Describe a schedule for families, without saying that it runs every week."""
+    timetable = as_timetable(schedule | {"freq": ""} if is_weekly(schedule) else schedule)
+    details = (
+        describe_pattern(timetable),
+        describe_hours(schedule["opens_at"], schedule["closes_at"]),
+        describe_season(timetable),
+        describe_period(schedule["valid_from"], schedule["valid_to"]),
+    )
+    return f"{capfirst(', '.join(filter(None, details)))}. Check the dates before you go."
 
 
 def _without_weekly_wording(schedule: Values) -> Values:
     cleaned = dict(schedule)
     for field in schedule.keys() & {"description", "notes"}:
         sentences = re.split(r"(?<=\. )|(?<=\n)", schedule[field])
-        cleaned[field] = "".join(each for each in sentences if not SAYS_WEEKLY.search(each)).strip()
+        kept = [sentence for sentence in sentences if not any(map(says_weekly, find_claims(sentence)))]
+        cleaned[field] = "".join(kept).strip()
     return cleaned
-
-
-def _without_dates(schedule: Values, conflict: Conflict, days: list[str]) -> Values:
-    when = capfirst(conflict.words)
-    if not WEEKDAY.search(when) or when.startswith("Not "):
-        names = join_with_and([DAY_NAMES[DAYS.index(day)] for day in days])
-        when = f"{names} ({conflict.words})"
-    if hours := describe_hours(schedule["opens_at"], schedule["closes_at"]):
-        when = f"{when}, {hours}"
-    description = f"{when}. Check the dates before you go.\n{schedule['description']}"
-    return schedule | NO_DATES | {"description": description.strip()}

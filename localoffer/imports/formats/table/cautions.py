@@ -1,52 +1,48 @@
-"""Caution families when a row's other cells cast doubt on its sessions.
-
-The wording is fixed, because an unpublished cell may be private.
-"""
+"""Pass on what the rest of a row says about its sessions."""
 
 import re
 
-from localoffer.imports.formats.table.columns import SESSION
-from localoffer.imports.formats.table.entry import NOTES_HEADING, Entry
-from localoffer.imports.values.sessions import Schedule
-from localoffer.schedules.conflicts import SEASONS
-from localoffer.schedules.statements import CLOSURE, DATE, SENTENCE_END, Timing, find_statements
+from localoffer.imports.formats.base import join_lines
+from localoffer.imports.formats.stated_dates import OTHER_CELLS
+from localoffer.imports.formats.table.columns import FIELDS, SESSION
+from localoffer.imports.formats.table.entry import AGES, NOTES_HEADING, Entry
+from localoffer.when.headings import read_cell
+from localoffer.when.types import Session
 
-CHECK_DATES = "Check that it is on before you go"
+# The wording is fixed, because an unpublished cell may be private.
 CHECK_PLACES = "May be full. Ask if there is a place"
-BREAK_NOTE = re.compile(
-    r"\b(?:not running|no sessions?|closed on|cancell?ed"
-    r"|(?:not|except|closed) (?:on )?(?:\d\w*[ /]\w+|(?:bank |good |easter )?\w{3,6}days?))\b",
-    re.IGNORECASE,
-)
-WRITTEN_DATE = re.compile(rf"\b(?:{DATE}|half[ -]term)", re.IGNORECASE)
-# “No swim 17 Feb”, “not on in half term”
-DAY_OFF = re.compile(
-    rf"\b(?:no|not|except|excluding|shut|off) (?:[\w/-]+ ){{0,3}}{WRITTEN_DATE.pattern}", re.IGNORECASE
-)
-# A plain date is left out, because a note often says when the row was checked.
-RESTRICTIONS = set(Timing) - {Timing.WEEKLY, Timing.ALL_YEAR, Timing.DATE, Timing.OCCASION, Timing.SHORT_RUN}
 PLACES_HEADING = re.compile(rf"{NOTES_HEADING.pattern}|places|spaces|availab|booking", re.IGNORECASE)
 # It must be a whole clause, unlike “Full day” or “Full-time”.
 FULL = re.compile(
     r"\W*(?:now |currently )?(?P<note>full|fully booked|sold out|waiting list(?: only)?) *(?:$|[.!*,;(–]|- )",
     re.IGNORECASE,
 )
+_READ_ELSEWHERE = (*SESSION, "name", "description", "status")
+_NOT_PROSE = ("url", "phone", "city", "postcode", "latitude", "longitude", "organisation")
+_LABELS = {field.code: field.label for field in FIELDS if field.code not in (*_READ_ELSEWHERE, *_NOT_PROSE)}
 
 
-def check_for_breaks(entry: Entry, schedules: list[Schedule]) -> str:
-    """Return a caution, and warn the editor, if the row's text may rule out a date."""
-    known = _get_known_timings(entry, schedules)
-    breaks = {heading: _find_break(heading, text, known) for heading, text in entry.unpublished_cells.items()}
-    if closure := _find_dated_closure(entry.fields.get("description", "")):
-        breaks["Description"] = closure
-    for heading, words in breaks.items():
-        if words:
-            entry.warn(
-                heading,
-                f"this mentions “{words[:60]}”, so the session's note asks families to check. "
-                "Add any cancelled dates to the listing, or correct its session, then delete that note",
-            )
-    return CHECK_DATES if any(breaks.values()) else ""
+def add_row_context(entry: Entry, schedules: list[Session]) -> None:
+    """Note that the sessions may be full, and attach the cells that `apply_stated_dates()` compares them with."""
+    if not schedules:
+        return
+    caution = check_for_places(entry)
+    cells = _read_other_cells(entry)
+    for schedule in schedules:
+        if caution:
+            schedule["description"] = join_lines((schedule.get("description", ""), caution))
+        if cells:
+            schedule[OTHER_CELLS] = [{"heading": heading, "text": text} for heading, text in cells.items()]
+
+
+def _read_other_cells(entry: Entry) -> dict[str, str]:
+    cells = entry.unpublished_cells
+    for code, cell in entry.fields.items():
+        # A spreadsheet turns the ages 5-11 into a date.
+        is_bare_age = code in AGES and not any(map(str.isalpha, cell.partition(" ")[2]))
+        if code in _LABELS and not is_bare_age:
+            cells[_LABELS[code].partition(",")[0]] = cell
+    return {heading: text for heading, cell in cells.items() if (text := read_cell(heading, cell))}
 
 
 def check_for_places(entry: Entry) -> str:
@@ -59,32 +55,3 @@ def check_for_places(entry: Entry) -> str:
             entry.warn(heading, f"this says “{full['note']}”, so the session's note says that it may be full")
             return CHECK_PLACES
     return ""
-
-
-def _find_break(heading: str, text: str, known: set[Timing]) -> str:
-    if closure := _find_dated_closure(text):
-        return closure
-    if note := BREAK_NOTE.search(text):
-        return note[0]
-    if NOTES_HEADING.search(heading):
-        for statement in find_statements("", text):
-            if statement.timing in RESTRICTIONS - known:
-                return statement.words
-    return ""
-
-
-def _find_dated_closure(text: str) -> str:
-    """Return the date in “No club on 10 August”. The rest may be private, and warnings are stored."""
-    for sentence in SENTENCE_END.split(text):
-        mentions_closure = any(pattern.search(sentence) for pattern in (CLOSURE, BREAK_NOTE, DAY_OFF))
-        if mentions_closure and (day := WRITTEN_DATE.search(sentence)):
-            return day[0]
-    return ""
-
-
-def _get_known_timings(entry: Entry, schedules: list[Schedule]) -> set[Timing]:
-    """Return the timings that the sessions already allow for."""
-    published = "\n".join(entry.fields.get(code, "") for code in (*SESSION, "description"))
-    stated = {statement.timing for statement in find_statements(entry.fields.get("name", ""), published)}
-    seasons = {schedule.get("send", {}).get("season") for schedule in schedules}
-    return stated | {timing for timing, season in SEASONS.items() if season in seasons}

@@ -1,0 +1,193 @@
+"""Find what prose claims about when sessions run. Most of its words about time are about something else."""
+
+import re
+from collections.abc import Iterator, Sequence
+from functools import lru_cache
+from itertools import groupby, pairwise
+from typing import Any, NamedTuple
+
+from localoffer.when.grammar import find_parts, get_values
+from localoffer.when.types import Kind, Part, Repeat
+from localoffer.when.words import WORDS
+
+_MAX_TEXT_LENGTH = 10_000
+# The number of parts on each side of a phrase that can change its meaning.
+_REACH = 3
+_COURSE_LENGTHS = range(2, 45)
+_WEEKDAYS = (Kind.DAY, Kind.DAYS, Kind.MONTHLY_DAYS)
+
+# Payments, mailings and record keeping have dates and frequencies of their own.
+OTHER_SUBJECTS = {
+    *("fee", "fees", "subs", "subscription", "membership", "memberships", "pay", "paid", "payable", "payment"),
+    *("billed", "charged", "debit", "newsletter", "theme", "since", "established", "founded", "born", "deadline"),
+    *("updated", "checked", "reviewed", "verified", "added", "created", "modified", "inspected", "ofsted", "dbs"),
+}
+_SESSION_WORDS = {"run", "runs", "running", "meet", "meets", "meeting", "meetings", "session", "sessions", "classes"}
+_EVENT_WORDS = {"holiday", "halloween", "hallowe'en", "bonfire", "fireworks", "festive", "santa", "annual", "festival"}
+_EVENT_TYPES = ("camp", "scheme", "playscheme", "party", "activities")
+_OTHER_SEASON = {"term_time": "school_holidays", "school_holidays": "term_time"}
+_ALSO_ORDINARY = {"sun", "sat", "wed", "weekend", "weekday"}
+
+# Splitting prose into parts is slow, so a sentence is read only if it has one of these.
+_CUE_KINDS = {kind for kind in Kind if kind.is_about_time} - {Kind.NUMBER, Kind.ORDINAL, Kind.PART_OF_DAY}
+_CUES = {key for key, (kind, _) in WORDS.items() if kind in _CUE_KINDS} | _EVENT_WORDS
+_CUES |= {"sessions", "break", "notice"}
+_FIGURES = re.compile(r"\d(?:[/:]\d|[.-]\d+[.-]\d| ?[ap]\.?m)")
+_SENTENCE_END = re.compile(r"(?<=\w{4})[.!] +(?=[A-Z])|\n")
+_WORD = re.compile("[a-z']+")
+
+
+class Claim(NamedTuple):
+    """A phrase about the sessions. `UNIT` is a length, `WORD` an occasion, and `VAGUE` any other limit.
+
+    `days` are the weekdays in its clause. It is plain if its sentence is about nothing else.
+    """
+
+    kind: Kind
+    value: Any
+    words: str
+    days: frozenset[str]
+    is_plain: bool
+
+
+class _Context(NamedTuple):
+    """The rest of a part's clause, with the nearest parts first."""
+
+    before: Sequence[Part]
+    after: Sequence[Part]
+
+    def follows(self, *wanted: Kind | str) -> bool:
+        return _has(self.before[:1], *wanted)
+
+    def precedes(self, *wanted: Kind | str) -> bool:
+        return _has(self.after[:1], *wanted)
+
+    @property
+    def is_alone(self) -> bool:
+        return not _has((*self.before, *self.after), Kind.WORD, Kind.REMARK)
+
+
+def split_words(text: str) -> list[str]:
+    return _WORD.findall(text.lower())
+
+
+def may_mention_time(text: str) -> bool:
+    words = split_words(text)
+    pairs = map("".join, pairwise(words))
+    return not _CUES.isdisjoint(words) or not _CUES.isdisjoint(pairs) or bool(_FIGURES.search(text.lower()))
+
+
+@lru_cache(maxsize=1024)
+def find_claims(text: str, *, is_name: bool = False) -> tuple[Claim, ...]:
+    claims: list[Claim] = []
+    for passage in filter(may_mention_time, _SENTENCE_END.split(text[:_MAX_TEXT_LENGTH])):
+        for sentence in _split(find_parts(passage), Kind.BREAK):
+            claims += _read_sentence(sentence, passage, is_name=is_name)
+    return tuple(claims)
+
+
+def _split(parts: Sequence[Part], *marks: Kind) -> list[list[Part]]:
+    return [list(group) for is_mark, group in groupby(parts, lambda part: part.kind in marks) if not is_mark]
+
+
+def _has(parts: Sequence[Part], *wanted: Kind | str) -> bool:
+    return any(part.kind in wanted or part.text.lower() in wanted for part in parts)
+
+
+def _read_sentence(sentence: list[Part], text: str, *, is_name: bool) -> Iterator[Claim]:
+    for clause in _split(sentence, Kind.COMMA, Kind.BRACKET):
+        for position, part in enumerate(clause):
+            context = _Context(clause[:position][::-1], clause[position + 1 :])
+            phrase = _read_phrase(part, context, is_name=is_name)
+            if phrase is None or _has_other_subject(phrase, context):
+                continue
+            if negation := _find_negation(context):
+                phrase = _join(negation, phrase)
+            days = frozenset(code[-2:] for codes in get_values(clause, *_WEEKDAYS) for code in codes)
+            is_plain = _is_plain(clause if is_name else sentence)
+            yield Claim(phrase.kind, phrase.value, text[phrase.start : phrase.end], days, is_plain)
+
+
+def _join(first: Part, last: Part) -> Part:
+    return Part(Kind.VAGUE, None, "", first.start, last.end)
+
+
+def _read_phrase(part: Part, context: _Context, *, is_name: bool) -> Part | None:
+    """Return the phrase that a part makes with its neighbours, if it could be about the sessions."""
+    if part.kind == Kind.NUMBER:
+        return _read_length(part, context)
+    if part.kind == Kind.UNIT and part.value not in ("day", "week") and context.follows("a", "per"):
+        return part._replace(kind=Kind.REPEAT, value=Repeat(part.value), start=context.before[0].start)
+    if part.kind in (Kind.VAGUE, Kind.NO_TIMES) and context.precedes(*_WEEKDAYS, Kind.UNIT, "only"):
+        return _join(part, context.after[0])
+    if part.kind == Kind.EXCEPT and context.precedes(*_SESSION_WORDS, "currently", "on"):
+        return _join(part, context.after[0])
+    if part.kind == Kind.EXCEPTION and len(part.value) == 1 and part.value[0].value in _OTHER_SEASON:
+        return part._replace(kind=Kind.SEASON, value=_OTHER_SEASON[part.value[0].value])
+    if part.text.lower() in _EVENT_WORDS and (is_name or context.precedes(Kind.FILLER, *_EVENT_TYPES)):
+        return part._replace(kind=Kind.WORD)
+    return part if _is_about_sessions(part, context) else None
+
+
+def _read_length(number: Part, context: _Context) -> Part | None:
+    """Read “a 6-week course” and “8 sessions”, but not “babies from 6 weeks” or “2 sessions a week”."""
+    after = [part for part in context.after[:_REACH] if part.text != "-"]
+    is_length = number.value in _COURSE_LENGTHS and _has(after[:1], "week", "weeks", "wks", "weekly", "sessions")
+    if not is_length or context.follows(Kind.FROM, Kind.AGE) or _has(after[1:], "to", "old", "week", Kind.LABEL):
+        return None
+    return after[0]._replace(kind=Kind.UNIT, start=number.start)
+
+
+def _is_about_sessions(part: Part, context: _Context) -> bool:
+    match part.kind:
+        case Kind.DAY | Kind.DAYS if part.text.lower() in _ALSO_ORDINARY:
+            return context.is_alone
+        case Kind.MONTH:
+            return context.is_alone or context.follows(Kind.FROM, Kind.UNTIL, Kind.TO, "in", "during", "for", "end")
+        case Kind.HOLIDAY:
+            return not context.precedes("road", "street", "lane", "hill")
+        case Kind.DATES if part.text.endswith(" may"):
+            return context.is_alone
+        case Kind.HOURS:
+            # Bare numbers may be ages or prices.
+            return ":" in part.text or any(clock.half for clock in part.value)
+        case Kind.NO_TIMES:
+            return "vary" in part.text.lower() or context.follows(*_SESSION_WORDS)
+        case Kind.VAGUE:
+            return context.follows("dates", "days", "times", "day", "time") and not context.after
+        case Kind.STOPPED | Kind.CLOSED:
+            return not _has(context.before, "if", "who", "list")
+        case Kind.PART_OF_DAY | Kind.BANK_HOLIDAY:
+            return False
+    return part.kind < Kind.CLOCK
+
+
+def _has_other_subject(phrase: Part, context: _Context) -> bool:
+    """Detect “monthly fee”, “£30 per term” and “checked 10 Aug”."""
+    if phrase.kind not in (Kind.REPEAT, Kind.UNIT, Kind.DATES, Kind.MONTH) or phrase.value == Repeat("week", 2):
+        return False
+    if context.precedes(*OTHER_SUBJECTS):
+        return True
+    for part in context.before[:_REACH]:
+        if _has([part], *_SESSION_WORDS, "-"):
+            return False
+        if part.text.startswith("£") or part.text.lower() in OTHER_SUBJECTS:
+            return True
+    return False
+
+
+def _find_negation(context: _Context) -> Part | None:
+    for part in context.before[:_REACH]:
+        if part.kind == Kind.EXCEPT or part.text.lower().endswith(("n't", "n’t")):
+            return part
+    return None
+
+
+def _is_plain(parts: list[Part]) -> bool:
+    """Return whether the parts have no subject but the sessions, and no hedge."""
+    says_every_nth = any(part.kind == Kind.MONTHLY_DAYS and "every" in part.text.lower() for part in parts)
+    if says_every_nth and not _has(parts, Kind.REPEAT):
+        return False  # “Every second Tuesday” can mean fortnightly.
+    if _has(parts[:1], "we") and _has(parts[1:2], Kind.WORD) and _has(parts[2:3], "on"):
+        parts = parts[2:]  # “We bake on…”
+    return not _has(parts, Kind.WORD, Kind.REMARK, Kind.LABEL, Kind.VAGUE, Kind.ORDINAL, Kind.AND, Kind.MONTH)

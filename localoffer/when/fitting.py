@@ -1,0 +1,179 @@
+"""Test whether a session fits a claim, and change it so that it does."""
+
+from contextlib import suppress
+from datetime import date, time
+from typing import Any
+
+from localoffer.when.claims import Claim
+from localoffer.when.types import DAY_CODES, Clock, Kind, Part, Repeat, WrittenDate
+from search.lib.dates import today
+
+# A session keyed by the field names of `Schedule`. A stored guess has no empty fields, and ISO strings for dates.
+Values = dict[str, Any]
+
+# A session that ends this soon after its start already has the dates of its course or event.
+_SHORT_RUN_DAYS = 140
+
+
+def get_days(*sessions: Values) -> set[str]:
+    days = set()
+    for session in sessions:
+        first = _get_first_date(session)
+        if session.get("byday"):
+            days.update(code[-2:] for code in _get_codes(session))
+        elif first and (session.get("freq") or _count_days(session) == 1):
+            days.add(DAY_CODES[first.weekday()])
+    return days
+
+
+def says_weekly(claim: Claim) -> bool:
+    names_every_day = claim.kind == Kind.DAYS and claim.words.lower().startswith(("every", "each"))
+    return names_every_day or claim.value == Repeat("week")
+
+
+def get_season(session: Values) -> str:
+    return session.get("season") or "all_year"
+
+
+def is_weekly(session: Values) -> bool:
+    return _get_repeat(session) == Repeat("week")
+
+
+def fits(claim: Claim, session: Values, listing_days: set[str]) -> bool:
+    is_short_run = 0 < _count_days(session) <= _SHORT_RUN_DAYS
+    repeat = _get_repeat(session)
+    if says_weekly(claim) and repeat not in (Repeat("week"), Repeat("once")):
+        return False
+    match claim.kind:
+        case Kind.DAY | Kind.DAYS if "week" in claim.words.lower():
+            return not listing_days.isdisjoint(claim.value)
+        case Kind.DAY | Kind.DAYS:
+            return listing_days.issuperset(claim.value)
+        case Kind.MONTHLY_DAYS:
+            return repeat == Repeat("once") or set(claim.value) <= set(_get_codes(session))
+        case Kind.REPEAT:
+            return repeat in (claim.value, Repeat("once")) or claim.value == Repeat("day")
+        case Kind.HOURS:
+            return _fits_hours(claim.value, session)
+        case Kind.SEASON:
+            return is_short_run or claim.value == get_season(session)
+        case Kind.DATES:
+            return is_short_run and all(_is_within(written, session) for written in claim.value)
+        case Kind.PERIOD:
+            return _fits_period(claim.value, session)
+        case Kind.EXCEPTION:
+            return all(_leaves_out(part, session) for part in claim.value)
+        case Kind.WORD if claim.words.lower() == "holiday":
+            return is_short_run or get_season(session) == "school_holidays"
+        case Kind.HOLIDAY | Kind.MONTH | Kind.MONTH_RANGE | Kind.WORD | Kind.UNIT:
+            return is_short_run
+    return False
+
+
+def apply_claims(session: Values, claims: list[Claim]) -> list[Values]:
+    """Return the best guess at the sessions. A claim that does not say how they differ changes nothing."""
+    if any(claim.kind in (Kind.STOPPED, Kind.CLOSED) and claim.is_plain for claim in claims):
+        return []
+    for claim in claims:
+        session = session | _get_changes(claim, session)
+    days = get_days(session)
+    named = [code for claim in claims if claim.kind == Kind.MONTHLY_DAYS for code in claim.value if code[-2:] in days]
+    if not named:
+        return [session]
+    monthly = session | {"freq": "MONTHLY", "byday": ",".join(dict.fromkeys(named))}
+    if rest := [code for code in _get_codes(session) if code[-2:] not in get_days(monthly)]:
+        return [session | {"byday": ",".join(rest)}, monthly]
+    return [monthly]
+
+
+def _get_changes(claim: Claim, session: Values) -> Values:
+    match claim.kind:
+        case Kind.SEASON:
+            return {"season": claim.value}
+        case Kind.WORD | Kind.HOLIDAY if "holiday" in claim.words.lower():
+            return {"season": "school_holidays"}
+        case Kind.REPEAT if claim.value.interval > 1 and claim.value.unit == "week":
+            return {"interval": claim.value.interval}
+        case Kind.PERIOD:
+            limits = zip(("valid_from", "valid_to"), map(_resolve, claim.value), strict=False)
+            return {field: day for field, day in limits if day}
+        case Kind.DATES if len(claim.value) == 1 and claim.value[0].year:
+            day = _resolve(claim.value[0])
+            if day and DAY_CODES[day.weekday()] in get_days(session):
+                return {"dtstart": day, "valid_from": day, "valid_to": day, "freq": "", "byday": ""}
+        case Kind.EXCEPTION:
+            days_off = [_resolve(written) for part in claim.value if part.kind == Kind.DATES for written in part.value]
+            cancelled = {day.isoformat() for day in days_off if day}
+            return {"except_dates": sorted(cancelled.union(session.get("except_dates", ())))}
+    return {}
+
+
+def _fits_hours(clocks: tuple[Clock, ...], session: Values) -> bool:
+    """Return whether each time is the session's start or end, on the 12-hour clock."""
+    times = [time.fromisoformat(str(session[field])) for field in ("opens_at", "closes_at") if session.get(field)]
+    known = {(at.hour % 12, at.minute) for at in times}
+    return all((clock.hour % 12, clock.minute) in known for clock in clocks[: len(times)])
+
+
+def _fits_period(period: tuple[WrittenDate | None, ...], session: Values) -> bool:
+    first = _resolve(period[0])
+    last = _resolve(period[-1])
+    if not (first or last):
+        return False
+    starts = max(_get_first_date(session) or date.min, today())
+    ends = _get_date(session, "valid_to") or date.max
+    return (first or date.min) <= starts and ends <= (last or date.max)
+
+
+def _leaves_out(part: Part, session: Values) -> bool:
+    match part.kind:
+        case Kind.DAY | Kind.DAYS:
+            return get_days(session).isdisjoint(part.value)
+        case Kind.HOLIDAY | Kind.BANK_HOLIDAY:
+            return get_season(session) == "term_time"
+        case Kind.DATES:
+            return all(str(_resolve(written)) in session.get("except_dates", ()) for written in part.value)
+    return False
+
+
+def _is_within(written: WrittenDate, session: Values) -> bool:
+    first = _get_first_date(session) or today()
+    day = _resolve(written, near=first)
+    return day is not None and 0 <= (day - first).days < _count_days(session)
+
+
+def _resolve(written: WrittenDate | None, near: date | None = None) -> date | None:
+    """Return a written date, if it exists. With no year, it is the next one from `near` or today."""
+    if written is None:
+        return None
+    near = near or today()
+    has_passed = (written.month, written.day) < (near.month, near.day)
+    with suppress(ValueError):
+        return date(written.year or near.year + has_passed, written.month, written.day)
+    return None
+
+
+def _get_repeat(session: Values) -> Repeat:
+    if _count_days(session) == 1:
+        return Repeat("once")
+    is_by_month = session.get("bymonthday") or any(map(str.isdigit, session.get("byday", "")))
+    return Repeat("month" if is_by_month else "week", session.get("interval", 1))
+
+
+def _get_codes(session: Values) -> list[str]:
+    return session.get("byday", "").upper().replace(";", " ").replace(",", " ").split()
+
+
+def _get_date(session: Values, field: str) -> date | None:
+    return date.fromisoformat(str(session[field])) if session.get(field) else None
+
+
+def _get_first_date(session: Values) -> date | None:
+    return _get_date(session, "valid_from") or _get_date(session, "dtstart")
+
+
+def _count_days(session: Values) -> int:
+    """Return the number of days from the first date to the last inclusive, or 0 if either is unknown."""
+    first = _get_first_date(session)
+    last = _get_date(session, "valid_to")
+    return (last - first).days + 1 if first and last else 0
