@@ -11,6 +11,9 @@ from localoffer.when.types import Kind, Part, Repeat
 from localoffer.when.words import WORDS
 
 _MAX_TEXT_LENGTH = 10_000
+# A longer text mentions many things besides its sessions, so its later sentences must be short or name them.
+_SHORT_TEXT_LENGTH = 300
+_SHORT_SENTENCE_WORDS = 8
 # The number of parts on each side of a phrase that can change its meaning.
 _REACH = 3
 _COURSE_LENGTHS = range(2, 45)
@@ -23,6 +26,10 @@ OTHER_SUBJECTS = {
     *("updated", "checked", "reviewed", "verified", "added", "created", "modified", "inspected", "ofsted", "dbs"),
 }
 _SESSION_WORDS = {"run", "runs", "running", "meet", "meets", "meeting", "meetings", "session", "sessions", "classes"}
+_TIMETABLE_WORDS = _SESSION_WORDS | {
+    *("club", "group", "class", "course", "programme", "workshop", "event", "held", "open", "join", "together"),
+    *("only", "except", "closed", "cancelled", "suspended", "paused", "holidays", "fortnightly", "monthly", "dates"),
+}
 _EVENT_WORDS = {"holiday", "halloween", "hallowe'en", "bonfire", "fireworks", "festive", "santa", "annual", "festival"}
 _EVENT_TYPES = ("camp", "scheme", "playscheme", "party", "activities")
 _OTHER_SEASON = {"term_time": "school_holidays", "school_holidays": "term_time"}
@@ -33,7 +40,7 @@ _CUE_KINDS = {kind for kind in Kind if kind.is_about_time} - {Kind.NUMBER, Kind.
 _CUES = {key for key, (kind, _) in WORDS.items() if kind in _CUE_KINDS} | _EVENT_WORDS
 _CUES |= {"sessions", "break", "notice"}
 _FIGURES = re.compile(r"\d(?:[/:]\d|[.-]\d+[.-]\d| ?[ap]\.?m)")
-_SENTENCE_END = re.compile(r"(?<=\w{4})[.!] +(?=[A-Z])|\n")
+_SENTENCE_END = re.compile(r"(?<![A-Z][a-z]{2})[.!] +(?=[A-Z])|\n")
 _WORD = re.compile("[a-z']+")
 
 
@@ -80,10 +87,18 @@ def may_mention_time(text: str) -> bool:
 @lru_cache(maxsize=1024)
 def find_claims(text: str, *, is_name: bool = False) -> tuple[Claim, ...]:
     claims: list[Claim] = []
-    for passage in filter(may_mention_time, _SENTENCE_END.split(text[:_MAX_TEXT_LENGTH])):
+    for position, passage in enumerate(_SENTENCE_END.split(text[:_MAX_TEXT_LENGTH])):
+        may_digress = position > 0 and len(text) > _SHORT_TEXT_LENGTH
+        if (may_digress and _is_digression(passage)) or not may_mention_time(passage):
+            continue
         for sentence in _split(find_parts(passage), Kind.BREAK):
             claims += _read_sentence(sentence, passage, is_name=is_name)
     return tuple(claims)
+
+
+def _is_digression(sentence: str) -> bool:
+    words = split_words(sentence)
+    return len(words) > _SHORT_SENTENCE_WORDS and _TIMETABLE_WORDS.isdisjoint(words)
 
 
 def _split(parts: Sequence[Part], *marks: Kind) -> list[list[Part]]:
@@ -124,9 +139,19 @@ def _read_phrase(part: Part, context: _Context, *, is_name: bool) -> Part | None
         return _join(part, context.after[0])
     if part.kind == Kind.EXCEPTION and len(part.value) == 1 and part.value[0].value in _OTHER_SEASON:
         return part._replace(kind=Kind.SEASON, value=_OTHER_SEASON[part.value[0].value])
+    if part.kind == Kind.SEASON and _adds_season(context):
+        return part._replace(value="all_year")
+    if part.kind == Kind.DATES and _has(context.before[:_REACH], "back", "restarts", "resumes", "reopens"):
+        return part._replace(kind=Kind.PERIOD, value=(part.value[0], None))
     if part.text.lower() in _EVENT_WORDS and (is_name or context.precedes(Kind.FILLER, *_EVENT_TYPES)):
         return part._replace(kind=Kind.WORD)
     return part if _is_about_sessions(part, context) else None
+
+
+def _adds_season(context: _Context) -> bool:
+    """Detect “term time and holidays”, “including school holidays” and “in the holidays too”."""
+    is_pair = any(_has(side[:1], Kind.AND) and _has(side[:_REACH], Kind.SEASON) for side in context)
+    return is_pair or context.precedes("too") or _has(context.before[:_REACH], "including", "also", "even")
 
 
 def _read_length(number: Part, context: _Context) -> Part | None:
@@ -150,13 +175,16 @@ def _is_about_sessions(part: Part, context: _Context) -> bool:
             return context.is_alone
         case Kind.HOURS:
             # Bare numbers may be ages or prices.
-            return ":" in part.text or any(clock.half for clock in part.value)
+            is_time = ":" in part.text or any(clock.half for clock in part.value)
+            return is_time and (len(part.value) > 1 or context.is_alone or _has(context.before, "now", "starts"))
         case Kind.NO_TIMES:
             return "vary" in part.text.lower() or context.follows(*_SESSION_WORDS)
         case Kind.VAGUE:
             return context.follows("dates", "days", "times", "day", "time") and not context.after
         case Kind.STOPPED | Kind.CLOSED:
-            return not _has(context.before, "if", "who", "list")
+            return not _has(context.before, "if", "when", "who", "list", "bookings") and not context.precedes("to")
+        case Kind.REPEAT if part.value == Repeat("month"):
+            return not context.follows(Kind.MONTHLY_DAYS)
         case Kind.PART_OF_DAY | Kind.BANK_HOLIDAY:
             return False
     return part.kind < Kind.CLOCK
@@ -178,7 +206,7 @@ def _has_other_subject(phrase: Part, context: _Context) -> bool:
 
 def _find_negation(context: _Context) -> Part | None:
     for part in context.before[:_REACH]:
-        if part.kind == Kind.EXCEPT or part.text.lower().endswith(("n't", "n’t")):
+        if part.kind in (Kind.EXCEPT, Kind.CLOSED) or part.text.lower().endswith(("n't", "n’t")):
             return part
     return None
 

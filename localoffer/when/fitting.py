@@ -1,7 +1,7 @@
 """Test whether a session fits a claim, and change it so that it does."""
 
 from contextlib import suppress
-from datetime import date, time
+from datetime import date, time, timedelta
 from typing import Any
 
 from localoffer.when.claims import Claim
@@ -13,6 +13,7 @@ Values = dict[str, Any]
 
 # A session that ends this soon after its start already has the dates of its course or event.
 _SHORT_RUN_DAYS = 140
+_HALF_A_YEAR = timedelta(weeks=26)
 
 
 def get_days(*sessions: Values) -> set[str]:
@@ -40,13 +41,12 @@ def is_weekly(session: Values) -> bool:
 
 
 def fits(claim: Claim, session: Values, listing_days: set[str]) -> bool:
-    is_short_run = 0 < _count_days(session) <= _SHORT_RUN_DAYS
     repeat = _get_repeat(session)
     if says_weekly(claim) and repeat not in (Repeat("week"), Repeat("once")):
         return False
     match claim.kind:
         case Kind.DAY | Kind.DAYS if "week" in claim.words.lower():
-            return not listing_days.isdisjoint(claim.value)
+            return not listing_days.isdisjoint(claim.value)  # “weekends”
         case Kind.DAY | Kind.DAYS:
             return listing_days.issuperset(claim.value)
         case Kind.MONTHLY_DAYS:
@@ -55,14 +55,20 @@ def fits(claim: Claim, session: Values, listing_days: set[str]) -> bool:
             return repeat in (claim.value, Repeat("once")) or claim.value == Repeat("day")
         case Kind.HOURS:
             return _fits_hours(claim.value, session)
+        case Kind.EXCEPTION:
+            return all(_leaves_out(part, session) for part in claim.value)
+    return _fits_time_of_year(claim, session)
+
+
+def _fits_time_of_year(claim: Claim, session: Values) -> bool:
+    is_short_run = 0 < _count_days(session) <= _SHORT_RUN_DAYS
+    match claim.kind:
         case Kind.SEASON:
-            return is_short_run or claim.value == get_season(session)
+            return claim.value == get_season(session) or (is_short_run and claim.value != "term_time")
         case Kind.DATES:
             return is_short_run and all(_is_within(written, session) for written in claim.value)
         case Kind.PERIOD:
             return _fits_period(claim.value, session)
-        case Kind.EXCEPTION:
-            return all(_leaves_out(part, session) for part in claim.value)
         case Kind.WORD if claim.words.lower() == "holiday":
             return is_short_run or get_season(session) == "school_holidays"
         case Kind.HOLIDAY | Kind.MONTH | Kind.MONTH_RANGE | Kind.WORD | Kind.UNIT:
@@ -95,8 +101,9 @@ def _get_changes(claim: Claim, session: Values) -> Values:
         case Kind.REPEAT if claim.value.interval > 1 and claim.value.unit == "week":
             return {"interval": claim.value.interval}
         case Kind.PERIOD:
-            limits = zip(("valid_from", "valid_to"), map(_resolve, claim.value), strict=False)
-            return {field: day for field, day in limits if day}
+            last = _resolve(claim.value[-1])
+            first = _resolve(claim.value[0], near=max(last or today(), today()) - _HALF_A_YEAR)
+            return {field: day for field, day in (("valid_from", first), ("valid_to", last)) if day}
         case Kind.DATES if len(claim.value) == 1 and claim.value[0].year:
             day = _resolve(claim.value[0])
             if day and DAY_CODES[day.weekday()] in get_days(session):
@@ -116,7 +123,7 @@ def _fits_hours(clocks: tuple[Clock, ...], session: Values) -> bool:
 
 
 def _fits_period(period: tuple[WrittenDate | None, ...], session: Values) -> bool:
-    first = _resolve(period[0])
+    first = _resolve(period[0], near=_get_first_date(session))
     last = _resolve(period[-1])
     if not (first or last):
         return False
