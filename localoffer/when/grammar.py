@@ -37,6 +37,14 @@ def _monthly_days(parts: _Parts) -> tuple[str, ...]:
     return tuple(f"{week}{day}" for week in get_values(parts, Kind.ORDINAL) for day in _day_list(parts))
 
 
+def _joined_monthly_days(parts: _Parts) -> tuple[str, ...]:
+    return tuple(code for codes in get_values(parts, Kind.MONTHLY_DAYS) for code in codes)
+
+
+def _season(parts: _Parts) -> Any:
+    return parts[0].value if parts[0].value == parts[-1].value else "all_year"
+
+
 def _months(parts: _Parts) -> tuple[int, ...]:
     return tuple(get_values(parts, Kind.MONTH))
 
@@ -60,7 +68,7 @@ def _dates(parts: _Parts) -> tuple[WrittenDate, ...]:
     return tuple(dates)
 
 
-def _hours(parts: _Parts) -> tuple[Clock, ...]:
+def get_clocks(parts: _Parts) -> tuple[Clock, ...]:
     clocks = []
     for part in parts:
         if part.kind == Kind.CLOCK:
@@ -99,21 +107,24 @@ _RULES: tuple[tuple[Kind, str, Callable[[_Parts], Any]], ...] = (
     # Mon-Wed-Fri; Mon-Fri; Mon, Wed and Fri
     (Kind.DAYS, f"{_DAY} (TO {_DAY}){{2,}}", _day_list),
     (Kind.DAYS, f"{_DAY} {_TO} {_DAY}", _day_range),
-    (Kind.DAYS, f"{_DAY} (({_AND})? {_DAY})+", _day_list),
+    (Kind.DAYS, f"{_DAY} (({_AND})? {_DAY})+ | ^ {_DAY} (BREAK {_DAY})+ BREAK? $", _day_list),
     # April to October; February half term
     (Kind.MONTH_RANGE, f"MONTH {_TO} MONTH | BETWEEN MONTH AND MONTH", _months),
     (Kind.HOLIDAY, f"((?<! {_NTH}) MONTH)? HOLIDAY SEASON?", _no_value),
+    # term time and holidays
+    (Kind.SEASON, f"SEASON AND {_FILL} SEASON (?! {_FILL} [DAY DAYS CLOCK NUMBER])", _season),
     # 16 Feb 2027; Feb 16th
     (Kind.DATES, f"({_NTH} MONTH | MONTH {_NTH} (?! TO {_TIME})) (COMMA? YEAR)?", _date),
     # 1st and 3rd Saturday; every Saturday
-    (Kind.MONTHLY_DAYS, f"EVERY? ORDINAL (({_AND})? ORDINAL){{0,4}} {_DAY}", _monthly_days),
+    (Kind.MONTHLY_DAYS, f"ORDINAL (({_AND})? ORDINAL){{0,4}} {_DAY}", _monthly_days),
+    (Kind.MONTHLY_DAYS, f"MONTHLY_DAYS ({_AND} MONTHLY_DAYS)+", _joined_monthly_days),
     (Kind.DAYS, f"EVERY {_DAY}", _day_list),
     # Tues 16 Feb; 15-19 Feb
     (Kind.DATES, "(?<! OTHER) DAY COMMA? DATES", _dates),
     (Kind.PERIOD, f"(DATES | DAY? (?<! TO) {_NTH}) {_TO} DATES | BETWEEN DATES AND DATES", _dates),
     # 4-6pm; 4pm
-    (Kind.HOURS, f"{_TIME} FILLER? {_TO} {_TIME} (?! UNIT) | BETWEEN {_TIME} AND {_TIME}", _hours),
-    (Kind.HOURS, "(?<! UNTIL) (?<! UNTIL FILLER) CLOCK", _hours),
+    (Kind.HOURS, f"{_TIME} FILLER? {_TO} {_TIME} (?! UNIT) | BETWEEN {_TIME} AND {_TIME}", get_clocks),
+    (Kind.HOURS, "(?<! UNTIL) (?<! UNTIL FILLER) CLOCK", get_clocks),
     # from 5 Jan; until 23 March; 16 and 18 Feb
     (Kind.PERIOD, "FROM FILLER? DATES | DATES ONWARDS", lambda parts: (*_dates(parts), None)),
     (Kind.PERIOD, "(UNTIL | ^ TO) FILLER? DATES", lambda parts: (None, *_dates(parts))),

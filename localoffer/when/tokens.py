@@ -102,4 +102,5 @@ def _read_number(match: re.Match[str]) -> tuple[Kind, Any]:
     half = (match["half"] or "").lower()
     if half:
         half = "am" if half.startswith(("a", "midnight")) else "pm"
-    return Kind.CLOCK, Clock(int(match["hour"]), int(match["minute"] or 0), half, match[0].startswith("0"))
+    clock = Clock(int(match["hour"]), int(match["minute"] or 0), half)
+    return Kind.CLOCK, clock._replace(is_padded=match[0].startswith("0"), has_minutes=bool(match["minute"]))

@@ -62,6 +62,9 @@ class Kind(IntEnum):
         return self < Kind.EVERY
 
 
+DAY_KINDS = (Kind.DAY, Kind.DAYS, Kind.MONTHLY_DAYS)
+
+
 class Part(NamedTuple):
     """Some words with one meaning. `start` and `end` are their positions in the whole text."""
 
@@ -79,6 +82,7 @@ class Clock(NamedTuple):
     minute: int = 0
     half: str = ""
     is_padded: bool = False
+    has_minutes: bool = False
 
 
 class WrittenDate(NamedTuple):

@@ -1,0 +1,69 @@
+"""Read days and times as people write them in spreadsheets, feeds and forms."""
+
+from collections.abc import Collection
+from datetime import date, time
+
+from django.utils.text import capfirst
+
+from localoffer.when.grammar import get_clocks
+from localoffer.when.groups import group_cells, select
+from localoffer.when.hours import list_times
+from localoffer.when.sessions import SessionBuilder
+from localoffer.when.tokens import tokenise
+from localoffer.when.types import Doubt, Kind, Part, Reading
+
+MAX_LENGTH = 1_000
+_DOUBT_IF_UNUSED = {
+    Kind.EXCEPTION: Doubt.DAYS_OFF,
+    Kind.HOLIDAY: Doubt.PART_OF_YEAR,
+    Kind.MONTH: Doubt.PART_OF_YEAR,
+    Kind.MONTH_RANGE: Doubt.PART_OF_YEAR,
+}
+
+
+def read_when(*cells: str, other_dates: Collection[date] = (), likely_hours: range | None = None) -> Reading:
+    """Read one text, such as “Mon 10-12; Sat 2-4pm”, or several cells about the same sessions.
+
+    The source's `other_dates` can confirm a missing year, and `likely_hours` a missing am or pm.
+    """
+    if sum(map(len, cells)) > MAX_LENGTH:
+        return Reading([], cells, (Doubt.UNREAD,))
+    sessions = []
+    unused: list[Part] = []
+    doubts: list[Doubt] = []
+    for group in group_cells([cell for cell in cells if cell] or [""], doubts):
+        builder = SessionBuilder(group, doubts, other_dates, likely_hours)
+        built = builder.build()
+        notes = select(builder.parts, Kind.LABEL, Kind.WORD, *_DOUBT_IF_UNUSED)
+        description = "\n".join(capfirst(part.text) for part in notes)
+        sessions += [session | {"description": description} if notes else session for session in built]
+        unused += [part for part in builder.parts if part in notes or _needs_reading(part)]
+    doubts += [_DOUBT_IF_UNUSED.get(part.kind, Doubt.UNREAD) for part in unused if _needs_reading(part)]
+    if len(sessions) > 1 and not all(session.keys() & {"byday", "dtstart"} for session in sessions):
+        doubts.append(Doubt.NO_DAYS)
+    return Reading(sessions, tuple(dict.fromkeys(part.text for part in unused)), tuple(dict.fromkeys(doubts)))
+
+
+def _needs_reading(part: Part) -> bool:
+    return part.kind.is_about_time or part.kind in (Kind.WORD, Kind.UNTIL)
+
+
+def parse_days(text: str) -> tuple[str, str] | None:
+    """Return Open Referral UK's (freq, byday), such as ("WEEKLY", "MO,TU"), if the text gives days and nothing else."""
+    reading = read_when(text)
+    if reading.is_sure and [session.keys() for session in reading.sessions] == [{"freq", "byday"}]:
+        return reading.sessions[0]["freq"], reading.sessions[0]["byday"]
+    return None
+
+
+def parse_time(text: str) -> time | None:
+    """Parse a field that holds one time, such as “16:00”, “4pm” or “noon”. Return None for “4” or “4.30”."""
+    tokens = tokenise(text.strip().removesuffix("."))
+    if len(tokens) != 1 or not select(tokens, Kind.CLOCK, Kind.YEAR):
+        return None
+    (clock,) = get_clocks(tokens)
+    times = list_times(clock)
+    if len(times) > 1:
+        may_be_afternoon = clock.hour < 7 and not clock.is_padded
+        return None if may_be_afternoon else time(clock.hour, clock.minute)
+    return next(iter(times), None)

@@ -1,0 +1,188 @@
+"""Turn one group of parts into a repeating session, or into a session for each of its dates."""
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+from datetime import date, timedelta
+from typing import Any
+
+from localoffer.when.dates import get_day_code, resolve_dates
+from localoffer.when.grammar import get_values
+from localoffer.when.groups import Group, get_weekdays, select
+from localoffer.when.hours import resolve_hours
+from localoffer.when.types import DAY_CODES, DAY_KINDS, Doubt, Kind, Part, Repeat, Session, WrittenDate
+
+_ONCE = Repeat("once")
+_DAILY = Repeat("day")
+_OTHER_SEASON = {"term_time": "school_holidays", "school_holidays": "term_time"}
+_WEEKS_OF_MONTH = {-1, 1, 2, 3, 4, 5}
+
+
+@dataclass
+class SessionBuilder:
+    """Each step takes its parts from `parts`, which leaves the unused ones, and adds to `doubts`."""
+
+    parts: Group
+    doubts: list[Doubt]
+    other_dates: Collection[date]
+    likely_hours: range | None
+
+    def build(self) -> list[Session]:
+        self.weekdays = sorted(get_weekdays(self.parts), key=DAY_CODES.index)
+        self.repeat: Repeat | None = self._agree(self._take(Kind.REPEAT))
+        self.first, self.last = self._read_period()
+        hours = self._read_hours()
+        if dates := self._read_dates():
+            self._take(*DAY_KINDS, Kind.SEASON, Kind.HOLIDAY)
+            return [dict.fromkeys(("dtstart", "valid_from", "valid_to"), str(day)) | hours for day in dates]
+        session = self._read_pattern() | hours | self._read_limits()
+        if "byday" not in session and (session != hours or self.repeat):
+            self.doubts.append(Doubt.NO_DAYS)
+        return [session] if session else []
+
+    def _take(self, *kinds: Kind) -> list[Any]:
+        values = get_values(self.parts, *kinds)
+        if values:
+            self.parts = [part for part in self.parts if part.kind not in kinds]
+        return values
+
+    def _agree(self, values: Sequence[Any]) -> Any:
+        """Return the first value, if there is one. Any others should be the same."""
+        if any(value != values[0] for value in values):
+            self.doubts.append(Doubt.DISAGREE)
+        return values[0] if values else None
+
+    def _resolve(self, written: Sequence[WrittenDate]) -> list[date]:
+        days, doubt = resolve_dates(written, self.weekdays, self.other_dates)
+        if doubt:
+            self.doubts.append(doubt)
+        return days
+
+    def _read_hours(self) -> Session:
+        part_of_day = self._agree(self._take(Kind.PART_OF_DAY))
+        readings = []
+        for clocks in self._take(Kind.HOURS):
+            hours, is_sure = resolve_hours(clocks, part_of_day)
+            if self.likely_hours and not part_of_day:
+                likely, is_possible = resolve_hours(clocks, self.likely_hours)
+                if is_possible and likely[0].hour in self.likely_hours:
+                    is_sure = likely == hours
+                    hours = likely
+            if not is_sure:
+                self.doubts.append(Doubt.AM_OR_PM if hours else Doubt.UNREAD)
+            readings.append(hours)
+        if part_of_day and not readings:
+            self.doubts.append(Doubt.NO_HOURS)
+        times = (at.isoformat("minutes") for at in self._agree(readings) or ())
+        return dict(zip(("opens_at", "closes_at"), times, strict=False))
+
+    def _read_period(self) -> tuple[date | None, date | None]:
+        periods = self._take(Kind.PERIOD)
+        first = self._agree([start for start, _ in periods if start])
+        last = self._agree([end for _, end in periods if end])
+        days = self._resolve([each for each in (first, last) if each]) if periods else []
+        if not days:
+            return None, None
+        return first and days[0], last and days[-1]
+
+    def _read_dates(self) -> list[date]:
+        """Return the session's only dates. Beside “Mondays” or “weekly”, a single date is the start instead."""
+        dates: list[date] = self._agree([self._resolve(written) for written in self._take(Kind.DATES)]) or []
+        repeats = self.repeat != _ONCE and (self.repeat or select(self.parts, Kind.DAYS, Kind.MONTHLY_DAYS))
+        is_one_day = self.first == self.last or (self.repeat == _ONCE and not self.last)
+        if self.first and is_one_day and not dates:
+            dates = [self.first]
+        elif len(dates) == 1 and (dates[0] == self.first != self.last or (repeats and not self.first)):
+            self.first = dates.pop()
+            if len(self.weekdays) > 1 and not self.last:
+                self.doubts.append(Doubt.NO_END)
+        elif dates and self.first:
+            # A date beside a longer period may be the only session, or just the next one.
+            self.doubts.append(Doubt.NO_END)
+        if self.weekdays and any(get_day_code(day) not in self.weekdays for day in dates):
+            self.doubts.append(Doubt.DISAGREE)
+        return dates
+
+    def _read_pattern(self) -> Session:
+        self._agree([get_weekdays([part]) for part in select(self.parts, *DAY_KINDS)])
+        self._take(Kind.DAY, Kind.DAYS)
+        closed = get_weekdays(self._take_exceptions(Kind.DAY, Kind.DAYS))
+        days = [day for day in self.weekdays or self._infer_days() if day not in closed]
+        if not days:
+            if closed:
+                self.doubts.append(Doubt.NO_DAYS)
+            return {}
+        monthly_days = self._read_monthly_days(days)
+        pattern: Session = {"freq": "MONTHLY" if monthly_days else "WEEKLY", "byday": ",".join(monthly_days or days)}
+        if self.repeat is None or (self.repeat == _DAILY and len(days) > 1):
+            return pattern
+        if self.repeat.unit != ("month" if monthly_days else "week"):
+            self.doubts.append(Doubt.WHICH_WEEKS)
+        elif self.repeat.interval > 1:
+            pattern["interval"] = self.repeat.interval
+            if self.first and get_day_code(self.first) in days:
+                pattern["dtstart"] = str(self.first)
+            else:
+                self.doubts.append(Doubt.WHICH_WEEKS)
+        return pattern
+
+    def _infer_days(self) -> Sequence[str]:
+        """Return the likeliest days of a session that names none."""
+        if not self.first:
+            return DAY_CODES if self.repeat == _DAILY else ()
+        length = ((self.last or self.first) - self.first).days
+        if length % 7 == 0 and self.repeat != _DAILY:
+            if not self.repeat:
+                self.doubts.append(Doubt.NO_DAYS)
+            return [get_day_code(self.first)]
+        is_within_week = 0 < length < 7
+        if not (is_within_week and self.repeat == _DAILY):
+            self.doubts.append(Doubt.NO_DAYS)
+        return (2 * DAY_CODES)[self.first.weekday() :][: length + 1] if is_within_week else DAY_CODES[:5]
+
+    def _read_monthly_days(self, days: Sequence[str]) -> Sequence[str]:
+        is_monthly = self.repeat is not None and self.repeat.unit == "month"
+        if stated := self._agree(self._take(Kind.MONTHLY_DAYS)):
+            # “Every second Tuesday” can mean fortnightly.
+            if self._take(Kind.EVERY) and len(stated) == len(days) and stated[0][0] in "234" and not is_monthly:
+                self.doubts.append(Doubt.WHICH_WEEKS)
+            if {int(code[:-2]) for code in stated} <= _WEEKS_OF_MONTH:
+                return list(stated)
+            self.doubts.append(Doubt.UNREAD)
+        weeks = get_values(self.parts, Kind.ORDINAL)
+        if weeks and set(weeks) <= _WEEKS_OF_MONTH and (is_monthly or len(weeks) > 1):
+            return [f"{week}{day}" for week in self._take(Kind.ORDINAL) for day in days]
+        if not is_monthly:
+            return ()
+        self.doubts.append(Doubt.WHICH_WEEKS)
+        week = (self.first.day + 6) // 7 if self.first else 1
+        return [f"{week}{day}" for day in days]
+
+    def _take_exceptions(self, *kinds: Kind) -> list[Part]:
+        """Return the things of these kinds that are left out. An exception that has any others stays unused."""
+        taken = []
+        for exception in select(self.parts, Kind.EXCEPTION):
+            taken += select(exception.value, *kinds)
+            self.parts.remove(exception)
+            if rest := tuple(part for part in exception.value if part.kind not in kinds):
+                self.parts.append(exception._replace(value=rest))
+        return taken
+
+    def _read_limits(self) -> Session:
+        cancelled = [str(day) for part in self._take_exceptions(Kind.DATES) for day in self._resolve(part.value)]
+        extension = _drop_blanks({"season": self._read_season(), "except_dates": cancelled})
+        return _drop_blanks({"valid_from": str(self.first or ""), "valid_to": str(self.last or ""), "send": extension})
+
+    def _read_season(self) -> str | None:
+        opposites = [_OTHER_SEASON.get(part.value) for part in self._take_exceptions(Kind.SEASON)]
+        season: str | None = self._agree(opposites + self._take(Kind.SEASON))
+        if season == "term_time":
+            self._take_exceptions(Kind.HOLIDAY, Kind.BANK_HOLIDAY)
+        elif self.first and self.last and self.last - self.first < timedelta(weeks=8):
+            self._take(Kind.HOLIDAY)
+        elif select(self.parts, Kind.HOLIDAY):
+            return "school_holidays"
+        return season
+
+
+def _drop_blanks(values: Session) -> Session:
+    return {name: value for name, value in values.items() if value}
