@@ -31,7 +31,8 @@ def parse_listing(value: dict[str, Any], *, terms: Terms, source: str) -> Listin
     else:
         value = oruk_v1.upgrade_service(value) if oruk_v1.is_version_1(value) else value
         listing = oruk_service.listing(value, terms=terms, source=source)
-    apply_stated_dates(listing)
+    is_signpost_export = "send" in value and "id at the source" not in value
+    apply_stated_dates(listing, is_trusted=is_signpost_export)
     return without_shared_emails(listing)
 
 

@@ -19,7 +19,7 @@ def find_conflicting_phrases(service: Service, on: date) -> list[str]:
     phrases = []
     for schedule, session in zip(schedules, sessions, strict=True):
         if is_upcoming(schedule, on) and is_weekly(session):
-            verdict = check_session(session, sessions, service.name, service.description, {})
+            verdict = check_session(session, sessions, service.name, service.description, {}, is_trusted=True)
             phrases += [claim.words for claim, _ in verdict.disagreements if claim.value != Season.TERM_TIME]
     return phrases
 

@@ -12,8 +12,17 @@ from localoffer.when.words import WORDS
 
 _MAX_TEXT_LENGTH = 10_000
 # A longer text mentions many things besides its sessions, so its later sentences must be short or name them.
-_SHORT_TEXT_LENGTH = 300
+SHORT_TEXT_LENGTH = 300
 _SHORT_SENTENCE_WORDS = 8
+_ALWAYS_RELEVANT = (
+    Kind.MONTHLY_DAYS,
+    Kind.PERIOD,
+    Kind.MONTH_RANGE,
+    Kind.SEASON,
+    Kind.EXCEPTION,
+    Kind.STOPPED,
+    Kind.CLOSED,
+)
 # The number of parts on each side of a phrase that can change its meaning.
 _REACH = 3
 _COURSE_LENGTHS = range(2, 45)
@@ -28,7 +37,7 @@ OTHER_SUBJECTS = {
 _SESSION_WORDS = {"run", "runs", "running", "meet", "meets", "meeting", "meetings", "session", "sessions", "classes"}
 _TIMETABLE_WORDS = _SESSION_WORDS | {
     *("club", "group", "class", "course", "programme", "workshop", "event", "held", "open", "join", "together"),
-    *("only", "except", "closed", "cancelled", "suspended", "paused", "holidays", "fortnightly", "monthly", "dates"),
+    *("only", "fortnightly", "monthly", "dates"),
 }
 _EVENT_WORDS = {"holiday", "halloween", "hallowe'en", "bonfire", "fireworks", "festive", "santa", "annual", "festival"}
 _EVENT_TYPES = ("camp", "scheme", "playscheme", "party", "activities")
@@ -36,9 +45,10 @@ _OTHER_SEASON = {"term_time": "school_holidays", "school_holidays": "term_time"}
 _ALSO_ORDINARY = {"sun", "sat", "wed", "weekend", "weekday"}
 
 # Splitting prose into parts is slow, so a sentence is read only if it has one of these.
-_CUE_KINDS = {kind for kind in Kind if kind.is_about_time} - {Kind.NUMBER, Kind.ORDINAL, Kind.PART_OF_DAY}
+_CUE_KINDS = {kind for kind in Kind if kind.is_about_time} - {Kind.NUMBER, Kind.ORDINAL, Kind.PART_OF_DAY, Kind.EXCEPT}
 _CUES = {key for key, (kind, _) in WORDS.items() if kind in _CUE_KINDS} | _EVENT_WORDS
-_CUES |= {"sessions", "break", "notice"}
+_CUES |= {"sessions", "session", "classes", "running", "meeting", "currently", "break", "notice"}
+_CUES -= {"some", "most", "was", "day", "next", "change", "changes", "moving", "usually"}
 _FIGURES = re.compile(r"\d(?:[/:]\d|[.-]\d+[.-]\d| ?[ap]\.?m)")
 _SENTENCE_END = re.compile(r"(?<![A-Z][a-z]{2})[.!] +(?=[A-Z])|\n")
 _WORD = re.compile("[a-z']+")
@@ -88,11 +98,12 @@ def may_mention_time(text: str) -> bool:
 def find_claims(text: str, *, is_name: bool = False) -> tuple[Claim, ...]:
     claims: list[Claim] = []
     for position, passage in enumerate(_SENTENCE_END.split(text[:_MAX_TEXT_LENGTH])):
-        may_digress = position > 0 and len(text) > _SHORT_TEXT_LENGTH
-        if (may_digress and _is_digression(passage)) or not may_mention_time(passage):
+        if not may_mention_time(passage):
             continue
+        is_digression = position > 0 and len(text) > SHORT_TEXT_LENGTH and _is_digression(passage)
         for sentence in _split(find_parts(passage), Kind.BREAK):
-            claims += _read_sentence(sentence, passage, is_name=is_name)
+            found = _read_sentence(sentence, passage, is_name=is_name)
+            claims += [claim for claim in found if not is_digression or claim.kind in _ALWAYS_RELEVANT]
     return tuple(claims)
 
 
@@ -135,7 +146,7 @@ def _read_phrase(part: Part, context: _Context, *, is_name: bool) -> Part | None
         return part._replace(kind=Kind.REPEAT, value=Repeat(part.value), start=context.before[0].start)
     if part.kind in (Kind.VAGUE, Kind.NO_TIMES) and context.precedes(*_WEEKDAYS, Kind.UNIT, "only"):
         return _join(part, context.after[0])
-    if part.kind == Kind.EXCEPT and context.precedes(*_SESSION_WORDS, "currently", "on"):
+    if part.kind == Kind.EXCEPT and context.precedes(*_SESSION_WORDS, "currently"):
         return _join(part, context.after[0])
     if part.kind == Kind.EXCEPTION and len(part.value) == 1 and part.value[0].value in _OTHER_SEASON:
         return part._replace(kind=Kind.SEASON, value=_OTHER_SEASON[part.value[0].value])
@@ -213,8 +224,7 @@ def _find_negation(context: _Context) -> Part | None:
 
 def _is_plain(parts: list[Part]) -> bool:
     """Return whether the parts have no subject but the sessions, and no hedge."""
-    says_every_nth = any(part.kind == Kind.MONTHLY_DAYS and "every" in part.text.lower() for part in parts)
-    if says_every_nth and not _has(parts, Kind.REPEAT):
+    if _has(parts, Kind.EVERY) and not _has(parts, Kind.REPEAT):
         return False  # “Every second Tuesday” can mean fortnightly.
     if _has(parts[:1], "we") and _has(parts[1:2], Kind.WORD) and _has(parts[2:3], "on"):
         parts = parts[2:]  # “We bake on…”

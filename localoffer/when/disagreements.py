@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import NamedTuple
 
-from localoffer.when.claims import Claim, find_claims
+from localoffer.when.claims import SHORT_TEXT_LENGTH, Claim, find_claims
 from localoffer.when.fitting import Values, apply_claims, fits, get_days, get_season, is_weekly, says_weekly
 from localoffer.when.headings import is_plain_heading
 from localoffer.when.types import Kind, Repeat
@@ -12,6 +12,7 @@ from search.lib.dates import today
 
 # Times on this many days are opening hours, which a group or course in the description does not change.
 _OPENING_HOURS_DAYS = 4
+_EXPLICIT = (Kind.REPEAT, Kind.MONTHLY_DAYS, Kind.SEASON, Kind.STOPPED)
 _ABOUT_ONE_GROUP = (Kind.REPEAT, Kind.UNIT, Kind.HOURS, Kind.DAY, Kind.DAYS)
 
 
@@ -31,21 +32,32 @@ class Verdict(NamedTuple):
 
 
 def check_session(
-    session: Values, sessions: Sequence[Values], name: str, description: str, cells: Mapping[str, str]
+    session: Values,
+    sessions: Sequence[Values],
+    name: str,
+    description: str,
+    cells: Mapping[str, str],
+    *,
+    is_trusted: bool = False,
 ) -> Verdict:
-    """Check one of a listing's `sessions`. `cells` has the result of `read_cell()` for each heading in its row."""
+    """Check one of a listing's `sessions`. `cells` has the result of `read_cell()` for each heading in its row.
+
+    A trusted session is one that Signpost has stored before. A long description must be explicit to overrule it.
+    """
     has_ended = str(session.get("valid_to") or date.max) < str(today())
     if has_ended or not get_days(session):
         return Verdict([], [session], is_sure=True)
     others = [other for other in sessions if other is not session and get_days(other)]
-    stated = [Disagreement(claim) for claim in _find_shared_claims(session, others, name, description)]
     note = f"{session.get('description', '')}\n{session.get('notes', '')}"
+    stated = [Disagreement(claim) for claim in _find_shared_claims(session, others, name, description)]
     # Directories generate “Every Tuesday” from the very rule that is in doubt.
     stated += [Disagreement(claim) for claim in find_claims(note) if not says_weekly(claim)]
     stated += [Disagreement(claim, heading) for heading, text in cells.items() for claim in find_claims(text)]
     days = get_days(session, *others)
     stated = [each for each in stated if _is_about(each.claim, session, days)]
     against = [each for each in stated if not fits(each.claim, session, days)]
+    if is_trusted and len(description) > SHORT_TEXT_LENGTH:
+        against = [each for each in against if each.claim.kind in _EXPLICIT and each.claim.is_plain]
     if not against:
         return Verdict([], [session], is_sure=True)
     guesses = apply_claims(session, [each.claim for each in against])

@@ -1,11 +1,11 @@
 """Test whether a session fits a claim, and change it so that it does."""
 
-from contextlib import suppress
-from datetime import date, time, timedelta
+from datetime import date, time
 from typing import Any
 
 from localoffer.when.claims import Claim
-from localoffer.when.types import DAY_CODES, Clock, Kind, Part, Repeat, WrittenDate
+from localoffer.when.dates import get_day_code, resolve_dates
+from localoffer.when.types import Clock, Kind, Part, Repeat, WrittenDate
 from search.lib.dates import today
 
 # A session keyed by the field names of `Schedule`. A stored guess has no empty fields, and ISO strings for dates.
@@ -13,7 +13,6 @@ Values = dict[str, Any]
 
 # A session that ends this soon after its start already has the dates of its course or event.
 _SHORT_RUN_DAYS = 140
-_HALF_A_YEAR = timedelta(weeks=26)
 
 
 def get_days(*sessions: Values) -> set[str]:
@@ -23,7 +22,7 @@ def get_days(*sessions: Values) -> set[str]:
         if session.get("byday"):
             days.update(code[-2:] for code in _get_codes(session))
         elif first and (session.get("freq") or _count_days(session) == 1):
-            days.add(DAY_CODES[first.weekday()])
+            days.add(get_day_code(first))
     return days
 
 
@@ -101,12 +100,11 @@ def _get_changes(claim: Claim, session: Values) -> Values:
         case Kind.REPEAT if claim.value.interval > 1 and claim.value.unit == "week":
             return {"interval": claim.value.interval}
         case Kind.PERIOD:
-            last = _resolve(claim.value[-1])
-            first = _resolve(claim.value[0], near=max(last or today(), today()) - _HALF_A_YEAR)
+            first, last = _resolve_period(claim.value)
             return {field: day for field, day in (("valid_from", first), ("valid_to", last)) if day}
         case Kind.DATES if len(claim.value) == 1 and claim.value[0].year:
             day = _resolve(claim.value[0])
-            if day and DAY_CODES[day.weekday()] in get_days(session):
+            if day and get_day_code(day) in get_days(session):
                 return {"dtstart": day, "valid_from": day, "valid_to": day, "freq": "", "byday": ""}
         case Kind.EXCEPTION:
             days_off = [_resolve(written) for part in claim.value if part.kind == Kind.DATES for written in part.value]
@@ -123,8 +121,7 @@ def _fits_hours(clocks: tuple[Clock, ...], session: Values) -> bool:
 
 
 def _fits_period(period: tuple[WrittenDate | None, ...], session: Values) -> bool:
-    first = _resolve(period[0], near=_get_first_date(session))
-    last = _resolve(period[-1])
+    first, last = _resolve_period(period)
     if not (first or last):
         return False
     starts = max(_get_first_date(session) or date.min, today())
@@ -144,20 +141,23 @@ def _leaves_out(part: Part, session: Values) -> bool:
 
 
 def _is_within(written: WrittenDate, session: Values) -> bool:
-    first = _get_first_date(session) or today()
-    day = _resolve(written, near=first)
-    return day is not None and 0 <= (day - first).days < _count_days(session)
+    day = _resolve(written)
+    first = _get_first_date(session)
+    return bool(day and first and 0 <= (day - first).days < _count_days(session))
 
 
-def _resolve(written: WrittenDate | None, near: date | None = None) -> date | None:
-    """Return a written date, if it exists. With no year, it is the next one from `near` or today."""
+def _resolve(written: WrittenDate | None) -> date | None:
     if written is None:
         return None
-    near = near or today()
-    has_passed = (written.month, written.day) < (near.month, near.day)
-    with suppress(ValueError):
-        return date(written.year or near.year + has_passed, written.month, written.day)
-    return None
+    days, _ = resolve_dates([written])
+    return days[0] if days else None
+
+
+def _resolve_period(period: tuple[WrittenDate | None, ...]) -> tuple[date | None, date | None]:
+    days, _ = resolve_dates([written for written in period if written])
+    if not days:
+        return None, None
+    return (days[0] if period[0] else None), (days[-1] if period[-1] else None)
 
 
 def _get_repeat(session: Values) -> Repeat:

@@ -19,7 +19,7 @@ OTHER_CELLS = "other_cells"
 _MAX_QUOTE_LENGTH = 80
 
 
-def apply_stated_dates(listing: Listing) -> None:
+def apply_stated_dates(listing: Listing, *, is_trusted: bool = False) -> None:
     """Apply what the listing's text plainly adds to each schedule, and mark the schedule as unsure for the rest."""
     owners = (listing.parts, *(place.parts for place in listing.places or ()))
     groups = [parts["schedules"] for parts in owners if parts.get("schedules")]
@@ -29,7 +29,10 @@ def apply_stated_dates(listing: Listing) -> None:
         for position, schedule in enumerate(group):
             cells = schedule.pop(OTHER_CELLS, {})
             own = _get_sessions(schedule)
-            verdicts = [check_session(session, sessions, listing.name, description, cells) for session in own]
+            verdicts = [
+                check_session(session, sessions, listing.name, description, cells, is_trusted=is_trusted)
+                for session in own
+            ]
             group[position] = _correct(schedule, verdicts)
 
 
