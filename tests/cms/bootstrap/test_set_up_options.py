@@ -160,6 +160,14 @@ def test_bristol_is_loaded_from_the_package_with_its_three_neighbours(set_up):
     assert find_place("BA1")
 
 
+def test_postcodes_on_the_irish_grid_are_not_read(tmp_path):
+    path = tmp_path / "postcodes.csv"
+    path.write_text("pcds,east1m,north1m,laua\nBT33 0AA,337000,331000,N09000010\nSY11 4AA,337000,331000,E06000051\n")
+
+    assert [row[0] for row in directory.read_csv(path)] == ["SY11 4AA"]
+    assert not any(council.startswith("N") for *_, council in directory.read_package(["BT"]))
+
+
 class TestAdministrator:
     def test_the_link_signs_the_administrator_in_once(self, set_up, client):
         set_up("--admin-email", "Ada@example.org")
