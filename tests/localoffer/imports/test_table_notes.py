@@ -12,6 +12,12 @@ from localoffer.models import Status
     ("fields", "note", "expected"),
     [
         ({"name": "Drama Stars (CLOSED)"}, "", Status.INACTIVE),
+        ({"name": "Drama Stars CLOSED DO NOT PUBLISH"}, "", Status.INACTIVE),
+        ({"name": "Closed - Drama Stars"}, "", Status.INACTIVE),
+        ({"name": "Drama Stars CLOSED"}, "", Status.INACTIVE),
+        ({}, "Closed, please do not publish", Status.INACTIVE),
+        ({"name": "BEHIND CLOSED DOORS"}, "", Status.ACTIVE),
+        ({"name": "Closed-caption cinema (closed on Mondays)"}, "", Status.ACTIVE),
         ({"description": "No longer running"}, "", Status.INACTIVE),
         ({"status": "Open"}, "DO NOT PUBLISH - waiting for DBS", Status.INACTIVE),
         ({"name": "Dads (closed group)"}, "Do not publish the mobile", Status.ACTIVE),

@@ -126,7 +126,7 @@ def test_encodings_and_delimiters(tmp_path: Path, encoding: str, mark: str) -> N
         ("all ages", (None, None)),
         ("Years 3 to 6", (7, 11)),
         ("Reception to Year 6", (4, 11)),
-        ("05-Nov", (None, None)),  # a range that a spreadsheet has turned into a date
+        ("05-Nov", (5, 11)),  # a range that a spreadsheet has turned into a date
     ],
 )
 def test_age_formats(tmp_path: Path, cell: str, ages: tuple[float | None, float | None]) -> None:

@@ -35,6 +35,8 @@ class TableRow(dict[str, Any]):
 
 def build_services(entries: list[Entry], source: str) -> Iterator[TableRow]:
     """Yield one service for rows with the same key. A row that adds no session is yielded alone, as a duplicate."""
+    # A row that is left out still had a page in the old directory.
+    old_urls = [url for entry in entries for url in entry.old_urls if _is_same_service(entries[0], entry)]
     status, entries = select_by_status(entries)
     sessions, others = entries[:1], []
     seen = {entries[0].values((*SESSION, *PLACE, *AGES))} if entries[1:] else set()
@@ -45,7 +47,10 @@ def build_services(entries: list[Entry], source: str) -> Iterator[TableRow]:
             sessions.append(entry)
         else:
             others.append(entry)
-    yield _build_service(sessions, source, status.value)
+    service = _build_service(sessions, source, status.value)
+    if old_urls:
+        service[OLD_URLS_KEY] = list(dict.fromkeys(old_urls))
+    yield service
     for entry in others:
         yield _build_service([entry], source, status.value)
 
@@ -77,8 +82,6 @@ def _build_service(entries: list[Entry], source: str, status: str) -> TableRow:
     service |= cells.read_contacts(entries, url=_single(entries, "url", "Website"))
     if notes := cells.read_email_notes(entries):
         service["application_process"] = join_lines((service["application_process"], *notes))
-    if old_urls := [url for entry in entries for url in entry.old_urls]:
-        service[OLD_URLS_KEY] = list(dict.fromkeys(old_urls))
     ages = [cells.read_ages(entry) for entry in entries]
     _add_ages(service, ages)
     _add_sessions(service, entries, ages, source)

@@ -9,6 +9,7 @@ from localoffer.imports.formats.table.columns import CODES, DATES, PLAIN_FIELDS,
 from localoffer.imports.formats.table.confidential import mark_confidential
 from localoffer.imports.formats.table.entry import PLACE, YES, Cells, Entry
 from localoffer.imports.formats.table.old_urls import OldUrlReader
+from localoffer.imports.formats.table.repairs import repair_cells
 from localoffer.imports.formats.table.services import SESSION, TableRow, build_services, derive_id
 from localoffer.imports.formats.table.venues import Address
 from localoffer.imports.formats.warnings import warn
@@ -60,6 +61,7 @@ class EntryReader:
         if not any(values[heading] or heading in cells.unread for heading in names):
             _name_after_organisation(entry)
         if not cells.is_hidden:
+            repair_cells(entry)
             self.old_urls.read(entry)
             self.venues.add(entry)
             self.addresses.add(Address.from_entry(entry))
