@@ -10,12 +10,12 @@ from django.db import models
 from modelcluster.fields import ParentalKey
 
 from localoffer.lib.contacts import is_personal_name
-from localoffer.lib.parsers import parse_days
 from localoffer.models.base import History, PreDeleteMixin, PreDeleteQuerySet, Tracked
 from localoffer.models.fields import Dates
 from localoffer.models.services.listing import AGE, Service
 from localoffer.models.services.parts import ServiceAtLocation
 from localoffer.models.time_checks import TimeChecked
+from localoffer.when.reader import parse_days
 
 # An Open Referral UK day code, such as "MO" or "2SA".
 DAY = re.compile(r"([+-]?\d{1,2})?(MO|TU|WE|TH|FR|SA|SU)", re.IGNORECASE)

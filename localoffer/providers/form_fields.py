@@ -6,7 +6,7 @@ from typing import Any
 
 from django import forms
 
-from localoffer.lib.parsers import parse_time
+from localoffer.when.reader import parse_time
 
 # A comma before exactly three digits separates thousands (1,250). Any other is a decimal point (1,50).
 _THOUSANDS_SEPARATOR = re.compile(r"(?<=\d),(?=\d{3}(?!\d))")

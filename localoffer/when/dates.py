@@ -1,5 +1,6 @@
 """Work out the year of dates that leave it out."""
 
+from calendar import monthrange
 from collections.abc import Collection, Sequence
 from datetime import date, timedelta
 
@@ -27,7 +28,7 @@ def resolve_dates(
         days = _add_years(written)
     except ValueError:
         return [], Doubt.BAD_DATE
-    if days != sorted(days):
+    if days != sorted(days) or days[-1].year == date.max.year:
         return [], Doubt.BAD_DATE
     codes = [get_day_code(day) for day in days]
     if any(each.weekday not in ("", code) for each, code in zip(written, codes, strict=True)):
@@ -38,6 +39,14 @@ def resolve_dates(
         or any(abs(other - days[0]) <= _NEARBY for other in other_dates)
     )
     return days, None if is_confirmed else Doubt.NO_YEAR
+
+
+def find_next_months(first_month: int, last_month: int) -> tuple[date, date]:
+    """Return the first and last days of the current or next run of these months."""
+    last_year = today().year + (last_month < today().month)
+    first_year = last_year - (first_month > last_month)
+    _, last_day = monthrange(last_year, last_month)
+    return date(first_year, first_month, 1), date(last_year, last_month, last_day)
 
 
 def _add_years(written: Sequence[WrittenDate]) -> list[date]:

@@ -80,6 +80,12 @@ def get_clocks(parts: _Parts) -> tuple[Clock, ...]:
     return tuple(clocks)
 
 
+def _start_and_length(parts: _Parts) -> tuple[Clock, Clock]:
+    start, _, count, unit = (part.value for part in parts)
+    hours, minute = divmod(start.minute + count * unit, 60)
+    return start, Clock((start.hour + hours) % 12 or 12, minute)
+
+
 def _repeat(parts: _Parts) -> Repeat:
     (unit,) = get_values(parts, Kind.UNIT) or ["week"]
     (interval,) = get_values(parts, Kind.NUMBER, Kind.ORDINAL) or [1]
@@ -122,8 +128,9 @@ _RULES: tuple[tuple[Kind, str, Callable[[_Parts], Any]], ...] = (
     # Tues 16 Feb; 15-19 Feb
     (Kind.DATES, "(?<! OTHER) DAY COMMA? DATES", _dates),
     (Kind.PERIOD, f"(DATES | DAY? (?<! TO) {_NTH}) {_TO} DATES | BETWEEN DATES AND DATES", _dates),
-    # 4-6pm; 4pm
-    (Kind.HOURS, f"{_TIME} FILLER? {_TO} {_TIME} (?! UNIT) | BETWEEN {_TIME} AND {_TIME}", get_clocks),
+    # 4pm for 45 mins; 4-6pm; 4pm
+    (Kind.HOURS, f"(?<! {_TO}) CLOCK [FILLER BRACKET COMMA] NUMBER MINUTES (?! NUMBER)", _start_and_length),
+    (Kind.HOURS, f"{_TIME} [FILLER MINUTES]? {_TO} {_TIME} (?! UNIT) | BETWEEN {_TIME} AND {_TIME}", get_clocks),
     (Kind.HOURS, "(?<! UNTIL) (?<! UNTIL FILLER) CLOCK", get_clocks),
     # from 5 Jan; until 23 March; 16 and 18 Feb
     (Kind.PERIOD, "FROM FILLER? DATES | DATES ONWARDS", lambda parts: (*_dates(parts), None)),
@@ -133,6 +140,7 @@ _RULES: tuple[tuple[Kind, str, Callable[[_Parts], Any]], ...] = (
     (Kind.REPEAT, f"EVERY {_NTH}? UNIT | OTHER UNIT?", _repeat),
     (Kind.REPEAT, "((?<= MONTHLY_DAYS) | (?<= MONTHLY_DAYS PART_OF_DAY)) FILLER? UNIT", _repeat),
     # not in August or at Christmas; Sunday closed
+    (Kind.EXCEPTION, f"DAY TO? CLOSED (?= {_DAY} TO? [HOURS CLOSED])", _left_out),
     (Kind.EXCEPTION, f"[EXCEPT CLOSED] {_FILL} {_TIME_OFF} (AND {_FILL} {_TIME_OFF})*", _left_out),
     (Kind.EXCEPTION, f"{_TIME_OFF} TO? CLOSED", _left_out),
 )

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from itertools import groupby, pairwise
 
 from localoffer.when.grammar import find_parts, get_values
-from localoffer.when.types import DAY_KINDS, Doubt, Kind, Part
+from localoffer.when.types import DAY_KINDS, Doubt, Kind, Part, Repeat
 
 Group = list[Part]
 
@@ -48,16 +48,22 @@ def _share_out(cell: list[Group], groups: list[Group], doubts: list[Doubt]) -> l
         return [rest] * len(groups)
     if 1 < len(weekdays) < _WORKING_WEEK and not select(groups[0], Kind.DATES):
         doubts.append(Doubt.WHICH_SESSION)
-        (days,) = select(parts, *DAY_KINDS)
+        days = select(parts, *DAY_KINDS)[0]
         if len(days.value) == len(groups):
             return [[days._replace(value=(code,)), *rest] for code in days.value]
     return [parts] * len(groups)
 
 
 def _group_cell(text: str, doubts: list[Doubt]) -> list[Group]:
-    parts = list(_join_prose(text, doubts))
+    parts = [part for part in _join_prose(text, doubts) if part.kind != Kind.FILLER]
     if parts and parts[-1].kind == Kind.TO:
         doubts.append(Doubt.UNREAD)
+    for at, (previous, part) in enumerate(pairwise(parts), 1):
+        if previous.kind == Kind.AND and part.kind == Kind.SEASON:
+            # “Weekends and holidays” is not limited to the holidays.
+            parts[at] = part._replace(kind=Kind.VAGUE)
+        elif previous.kind == Kind.TO and previous.text[0].isalpha() and part.kind == Kind.DATES:
+            parts[at] = part._replace(kind=Kind.PERIOD, value=(None, part.value[-1]))
     groups = _split(parts)
     if len(groups) > 1:
         _share_limits(groups, doubts)
@@ -86,7 +92,8 @@ def _join_prose(text: str, doubts: list[Doubt]) -> Iterator[Part]:
         if is_about_time and not (has_hours and select(prose, Kind.REMARK)):
             yield from (part for part in prose if part.kind not in _PROSE)
         else:
-            kind = Kind.LABEL if select(prose, Kind.REMARK, Kind.LABEL) else Kind.WORD
+            is_place = prose[0].text in ("at", "@")
+            kind = Kind.LABEL if is_place or select(prose, Kind.REMARK, Kind.LABEL) else Kind.WORD
             yield Part(kind, None, text[prose[0].start : prose[-1].end], prose[0].start, prose[-1].end)
 
 
@@ -116,7 +123,7 @@ def _find_end(group: Group) -> int:
 
 
 def _share_limits(groups: list[Group], doubts: list[Doubt]) -> None:
-    """Apply a limit in a closing sentence, such as “Term time only”, to every session. Elsewhere, it is unclear."""
+    """Share a limit such as “Term time only” that comes before or after all the sessions."""
     last = groups[-1]
     ending = last[last.index(select(last, *_DAYS_OR_DATES, Kind.HOURS)[-1]) :]
     breaks = select(ending, Kind.BREAK)
@@ -133,17 +140,21 @@ def _share_limits(groups: list[Group], doubts: list[Doubt]) -> None:
         if len(limited) > 1 or not is_outside:
             doubts.append(Doubt.WHICH_SESSION)
             continue
-        if limits[0] not in closing and not (have_same_days and kind != Kind.REPEAT):
+        is_heading = kind == Kind.SEASON and limits[0] == groups[0][0]
+        if not (limits[0] in closing or is_heading or have_same_days or _only_closes_days(limits[0])):
             doubts.append(Doubt.WHICH_SESSION)
         for group in groups:
             group.extend(limit for limit in limits if limit not in group)
 
 
 def _get_limits(group: Group, kind: Kind) -> Group:
-    # “Of the month” belongs to its own days.
-    if kind == Kind.REPEAT and select(group, Kind.MONTHLY_DAYS):
-        return [part for part in select(group, kind) if part.value.interval > 1]
-    return select(group, kind)
+    # “Weekly” and “of the month” add nothing to their own days.
+    usual = Repeat("month" if select(group, Kind.MONTHLY_DAYS) else "week")
+    return [part for part in select(group, kind) if part.value != usual]
+
+
+def _only_closes_days(limit: Part) -> bool:
+    return limit.kind == Kind.EXCEPTION and all(part.kind in DAY_KINDS for part in limit.value)
 
 
 def _share_days(groups: list[Group], doubts: list[Doubt]) -> None:

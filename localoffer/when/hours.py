@@ -35,7 +35,7 @@ def resolve_hours(clocks: Sequence[Clock], part_of_day: range | None = None) -> 
         readings = [hours for hours in readings if hours[0].hour in part_of_day]
     if len(readings) == 1 and _is_ordinary(readings[0]):
         return readings[0], True
-    if len(readings) == 1 and _is_overnight_stay(readings[0]):
+    if len(readings) == 1 and _may_be_overnight(readings[0]):
         return readings[0], False
     # A spreadsheet turns a typed “4:30” into 04:30 or 4:30 AM, so the guess goes by the figures alone.
     figures = [Clock(clock.hour % _NOON or _NOON, clock.minute) for clock in clocks]
@@ -78,5 +78,9 @@ def _is_ordinary(hours: tuple[time, ...]) -> bool:
     return start >= time(17) and hours[1] <= time(3)
 
 
-def _is_overnight_stay(hours: tuple[time, ...]) -> bool:
-    return time(7) <= hours[-1] < time(_NOON) < hours[0]
+def _may_be_overnight(hours: tuple[time, ...]) -> bool:
+    start = hours[0]
+    end = hours[-1]
+    if start == time(0):
+        return end < time(6)
+    return start > time(_NOON) and time(7) <= end < start

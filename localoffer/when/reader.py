@@ -34,7 +34,7 @@ def read_when(*cells: str, other_dates: Collection[date] = (), likely_hours: ran
     for group in group_cells([cell for cell in cells if cell] or [""], doubts):
         builder = SessionBuilder(group, doubts, other_dates, likely_hours)
         built = builder.build()
-        notes = select(builder.parts, Kind.LABEL, Kind.WORD, *_DOUBT_IF_UNUSED)
+        notes = select(builder.parts, Kind.LABEL, Kind.WORD, Kind.EXCEPTION, Kind.HOLIDAY, Kind.MONTH_RANGE)
         description = "\n".join(capfirst(part.text) for part in notes)
         sessions += [session | {"description": description} if notes else session for session in built]
         unused += [part for part in builder.parts if part in notes or _needs_reading(part)]

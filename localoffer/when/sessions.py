@@ -5,12 +5,13 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any
 
-from localoffer.when.dates import get_day_code, resolve_dates
+from localoffer.when.dates import find_next_months, get_day_code, resolve_dates
 from localoffer.when.grammar import get_values
 from localoffer.when.groups import Group, get_weekdays, select
 from localoffer.when.hours import resolve_hours
 from localoffer.when.types import DAY_CODES, DAY_KINDS, Doubt, Kind, Part, Repeat, Session, WrittenDate
 
+_SHORT_RUN = timedelta(weeks=8)
 _ONCE = Repeat("once")
 _DAILY = Repeat("day")
 _OTHER_SEASON = {"term_time": "school_holidays", "school_holidays": "term_time"}
@@ -32,8 +33,11 @@ class SessionBuilder:
         self.first, self.last = self._read_period()
         hours = self._read_hours()
         if dates := self._read_dates():
-            self._take(*DAY_KINDS, Kind.SEASON, Kind.HOLIDAY)
+            self._take(*DAY_KINDS, Kind.HOLIDAY)
+            if self._take(Kind.SEASON) and self.weekdays and len(dates) == 1:
+                self.doubts.append(Doubt.NO_END)
             return [dict.fromkeys(("dtstart", "valid_from", "valid_to"), str(day)) | hours for day in dates]
+        self._guess_period()
         session = self._read_pattern() | hours | self._read_limits()
         if "byday" not in session and (session != hours or self.repeat):
             self.doubts.append(Doubt.NO_DAYS)
@@ -82,6 +86,8 @@ class SessionBuilder:
         days = self._resolve([each for each in (first, last) if each]) if periods else []
         if not days:
             return None, None
+        if first and last and first.weekday and last.weekday and 0 < (days[-1] - days[0]).days < 7:
+            self.repeat = self.repeat or _DAILY  # “Mon 15 to Fri 19 Feb”
         return first and days[0], last and days[-1]
 
     def _read_dates(self) -> list[date]:
@@ -91,16 +97,32 @@ class SessionBuilder:
         is_one_day = self.first == self.last or (self.repeat == _ONCE and not self.last)
         if self.first and is_one_day and not dates:
             dates = [self.first]
-        elif len(dates) == 1 and (dates[0] == self.first != self.last or (repeats and not self.first)):
+        elif len(dates) == 1 and (dates[0] == self.first != self.last or ((repeats or self.last) and not self.first)):
             self.first = dates.pop()
             if len(self.weekdays) > 1 and not self.last:
                 self.doubts.append(Doubt.NO_END)
-        elif dates and self.first:
+        elif dates and (self.first or self.last) and not self._is_short_run(dates):
             # A date beside a longer period may be the only session, or just the next one.
             self.doubts.append(Doubt.NO_END)
+            if self.last and self.weekdays:
+                return []
         if self.weekdays and any(get_day_code(day) not in self.weekdays for day in dates):
             self.doubts.append(Doubt.DISAGREE)
         return dates
+
+    def _is_short_run(self, including: Sequence[date] = ()) -> bool:
+        if not (self.first and self.last):
+            return False
+        return self.last - self.first <= _SHORT_RUN and all(self.first <= day <= self.last for day in including)
+
+    def _guess_period(self) -> None:
+        """Give dates to “April to October” and “for 6 weeks”. Their words stay unused, so they are only a guess."""
+        months = get_values(self.parts, Kind.MONTH_RANGE)
+        counts = get_values(self.parts, Kind.NUMBER)
+        if months and not (self.first or self.last):
+            self.first, self.last = find_next_months(*months[0])
+        elif self.first and not self.last and counts and "week" in get_values(self.parts, Kind.UNIT):
+            self.last = self.first + timedelta(weeks=counts[0], days=-1)
 
     def _read_pattern(self) -> Session:
         self._agree([get_weekdays([part]) for part in select(self.parts, *DAY_KINDS)])
@@ -142,14 +164,17 @@ class SessionBuilder:
     def _read_monthly_days(self, days: Sequence[str]) -> Sequence[str]:
         is_monthly = self.repeat is not None and self.repeat.unit == "month"
         if stated := self._agree(self._take(Kind.MONTHLY_DAYS)):
-            # “Every second Tuesday” can mean fortnightly.
-            if self._take(Kind.EVERY) and len(stated) == len(days) and stated[0][0] in "234" and not is_monthly:
+            # “Every second Tuesday” can mean fortnightly, and “1st Sat and Mondays” every Monday.
+            may_be_interval = self._take(Kind.EVERY) and len(stated) == 1 and stated[0][0] in "234"
+            if (may_be_interval or len(days) > 1) and not is_monthly:
                 self.doubts.append(Doubt.WHICH_WEEKS)
             if {int(code[:-2]) for code in stated} <= _WEEKS_OF_MONTH:
                 return list(stated)
             self.doubts.append(Doubt.UNREAD)
         weeks = get_values(self.parts, Kind.ORDINAL)
-        if weeks and set(weeks) <= _WEEKS_OF_MONTH and (is_monthly or len(weeks) > 1):
+        if weeks and set(weeks) <= _WEEKS_OF_MONTH:
+            if len(weeks) == 1 and not is_monthly:
+                self.doubts.append(Doubt.WHICH_WEEKS)
             return [f"{week}{day}" for week in self._take(Kind.ORDINAL) for day in days]
         if not is_monthly:
             return ()
@@ -169,7 +194,7 @@ class SessionBuilder:
 
     def _read_limits(self) -> Session:
         cancelled = [str(day) for part in self._take_exceptions(Kind.DATES) for day in self._resolve(part.value)]
-        extension = _drop_blanks({"season": self._read_season(), "except_dates": cancelled})
+        extension = _drop_blanks({"season": self._read_season(), "except": cancelled})
         return _drop_blanks({"valid_from": str(self.first or ""), "valid_to": str(self.last or ""), "send": extension})
 
     def _read_season(self) -> str | None:
@@ -177,7 +202,7 @@ class SessionBuilder:
         season: str | None = self._agree(opposites + self._take(Kind.SEASON))
         if season == "term_time":
             self._take_exceptions(Kind.HOLIDAY, Kind.BANK_HOLIDAY)
-        elif self.first and self.last and self.last - self.first < timedelta(weeks=8):
+        elif self._is_short_run():
             self._take(Kind.HOLIDAY)
         elif select(self.parts, Kind.HOLIDAY):
             return "school_holidays"

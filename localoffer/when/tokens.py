@@ -10,7 +10,8 @@ from localoffer.when.words import IGNORED, WORDS, squash
 _TOKEN = re.compile(
     r"""
       (?P<link>    (?:https?://|www\.)\S+ | 0\d{2,4}\ ?\d{3,4}\ ?\d{3,4} )
-    | (?P<price>   £\ ?\d+(?:\.\d\d)? )
+    | (?P<price>   £\ ?\d+(?:\.\d\d)? (?:(?:\ per\ |\ a\ |/)[a-z]+)? )
+    | (?P<age>     \d\d?\+(?!\ ?\d) )
     | (?P<date>    \d{4}-\d\d-\d\d
                  | \d\d?(?P<mark>[/.-])(?:\d\d?|[a-z]{3,9})(?P=mark)(?:\d{4}|\d\d)\b(?![:.]\d)
                  | \d\d?/\d\d?\b(?![:.]\d) )
@@ -69,7 +70,7 @@ def _find_longest_phrase(first: re.Match[str]) -> str:
 
 def _read_figures(match: re.Match[str]) -> tuple[Kind, Any]:
     match match.lastgroup:
-        case "price":
+        case "price" | "age":
             return Kind.LABEL, None
         case "date":
             return Kind.DATES, (_read_date(match[0]),)

@@ -51,6 +51,7 @@ class Kind(IntEnum):
     BRACKET = auto()
     BREAK = auto()  # the end of a sentence or line
     FILLER = auto()
+    MINUTES = auto()  # “hour”: 60
     AGE = auto()  # “ages”, “under”
     YEARS = auto()  # “yrs”
     LABEL = auto()  # “ages 8-12”, “juniors”, “£3”

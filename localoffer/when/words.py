@@ -10,6 +10,9 @@ MORNING = range(5, 12)
 EVENING = range(16, 24)
 IGNORED = {"the", "of", ":", "*", '"', "“", "”"}
 
+_MORNING_NAMES = ("breakfast", "morning")
+_EVENING_NAMES = ("evening", " night")
+_NIGHTS_OUT = ("club night", "clubnight", "night club", "nightclub", "night out", "nights out", "late night", "evening club", "evening group", "evening session", "evening social")  # fmt: skip
 _NUMBERS = ("one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve")
 _TABLE: tuple[tuple[Kind, Any, str], ...] = (
     (Kind.DAYS, DAY_CODES[:5], "weekday, weekdays, wkdays, m-f"),
@@ -25,14 +28,14 @@ _TABLE: tuple[tuple[Kind, Any, str], ...] = (
     (Kind.PART_OF_DAY, range(12, 24), "pm, after school"),
     (Kind.PART_OF_DAY, EVENING, "evening, evenings, eve, eves, night, nights"),
     (Kind.SEASON, "term_time", "term time, term times, school term time, school term, school terms"),
-    (Kind.SEASON, "term_time", "in term, during term, term only, tto, tt, t/t"),
+    (Kind.SEASON, "term_time", "in term, in term time, during term, during term time, term only, tto, tt, t/t"),
     (Kind.SEASON, "school_holidays", "school holidays, school holiday, school hols, holidays, hols, holiday time"),
     (Kind.SEASON, "all_year", "all year, all year round, year round, throughout the year"),
     (Kind.HOLIDAY, None, "half term, half terms, summer, easter, christmas, xmas"),
     (Kind.BANK_HOLIDAY, None, "bank holiday, bank holidays, bank hols, public holidays, bh"),
     (Kind.REPEAT, Repeat("once"), "one off, once only, one day only, single session"),
     (Kind.REPEAT, Repeat("day"), "daily, every day"),
-    (Kind.REPEAT, Repeat("week"), "weekly, wkly, twice weekly"),
+    (Kind.REPEAT, Repeat("week"), "weekly, wkly, twice weekly, twice a week, 2x week, 2x a week"),
     (Kind.REPEAT, Repeat("week", 2), "fortnightly, bi-weekly"),
     (Kind.REPEAT, Repeat("month"), "monthly, mthly, twice monthly"),
     (Kind.REPEAT, Repeat("month", 2), "bi-monthly"),
@@ -49,9 +52,14 @@ _TABLE: tuple[tuple[Kind, Any, str], ...] = (
     (Kind.NO_TIMES, None, "by appointment, appointment only, by arrangement, any time, 24/7, 24 hours"),
     (Kind.VAGUE, None, "usually, normally, mostly, most, sometimes, some, selected, certain, vary, tbc, tba, ?"),
     (Kind.VAGUE, None, "late, next, soon, was, moved, moving, change, changes, spring, autumn, winter, season"),
+    (Kind.VAGUE, None, "second last, 2nd last, penultimate"),
     (Kind.STOPPED, None, "suspended, paused, postponed, cancelled, on hold, ended, finished, stopped, no longer"),
     (Kind.OTHER, None, "every other, alternate, alternating, alt"),
-    (Kind.EXCEPT, None, "except, except for, excluding, excl, exc, ex, not, no, apart from, outside, but not"),
+    (
+        Kind.EXCEPT,
+        None,
+        "except, except for, excluding, excl, exc, ex, not, no, apart from, outside, out of, non, but not",
+    ),
     (Kind.CLOSED, None, "closed, shut"),
     (Kind.EVERY, None, "every, each, once a, once per, once every, twice a, twice per"),
     (Kind.FROM, None, "from, starts, start, starting, begins, beginning, commencing"),
@@ -65,16 +73,17 @@ _TABLE: tuple[tuple[Kind, Any, str], ...] = (
     (
         Kind.FILLER,
         None,
-        "on, at, @, in, during, a, only, we, is, are, it, o'clock, hrs, approx, ish, open, held, ongoing",
+        "on, at, @, in, during, a, only, we, is, are, it, o'clock, for, approx, ish, open, held, ongoing",
     ),
     (Kind.FILLER, None, "run, runs, running, meet, meets, meeting, session, sessions, class, club, group, event"),
+    (Kind.MINUTES, 1, "minutes, mins, min"),
+    (Kind.MINUTES, 60, "hour, hours, hr, hrs"),
     (Kind.AGE, None, "age, ages, aged, under, over, u, year, yr, ks, key stage"),
     (Kind.YEARS, None, "years, yrs, year olds, years old, yo, s"),
     (Kind.LABEL, None, "junior, juniors, senior, seniors, teens, adults, primary, secondary, beginners, all ages"),
     (Kind.LABEL, None, "girls, boys, free, online, zoom, drop in"),
     (Kind.REMARK, None, "book, booking, bookings, booked, pre-book, no booking, no need, turn up, register, referral"),
     (Kind.REMARK, None, "places, spaces, welcome, bring, provided, parents, carers, siblings, members"),
-    (Kind.REMARK, None, "hall, centre, library, room, pool, park"),
     (Kind.WORD, None, "may be, may not, may need, may stay, may bring, may attend"),
 )
 
@@ -98,3 +107,15 @@ def squash(phrase: str) -> str:
 
 
 WORDS = {squash(phrase): (kind, value) for phrase, kind, value in _list_words()}
+
+
+def find_likely_hours(name: str, description: str) -> range | None:
+    """Return the part of the day that a listing suggests, for times with no am or pm."""
+    name = name.lower()
+    text = f"{name} {description.lower()}"
+    if any(word in name for word in _MORNING_NAMES):
+        return MORNING
+    if any(word in name for word in _EVENING_NAMES) or any(phrase in text for phrase in _NIGHTS_OUT):
+        return EVENING
+    # A youth club's “7-9” is in the evening, but its “10-12” is not.
+    return range(18, 20) if "youth" in name else None

@@ -8,13 +8,12 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from search.lib.analysis import fold, plain, stem
+from search.lib.calendar_words import MONTH_WORDS
 from search.lib.data_files import rows
 from search.lib.request_cache import cache_per_request
 from search.parser import weekdays
 
-MONTHS = (
-    "january", "february", "march", "april", "may", "june", "july", "august", "september", "october", "november", "december",
-)  # fmt: skip
+MONTHS = tuple(words[0] for words in MONTH_WORDS)
 _TOKEN = re.compile(
     r"\d{1,2}:[0-5]\d(?!\d)|£ ?\d+(?:\.\d+)?|\d+(?:\.\d+)?\+|\d+\.\d+|[^\W_]+(?:['\u2018\u2019\u02bc`´][^\W_]+)*"
 )

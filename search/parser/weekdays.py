@@ -3,12 +3,15 @@
 import re
 
 from search.documents import DAYS
+from search.lib.calendar_words import DAY_WORDS
 
 WEEKDAYS, WEEKEND = DAYS[:5], DAYS[5:]
 
+_ALSO_WORDS = ("sat", "sun", "wed")
+_SURE_WORDS = [word for words in DAY_WORDS for word in words if word not in _ALSO_WORDS]
 # Patterns for one day. `SURE` is unambiguous, and `ALSO_A_WORD` needs context.
-SURE = rf"(?:{'|'.join(DAYS)}|mon|tues?|weds|thu(?:rs?)?|fri)s?"
-ALSO_A_WORD = r"(?:sat|sun|wed)s?"
+SURE = rf"(?:{'|'.join(_SURE_WORDS)})s?"
+ALSO_A_WORD = rf"(?:{'|'.join(_ALSO_WORDS)})s?"
 ONE = rf"(?:{SURE}|{ALSO_A_WORD})"
 # The words that join the ends of a range.
 UNTIL = r"(?:to|till|til|until|through)"

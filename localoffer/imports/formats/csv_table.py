@@ -11,7 +11,7 @@ from uuid import UUID
 from localoffer.imports.exceptions import BrokenRow, SourceWarning
 from localoffer.imports.formats import outpost_csv
 from localoffer.imports.formats.table.columns import CODES, KEEP, KNOWN_HEADINGS
-from localoffer.imports.formats.table.dates import complete_dates, find_dates, put_days_first
+from localoffer.imports.formats.table.dates import complete_dates, find_dates, parse_full_dates, put_days_first
 from localoffer.imports.formats.table.earlier_ids import EarlierIds
 from localoffer.imports.formats.table.entry import Cells, Entry
 from localoffer.imports.formats.table.mapping import (
@@ -25,7 +25,6 @@ from localoffer.imports.formats.table.venues import Address, choose_venues, set_
 from localoffer.imports.formats.table.workbook import EntryReader, build_visible_services
 from localoffer.imports.formats.warnings import ignore, warn
 from localoffer.imports.schools.columns import find_missing
-from localoffer.imports.values.short_dates import parse_full_dates
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.tables.cells import UNIT, is_error_value, normalise_text
 from signpost.tables.dates import MONTH_FIRST_WARNING, date_parser

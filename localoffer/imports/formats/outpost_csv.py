@@ -9,8 +9,8 @@ from localoffer.imports.exceptions import BrokenRow, HiddenRow
 from localoffer.imports.formats.outpost_visibility import TRUE, VISIBILITY_FIELDS
 from localoffer.imports.formats.table.entry import Cells
 from localoffer.imports.formats.warnings import ignore, warn
-from localoffer.lib.parsers import parse_time
 from localoffer.listings.questionnaire import OUTPOST_QUESTIONS
+from localoffer.when.reader import parse_time
 from signpost.tables.dates import DateParser, date_parser
 
 # A table with an ID, a name and any of these is Outpost's, even if other columns have been deleted.
@@ -145,7 +145,7 @@ def _outpost_parts(service: dict[str, Any], row: dict[str, str]) -> None:
 def _convert_time(cell: str) -> str | None:
     if cell.startswith("hh"):  # Outpost's sample file has “hh:mm:ss” for a missing time
         return None
-    time = parse_time(re.sub(r"(?<=:\d\d):00", "", cell))
+    time = parse_time(cell)
     return f"{time:%H:%M}" if time else cell or None
 
 

@@ -13,11 +13,11 @@ from django.template.defaultfilters import pluralize
 
 from localoffer.imports.formats.row import Row
 from localoffer.imports.types import Values
-from localoffer.lib.parsers import parse_days
 from localoffer.models import Frequency
 from localoffer.models.time_checks import NO_DATES
 from localoffer.schedules.descriptions import describe_pattern
 from localoffer.schedules.occurrences import DAYS, Timetable, rule_days, weekdays
+from localoffer.when.reader import parse_days
 from signpost.dates import format_date, format_time
 
 WEEKLY, MONTHLY = Frequency.WEEKLY.value, Frequency.MONTHLY.value

@@ -4,8 +4,10 @@ import re
 from calendar import MONDAY, monthrange
 from collections.abc import Iterator
 from datetime import date, time, timedelta
+from itertools import chain
 
 from search.documents import DAYS
+from search.lib.calendar_words import MONTH_WORDS, ORDINALS
 from search.parser import weekdays
 from search.parser.dates.school_holidays import NAMED_DAYS, bank_holidays, named_day, nth_weekday
 from search.parser.tokens import MONTHS, Span, TokenStream
@@ -23,15 +25,11 @@ MONTHS_AHEAD = 3
 # "Early", "mid" and "late" each mean a third of a month or holiday.
 THIRD = 3
 
-_NTHS = {"first": 1, "1st": 1, "second": 2, "2nd": 2, "third": 3, "3rd": 3, "fourth": 4, "4th": 4, "last": -1}
-_NTH = "|".join(_NTHS)
+_NTH = "|".join(ORDINALS)
 _THIRDS = {"start": 0, "beginning": 0, "early": 0, "middle": 1, "mid": 1, "end": 2, "late": 2}
 _COUNTS = {"a": 1, "one": 1, "1": 1, "two": 2, "2": 2, "three": 3, "3": 3, "four": 4, "4": 4}
 # "May" is not a month in "she is 7 may be autistic".
-_MONTH = (
-    r"(?:january|february|march|april|may(?! (?:be|have|need|not|i|we|he|she)\b)|june|july|august|september|october|november|december|"
-    r"jan|feb|mar|apr|jun|jul|aug|sept?|oct|nov|dec)\b"
-)
+_MONTH = rf"(?!may (?:be|have|need|not|i|we|he|she)\b)(?:{'|'.join(chain(*MONTH_WORDS))})\b"
 _NUMBER = r"\d{1,2}(?:st|nd|rd|th)?\b(?! ?(?:y|yo|yrs?|years?|months?|am|pm)\b)"
 _LEAD = rf"(?:{ONE} )?(?:the )?"
 _DATE = rf"{_LEAD}(?:{_NUMBER}(?: of)? {_MONTH}|{_MONTH} (?:the )?{_NUMBER})(?: 20\d\d\b)?"
@@ -118,7 +116,7 @@ def _picked(match: re.Match[str], days: list[date]) -> list[date]:
     if match["third"]:
         third = _THIRDS[match["third"]]
         return days[len(days) * third // THIRD : -(-len(days) * (third + 1) // THIRD)]
-    nth = _NTHS[match["nth"]]
+    nth = ORDINALS[match["nth"]]
     if match["weeks"] or match["what"] == "week":
         length = 2 * WEEK.days if match["weeks"] else WEEK.days
         return days[-length:] if nth < 0 else days[(nth - 1) * length : nth * length]
@@ -143,7 +141,7 @@ def _by_counting(stream: TokenStream, today: date) -> DateMatches:
     """Match dates such as "the last Friday of the month" and "a week on Saturday"."""
     for match, span in stream.find(_MONTHLY):
         months = (first_of_month(today, step) for step in range(MONTHS_AHEAD + 1))
-        days = (nth_weekday(on.year, on.month, weekdays.number(match["day"]), _NTHS[match["nth"]]) for on in months)
+        days = (nth_weekday(on.year, on.month, weekdays.number(match["day"]), ORDINALS[match["nth"]]) for on in months)
         yield span, _single_days(*[day for day in days if day >= today][:MONTHS_AHEAD])
     for match, span in stream.find(_WEEK_ON):
         yield span, _single_days(_next_weekday(weekdays.number(match["day"]), today) + WEEK)

@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from localoffer.imports.values.short_dates import spell_out_dates
+from cms.compat.when import spell_out_dates
 from localoffer.listings.cards import format_times
 from localoffer.listings.facets import get_facet_codes
 from localoffer.models import Service

@@ -1,8 +1,9 @@
 """One row of a table, with its cells keyed by the fields that their columns are mapped to."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
+from datetime import date
 from typing import Self
 from uuid import UUID
 
@@ -52,6 +53,7 @@ class Entry:
     # The source ID that an earlier import gave the row, if it is not the one that the fields give.
     earlier_id: str = ""
     venue_id: UUID | None = None
+    other_dates: Collection[date] = ()
     old_urls: list[str] = field(default_factory=list)
     access: list[Statement] = field(default_factory=list)
     # The statements that hold for everyone at the venue, or None if the table has no accessibility.
