@@ -42,7 +42,7 @@ _TIMETABLE_WORDS = _SESSION_WORDS | {
 _EVENT_WORDS = {"holiday", "halloween", "hallowe'en", "bonfire", "fireworks", "festive", "santa", "annual", "festival"}
 _EVENT_TYPES = ("camp", "scheme", "playscheme", "party", "activities")
 _OTHER_SEASON = {"term_time": "school_holidays", "school_holidays": "term_time"}
-_ALSO_ORDINARY = {"sun", "sat", "wed", "weekend", "weekday"}
+_ALSO_ORDINARY = {"sun", "sat", "wed", "weekend", "weekday", "ongoing"}
 
 # Splitting prose into parts is slow, so a sentence is read only if it has one of these.
 _CUE_KINDS = {kind for kind in Kind if kind.is_about_time} - {Kind.NUMBER, Kind.ORDINAL, Kind.PART_OF_DAY, Kind.EXCEPT}
@@ -176,7 +176,7 @@ def _read_length(number: Part, context: _Context) -> Part | None:
 
 def _is_about_sessions(part: Part, context: _Context) -> bool:
     match part.kind:
-        case Kind.DAY | Kind.DAYS if part.text.lower() in _ALSO_ORDINARY:
+        case Kind.DAY | Kind.DAYS | Kind.REPEAT if part.text.lower() in _ALSO_ORDINARY:
             return context.is_alone
         case Kind.MONTH:
             return context.is_alone or context.follows(Kind.FROM, Kind.UNTIL, Kind.TO, "in", "during", "for", "end")
@@ -196,9 +196,7 @@ def _is_about_sessions(part: Part, context: _Context) -> bool:
             return not _has(context.before, "if", "when", "who", "list", "bookings") and not context.precedes("to")
         case Kind.REPEAT if part.value == Repeat("month"):
             return not context.follows(Kind.MONTHLY_DAYS)
-        case Kind.PART_OF_DAY | Kind.BANK_HOLIDAY:
-            return False
-    return part.kind < Kind.CLOCK
+    return part.kind < Kind.CLOCK and part.kind not in (Kind.PART_OF_DAY, Kind.BANK_HOLIDAY)
 
 
 def _has_other_subject(phrase: Part, context: _Context) -> bool:

@@ -49,7 +49,8 @@ def fits(claim: Claim, session: Values, listing_days: set[str]) -> bool:
         case Kind.DAY | Kind.DAYS:
             return listing_days.issuperset(claim.value)
         case Kind.MONTHLY_DAYS:
-            return repeat == Repeat("once") or set(claim.value) <= set(_get_codes(session))
+            named = {code for code in claim.value if code[-2:] in get_days(session)}
+            return bool(named) and (repeat == Repeat("once") or named <= set(_get_codes(session)))
         case Kind.REPEAT:
             return repeat in (claim.value, Repeat("once")) or claim.value == Repeat("day")
         case Kind.HOURS:

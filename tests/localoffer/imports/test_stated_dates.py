@@ -22,6 +22,7 @@ from localoffer.oruk.serializers import serialize_schedule
 from localoffer.reviews.actions.date_conflicts import flag_date_conflicts
 from localoffer.reviews.actions.flag import resolve_flags
 from tests.localoffer.support.feeds import run
+from tests.localoffer.support.guesses import summarise
 
 CASES = (Path(__file__).parent / "cases/stated_dates.txt").read_text().splitlines()[1:]
 HOURS = {"opens_at": "10:00", "closes_at": "11:00"}
@@ -35,15 +36,18 @@ FORMATS = {
 }
 
 
-def correct(name: str, description: str, byday: str = "TU") -> list[str]:
+@pytest.fixture(autouse=True)
+def today(settings):
+    settings.TODAY = date(2026, 11, 2)
+
+
+def correct(name: str, description: str, byday: str = "TU") -> str:
     weekly = NO_DATES | {"oruk_id": uuid4(), "freq": "WEEKLY", "byday": byday}
     weekly |= {"valid_to": None, "season": "all_year", "description": ""}
     listing = Listing(uuid4(), "1", {"name": name, "description": description}, parts={"schedules": [weekly]})
     apply_stated_dates(listing)
-    return [
-        f"{each['byday'] or each['valid_to'] or 'none'} {each['season']}".removesuffix(" all_year")
-        for each in listing.parts["schedules"]
-    ]
+    (schedule,) = listing.parts["schedules"]
+    return summarise(schedule)
 
 
 def import_as_weekly(row: dict[str, Any]) -> Service:
@@ -56,23 +60,27 @@ def import_as_weekly(row: dict[str, Any]) -> Service:
 def test_wording(case: str) -> None:
     expected, name, description = case.split("|")
 
-    assert correct(name, description) == [expected]
+    assert correct(name, description) == expected
 
 
 @pytest.mark.parametrize(
     ("description", "byday", "expected"),
     [
-        ("Weekly, and on the first Saturday of the month", "TU,SA", ["TU", "1SA"]),
-        ("1st Monday and 3rd Friday", "MO,FR", ["1MO", "3FR"]),
-        ("Fortnightly on Mondays and Fridays at the hall", "MO,FR", ["none"]),
-        ("Mondays and Fridays in term time", "MO,FR", ["MO,FR term_time"]),
-        ("Advice, 6-week courses and a monthly group", "MO,TU,WE,TH,FR", ["MO,TU,WE,TH,FR"]),
-        ("Nursery, breakfast club and holiday club", "MO,TU,WE,TH,FR", ["MO,TU,WE,TH,FR"]),
-        ("Advice about holiday clubs", "MO,TU,WE,TH,FR", ["MO,TU,WE,TH,FR"]),
-        ("Sports. Monday 2 August to Friday 6 August", "MO,TU,WE,TH,FR", ["none"]),
+        ("Weekly, and on the first Saturday of the month", "TU,SA", "? TU; 1SA"),
+        ("1st Monday and 3rd Friday", "MO,FR", "? 1MO,3FR"),
+        ("Fortnightly on Mondays and Fridays at the hall", "MO,FR", "? MO,FR every 2"),
+        ("Mondays and Fridays in term time", "MO,FR", "MO,FR term_time"),
+        ("Advice, 6-week courses and a monthly group", "MO,TU,WE,TH,FR", "MO,TU,WE,TH,FR"),
+        ("Nursery, breakfast club and holiday club", "MO,TU,WE,TH,FR", "? MO,TU,WE,TH,FR school_holidays"),
+        ("Advice about holiday clubs", "MO,TU,WE,TH,FR", "MO,TU,WE,TH,FR"),
+        (
+            "Sports. Monday 2 August to Friday 6 August",
+            "MO,TU,WE,TH,FR",
+            "? MO,TU,WE,TH,FR from 2027-08-02 to 2027-08-06",
+        ),
     ],
 )
-def test_several_days(description: str, byday: str, expected: list[str]) -> None:
+def test_several_days(description: str, byday: str, expected: str) -> None:
     assert correct("Centre", description, byday) == expected
 
 
@@ -85,11 +93,17 @@ class TestImports:
         page = client.get(Service.objects.get().get_absolute_url()).text
         published = str(serialize_schedule(Schedule.objects.get()))
         for text in (page, published):
-            assert "Tuesday (monthly), 10am to 11am" in text
+            assert "Tuesday, 10am to 11am. Check the dates before you go." in text
             assert "every tuesday" not in text.lower()
             assert "WEEKLY" not in text
         assert import_services([FORMATS[name]], source="feed").unchanged == 1
         assert flag_date_conflicts() == 0
+
+    def test_signpost_export_is_not_reopened_by_a_long_description(self) -> None:
+        club = FORMATS["oruk"] | {"description": "Everyone is welcome. " * 20 + "Members vote each month."}
+        import_services([club, club | {"id": "2", "name": "Exported", "send": {"kind": "activity"}}], source="feed")
+
+        assert dict(Schedule.objects.values_list("service__name", "is_unsure")) == {"Club": True, "Exported": False}
 
     def test_table(self, tmp_path: Path) -> None:
         path = tmp_path / "table.csv"
@@ -170,8 +184,8 @@ class TestImports:
 def test_long_description_must_be_about_the_sessions() -> None:
     introduction = "Everyone is welcome. " * 20
 
-    assert correct("Choir", f"{introduction}We learn a song in sign language each month") == ["TU"]
-    assert correct("Choir", f"{introduction}We meet in the village hall each month") == ["none"]
+    assert correct("Choir", f"{introduction}We learn a song in sign language each month") == "TU"
+    assert correct("Choir", f"{introduction}We meet in the village hall each month") == "? TU"
 
 
 @pytest.mark.parametrize(

@@ -6,6 +6,8 @@ from localoffer.imports.formats.base import join_lines
 from localoffer.imports.formats.stated_dates import OTHER_CELLS
 from localoffer.imports.formats.table.columns import FIELDS, SESSION
 from localoffer.imports.formats.table.entry import AGES, NOTES_HEADING, Entry
+from localoffer.when.claims import find_claims
+from localoffer.when.fitting import says_weekly
 from localoffer.when.headings import read_cell
 from localoffer.when.types import Session
 
@@ -28,11 +30,20 @@ def add_row_context(entry: Entry, schedules: list[Session]) -> None:
         return
     caution = check_for_places(entry)
     cells = _read_other_cells(entry)
+    if len(schedules) == 1:
+        cells |= _find_explicit_defaults(entry)
     for schedule in schedules:
         if caution:
             schedule["description"] = join_lines((schedule.get("description", ""), caution))
         if cells:
             schedule[OTHER_CELLS] = [{"heading": heading, "text": text} for heading, text in cells.items()]
+
+
+def _find_explicit_defaults(entry: Entry) -> dict[str, str]:
+    """Return any “weekly” or “all year” in the time columns, so that other text cannot quietly overrule it."""
+    claims = [claim for code in ("day", "times", "frequency") for claim in find_claims(entry.fields.get(code, ""))]
+    phrases = [claim.words for claim in claims if claim.value == "all_year" or says_weekly(claim)]
+    return {"Frequency": "\n".join(phrases)} if phrases else {}
 
 
 def _read_other_cells(entry: Entry) -> dict[str, str]:
