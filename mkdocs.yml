@@ -24,6 +24,7 @@ nav:
       - guides/word.md
       - guides/old-website.md
       - guides/listings.md
+      - guides/check-times.md
       - guides/statutory-duties.md
       - guides/providers-and-moderators.md
       - guides/lead-officers.md

@@ -1,5 +1,6 @@
 """Work out the steps of the launch checklist from the site's content. Too slow for the dashboard."""
 
+from collections import Counter
 from typing import Any
 
 from django.urls import reverse
@@ -11,13 +12,16 @@ from cms.onboarding.checklist import Step, get_council_step, get_urgent_steps
 from cms.onboarding.questions import Question
 from cms.starter.permissions import can_manage as can_manage_pages
 from cms.starter.selectors import get_progress
+from localoffer.admin.check_times.clubs import find_clubs
 from localoffer.coverage.selectors import REPORT_ROWS, STATEMENT_ROWS, CoverageStatus, get_checklist
 from localoffer.feedback.safeguarding import has_safeguarding_mailbox
 from localoffer.models import Service
+from localoffer.schedules.unsure import count_unsure_listings
 from localoffer.schools.selectors import has_schools
 from localoffer.shared_contacts.selectors import get_missing_contacts
 from localoffer.shared_contacts.standard import LOCAL_OFFER_TEAM
 from localoffer.topics.availability import get_empty_topics
+from localoffer.whats_on.visibility import Visibility
 
 NAMES_SHOWN = 5
 
@@ -33,6 +37,7 @@ def get_launch_steps(request: Any, questions: list[Question]) -> list[Step]:
         starter_step,
         *_get_legal_steps(user),
         *_get_directory_steps(user),
+        *_get_whats_on_steps(user),
         _get_questions_step(questions, starter_step),
         *_get_statutory_steps(user),
     ]
@@ -138,6 +143,31 @@ def _get_directory_steps(user: User) -> list[Step]:
             reverse("service:add"),
             is_done=not empty_topics,
             can_open=user.has_perm("localoffer.add_service"),
+        ),
+    ]
+
+
+def _get_whats_on_steps(user: User) -> list[Step]:
+    can_edit = user.has_perm("localoffer.change_service")
+    unsure = count_unsure_listings()
+    clubs = find_clubs()
+    reasons = Counter(reason for _, reason in clubs.missing)
+    return [
+        Step(
+            "times",
+            "Check times",
+            f"Imported listings with times to check: {unsure}.",
+            reverse("check_times:start"),
+            is_done=not unsure,
+            can_open=can_edit,
+        ),
+        Step(
+            "whats_on",
+            f"Get your clubs into What’s on ({clubs.shown} of {clubs.total})",
+            f"No dates: {reasons[Visibility.NO_DATES]}. Wrong type: {reasons[Visibility.WRONG_TYPE]}.",
+            reverse("check_times:index"),
+            is_done=clubs.are_enough_shown,
+            can_open=can_edit,
         ),
     ]
 

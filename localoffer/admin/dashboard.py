@@ -164,7 +164,10 @@ def _coverage_lines(today: date) -> Iterator[_KeyedLine]:
 
 def _listing_lines(task_types: Sequence[todo.TaskType], today: date) -> Iterator[_KeyedLine]:
     for work, count in todo.count_listing_tasks(task_types, today=today):
-        yield f"listing:{work.code}", count, "listing", work.says, f"{reverse('service:index')}?to_do={work.code}"
+        url = f"{reverse('service:index')}?to_do={work.code}"
+        if work.url_name:
+            url = reverse(work.url_name)
+        yield f"listing:{work.code}", count, "listing", work.says, url
 
 
 @_cache_lines

@@ -4,6 +4,7 @@ from django.urls import reverse
 from wagtail.admin.menu import MenuItem
 from wagtail.admin.viewsets.base import ViewSetGroup
 
+from localoffer.admin.check_times.views import CheckTimesViewSet
 from localoffer.admin.listings import ServiceViewSet
 from localoffer.admin.school_terms import SchoolTermViewSet
 from localoffer.admin.viewsets import (
@@ -114,7 +115,7 @@ class ImportSettings(ViewSetGroup):
     menu_label = "Import settings"
     menu_order = 1004
     add_to_settings_menu = True
-    items = (SourceViewSet, TermMappingViewSet("words"))
+    items = (SourceViewSet, TermMappingViewSet("words"), CheckTimesViewSet)
 
 
 class DataSharingSettings(ViewSetGroup):

@@ -31,6 +31,7 @@ from localoffer.models.services.listing import IS_PUBLISHED, IS_PUBLISHED_OR_HID
 from localoffer.permissions import has_active_permission
 from localoffer.reports.selectors import find_unpublished_years
 from localoffer.schedules.school_calendar import school_calendar
+from localoffer.schedules.unsure import match_unsure_listings
 from signpost.caching.lookups import cache_until_changed
 from signpost.dates import format_date, format_day_month
 from signpost.reserved_urls import PAGE_MOVED_ACTION
@@ -48,6 +49,8 @@ class TaskType:
     says: str
     condition: Callable[[date], Q]
     for_moderators: bool = False
+    # The task's own screen, if it is not done from the filtered list.
+    url_name: str = ""
 
 
 def _with_contact_without_consent() -> Q:
@@ -80,6 +83,13 @@ LISTINGS = (
         "flagged for checking",
         lambda today: IS_PUBLISHED_OR_HIDDEN & Q(flagged_on__isnull=False),
         for_moderators=True,
+    ),
+    TaskType(
+        "times",
+        "Times to check",
+        "with imported times that are not in What’s on yet",
+        lambda today: match_unsure_listings(),
+        url_name="check_times:start",
     ),
     TaskType(
         "links",

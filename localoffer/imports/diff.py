@@ -14,7 +14,7 @@ from localoffer.schedules.descriptions import describe_pattern, describe_season,
 from signpost.dates import format_date, format_time
 
 MAX_DISPLAY_LENGTH = 2_000
-HIDDEN_FIELDS = ("oruk_id", "id")
+HIDDEN_FIELDS = ("oruk_id", "id", "time_check", "is_unsure")
 
 
 @dataclass(frozen=True, slots=True)

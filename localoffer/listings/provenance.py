@@ -15,6 +15,8 @@ _BULK_UNDONE = "Undone: "
 BY_PROVIDER = "By the provider"
 # An automatic flag was raised or withdrawn, which is not an edit.
 DATES_CHECKED = "Dates compared with the description"
+# An answer in Check times. It lasts only while the source's words do, so it does not hold back an import.
+TIMES_CHECKED = "Times checked"
 # Marks a whole relation (schedules, prices and so on) as edited by a person.
 WHOLE = "*"
 EMPTY_VALUES: tuple[Any, ...] = (None, "", [], {})
@@ -73,7 +75,8 @@ def get_manually_edited_fields(
     for entry in history.filter(**{f"{owner}__in": owners}).order_by("history_id").values():
         before = last.get(entry[pk])
         last[entry[pk]] = entry
-        if entry["history_change_reason"] == MERGED or (entry[owner], entry["history_change_reason"]) in undone:
+        reason = entry["history_change_reason"]
+        if reason in (MERGED, TIMES_CHECKED) or (entry[owner], reason) in undone:
             continue
         if entry["history_type"] == "+" and not whole:
             edited[entry[owner]], replaced[entry[owner]], before = set(), set(), None

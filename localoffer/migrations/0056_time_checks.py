@@ -5,7 +5,7 @@ from django.db import migrations, models
 class Migration(migrations.Migration):
 
     dependencies = [
-        ('localoffer', '0049_squashed_0053_release_4'),
+        ('localoffer', '0054_session_details'),
     ]
 
     operations = [

@@ -16,7 +16,16 @@ from django.db import models
 
 from localoffer.lib import clusters
 from localoffer.match_keys import phone_keys
-from localoffer.models import Comment, Contact, Location, Organization, Service, ServiceAtLocation, ServiceSlug
+from localoffer.models import (
+    Comment,
+    Contact,
+    Location,
+    Organization,
+    Schedule,
+    Service,
+    ServiceAtLocation,
+    ServiceSlug,
+)
 from localoffer.models.fields import Lines
 from signpost.database.compiled import cache_sql, fetch_rows
 from signpost.phones.recogniser import build_number_pattern
@@ -282,6 +291,22 @@ def safe_texts(record: models.Model, known: Iterable[Secret]) -> Iterator[tuple[
             safe = [_mask_text(str(line), known) for line in value] if lines else _mask_text(value, known)
             if safe != value:
                 yield field, safe
+    if isinstance(record, Schedule) and record.time_check:
+        # It is private, but an answer in Check times copies text from it.
+        safe = _mask_json(record.time_check, known)
+        if safe != record.time_check:
+            yield Schedule._meta.get_field("time_check"), safe
+
+
+def _mask_json(value: Any, to_mask: Iterable[Secret]) -> Any:
+    match value:
+        case str():
+            return _mask_text(value, to_mask)
+        case list():
+            return [_mask_json(item, to_mask) for item in value]
+        case dict():
+            return {key: _mask_json(item, to_mask) for key, item in value.items()}
+    return value
 
 
 def whole_texts(record: models.Model) -> Iterator[str]:

@@ -1,10 +1,12 @@
-"""A neighbouring council's invented directory, with one applied import and one awaiting review."""
+"""A neighbour's invented directory, with one applied import and one awaiting review, and clubs for Check times."""
 
 import json
 
 from cms.models import User
 from localoffer.imports.actions.apply import apply
 from localoffer.imports.actions.plan import create_plan, populate_plan
+from localoffer.imports.actions.run import import_services
+from localoffer.imports.sources import rows
 from localoffer.models import CheckedBy, Service, Source, Way
 from localoffer.reviews.actions.confirm import Confirmer, confirm
 from signpost.resources import package_path
@@ -14,6 +16,7 @@ FILE = package_path("cms.demo", "data/neighbour.json")
 
 def load() -> None:
     """Import the feed twice. A listing is confirmed in between, so its changes are not applied automatically."""
+    _load_unsure_times()
     editor = User.objects.get(email="editor@example.org")
     feeds = json.loads(FILE.read_text())
     source = Source.objects.create(
@@ -31,3 +34,9 @@ def load() -> None:
     )
     second = create_plan(source=source, place="avonford-2.json", by=editor, accepts_suggestions=True)
     populate_plan(second, feeds["now"])
+
+
+def _load_unsure_times() -> None:
+    path = package_path("cms.demo", "data/club_times.csv")
+    source = "Clubs spreadsheet (invented)"
+    import_services(rows(str(path), source=source), source=source, place=path.name)

@@ -26,6 +26,7 @@ from localoffer.listings.change_log import record_changes
 from localoffer.listings.provenance import IMPORTED, import_change_reason
 from localoffer.models import ImportPlan, Outcome, PlanRow, PlanState, RowKind, Source, SourceRecord
 from localoffer.reviews.actions.date_conflicts import withdraw_date_flags
+from localoffer.schedules.unsure import count_unsure_listings
 from localoffer.suggestions.suggester import Suggester
 from search.lib import dates
 from signpost.transactions import batch_transaction, batched, discard_writes, update_in_batches
@@ -43,6 +44,10 @@ class ImportCounts:
     refused: int = 0
     # The named contacts of all the source's listings that are hidden for lack of consent.
     hidden_contacts: int = field(default=0, compare=False)
+    # Listings with a change that was not applied, because of a local edit or confirmation.
+    held_back: int = field(default=0, compare=False)
+    # All the source's listings that are in Check times.
+    unsure: int = field(default=0, compare=False)
 
     def __str__(self) -> str:
         return (
@@ -116,6 +121,7 @@ class _ImportRun:
             withdraw_date_flags()
         listed = SourceRecord.objects.of(self.source).listed().filter(service__merged_into=None).values("service_id")
         self.outcome.hidden_contacts = contacts_without_consent(listed).count()
+        self.outcome.unsure = count_unsure_listings(self.source)
         with batch_transaction():
             source, _ = Source.objects.get_or_create(name=self.source)
             if source.last_read_on != self.today:
@@ -190,6 +196,13 @@ class _ImportRun:
         self.outcome.added += batch.count(ADDED)
         self.outcome.changed += batch.count(CHANGED)
         self.outcome.unchanged += batch.count(UNCHANGED)
+        for result in batch.results:
+            if labels := [difference.label for difference in result.differences if difference.guard]:
+                self.outcome.held_back += 1
+                self.log_warning(
+                    f"warning {result.listing.name}: {', '.join(labels)}: a change was held back, because the listing "
+                    "was checked or edited here. To accept it, run this import under Local Offer > Imports"
+                )
 
     def record_results(self, batch: Batch) -> None:
         """Record the outcome and undo log for each listing."""

@@ -12,10 +12,11 @@ from typing import cast
 from django.template.defaultfilters import pluralize
 
 from localoffer.imports.formats.row import Row
+from localoffer.imports.formats.unsure import mark_unsure
 from localoffer.imports.types import Values
 from localoffer.lib.parsers import parse_days
 from localoffer.models import Frequency
-from localoffer.models.time_checks import NO_DATES
+from localoffer.models.time_checks import NO_DATES, build_time_check
 from localoffer.schedules.descriptions import describe_pattern
 from localoffer.schedules.occurrences import DAYS, Timetable, rule_days, weekdays
 from signpost.dates import format_date, format_time
@@ -55,9 +56,16 @@ def read_rule(row: Row, schedule: Values) -> Values:
         converted = _end_series(converted, count)
     if converted is None:
         row.warn("freq", "the repeat rule cannot be turned into dates, so it is shown as text")
-        return as_text(stated, others=others, count=count)
+        undated = as_text(stated, others=others, count=count)
+        words = undated["description"].removeprefix(stated["description"]).strip()
+        hours = {name: stated[name] for name in ("opens_at", "closes_at")}
+        return mark_unsure(undated, words, [hours], "Its repeat rule cannot be turned into dates.")
     if converted["interval"] > 1 and converted["freq"] and not _first_day(converted):
         row.warn("interval", "there is no start date to count from, so no dates are shown")
+        # The pattern is right as far as it goes, so it stays in the API.
+        words = as_text(converted | {"description": ""})["description"]
+        time_check = build_time_check(words, [], "It does not say which weeks.")
+        return converted | {"time_check": time_check, "is_unsure": True}
     return converted
 
 

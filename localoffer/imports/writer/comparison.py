@@ -1,6 +1,7 @@
 """Compare incoming listings with the stored ones, field by field."""
 
 from collections.abc import Iterable
+from dataclasses import replace
 from datetime import date
 from typing import Any
 from uuid import UUID
@@ -17,6 +18,7 @@ from localoffer.imports.writer.school_facts import compare_school
 from localoffer.imports.writer.stored_rows import StoredRows, group_by
 from localoffer.imports.writer.suggestions import compare_suggestions, get_suggested_term_ids
 from localoffer.imports.writer.tables import LOCATION_FIELDS, PARTS, PLACE_PARTS
+from localoffer.imports.writer.time_answers import TimeAnswers
 from localoffer.imports.writer.undo_log import Created, Removed
 from localoffer.models import (
     AccessFact,
@@ -130,12 +132,12 @@ class Comparison:
 
     def _parts(self, listing: Listing, service: Service, changed: set[str]) -> None:
         """Sync the child rows that changed in the source."""
+        answers = TimeAnswers(listing, self.stored)
+        parts = answers.apply(listing.parts)
         for name, model in PARTS.items():
             if f"parts.{name}" in changed:
                 stored_rows = self.stored.children[name].get(listing.id, [])
-                self.changes.sync(
-                    model, ("service", service), stored_rows, listing.parts.get(name, []), under=f"parts.{name}"
-                )
+                self.changes.sync(model, ("service", service), stored_rows, parts.get(name, []), under=f"parts.{name}")
         if "terms" in changed:
             self._terms(listing, service)
         if listing.school and "school" in changed:
@@ -143,7 +145,8 @@ class Comparison:
         if "places" in changed and listing.school and self.stored.venues.get(service.pk):
             self._school_address(listing.places or [])
         elif "places" in changed:
-            self._places(service, listing.places or [])
+            places = [replace(at, parts=answers.apply(at.parts, at.location_id)) for at in listing.places or ()]
+            self._places(service, places)
 
     def _terms(self, listing: Listing, service: Service) -> None:
         """Sync the source's own terms, leaving suggested topics in place."""

@@ -52,6 +52,9 @@ def _check(listings: QuerySet[Service]) -> Iterator[tuple[Service, list[str]]]:
 
 
 def _has_edited_sessions(service: Service) -> bool:
+    sessions = Schedule.objects.of_services(Service.objects.filter(pk=service.pk))
+    if sessions.filter(time_check__isnull=False, is_unsure=False).exists():
+        return True
     owners: dict[str, list[object]] = {
         "service_id": [service.pk],
         "service_at_location_id": [place.pk for place in service.places.all()],

@@ -1,0 +1,52 @@
+"""Count the published clubs that families can find in What's on."""
+
+from dataclasses import dataclass
+from datetime import timedelta
+
+from django.db.models import F, Q, QuerySet
+
+from localoffer.listings.sessions import ACTIVITY_KINDS
+from localoffer.models import Kind, Schedule, Service
+from localoffer.schedules.unsure import match_sessions, match_unsure_listings
+from localoffer.suggestions.kinds import MAX_SESSION_HOURS, THINGS_TO_DO
+from localoffer.whats_on.visibility import Visibility, find_visibility
+from search.lib import dates
+
+# Not all of them, because a clinic can look like a club, and a club can be between seasons.
+_ENOUGH = 0.9
+
+
+@dataclass(frozen=True, slots=True)
+class Clubs:
+    shown: int
+    missing: list[tuple[Service, Visibility]]
+
+    @property
+    def total(self) -> int:
+        return self.shown + len(self.missing)
+
+    @property
+    def are_enough_shown(self) -> bool:
+        return self.shown > 0 and self.shown >= self.total * _ENOUGH
+
+
+def find_clubs() -> Clubs:
+    """Leave out the clubs that are rightly absent, by being closed or far away."""
+    listings = _get_likely_clubs().order_by("name")
+    visibility = find_visibility(listings)
+    faults = (Visibility.NO_DATES, Visibility.WRONG_TYPE)
+    missing = [(listing, visibility[listing.pk]) for listing in listings if visibility[listing.pk] in faults]
+    return Clubs(shown=list(visibility.values()).count(Visibility.SHOWN), missing=missing)
+
+
+def _get_likely_clubs() -> QuerySet[Service]:
+    """Return activities and events, and the clubs that an import may have left as services."""
+    timed = Schedule.objects.exclude(opens_at=None)
+    is_short = Q(length__gt=timedelta(0), length__lte=timedelta(hours=MAX_SESSION_HOURS)) | Q(closes_at=None)
+    short = timed.alias(length=F("closes_at") - F("opens_at")).filter(is_short)
+    is_leisure = Q(pk__in=Service.objects.about("topic", [THINGS_TO_DO]).values("pk"))
+    may_be_mistyped = Q(kind=Kind.SERVICE) & (is_leisure | Q(checked_on=None))
+    is_unsure = match_unsure_listings()
+    is_club = Q(kind__in=ACTIVITY_KINDS) | (may_be_mistyped & (match_sessions(short) | is_unsure))
+    has_no_set_times = match_sessions(Schedule.objects.all()) & ~match_sessions(timed) & ~is_unsure
+    return Service.objects.published().not_over(dates.today()).filter(is_club).exclude(has_no_set_times)

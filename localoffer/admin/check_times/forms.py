@@ -1,0 +1,56 @@
+"""The session forms that answer one question."""
+
+from typing import Any
+
+from django import forms
+from django.template.loader import render_to_string
+
+from localoffer.admin.check_times.questions import Question
+from localoffer.admin.sessions.forms import SessionForm
+from localoffer.admin.sessions.preview import present_preview
+from localoffer.models import Schedule
+
+_MAX_SESSIONS = 50
+
+
+class _AnswerForm(SessionForm):
+    @property
+    def with_preview(self) -> str:
+        return render_to_string("localoffer/admin/listings/session.html", {"form": self, **present_preview(self)})
+
+    @property
+    def needs_first_date(self) -> bool:
+        return self.instance.interval > 1 and not (self.instance.dtstart or self.instance.valid_from)
+
+    @property
+    def has_option_errors(self) -> bool:
+        return self.needs_first_date or super().has_option_errors
+
+
+class _BaseAnswerFormSet(forms.BaseFormSet):
+    def __init__(self, data: Any, question: Question) -> None:
+        self.question = question
+        self.suggested = question.suggest_sessions()
+        super().__init__(data, initial=[{} for _ in self.suggested], prefix="sessions")
+
+    def get_form_kwargs(self, index: int | None) -> dict[str, Any]:
+        if index is not None and index < len(self.suggested):
+            return {"instance": self.suggested[index]}
+        return {"instance": self.question.build_session({})}
+
+    @property
+    def sessions(self) -> list[Schedule]:
+        added = [form for form in self.extra_forms if form.has_changed()]
+        return [form.instance for form in (*self.initial_forms, *added) if not form.cleaned_data.get("DELETE")]
+
+    def clean(self) -> None:
+        if any(self.errors):
+            return
+        if not self.sessions or not all(session.has_set_times for session in self.sessions):
+            message = "Enter the days and a start time for each session, or select “No set times”."
+            raise forms.ValidationError(message, code="times_required")
+
+
+AnswerFormSet: Any = forms.formset_factory(
+    _AnswerForm, _BaseAnswerFormSet, extra=0, can_delete=True, max_num=_MAX_SESSIONS, validate_max=True
+)

@@ -1,0 +1,65 @@
+"""One question in Check times, with its guess or its answer."""
+
+from copy import copy
+
+from localoffer.imports.diff import field_values
+from localoffer.imports.types import Values, digest
+from localoffer.imports.writer.time_answers import get_imported_values
+from localoffer.imports.writer.undo_log import parse_values
+from localoffer.models import Schedule, Service
+from localoffer.models.time_checks import NO_DATES, remove_words
+
+
+class Question:
+    """`sessions` holds the unsure session, or all those that answer it."""
+
+    def __init__(self, session: Schedule) -> None:
+        self.stored = session.question
+        self.venue = session.service_at_location
+        self.listing: Service = session.service or self.venue.service
+        siblings = Schedule.objects.filter(service=session.service, service_at_location=self.venue)
+        self.sessions = [session]
+        if not session.is_unsure:
+            self.sessions = [each for each in siblings.filter(is_unsure=False) if each.question == self.stored]
+
+    @property
+    def is_answered(self) -> bool:
+        return not self.sessions[0].is_unsure
+
+    @property
+    def is_from_earlier_release(self) -> bool:
+        """Those imports stored no reason or guess, and not always the source's own words."""
+        return not self.stored["reason"]
+
+    @property
+    def version(self) -> str:
+        return digest([field_values(session) for session in self.sessions])
+
+    def build_undated(self) -> Schedule:
+        """Return an unsaved session with the times and words that were imported."""
+        session = copy(self.sessions[0])
+        session.pk = None
+        if session.has_set_times:
+            imported = get_imported_values(self.stored)
+            for name in (*NO_DATES, "valid_to", "season", "description"):
+                setattr(session, name, imported[name])
+        return session
+
+    def build_session(self, guess: Values) -> Schedule:
+        """Return an unsaved session with the guess in place of the words. It keeps details such as ages and price."""
+        session = self.build_undated()
+        notes = [session.description, guess.get("description", "")]
+        defaults = field_values(Schedule())
+        for name, value in parse_values(Schedule, guess).items():
+            if value != defaults[name]:
+                setattr(session, name, value)
+        lines = [line for note in notes for line in remove_words(note, self.stored["words"]).splitlines()]
+        session.description = "\n".join(dict.fromkeys(lines))
+        return session
+
+    def suggest_sessions(self) -> list[Schedule]:
+        """Return the sessions to fill the form with: the last answer, the best guess or a blank one."""
+        if self.sessions[0].has_set_times:
+            return [copy(session) for session in self.sessions]
+        guesses = self.stored["guesses"]
+        return [self.build_session(guess) for guess in guesses or [{}]]

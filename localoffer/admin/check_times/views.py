@@ -1,0 +1,128 @@
+"""The Check times screens."""
+
+from functools import cached_property
+from typing import Any
+from uuid import UUID
+
+from django.core.paginator import Paginator
+from django.db import transaction
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect
+from django.urls import URLPattern, path, reverse
+from django.views.generic import TemplateView
+from wagtail.admin import messages
+from wagtail.admin.auth import permission_required
+from wagtail.admin.menu import MenuItem
+from wagtail.admin.views.generic import WagtailAdminTemplateMixin
+from wagtail.admin.viewsets.base import ViewSet
+
+from localoffer.admin.check_times.actions import save_answer
+from localoffer.admin.check_times.clubs import find_clubs
+from localoffer.admin.check_times.forms import AnswerFormSet
+from localoffer.admin.check_times.questions import Question
+from localoffer.imports.diff import format_schedules
+from localoffer.models import Schedule, Service
+from localoffer.schedules.unsure import count_unsure_listings, get_unsure_sessions
+from localoffer.whats_on.visibility import find_visibility
+
+_PERMISSION = "localoffer.change_service"
+_PAGE_SIZE = 50
+
+
+class _Screen(WagtailAdminTemplateMixin, TemplateView):
+    page_title = "Check times"
+    header_icon = "time"
+
+    def get_breadcrumbs_items(self) -> list[dict[str, str]]:
+        return [*self.breadcrumbs_items, {"url": reverse("check_times:index"), "label": self.page_title}]
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        return super().get_context_data(waiting=count_unsure_listings(), **kwargs)
+
+
+class _IndexView(_Screen):
+    template_name = "localoffer/admin/check_times/index.html"
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        answered = Schedule.objects.filter(time_check__isnull=False, is_unsure=False)
+        answered = answered.select_related("service", "service_at_location__service").order_by("-pk")
+        page = Paginator(answered, _PAGE_SIZE).get_page(self.request.GET.get("p"))
+        answers = [(session, format_schedules([session])) for session in page]
+        return super().get_context_data(clubs=find_clubs(), page=page, answers=answers, **kwargs)
+
+
+class _QuestionView(_Screen):
+    template_name = "localoffer/admin/check_times/question.html"
+
+    @cached_property
+    def question(self) -> Question:
+        return Question(get_object_or_404(Schedule, pk=self.kwargs["pk"], time_check__isnull=False))
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        if "formset" not in kwargs:
+            kwargs["formset"] = AnswerFormSet(None, self.question)
+        return super().get_context_data(
+            question=self.question,
+            imported=format_schedules([self.question.build_undated()]),
+            skip_url=_get_next_url(after=self.kwargs["pk"]),
+            **kwargs,
+        )
+
+    @transaction.atomic
+    def post(self, request: Any, pk: int) -> HttpResponse:
+        is_asked = Schedule.objects.select_for_update().filter(pk=pk, time_check__isnull=False).first()
+        if not is_asked or request.POST.get("version") != self.question.version:
+            messages.error(request, "These times changed after you opened the page, so your answer was not saved.")
+            return redirect(request.path if is_asked else _get_next_url(after=pk))
+        if "no-set-times" in request.POST:
+            sessions = [self.question.build_undated()]
+        else:
+            formset = AnswerFormSet(request.POST, self.question)
+            if not formset.is_valid():
+                return self.render_to_response(self.get_context_data(formset=formset))
+            sessions = formset.sessions
+        save_answer(question=self.question, sessions=sessions, by=request.user)
+        self._report_saved(sessions[0])
+        return redirect(_get_next_url(after=pk))
+
+    def _report_saved(self, session: Schedule) -> None:
+        listing = self.question.listing
+        visibility = find_visibility(Service.objects.filter(pk=listing.pk))[listing.pk]
+        buttons = [
+            messages.button(reverse("check_times:question", args=[session.pk]), "Change answer"),
+            messages.button(reverse("service:edit", args=[listing.pk]), "Edit listing"),
+        ]
+        messages.success(self.request, f"Saved “{listing}”. {visibility.label}", buttons=buttons)
+
+
+def _get_next_url(*, after: int = 0, **filters: Any) -> str:
+    """Return the URL of the next question. The last one leads to the index, which counts any that were skipped."""
+    if session := get_unsure_sessions().filter(pk__gt=after, **filters).first():
+        return reverse("check_times:question", args=[session.pk])
+    return reverse("check_times:index")
+
+
+def _start(request: HttpRequest, **filters: UUID) -> HttpResponse:
+    return redirect(_get_next_url(after=0, **filters))
+
+
+class _EditorMenuItem(MenuItem):
+    def is_shown(self, request: HttpRequest) -> bool:
+        return request.user.has_perm(_PERMISSION)
+
+
+class CheckTimesViewSet(ViewSet):
+    name = "check_times"
+    url_prefix = "check-times"
+    menu_label = "Check times"
+    icon = "time"
+    menu_item_class = _EditorMenuItem
+
+    def get_urlpatterns(self) -> list[URLPattern]:
+        for_editors = permission_required(_PERMISSION)
+        return [
+            path("", for_editors(_IndexView.as_view()), name="index"),
+            path("start/", for_editors(_start), name="start"),
+            path("listing/<uuid:listing_id>/", for_editors(_start), name="listing"),
+            path("<int:pk>/", for_editors(_QuestionView.as_view()), name="question"),
+        ]

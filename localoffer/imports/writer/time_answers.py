@@ -1,0 +1,108 @@
+"""Keep the answers given in Check times for as long as the source asks the same question."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from itertools import product
+from operator import itemgetter
+from uuid import UUID, uuid5
+
+from localoffer.imports.diff import field_values
+from localoffer.imports.types import Listing, Values
+from localoffer.imports.writer.stored_rows import StoredRows
+from localoffer.imports.writer.undo_log import parse_values
+from localoffer.models import Schedule
+from localoffer.models.time_checks import NO_CHECK, remove_words, serialize_session
+
+_KEYS = ("id", "oruk_id", "service_id", "service_at_location_id")
+
+
+@dataclass(slots=True)
+class _Answer:
+    question: Values
+    location_id: UUID | None
+    sessions: list[Schedule] = field(default_factory=list)
+
+
+class TimeAnswers:
+    """The stored answers of one listing."""
+
+    def __init__(self, listing: Listing, stored: StoredRows) -> None:
+        self._answers: list[_Answer] = []
+        self._collect(stored.children["schedules"].get(listing.id, []), None)
+        for venue in stored.venues.get(listing.id, []):
+            self._collect(stored.venue_children["schedules"].get(venue.pk, []), venue.location_id)
+
+    def _collect(self, sessions: list[Schedule], location_id: UUID | None) -> None:
+        answers: dict[str, _Answer] = {}
+        for session in sessions:
+            if session.question and not session.is_unsure:
+                key = session.question["imported"]["oruk_id"]
+                answer = answers.setdefault(key, _Answer(session.question, location_id))
+                # A copy, because the import goes on to reuse the stored rows.
+                answer.sessions.append(Schedule(**field_values(session)))
+        self._answers += answers.values()
+
+    def apply(self, parts: dict[str, list[Values]], location_id: UUID | None = None) -> dict[str, list[Values]]:
+        """Return the incoming child rows of the listing or a venue, with answers in place of their questions."""
+        schedules = [_prepare(incoming) for incoming in parts.get("schedules", ())]
+        answers = self._match(schedules, location_id)
+        resolved: list[Values] = []
+        for index, schedule in enumerate(schedules):
+            if index in answers:
+                resolved += _carry_over(answers[index], schedule["time_check"])
+            else:
+                resolved.append(schedule)
+        return parts | {"schedules": resolved}
+
+    def _match(self, schedules: list[Values], location_id: UUID | None) -> dict[int, _Answer]:
+        """Return answers by their question's index. Two age groups can have the same words, so the closest go first."""
+        candidates = []
+        for answer, (index, schedule) in product(self._answers, enumerate(schedules)):
+            question = schedule["time_check"]
+            if question and answer.location_id == location_id and _is_same(answer.question, question):
+                candidates.append((len(_find_changes(answer.question, question)), index, answer))
+        matched: dict[int, _Answer] = {}
+        for _, index, answer in sorted(candidates, key=itemgetter(0)):
+            if index not in matched and answer not in matched.values():
+                matched[index] = answer
+        return matched
+
+
+def _prepare(incoming: Values) -> Values:
+    if not incoming.get("is_unsure"):
+        return incoming | NO_CHECK
+    return incoming | {"time_check": incoming["time_check"] | {"imported": serialize_session(incoming)}}
+
+
+def _carry_over(answer: _Answer, question: Values) -> Iterator[Values]:
+    changes = _find_changes(answer.question, question)
+    for position, session in enumerate(answer.sessions):
+        values = _get_session_values(session) | changes
+        if "description" in changes and session.has_set_times:
+            values["description"] = remove_words(changes["description"], question["words"])
+        yield values | {"oruk_id": derive_session_id(question, position), "time_check": question}
+
+
+def derive_session_id(question: Values, position: int) -> UUID:
+    """Return the ID of one of an answer's sessions. The first keeps the source's ID."""
+    source_id = UUID(question["imported"]["oruk_id"])
+    return uuid5(source_id, f"answer/{position}") if position else source_id
+
+
+def _get_session_values(session: Schedule) -> Values:
+    return {name: value for name, value in field_values(session).items() if name not in _KEYS}
+
+
+def get_imported_values(question: Values) -> Values:
+    return _get_session_values(Schedule(**parse_values(Schedule, question["imported"])))
+
+
+def _is_same(before: Values, now: Values) -> bool:
+    """The reason quotes any other text that raised the doubt, so a change there asks again too."""
+    return all(before[name] == now[name] for name in ("words", "reason"))
+
+
+def _find_changes(before: Values, now: Values) -> Values:
+    """Return what else the source has changed about the session, such as its price."""
+    old = get_imported_values(before)
+    return {name: value for name, value in get_imported_values(now).items() if value != old[name]}
