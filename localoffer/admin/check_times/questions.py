@@ -3,11 +3,16 @@
 from copy import copy
 
 from localoffer.imports.diff import field_values
+from localoffer.imports.formats.oruk.parts import PartsMapper
+from localoffer.imports.formats.row import Row
+from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Values, digest
 from localoffer.imports.writer.time_answers import get_imported_values
 from localoffer.imports.writer.undo_log import parse_values
 from localoffer.models import Schedule, Service
-from localoffer.models.time_checks import NO_DATES, remove_words
+from localoffer.models.time_checks import NO_DATES, remove_words, serialize_session
+from localoffer.schedules.descriptions import describe_pattern
+from localoffer.when.reader import read_when
 
 
 class Question:
@@ -50,7 +55,7 @@ class Question:
         session = self.build_undated()
         notes = [session.description, guess.get("description", "")]
         defaults = field_values(Schedule())
-        for name, value in parse_values(Schedule, guess).items():
+        for name, value in parse_values(Schedule, serialize_session(guess)).items():
             if value != defaults[name]:
                 setattr(session, name, value)
         lines = [line for note in notes for line in remove_words(note, self.stored["words"]).splitlines()]
@@ -62,4 +67,11 @@ class Question:
         if self.sessions[0].has_set_times:
             return [copy(session) for session in self.sessions]
         guesses = self.stored["guesses"]
+        if self.is_from_earlier_release:
+            guesses = self._read_words()
         return [self.build_session(guess) for guess in guesses or [{}]]
+
+    def _read_words(self) -> list[Values]:
+        reading = read_when(describe_pattern(self.sessions[0]), self.stored["words"])
+        mapper = PartsMapper(Row({}), self.listing.pk, Terms())
+        return [mapper.schedule(Row(session)) for session in reading.sessions]
