@@ -31,7 +31,7 @@ _WEEKDAYS = (Kind.DAY, Kind.DAYS, Kind.MONTHLY_DAYS)
 # Payments, mailings and record keeping have dates and frequencies of their own.
 OTHER_SUBJECTS = {
     *("fee", "fees", "subs", "subscription", "membership", "memberships", "pay", "paid", "payable", "payment"),
-    *("billed", "charged", "debit", "newsletter", "theme", "since", "established", "founded", "born", "deadline"),
+    *("spoke", "billed", "charged", "debit", "newsletter", "theme", "established", "founded", "born", "deadline"),
     *("updated", "checked", "reviewed", "verified", "added", "created", "modified", "inspected", "ofsted", "dbs"),
 }
 _SESSION_WORDS = {"run", "runs", "running", "meet", "meets", "meeting", "meetings", "session", "sessions", "classes"}
@@ -42,12 +42,19 @@ _TIMETABLE_WORDS = _SESSION_WORDS | {
 _EVENT_WORDS = {"holiday", "halloween", "hallowe'en", "bonfire", "fireworks", "festive", "santa", "annual", "festival"}
 _EVENT_TYPES = ("camp", "scheme", "playscheme", "party", "activities")
 _OTHER_SEASON = {"term_time": "school_holidays", "school_holidays": "term_time"}
+# “Some Tuesdays”, “various dates”, “3rd week”, “not running”
+_LIMITING_PAIRS: dict[Kind, tuple[Kind | str, ...]] = {
+    Kind.VAGUE: (*_WEEKDAYS, Kind.UNIT, "only"),
+    Kind.NO_TIMES: (*_WEEKDAYS, Kind.UNIT, "only"),
+    Kind.ORDINAL: ("week", "weeks"),
+    Kind.EXCEPT: (*_SESSION_WORDS, "currently", "on"),
+}
 _ALSO_ORDINARY = {"sun", "sat", "wed", "weekend", "weekday", "ongoing"}
 
 # Splitting prose into parts is slow, so a sentence is read only if it has one of these.
 _CUE_KINDS = {kind for kind in Kind if kind.is_about_time} - {Kind.NUMBER, Kind.ORDINAL, Kind.PART_OF_DAY, Kind.EXCEPT}
 _CUES = {key for key, (kind, _) in WORDS.items() if kind in _CUE_KINDS} | _EVENT_WORDS
-_CUES |= {"sessions", "session", "classes", "running", "meeting", "currently", "break", "notice"}
+_CUES |= {"sessions", "session", "classes", "running", "meeting", "currently", "noton", "break", "notice"}
 _CUES -= {"some", "most", "was", "day", "next", "change", "changes", "moving", "usually"}
 _FIGURES = re.compile(r"\d(?:[/:]\d|[.-]\d+[.-]\d| ?[ap]\.?m)")
 _SENTENCE_END = re.compile(r"(?<![A-Z][a-z]{2})[.!] +(?=[A-Z])|\n")
@@ -122,14 +129,16 @@ def _has(parts: Sequence[Part], *wanted: Kind | str) -> bool:
 
 def _read_sentence(sentence: list[Part], text: str, *, is_name: bool) -> Iterator[Claim]:
     for clause in _split(sentence, Kind.COMMA, Kind.BRACKET):
+        days = frozenset(code[-2:] for codes in get_values(clause, *_WEEKDAYS) for code in codes)
         for position, part in enumerate(clause):
+            if not part.kind.is_about_time and part.text.lower() not in _EVENT_WORDS:
+                continue
             context = _Context(clause[:position][::-1], clause[position + 1 :])
             phrase = _read_phrase(part, context, is_name=is_name)
             if phrase is None or _has_other_subject(phrase, context):
                 continue
             if negation := _find_negation(context):
                 phrase = _join(negation, phrase)
-            days = frozenset(code[-2:] for codes in get_values(clause, *_WEEKDAYS) for code in codes)
             is_plain = _is_plain(clause if is_name else sentence)
             yield Claim(phrase.kind, phrase.value, text[phrase.start : phrase.end], days, is_plain)
 
@@ -144,10 +153,10 @@ def _read_phrase(part: Part, context: _Context, *, is_name: bool) -> Part | None
         return _read_length(part, context)
     if part.kind == Kind.UNIT and part.value not in ("day", "week") and context.follows("a", "per"):
         return part._replace(kind=Kind.REPEAT, value=Repeat(part.value), start=context.before[0].start)
-    if part.kind in (Kind.VAGUE, Kind.NO_TIMES) and context.precedes(*_WEEKDAYS, Kind.UNIT, "only"):
+    if part.kind in _LIMITING_PAIRS and context.precedes(*_LIMITING_PAIRS[part.kind]):
         return _join(part, context.after[0])
-    if part.kind == Kind.EXCEPT and context.precedes(*_SESSION_WORDS, "currently"):
-        return _join(part, context.after[0])
+    if part.text.lower() == "dates" and context.follows("for"):
+        return _join(context.before[0], part)
     if part.kind == Kind.EXCEPTION and len(part.value) == 1 and part.value[0].value in _OTHER_SEASON:
         return part._replace(kind=Kind.SEASON, value=_OTHER_SEASON[part.value[0].value])
     if part.kind == Kind.SEASON and _adds_season(context):
@@ -169,7 +178,11 @@ def _read_length(number: Part, context: _Context) -> Part | None:
     """Read “a 6-week course” and “8 sessions”, but not “babies from 6 weeks” or “2 sessions a week”."""
     after = [part for part in context.after[:_REACH] if part.text != "-"]
     is_length = number.value in _COURSE_LENGTHS and _has(after[:1], "week", "weeks", "wks", "weekly", "sessions")
-    if not is_length or context.follows(Kind.FROM, Kind.AGE) or _has(after[1:], "to", "old", "week", Kind.LABEL):
+    if (
+        not is_length
+        or context.follows(Kind.FROM, Kind.AGE)
+        or _has(after[1:], Kind.NUMBER, "to", "old", "week", Kind.LABEL)
+    ):
         return None
     return after[0]._replace(kind=Kind.UNIT, start=number.start)
 
@@ -182,12 +195,14 @@ def _is_about_sessions(part: Part, context: _Context) -> bool:
             return context.is_alone or context.follows(Kind.FROM, Kind.UNTIL, Kind.TO, "in", "during", "for", "end")
         case Kind.HOLIDAY:
             return not context.precedes("road", "street", "lane", "hill")
-        case Kind.DATES if part.text.endswith(" may"):
-            return context.is_alone
+        case Kind.DATES if part.text.endswith(" may") or len(part.text) == len("1/2"):
+            return context.follows("on")
         case Kind.HOURS:
             # Bare numbers may be ages or prices.
-            is_time = ":" in part.text or any(clock.half for clock in part.value)
-            return is_time and (len(part.value) > 1 or context.is_alone or _has(context.before, "now", "starts"))
+            is_time = part.text.count(":") > 1 or any(clock.half for clock in part.value)
+            return is_time and (
+                len(part.value) > 1 or context.is_alone or _has(context.before, "now", "starts", "time")
+            )
         case Kind.NO_TIMES:
             return "vary" in part.text.lower() or context.follows(*_SESSION_WORDS)
         case Kind.VAGUE:
@@ -200,7 +215,9 @@ def _is_about_sessions(part: Part, context: _Context) -> bool:
 
 
 def _has_other_subject(phrase: Part, context: _Context) -> bool:
-    """Detect “monthly fee”, “£30 per term” and “checked 10 Aug”."""
+    """Detect “monthly fee”, “£30 per term”, “ring Mon-Fri” and “checked 10 Aug”."""
+    if phrase.kind in (Kind.DAYS, Kind.HOURS):
+        return _has(context.before, "office", "ring", "call", "phone")
     if phrase.kind not in (Kind.REPEAT, Kind.UNIT, Kind.DATES, Kind.MONTH) or phrase.value == Repeat("week", 2):
         return False
     if context.precedes(*OTHER_SUBJECTS):
@@ -208,7 +225,7 @@ def _has_other_subject(phrase: Part, context: _Context) -> bool:
     for part in context.before[:_REACH]:
         if _has([part], *_SESSION_WORDS, "-"):
             return False
-        if part.text.startswith("£") or part.text.lower() in OTHER_SUBJECTS:
+        if part.text.startswith("£") or part.text.lower() in OTHER_SUBJECTS or context.follows("book", "since"):
             return True
     return False
 
@@ -224,6 +241,8 @@ def _is_plain(parts: list[Part]) -> bool:
     """Return whether the parts have no subject but the sessions, and no hedge."""
     if _has(parts, Kind.EVERY) and not _has(parts, Kind.REPEAT):
         return False  # “Every second Tuesday” can mean fortnightly.
+    if "school_holidays" in get_values(parts, Kind.SEASON) and not _has(parts, "only", *_WEEKDAYS):
+        return False  # “Open in the school holidays” may be as well as in term.
     if _has(parts[:1], "we") and _has(parts[1:2], Kind.WORD) and _has(parts[2:3], "on"):
         parts = parts[2:]  # “We bake on…”
     return not _has(parts, Kind.WORD, Kind.REMARK, Kind.LABEL, Kind.VAGUE, Kind.ORDINAL, Kind.AND, Kind.MONTH)

@@ -14,7 +14,20 @@ _NOTES = {"note", "notes", "comment", "comments"}
 _PRICES = {"cost", "costs", "price", "prices", "fee", "fees", "charge", "charges", "payment"}
 _RECORD_KEEPING = (OTHER_SUBJECTS - _PRICES) | {
     *("update", "review", "check", "edited", "submitted", "timestamp", "published", "confirmed", "contacted"),
-    *("renewal", "insurance", "inspection", "registered", "birth", "contact", "officer", "by", "office"),
+    *(
+        "renewal",
+        "insurance",
+        "inspection",
+        "registered",
+        "birth",
+        "contact",
+        "officer",
+        "coach",
+        "leader",
+        "since",
+        "by",
+        "office",
+    ),
     *("id", "ref", "address", "street", "email", "url", "wait", "waiting"),
 }
 # The word that a heading puts before its cell. The first match applies.
@@ -24,7 +37,7 @@ _LEAD_INS = {
     "from": {"from", "start", "starts", "starting", "begins"},
 }
 _PLAIN_WORDS = _NOTES | {"availability", "available", "season", "term", "time", "only", "runs", "when", "period"}
-_PLAIN_WORDS |= {"date", "dates", "session", "last", "next", "school", "holidays", "in", "y", "n"}
+_PLAIN_WORDS |= {"date", "dates", "session", "last", "next", "school", "holidays", "in", "y", "n", "all", "year"}
 _WORD_BOUNDARY = re.compile("(?<=[a-z])(?=[A-Z])|[_?]")
 
 
@@ -55,10 +68,14 @@ def _join(heading: str, words: frozenset[str], cell: str) -> str:
     answer, _, rest = cell.lower().partition(" ")
     if words & _PRICES:
         return f"fee {cell}"
+    if answer in _YES and "holidays" in words and words & {"runs", "open"} and "only" not in words:
+        return "all year"
     if answer.strip(".,") in _YES:
         return f"{_as_prose(heading)}\n{rest}"
     if cell.lower() in _NO:
         return _deny(heading, words)
+    if words >= {"week", "month"} and not may_mention_time(cell):
+        return f"{cell} week"
     if cell.isdecimal() and words & {"weeks", "sessions"} and not words & {"week", "age"}:
         return f"{cell} weeks"
     if not may_mention_time(cell):

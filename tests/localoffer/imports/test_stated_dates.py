@@ -67,7 +67,7 @@ def test_wording(case: str) -> None:
     ("description", "byday", "expected"),
     [
         ("Weekly, and on the first Saturday of the month", "TU,SA", "? TU; 1SA"),
-        ("1st Monday and 3rd Friday", "MO,FR", "? 1MO,3FR"),
+        ("1st Monday and 3rd Friday", "MO,FR", "1MO,3FR"),
         ("Fortnightly on Mondays and Fridays at the hall", "MO,FR", "? MO,FR every 2"),
         ("Mondays and Fridays in term time", "MO,FR", "MO,FR term_time"),
         ("Advice, 6-week courses and a monthly group", "MO,TU,WE,TH,FR", "MO,TU,WE,TH,FR"),
@@ -217,7 +217,7 @@ def test_date_in_a_table_is_a_one_off(fields: dict[str, str]) -> None:
     ],
 )
 def test_unclear_date_in_a_table_is_not_a_one_off(fields: dict[str, str]) -> None:
-    assert not any("valid_to" in schedule for schedule in read_schedules(Entry(2, fields)))
+    assert not any("valid_to" in each and "time_check" not in each for each in read_schedules(Entry(2, fields)))
 
 
 @pytest.mark.parametrize(
