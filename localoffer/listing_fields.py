@@ -16,7 +16,10 @@ from localoffer.models import Kind, Service
 from localoffer.models.fields import Lines, OldUrls, Ticks
 from signpost.dates import format_date
 
-Section = Literal["about", "contact", "eligibility", "waiting", "admissions", "other", "delivery"]
+Section = Literal[
+    "summary", "ages", "contact",  # always open
+    "cost", "status", "eligibility", "referral", "admissions", "waiting", "delivery", "about", "other",
+]  # fmt: skip
 Page = Literal["about", "for", "asking", "where", "times", "cost", "access", "contact", "questions"]
 # Risk ranks for a wrong value, highest first. They order the moderators' queue.
 CLOSED, COST, SAFETY, OTHER = 1, 2, 3, 4
@@ -129,29 +132,29 @@ STANDARD = "{name}"
 SELECT_ALL = "Select all that apply."
 
 FIELDS = (
-    ListingField("name", "about", api=STANDARD, question=Question("about", "What is it called?")),
+    ListingField("name", "summary", api=STANDARD, question=Question("about", "What is it called?")),
     ListingField("alternate_name", "about", api=STANDARD, columns=("alternate name", "also known as", "other name", "second name")),
     ListingField("also_called", "about", api_help="Other names families use."),
-    ListingField("kind", "about", api_help="How results are grouped.", columns=("listing type", "kind")),
-    ListingField("status", "about", same_row=True, api=STANDARD),
-    ListingField("is_about_danger", "about", api=None),
+    ListingField("kind", "summary", same_row=True, api_help="How results are grouped.", columns=("listing type", "kind")),
+    ListingField("status", "status", api=STANDARD),
+    ListingField("is_about_danger", "status", api=None),
     ListingField(
-        "description", "about", api=STANDARD, columns=("description", "about", "details", "summary", "what we do", "what happens there"),
+        "description", "summary", api=STANDARD, columns=("description", "about", "details", "summary", "what we do", "what happens there"),
         question=Question("about", "Description", "Describe it as you would to a parent on the phone. Short sentences are best."),
     ),
     ListingField(
-        "alert", "about", api=STANDARD,
+        "alert", "status", api=STANDARD,
         question=Question("about", "Important notice for families", "This is shown at the top of your listing.", trusted=True),
     ),
     ListingField(
-        "minimum_age", "eligibility", api=STANDARD, exported=True,
+        "minimum_age", "ages", api=STANDARD, exported=True,
         question=Question("for", "Minimum age", "Leave blank if there is no minimum age."),
     ),
     ListingField(
-        "maximum_age", "eligibility", same_row=True, api=STANDARD, exported=True,
+        "maximum_age", "ages", same_row=True, api=STANDARD, exported=True,
         question=Question("for", "Maximum age", "Leave blank if there is no maximum age."),
     ),
-    ListingField("maximum_age_with_plan", "eligibility", same_row=True),
+    ListingField("maximum_age_with_plan", "eligibility"),
     ListingField(
         "eligibility_description", "eligibility", api=STANDARD, question=Question("for", "Who is it for?"),
         columns=("eligibility", "who for", "who is it for", "suitable for", "who it is for"), column_code="eligibility",
@@ -165,18 +168,18 @@ FIELDS = (
         question=Question("for", "Do you ask for an EHC plan?"),
     ),
     ListingField(
-        "who_decides", "eligibility", heading="Who decides if you are eligible", api_help="Who decides whether a child is eligible.",
+        "who_decides", "referral", heading="Who decides if you are eligible", api_help="Who decides whether a child is eligible.",
         question=Question(
             "for", "Who decides if a child or young person can have it?",
             "For example: “The SENCO and the council’s panel decide together.” Leave it empty if anybody can come.",
         ),
     ),
     ListingField(
-        "referral", "eligibility", api_help="Who can make a referral.",
+        "referral", "referral", api_help="Who can make a referral.",
         question=Question("asking", "Who can make a referral?", SELECT_ALL),
     ),
     ListingField(
-        "application_process", "eligibility", api=STANDARD, question=Question("asking", "How do people apply, and what happens next?"),
+        "application_process", "waiting", api=STANDARD, question=Question("asking", "How do people apply, and what happens next?"),
         columns=("how to apply", "referral route", "how to book", "booking", "access", "how to get it"), column_code="application",
     ),
     ListingField(
@@ -208,7 +211,7 @@ FIELDS = (
     ),
     ListingField("delivery", "delivery", question=Question("times", "Where does it happen?", SELECT_ALL, at_once=True)),
     ListingField("reach", "delivery", api_help="city: anyone in the area, wherever it is delivered."),
-    ListingField("fees", "delivery", api=STANDARD, question=Question("cost", "Information about costs", harm=COST)),
+    ListingField("fees", "cost", api=STANDARD, question=Question("cost", "Information about costs", harm=COST)),
     ListingField("url", "contact", api=STANDARD, exported=True, question=Question("contact", "Your website")),
     ListingField("email", "contact", same_row=True, api=STANDARD, exported=True, question=Question("contact", "Email address for families")),
     ListingField("interpretation_services", "other", api=STANDARD),

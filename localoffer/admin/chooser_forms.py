@@ -4,6 +4,7 @@ from typing import Any
 
 from django import forms
 
+from localoffer.admin_base.forms import clear_default_type
 from localoffer.models import Location, Organization, Service, Status
 from localoffer.models.locations import format_postcode
 
@@ -54,6 +55,10 @@ class NewListingForm(CreationForm):
         fields = ["name", "kind", "description"]
         widgets = {"description": forms.Textarea({"rows": 3})}
         help_texts = {"name": "The listing will not be public until you finish it and publish it from Listings."}
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        clear_default_type(self)
 
     def save(self, commit: bool = True) -> Any:
         self.instance.status = Status.INACTIVE

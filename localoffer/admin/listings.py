@@ -13,30 +13,21 @@ from django.utils.functional import cached_property
 from django.utils.http import urlencode
 from wagtail.admin import messages
 from wagtail.admin.filters import WagtailFilterSet
-from wagtail.admin.panels import (
-    FieldPanel,
-    FieldRowPanel,
-    HelpPanel,
-    InlinePanel,
-    MultiFieldPanel,
-    ObjectList,
-    TabbedInterface,
-)
 from wagtail.admin.ui.menus import MenuItem
 from wagtail.admin.ui.tables import BaseColumn, BulkActionsCheckboxColumn, Column
+from wagtail.admin.utils import set_query_params
 from wagtail.admin.views import generic
 from wagtail.admin.views.mixins import Echo
 from wagtail.admin.widgets.button import Button, HeaderButton
 
 from localoffer.admin import todo
 from localoffer.admin.bulk_actions import get_bulk_action_buttons
-from localoffer.admin.privacy_warnings import PrivacyWarningMixin, ProvenancePanel
+from localoffer.admin.listing_form.layout import LISTING_PANELS
+from localoffer.admin.privacy_warnings import PrivacyWarningMixin
 from localoffer.admin.publishing import PublishingMixin
-from localoffer.admin.sessions.panels import SessionPanel, SessionsPanel
 from localoffer.admin.sessions.preview import preview_session
 from localoffer.admin.suspensions import SUSPEND, SUSPENDED, SuspendView
 from localoffer.admin.versions import VERSIONS, VersionsView
-from localoffer.admin_base.forms import ListingForm
 from localoffer.admin_base.listing_filters import MissingFilter, SourceFilter, TermFilter
 from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.views import (
@@ -46,8 +37,6 @@ from localoffer.admin_base.views import (
     ToDoFilter,
 )
 from localoffer.imports.edits.export import export_rows, write_workbook
-from localoffer.listing_fields import FIELDS, Section
-from localoffer.listings.questionnaire import SEN_REPORT_QUESTION
 from localoffer.merging.admin import MERGE, MergeView
 from localoffer.models import Service
 from localoffer.providers.preview import preview_page
@@ -55,42 +44,6 @@ from localoffer.reviews.admin.confirm import CONFIRM, ConfirmView
 from localoffer.reviews.admin.flag import FLAG_LABEL, REVIEW_FLAGS_LABEL, FlagView
 from search.lib import dates
 from signpost.tables.csv_safety import escape_formula
-
-PRICES = [
-    FieldRowPanel([FieldPanel("option"), FieldPanel("payer")]),
-    FieldRowPanel([FieldPanel("amount"), FieldPanel("amount_description")]),
-    FieldRowPanel([FieldPanel("valid_from"), FieldPanel("valid_to")]),
-]
-CONTACTS = [
-    FieldRowPanel([FieldPanel("name"), FieldPanel("title")]),
-    FieldRowPanel([FieldPanel("email"), FieldPanel("phone")]),
-    FieldPanel("is_personal"),
-    FieldRowPanel([FieldPanel("agreed_on"), FieldPanel("agreed_with")]),
-]
-PHONES = [
-    FieldRowPanel([FieldPanel("number"), FieldPanel("type")]),
-    FieldPanel(
-        "description",
-        heading="Label",
-        help_text="For example, “Bookings”. Add a personal number under Contacts instead, with the person’s consent.",
-    ),
-]
-PARTS = [
-    SessionsPanel("schedules", panels=[SessionPanel()], heading="Sessions and opening times", label="session"),
-    InlinePanel("cost_options", panels=PRICES, heading="Prices", label="price"),
-    InlinePanel("contacts", panels=CONTACTS, heading="Contacts", label="contact"),
-    InlinePanel("phones", panels=PHONES, heading="Phone numbers", label="phone number"),
-]
-
-
-def section_panels(section: Section) -> list[FieldPanel | FieldRowPanel]:
-    """Return the panels for one section of the listing form, in the model's order."""
-    rows: list[list[FieldPanel]] = []
-    for field in sorted((field for field in FIELDS if field.section == section), key=lambda field: field.model_field):
-        if not field.same_row:
-            rows.append([])
-        rows[-1].append(FieldPanel(field.name))
-    return [FieldRowPanel(row) if len(row) > 1 else row[0] for row in rows]
 
 
 class TaskFilter(ToDoFilter):
@@ -213,9 +166,26 @@ class ServiceIndexView(generic.IndexView):
     def _get_title_column(self, *args: Any, **kwargs: Any) -> BaseColumn:
         return super()._get_title_column(*args, get_title_id=lambda row: f"listing_{quote(row.pk)}_title", **kwargs)
 
+    @cached_property
+    def _list_url(self) -> str:
+        """The whole page with the current filters, even if this request is only for its results."""
+        url = f"{self.index_url}?{self.request.GET.urlencode()}"
+        return str(set_query_params(url, {"_w_filter_fragment": None}))
+
+    def _add_return_url(self, url: str | None) -> str | None:
+        if url and self.request.GET:
+            return str(set_query_params(url, {"next": self._list_url}))
+        return url
+
+    def get_add_url(self) -> str | None:
+        return self._add_return_url(super().get_add_url())
+
+    def get_edit_url(self, instance: Service) -> str | None:
+        return self._add_return_url(super().get_edit_url(instance))
+
     def get_list_more_buttons(self, instance: Service) -> list[Any]:
         buttons = super().get_list_more_buttons(instance)
-        back = urlencode({"next": self.request.get_full_path().replace("/results/", "/")})
+        back = urlencode({"next": self._list_url})
         if self.permission_policy.user_has_permission_for_instance(self.request.user, "change", instance):
             url = f"{reverse(self.confirm_url_name, args=(quote(instance.pk),))}?{back}"
             buttons.append(MenuItem(CONFIRM, url=url, icon_name="check", priority=5))
@@ -268,59 +238,7 @@ class ServiceViewSet(ListViewSet):
     search_backend_name = None
     filterset_class = ServiceFilterSet
     list_per_page = 50
-
-    edit_handler = TabbedInterface(
-        [
-            ObjectList(
-                [
-                    ProvenancePanel(template="localoffer/admin/listings/warnings.html"),
-                    *section_panels("about"),
-                    FieldPanel("organization"),
-                    *section_panels("contact"),
-                    MultiFieldPanel([FieldPanel("photo"), FieldPanel("photo_alt"), FieldPanel("logo")], heading="Images"),
-                    FieldPanel("needs"),
-                    FieldPanel("topics"),
-                    FieldPanel("statutory", classname="collapsed"),
-                    FieldPanel("old_urls", classname="collapsed"),
-                    MultiFieldPanel([HelpPanel(template="localoffer/admin/listings/provenance.html")], heading="Checks and sources"),
-                ],
-                heading="Listing",
-            ),
-            ObjectList(
-                [
-                    *section_panels("eligibility"),
-                    MultiFieldPanel(section_panels("waiting"), heading="Waiting list"),
-                    MultiFieldPanel(section_panels("admissions"), heading="Admissions (schools and settings)"),
-                    InlinePanel("languages", heading="Languages", label="language", panels=[FieldRowPanel([FieldPanel("name"), FieldPanel("code")])]),
-                    *section_panels("other"),
-                    InlinePanel(
-                        "answers",
-                        heading="Local Offer answers",
-                        label="answer",
-                        help_text=f"To link to a school’s SEN information report, add the question “{SEN_REPORT_QUESTION}” and enter only the full URL as the answer.",
-                        panels=[FieldPanel("question"), FieldPanel("answer")],
-                    ),
-                ],
-                heading="Eligibility and referral",
-            ),
-            ObjectList(
-                [
-                    *section_panels("delivery"),
-                    HelpPanel("Sessions and prices for just one venue are not shown here. Edit them under “Listings by venue” in the Local Offer menu."),
-                    *PARTS,
-                    InlinePanel(
-                        "places",
-                        heading="Venues",
-                        label="venue",
-                        panels=[FieldPanel("location"), FieldPanel("description")],
-                    ),
-                    InlinePanel("service_areas", heading="Areas served", label="area", panels=[FieldPanel("name")]),
-                ],
-                heading="Times, costs, contacts and venues",
-            ),
-        ],
-        base_form_class=ListingForm,
-    )  # fmt: skip
+    edit_handler = LISTING_PANELS
 
     def _construct_listing_view(self, view: type[ListingFormView]) -> Any:
         names = {"index_url_name": self.get_url_name("index"), "edit_url_name": self.get_url_name("edit")}

@@ -41,13 +41,16 @@ def get_privacy_warnings(record: Service | Location) -> list[str]:
 
 
 class ProvenancePanel(HelpPanel):
-    """The panel at the top of a listing form: anything that needs attention, such as privacy warnings and broken links."""
+    """Facts about a saved listing, such as its sources, privacy warnings and broken links."""
 
     class BoundPanel(HelpPanel.BoundPanel):
+        def is_shown(self) -> bool:
+            return not self.instance._state.adding
+
         @cached_property
         def privacy_warnings(self) -> list[str]:
-            return get_privacy_warnings(self.instance) if self.instance.slug else []
+            return get_privacy_warnings(self.instance)
 
         @cached_property
         def broken_links(self) -> list[WebLink]:
-            return get_broken_links(self.instance) if self.instance.slug else []
+            return get_broken_links(self.instance)

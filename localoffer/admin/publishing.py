@@ -9,10 +9,13 @@ from django.contrib.admin.utils import quote
 from django.http import HttpRequest
 from django.urls import reverse
 from wagtail.admin import messages
+from wagtail.admin.utils import get_valid_next_url_from_request, set_query_params
 
 from localoffer.admin_base.forms import ListingForm
+from localoffer.listings.sessions import ACTIVITY_KINDS
 from localoffer.models import Location, LocationType, Service, Status
 from localoffer.models.services.choices import PUBLIC_STATUSES
+from localoffer.whats_on.visibility import Visibility, get_visibility
 from search import geography
 
 
@@ -27,6 +30,11 @@ class PublishingMixin:
     @property
     def is_draft(self) -> bool:
         return self.stored_status == Status.INACTIVE
+
+    @property
+    def next_url(self) -> str | None:
+        """The filtered list that the editor came from."""
+        return get_valid_next_url_from_request(self.request) or None
 
     def get_template_names(self) -> list[str]:
         return ["localoffer/admin/listings/form.html"]
@@ -65,14 +73,23 @@ class PublishingMixin:
         if self.is_draft and self.object.status == Status.INACTIVE:
             return f"Draft “{self.object}” saved. It is not public."
         if self.is_draft and self.object.is_public:
-            return f"Listing “{self.object}” published."
+            return _describe_published(self.object)
         return str(super().get_success_message(*args))  # type: ignore[misc]  # a mixin
 
     def get_success_url(self) -> str:
         for action, url_name in (("action-draft", "service:edit"), ("action-preview", "service:preview")):
             if action in self.request.POST:
-                return reverse(url_name, args=(quote(self.object.pk),))
-        return str(super().get_success_url())  # type: ignore[misc]  # a mixin
+                url = reverse(url_name, args=(quote(self.object.pk),))
+                return str(set_query_params(url, {"next": self.next_url}))
+        return self.next_url or str(super().get_success_url())  # type: ignore[misc]  # a mixin
+
+
+def _describe_published(listing: Service) -> str:
+    message = f"Listing “{listing}” published."
+    visibility = get_visibility(listing)
+    if visibility == Visibility.NO_DATES and listing.kind not in ACTIVITY_KINDS:
+        return message  # nobody expects it in What's on
+    return f"{message} {visibility.label}"
 
 
 def find_warnings(form: ListingForm) -> dict[str, str]:

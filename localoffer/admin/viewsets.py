@@ -15,7 +15,8 @@ from wagtail.admin.viewsets.pages import PageListingViewSet
 from wagtail.permissions import policy_registry
 
 from localoffer.admin import todo
-from localoffer.admin.listings import PARTS, TaskFilter
+from localoffer.admin.listing_form.layout import PARTS
+from localoffer.admin.listings import TaskFilter
 from localoffer.admin.privacy_warnings import PrivacyWarningMixin
 from localoffer.admin_base.concurrent_edits import ConcurrentEditForm
 from localoffer.admin_base.tables import DayColumn

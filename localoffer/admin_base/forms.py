@@ -103,12 +103,22 @@ class TermsForm(WagtailAdminModelForm):
         self.instance.terms.set([*retained, *(link_model(term=term) for term in chosen if term.pk not in linked)])
 
 
+def clear_default_type(form: Any) -> None:
+    """Make the editor choose a new listing's type. The model's default would keep a club out of What's on."""
+    field = form.fields["kind"]
+    field.choices = [("", "Choose a type"), *field.choices]
+    field.error_messages["required"] = "Choose a type. A club is an activity."
+    form.initial["kind"] = ""
+
+
 class ListingForm(ConcurrentEditForm, TermsForm):
     """The listing form. Terms that someone else added or removed concurrently are merged in."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.initial["seen"]["terms"] = {name: self.initial[name] for name in self.vocabularies.values()}
+        if self.instance._state.adding and "kind" in self.fields:
+            clear_default_type(self)
 
     def clean(self) -> dict[str, Any]:
         cleaned = super().clean() or self.cleaned_data

@@ -45,6 +45,11 @@ def find_visibility(listings: QuerySet[Service]) -> dict[UUID, Visibility]:
     }
 
 
+def get_visibility(listing: Service) -> Visibility:
+    """Return the visibility of one listing, as it is saved."""
+    return find_visibility(Service.objects.filter(pk=listing.pk))[listing.pk]
+
+
 def _load_upcoming_slots(listings: QuerySet[Service]) -> defaultdict[UUID, list[Slot]]:
     now = dates.now()
     upcoming = defaultdict(list)

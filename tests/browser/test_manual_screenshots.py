@@ -112,7 +112,6 @@ def test_editors(sign_in: SignIn, save: Save) -> None:
     save("old-website.png", crop(heading(editor, "Choose what to import"), editor.locator("main table")))
 
     open_entry(editor, "Local Offer > Listings", "Add listing")
-    editor.get_by_role("tab", name="Times").click()
     editor.get_by_role("button", name="Add session").click()
     session = editor.locator(".session")
     for name in ("Saturday", "First", "Third"):

@@ -128,7 +128,7 @@ def family(machines):
 
 
 def add_listing(browser, name, **values):
-    values = {"name": name, "description": "A weekly group.", "email": "club@example.org", **values}
+    values = {"name": name, "kind": "service", "description": "A weekly group.", "email": "club@example.org", **values}
     browser.save(reverse("service:add"), values | {"action-publish": "1"})
     return Service.objects.get(name=name)
 

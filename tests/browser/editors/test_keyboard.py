@@ -34,7 +34,8 @@ def test_edit_and_confirm_listing_by_keyboard(editor: Page) -> None:
     name = overdue.inner_text()
 
     open_by_tab(overdue)
-    editor.wait_for_url("**/admin/service/edit/*/")
+    editor.wait_for_url("**/admin/service/edit/*/?next=*")
+    open_by_tab(editor.get_by_role("region", name="Status and notice").get_by_role("button", name="Toggle section"))
     type_by_tab(editor.get_by_role("textbox", name="Notice"), "We meet in the library now.")
     open_by_tab(editor.get_by_role("button", name="Save", exact=True))
     open_by_tab(editor.locator(".messages").get_by_role("link", name="Confirm details"))

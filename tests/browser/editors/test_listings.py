@@ -173,10 +173,38 @@ def test_editor_fixes_broken_link(editor: Page) -> None:
     assert get_broken_links(service) == []
 
 
-def test_add_a_session_and_a_new_venue(editor: Page) -> None:
+def create_in_chooser(editor: Page, action: str, name: str) -> None:
+    editor.get_by_role("tab", name=action).click()
+    editor.get_by_role("tabpanel", name=action).get_by_label("Name").fill(name)
+    editor.get_by_role("button", name=action).click()
+    editor.locator(".modal").wait_for(state="detached")
+
+
+def test_the_type_decides_which_sections_are_offered(editor: Page) -> None:
+    editor.goto("/admin/service/new/")
+    sections = editor.get_by_role("heading", name=re.compile("^(Referrals|Admissions)$"))
+    hint = editor.get_by_text("For a club, change the type")
+
+    editor.locator("#id_kind").select_option("setting")
+    expect(sections).to_have_text(["Referrals", "Admissions"])
+    expect(hint).to_be_visible()
+
+    editor.locator("#id_kind").select_option("activity")
+    expect(sections).to_have_count(0)
+    expect(hint).to_be_hidden()
+
+    editor.get_by_role("heading", name="Who it is for").click()
+    editor.get_by_label("Counts as a short break").select_option(label="Yes")
+    expect(sections).to_have_text(["Referrals"])
+
+
+def test_add_a_club_with_a_new_venue_and_organisation(editor: Page) -> None:
     editor.goto("/admin/service/new/")
     editor.locator("#id_name").fill("Saturday drumming")
-    editor.get_by_role("tab", name="Times").click()
+    editor.locator("#id_kind").select_option("activity")
+    editor.locator("#id_description").fill("Drumming for disabled children.")
+    editor.get_by_role("button", name="Choose an organisation").click()
+    create_in_chooser(editor, "Create organisation", "Drum Trust")
     editor.get_by_role("button", name="Add session").click()
     editor.get_by_role("checkbox", name="Saturday").check()
     editor.get_by_role("checkbox", name="Second", exact=True).check()
@@ -185,11 +213,15 @@ def test_add_a_session_and_a_new_venue(editor: Page) -> None:
 
     editor.get_by_role("button", name="Add venue").click()
     editor.get_by_role("button", name="Choose a venue").click()
-    editor.get_by_role("tab", name="Create venue").click()
-    editor.get_by_role("tabpanel", name="Create venue").get_by_label("Name").fill("Drum Hall")
-    editor.get_by_role("button", name="Create venue").click()
-    editor.locator(".modal").wait_for(state="detached")
-    follow(editor.get_by_role("button", name="Save draft"))
+    create_in_chooser(editor, "Create venue", "Drum Hall")
+    editor.get_by_role("button", name="Add price").click()
+    editor.get_by_label("Pounds").fill("4")
+    editor.get_by_role("button", name="Add phone number").click()
+    editor.get_by_role("textbox", name="Number").fill("024 7600 0000")
+    checks.assert_accessible(editor)
+    follow(editor.get_by_role("button", name="Publish"))
 
+    expect(editor.get_by_text("published. In What’s on.")).to_be_visible()
     service = Service.objects.get(name="Saturday drumming")
     assert (service.schedules.get().byday, service.places.get().location.name) == ("2SA", "Drum Hall")
+    assert (service.organization.name, service.cost_options.get().amount) == ("Drum Trust", 4)

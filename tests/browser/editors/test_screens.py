@@ -57,15 +57,17 @@ def test_admin_view_is_accessible(editor: Page, screen: str) -> None:
     assert_usable_at_every_size(editor)
 
 
-def test_every_listing_form_tab_is_accessible(editor: Page) -> None:
+def test_every_listing_form_section_is_accessible(editor: Page) -> None:
     swim = Service.objects.get(name__startswith="Quiet swim")
     visit(editor, f"/admin/service/edit/{swim.pk}/")
 
-    tabs = editor.get_by_role("tab").all()
-    assert len(tabs) > 1
-    for tab in tabs:
-        tab.click()
-        assert_usable_at_every_size(editor)
+    editor.locator("#id_kind").select_option("setting")
+    folded = editor.locator(".collapsed > .w-panel__header [data-panel-toggle]").all()
+    assert len(folded) > 1
+    for toggle in folded:
+        toggle.click()
+
+    assert_usable_at_every_size(editor)
 
 
 def test_the_nested_menus_are_accessible(editor: Page) -> None:

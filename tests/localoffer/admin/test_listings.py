@@ -574,4 +574,4 @@ def test_form_says_where_to_enter_a_sen_report_and_venue_sessions(admin_client):
     content = admin_client.get("/admin/service/new/").content.decode()
 
     assert SEN_REPORT_QUESTION in content
-    assert content.index("“Listings by venue”") < content.index("Sessions and opening times")
+    assert content.index("Only at this venue") < content.index("“Listings by venue”") < content.index("Add venue")

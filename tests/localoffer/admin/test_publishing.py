@@ -17,7 +17,7 @@ PUBLISH = {"action-publish": "1"}
 
 def add(editor, values):
     url = reverse("service:add")
-    return editor.post(url, form_of(editor, url) | {"name": "Brick Club"} | values)
+    return editor.post(url, form_of(editor, url) | {"name": "Brick Club", "kind": "activity"} | values)
 
 
 def warnings(response):

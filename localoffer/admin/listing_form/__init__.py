@@ -1,0 +1,1 @@
+"""The layout and panels of the listing form."""

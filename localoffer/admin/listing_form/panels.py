@@ -1,0 +1,62 @@
+"""Panels that keep the listing form short, and say whether families will see its sessions."""
+
+import json
+from functools import cached_property
+from typing import Any
+
+from django.forms import BoundField
+from wagtail.admin.panels import MultiFieldPanel, Panel
+
+from localoffer.listings.sessions import ACTIVITY_KINDS
+from localoffer.models import Kind, Service, ServiceAtLocation
+from localoffer.whats_on.visibility import get_visibility
+
+
+def show_if_any(**choices: list[str]) -> dict[str, str]:
+    """Return the attributes with which Wagtail shows an element only while a field has one of these values."""
+    return {"data-w-rules-target": "show", "data-w-rules-match": "any", "data-w-rules": json.dumps(choices)}
+
+
+class FoldedPanel(MultiFieldPanel):
+    """A section that starts collapsed. With an answer or an error it is open, and ignores `show_if_any()`."""
+
+    @cached_property
+    def contents(self) -> dict[str, Any]:
+        return {"fields": [], "formsets": {}, **self.get_form_options()}
+
+    class BoundPanel(MultiFieldPanel.BoundPanel):
+        @cached_property
+        def is_in_use(self) -> bool:
+            contents = self.panel.contents
+            if any(_is_in_use(self.form[name]) for name in contents["fields"]):
+                return True
+            return any(self.form.formsets[name].forms for name in contents["formsets"])
+
+        def classes(self) -> list[str]:
+            return [] if self.is_in_use else ["collapsed"]
+
+        @property
+        def attrs(self) -> dict[str, str]:
+            return {} if self.is_in_use else self.panel.attrs
+
+
+def _is_in_use(field: BoundField) -> bool:
+    if field.errors or (field.form.is_bound and field.name in field.form.changed_data):
+        return True
+    return field.initial not in (*field.field.empty_values, field.field.initial)
+
+
+class WhatsOnPanel(Panel):
+    """Say whether the saved listing is in What's on. For a new one, warn if its type would keep it out."""
+
+    class BoundPanel(Panel.BoundPanel):
+        template_name = "localoffer/admin/listings/whats_on.html"
+        instance: Service
+
+        def get_context_data(self, parent_context: Any = None) -> dict[str, Any]:
+            if self.instance._state.adding:
+                other_kinds = [kind for kind in Kind.values if kind not in ACTIVITY_KINDS]
+                return {"attrs": show_if_any(kind=other_kinds)}
+            places = ServiceAtLocation.objects.filter(service=self.instance).select_related("location")
+            with_own_details = places.exclude(schedules=None, cost_options=None, contacts=None, phones=None)
+            return {"visibility": get_visibility(self.instance), "places": with_own_details}
