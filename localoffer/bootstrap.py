@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from django.db import transaction
 from wagtail.models import Page, Site
 
+from localoffer.imports.session_upgrade import convert_session_notes
 from localoffer.models import (
     AgePage,
     ChangeRule,
@@ -44,6 +45,7 @@ def set_up() -> None:
     set_up_review_rules()
     set_up_change_rules()
     set_up_pages()
+    convert_session_notes()
 
 
 def set_up_vocabularies() -> None:

@@ -19,7 +19,7 @@ SCHOOL, SCHOOL_PHASE = "school", "phase"
 PERIOD = "period"
 HIDDEN_FACETS = (
     "carer", "plan", "slot", "hour", "rhythm", "focus", "venues", "access_partly", "access_no", PERIOD,
-    SCHOOL, SCHOOL_PHASE,
+    "sessions", SCHOOL, SCHOOL_PHASE,
 )  # fmt: skip
 MAINSTREAM, WITH_BASE, SPECIAL = "mainstream", "mainstream_with_base", "special"
 # A school with none of these phases is a nursery school.
@@ -38,6 +38,15 @@ DAYS = ("monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sun
 DAY_PARTS = {"morning": (time.min, time(12)), "afternoon": (time(12), time(17)), "evening": (time(17), time.max)}
 _HALF_HOURS = tuple(time(hour, minute) for hour in range(24) for minute in (0, 30))
 SCHEDULE_FACETS = frozenset({"day", "time", "season"})
+# The codes of the facets that must be true of the same session.
+SESSION_CODES = {
+    "day": DAYS,
+    "time": tuple(DAY_PARTS),
+    "season": ("term_time", "school_holidays"),
+    "cost": ("free", "under_5", "under_10", "carer_free"),
+}
+# The `sessions` code of a document that has `sessions`.
+VARIED_SESSIONS = "varied"
 GUIDE_KINDS = ("guide", "apply")
 # The kinds that are read instead of attended, so that they have no day, time or setting.
 ADVICE_KINDS = ("guide", "apply", "contact", "decision")
@@ -102,6 +111,23 @@ class DocumentPlace:
 
 
 @dataclass(frozen=True, slots=True)
+class DocumentSession:
+    """A session, with the ages and `cost` codes that apply to it.
+
+    `times` is as in `DocumentPlace`. `occurrences` maps each start to its end. `point` is None unless the session
+    belongs to one venue. `card` holds its "when", "ages" and "cost".
+    """
+
+    minimum_age: float | None = None
+    maximum_age: float | None = None
+    costs: frozenset[str] = frozenset()
+    times: frozenset[str] = frozenset()
+    occurrences: Mapping[datetime, datetime | None] = field(default_factory=lambda: MappingProxyType({}))
+    point: Point | None = None
+    card: Mapping[str, str] = field(default_factory=lambda: MappingProxyType({}))
+
+
+@dataclass(frozen=True, slots=True)
 class SearchDocument:
     """A listing, guide, decision, page or glossary entry, as it is indexed.
 
@@ -112,6 +138,7 @@ class SearchDocument:
     - `occurrences`: start times within the horizon. `ends` maps a start to its end, if known.
     - `card`: display text for the results page (cost, ages, times, waiting list).
     - `signs`: match keys for de-duplication (postcodes, phone numbers and URLs).
+    - `sessions`: every session, but only if some have their own ages or price.
     """
 
     id: str
@@ -134,6 +161,7 @@ class SearchDocument:
     closed: bool = False
     card: Mapping[str, str] = field(default_factory=lambda: MappingProxyType({}))
     signs: frozenset[str] = frozenset()
+    sessions: tuple[DocumentSession, ...] = ()
 
     @property
     def reaches_anywhere(self) -> bool:

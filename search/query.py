@@ -89,6 +89,8 @@ Dates = tuple[tuple[date, date], ...]
 AccessNeed = tuple[str, ...]
 # A `DocumentPlace` as the index stores it.
 StoredPlace = Mapping[str, Any]
+# A `DocumentSession` as the index stores it.
+StoredSession = Mapping[str, Any]
 
 
 def days_of(any_of: Dates) -> list[date]:
@@ -199,7 +201,7 @@ class SearchRequest:
 
     - `words`: the required terms. `concepts` are the same with synonyms, and default to the words as typed.
     - `verbatim`: the whole query as a phrase. A document that contains it matches every soft filter, except an
-      access need that its venue has answered.
+      access need that its venue has answered and those in `session_gaps`.
     - `hints` (words) and `asides` (concepts): optional terms that add to the score.
     - `themes`: topic words, which affect the order and supply partial matches.
     - `question`: the original query, for crisis detection unless `in_danger` is already set.
@@ -220,6 +222,8 @@ class SearchRequest:
     - `excluded`: the IDs of documents to leave out.
     - `cutoff`: leaves out the documents that are not worth showing.
     - `access_gaps`: for each access need, the IDs of documents that meet it only at a venue that does not match.
+    - `without_session`: the IDs of documents with no one session that passes all the hard filters.
+    - `session_gaps`: for each soft filter, the IDs of documents whose best session does not match it.
     - `with_decisions`: include decisions, which are otherwise searched only if the `kind` filter selects them.
     - `page_ids`: the documents of `PAGE_KINDS` to include, and the schools that the query names.
       They match every soft filter.
@@ -254,6 +258,8 @@ class SearchRequest:
     page_ids: frozenset[str] = frozenset()
     intent: Intent = Intent.UNKNOWN
     wants_leisure: bool = False
+    without_session: frozenset[str] = frozenset()
+    session_gaps: Mapping[Preference, frozenset[str]] = field(default_factory=lambda: MappingProxyType({}))
 
     def wanted_codes(self, facet: str) -> tuple[str, ...]:
         """Return the facet's selected codes, or else those parsed from the query."""
@@ -385,6 +391,7 @@ class Hit(NamedTuple):
     alike: tuple[int, ...] = ()
     only_fills: bool = False
     places: Sequence[StoredPlace] = ()
+    sessions: Sequence[StoredSession] = ()
 
     @property
     def fits_all(self) -> bool:

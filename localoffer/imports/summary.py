@@ -10,6 +10,7 @@ from localoffer.listing_fields import FIELDS
 from localoffer.listings.cards import format_times
 from localoffer.models import CostOption, Schedule, School, Status
 from localoffer.models.locations import get_postcode_error
+from localoffer.schedules.session_notes import get_full_description
 
 SHOWN_FIELDS = [field for field in FIELDS if field.columns or field.name in ("fees", "url", "email")]
 SCHOOL_FIELDS = ("urn", "establishment_type", "base", "needs", "specialist_places")
@@ -52,7 +53,9 @@ def _format_place(place: PlaceRow) -> str:
 
 def _format_times(timetable: list[Schedule], today: date) -> str:
     times = format_times(timetable, today)
-    notes = (line for schedule in timetable for line in schedule.description.splitlines() if line not in times)
+    notes = (
+        line for schedule in timetable for line in get_full_description(schedule).splitlines() if line not in times
+    )
     return "\n".join(filter(None, (times, *notes)))
 
 

@@ -30,8 +30,8 @@ from localoffer.models import (
     Tier,
 )
 from localoffer.schedules.descriptions import describe_pattern, describe_season, future_start, is_upcoming, one_off_day
+from localoffer.schedules.details import get_details
 from localoffer.schedules.occurrences import last_day
-from localoffer.schedules.session_notes import parse_note
 from localoffer.schedules.timetable import get_cancellations
 from search import geography
 from search.areas.current import area
@@ -226,7 +226,7 @@ def _format_schedule(schedule: Schedule, on: date) -> str:
 
 def _get_written_days(schedule: Schedule) -> str:
     """Return the first line of the description, where an import keeps the days that it could not read."""
-    line = parse_note(schedule.description).text.partition("\n")[0].strip()
+    line = get_details(schedule).remove_repeats(schedule.description).partition("\n")[0].strip()
     return line if len(line) <= MAX_WRITTEN_DAYS_LENGTH else ""
 
 

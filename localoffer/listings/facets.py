@@ -1,11 +1,11 @@
 """Search facet codes for a listing. A missing facet means "unknown", never "no"."""
 
-import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from datetime import date, time
 from decimal import Decimal
 
+from localoffer.lib.values.prices import FREE_FOR_ALL
 from localoffer.models import (
     Answer,
     Carer,
@@ -28,11 +28,6 @@ from localoffer.schedules.occurrences import LONGEST_EVENT, SchoolCalendar, rule
 from localoffer.schedules.school_calendar import school_calendar
 from search.documents import DAY_PARTS, DAYS, PERIOD, half_hours, slots
 
-# Matches "Free" and "It is free for families", but not a partial price such as "Free for under-5s".
-FREE = re.compile(
-    r"^\W*(?:(?:it|this|the service|everything|coming) is )?free(?: of charge| for families| for everyone| to use)?\W*(?:$|[.!;:\n])",
-    re.IGNORECASE,
-)
 FULL_PRICE = ("", Payer.CHILD, Payer.FAMILY)
 FREE_CODES = frozenset({"free", "under_5", "under_10"})
 SESSION_KINDS = (Kind.ACTIVITY, Kind.EVENT, Kind.SUPPORT_GROUP)
@@ -218,7 +213,7 @@ def get_cost_codes(service: Service, on: date) -> set[str]:
         price for price in priced if price.payer == Payer.SIBLING
     ]
     amounts = [price.amount for price in own]
-    if not any(amounts) and (amounts or FREE.match(service.fees)):
+    if not any(amounts) and (amounts or FREE_FOR_ALL.match(service.fees)):
         codes |= FREE_CODES
     elif amounts:
         lowest = min(amount for amount in amounts if amount)

@@ -12,23 +12,21 @@ from uuid import UUID
 from django.db.models import Q, QuerySet
 
 from localoffer.lib.formatting import format_age_range
-from localoffer.lib.values.prices import parse_price
-from localoffer.listings.cards import FLAGGED_WARNING, SCHOOL_DATES, format_contact, format_cost, format_wait
-from localoffer.listings.facets import FREE, FREE_CODES, FULL_PRICE, get_cost_codes, get_current_prices, get_price_bands
+from localoffer.listings.cards import FLAGGED_WARNING, SCHOOL_DATES, format_contact, format_wait
 from localoffer.listings.loading import load_with_parts, load_with_prices
 from localoffer.listings.presenters.wording import describe_requirements
+from localoffer.listings.session_prices import SessionPrices
 from localoffer.models import Flag, Kind, Location, LocationType, Reach, Schedule, Service, Status
 from localoffer.models.services.choices import NO_DIAGNOSIS
 from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.privacy.masking import get_text_masker, masked
+from localoffer.schedules.details import includes_age
 from localoffer.schedules.holiday_schemes import match_holiday_schemes
 from localoffer.schedules.occurrences import SchoolCalendar, get_horizon
 from localoffer.schedules.session_keys import SessionKey
-from localoffer.schedules.session_notes import allows_age, is_free, parse_note
 from localoffer.schedules.slots import AgeFit, Recurrence, Slot, limit_to_locations, load_slots, merge_duplicates
 from localoffer.taxonomy.all_needs import find_general_listings
 from search.areas.current import Area, area
-from search.documents import DAYS
 from search.lib import dates
 from search.lib.request_cache import cache_per_request
 from search.query import Near
@@ -166,9 +164,8 @@ def present_slots(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[Listi
         if slot.service_id not in listings:  # it was withdrawn during this request
             continue
         service, mask, href = listings[slot.service_id]
-        note = parse_note(mask(slot.note))
         ages = format_age_range(service.minimum_age, service.maximum_age, service.maximum_age_with_plan)
-        cost = "Free" if _is_free(slot, service) else mask(format_cost(service, slot.starts.date()))
+        cost = SessionPrices(service, slot.starts.date()).format(slot.details, slot.day_code)
         sessions.append(
             ListingSession(
                 slot.starts,
@@ -176,8 +173,8 @@ def present_slots(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[Listi
                 mask(service.name),
                 href,
                 place=mask(_format_place(slot)),
-                ages=note.ages or ages,
-                cost=note.cost or cost,
+                ages=mask(slot.details.ages) or ages,
+                cost=mask(cost),
                 is_full=service.waiting_open is False,
                 miles=slot.miles,
                 is_public_holiday=calendar.is_public_holiday(slot.starts.date()),
@@ -191,8 +188,8 @@ def present_slots(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[Listi
                 has_waiting_list=bool(service.waiting_weeks),
                 suited_ages=slot.suited_ages,
                 is_general=slot.is_general,
-                is_for_all_ages=slot.age_fit == AgeFit.ALL_AGES and not note.ages,
-                note=note.text,
+                is_for_all_ages=slot.age_fit == AgeFit.ALL_AGES and not slot.details.ages,
+                note=mask(slot.details.remove_repeats(slot.note)),
                 is_online=slot.is_online,
                 requirements=describe_requirements(service),
             )
@@ -212,18 +209,6 @@ def add_contacts(sessions: Sequence[ListingSession]) -> list[ListingSession]:
             contact = format_contact(service, places or service.places.all())
         completed.append(replace(session, contact=contact))
     return completed
-
-
-def _is_free(slot: Slot, service: Service) -> bool:
-    """Return whether a session is free according to its note, or to a price named after it, such as "Online Sunday"."""
-    day = DAYS[slot.starts.weekday()]
-    words = {day, f"{day}s", "online"} if slot.is_online else {day, f"{day}s"}
-    amounts = set()
-    for price in get_current_prices(service, slot.starts.date()):
-        name = set(price.option.lower().split()) - {"session", "sessions"}
-        if name and name <= words and price.payer in FULL_PRICE:
-            amounts.add(price.amount)
-    return amounts == {0} or is_free(slot.note)
 
 
 def _format_place(slot: Slot) -> str:
@@ -296,12 +281,17 @@ def _get_upcoming(slots: Iterable[Slot], now: datetime) -> list[Slot]:
 
 
 def _limit_to_ages(slots: Iterable[Slot], ages: Sequence[float]) -> Iterator[Slot]:
-    listings = {age: set(_get_open_activities().for_age(age).values_list("pk", flat=True)) for age in ages}
-    limits = _get_open_activities().values_list("pk", "minimum_age", "maximum_age", "eligibility_description")
-    fits = {pk: _get_age_fit(lowest, highest, text) for pk, lowest, highest, text in limits}
+    fields = ("minimum_age", "maximum_age", "maximum_age_with_plan", "eligibility_description")
+    listings = {pk: values for pk, *values in _get_open_activities().values_list("pk", *fields)}
     for slot in slots:
-        if suited := tuple(age for age in ages if slot.service_id in listings[age] and allows_age(slot.note, age)):
-            yield slot._replace(suited_ages=suited, age_fit=fits.get(slot.service_id, AgeFit.UNKNOWN))
+        if slot.service_id not in listings:
+            continue
+        lowest, highest, with_plan, eligibility = listings[slot.service_id]
+        if highest is not None and with_plan:
+            highest = max(highest, with_plan)
+        limits = slot.details.get_age_limits(lowest, highest)
+        if suited := tuple(age for age in ages if includes_age(limits, age)):
+            yield slot._replace(suited_ages=suited, age_fit=_get_age_fit(*limits, eligibility))
 
 
 def _get_age_fit(lowest: float | None, highest: float | None, eligibility: str) -> AgeFit:
@@ -341,24 +331,13 @@ def _load_priced_activities() -> dict[UUID, Service]:
 
 
 def _limit_to_costs(slots: Iterable[Slot], costs: Sequence[str], on: date) -> list[Slot]:
-    services = _load_priced_activities()
-    listing_codes = {pk: get_cost_codes(service, on) for pk, service in services.items()}
+    prices = {pk: SessionPrices(service, on) for pk, service in _load_priced_activities().items()}
     return [
         slot
         for slot in slots
-        if slot.service_id in services
-        and _get_slot_cost_codes(slot, services[slot.service_id], listing_codes[slot.service_id]).intersection(costs)
+        if slot.service_id in prices
+        and prices[slot.service_id].get_codes(slot.details, slot.day_code).intersection(costs)
     ]
-
-
-def _get_slot_cost_codes(slot: Slot, service: Service, listing_codes: set[str]) -> set[str]:
-    cost = parse_note(slot.note).cost
-    amount = parse_price(cost)
-    if amount:
-        return (listing_codes - FREE_CODES) | get_price_bands(amount)
-    if amount == 0 or FREE.match(cost) or _is_free(slot, service):
-        return listing_codes | FREE_CODES
-    return listing_codes - FREE_CODES if "£" in cost and "free" in listing_codes else listing_codes
 
 
 def _add_distances(slots: Iterable[Slot], near: Near, radius: float | None) -> Iterator[Slot]:

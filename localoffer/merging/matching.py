@@ -18,6 +18,7 @@ from localoffer.models import (
 )
 from localoffer.models.locations import FULL_POSTCODE
 from localoffer.privacy.masking import secrets
+from localoffer.schedules.session_notes import get_full_description
 from search.lib import dates
 
 
@@ -57,7 +58,7 @@ def _get_session_key(session: Schedule) -> Any:
         first_day = session.valid_from or session.dtstart
         if first_day:
             return first_day, session.valid_to or first_day, session.opens_at
-        return pattern, _normalise(session.description)
+        return pattern, _normalise(get_full_description(session))
     if not days and not session.bymonthday:
         return pattern, session.dtstart or session.valid_from
     return pattern

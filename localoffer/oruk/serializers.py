@@ -28,6 +28,7 @@ from localoffer.oruk.last_modified import format_utc, last_changes
 from localoffer.oruk.selectors import organizations
 from localoffer.oruk.send_text import append_generated_text, describe_access, describe_schedule
 from localoffer.privacy.masking import get_text_masker, masked, masked_organization
+from localoffer.schedules.session_notes import get_full_texts
 from localoffer.taxonomy.identifiers import EXPORTED, serialize_term, term_id
 
 Values = dict[str, Any]
@@ -203,6 +204,7 @@ def serialize_parts(of: Part) -> Values:
 
 
 def serialize_schedule(schedule: Schedule) -> Values:
+    texts = get_full_texts(schedule)
     return {
         "id": schedule.oruk_id,
         "valid_from": schedule.valid_from,
@@ -214,9 +216,9 @@ def serialize_schedule(schedule: Schedule) -> Values:
         "bymonthday": schedule.bymonthday,
         "opens_at": schedule.opens_at,
         "closes_at": schedule.closes_at,
-        "description": schedule.description,
+        "description": texts["description"],
         "schedule_link": schedule.schedule_link,
-        "attending_type": schedule.attending_type,
+        "attending_type": texts["attending_type"],
         "notes": append_generated_text(schedule.notes, describe_schedule(schedule.season, schedule.except_dates or ())),
         "send": {"season": schedule.season, "except": schedule.except_dates},
     }

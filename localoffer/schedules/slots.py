@@ -13,15 +13,20 @@ from django.db.models import QuerySet
 
 from localoffer.lib.combined_query import CombinedQuery, subquery
 from localoffer.models import Frequency, Kind, Location, Schedule, Service, ServiceAtLocation
+from localoffer.schedules.details import DETAIL_FIELDS, NO_DETAILS, SessionDetails, get_details
 from localoffer.schedules.holiday_schemes import is_holiday_only
 from localoffer.schedules.occurrences import DAYS, SchoolCalendar, Timetable, planned_occurrences, weekdays
 from localoffer.schedules.session_keys import SessionKey, make_venue_checksum
-from localoffer.schedules.session_notes import combine_notes, is_online_only, parse_note
+from localoffer.schedules.session_notes import (
+    describe_groups,
+    get_full_description,
+)
+from search.documents import DAYS as DAY_CODES
 from signpost.caching.lookups import cache_until_changed
 
 TIMETABLE_FIELDS = (
     "valid_from", "valid_to", "dtstart", "freq", "interval", "byday", "bymonthday", "opens_at", "closes_at", "season",
-    "except_dates", "description", "notes", "attending_type",
+    "except_dates", "description", "notes", "attending_type", *DETAIL_FIELDS,
 )  # fmt: skip
 LOCATION_FIELDS = (
     "location_type", "name", "attention", "address_1", "city", "region", "state_province", "postal_code", "latitude",
@@ -52,7 +57,7 @@ class AgeFit(IntEnum):
 
 
 class Slot(NamedTuple):
-    """One session. `name`, `venue` and `note` are not masked, so never display them as they are."""
+    """One session. Its text is not masked, so never display that as it is."""
 
     starts: datetime
     ends: datetime | None
@@ -71,8 +76,13 @@ class Slot(NamedTuple):
     suited_ages: tuple[float, ...] = ()  # of those in the filter
     is_general: bool = False  # it passed the need filter only because it is for all needs
     age_fit: AgeFit = AgeFit.UNKNOWN
-    note: str = ""
+    note: str = ""  # everything that is particular to it, in words
     is_online: bool = False
+    details: SessionDetails = NO_DETAILS
+
+    @property
+    def day_code(self) -> str:
+        return DAY_CODES[self.starts.weekday()]
 
     @property
     def key(self) -> SessionKey:
@@ -93,9 +103,9 @@ def load_slots(services: QuerySet[Service], first: date, last: date, calendar: S
             if _may_be_club(listing.kind, schedule) and is_holiday_only(schedule, calendar):
                 holiday_days[listing.id].update(_get_weekly_days(schedule))
     for schedule, listing, venues in schedules:
-        note = _join_notes(schedule.description, schedule.notes)
-        is_online = any(is_online_only(text) for text in (schedule.attending_type, note) if text)
-        locations = () if is_online else venues
+        details = get_details(schedule)
+        note = _join_notes(get_full_description(schedule), schedule.notes, details)
+        locations = () if details.is_online else venues
         recurrence = _get_recurrence(schedule, days_a_week=len(open_days[listing.id]))
         in_holidays = is_holiday_only(schedule, calendar)
         if in_holidays and len(holiday_days[listing.id]) >= MIN_HOLIDAY_CLUB_DAYS:
@@ -120,7 +130,8 @@ def load_slots(services: QuerySet[Service], first: date, last: date, calendar: S
                     is_holiday_only=in_holidays,
                     venue_checksum=checksum,
                     note=note,
-                    is_online=is_online,
+                    is_online=details.is_online,
+                    details=details,
                 )
             )
     return sorted(slots, key=lambda slot: (slot.starts, slot.name, slot.venue, not slot.is_cancelled, slot.service_id))
@@ -144,16 +155,23 @@ def merge_duplicates(slots: Iterable[Slot]) -> list[Slot]:
         first = unique.setdefault(key, slot)
         if first.note != slot.note:
             ages = tuple(sorted({*first.suited_ages, *slot.suited_ages}))
-            unique[key] = first._replace(note=combine_notes(first.note, slot.note), suited_ages=ages)
+            unique[key] = _combine_groups(first, slot)._replace(suited_ages=ages)
     return list(unique.values())
 
 
-def _join_notes(description: str, notes: str) -> str:
+def _combine_groups(one: Slot, other: Slot) -> Slot:
+    """Return the slot for two groups that meet together, so that neither's ages or cost is shown as everyone's."""
+    if (one.details.ages, one.details.cost) == (other.details.ages, other.details.cost):
+        return one
+    return one._replace(note=describe_groups(one.note, other.note), details=SessionDetails(is_online=one.is_online))
+
+
+def _join_notes(description: str, notes: str, details: SessionDetails) -> str:
     if notes in description:
         return description
     if description in notes:
         return notes
-    if parse_note(description).text != description:  # its ages and cost need their own lines
+    if details.ages or details.cost:  # these need their own lines
         return f"{description}\n{notes}"
     return f"{description.rstrip('.')}. {notes}"
 

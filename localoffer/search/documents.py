@@ -34,7 +34,9 @@ from localoffer.privacy.masking import masked
 from localoffer.schedules.holiday_schemes import is_holiday_only
 from localoffer.schedules.occurrences import SchoolCalendar, occurrences
 from localoffer.schedules.school_calendar import load_school_calendar, school_breaks
+from localoffer.schedules.session_notes import get_full_description
 from localoffer.search.schools import get_school_codes, get_school_types
+from localoffer.search.sessions import add_sessions
 from localoffer.search.untagged_advice import infer_subjects
 from localoffer.taxonomy.all_needs import is_for_all_needs
 from search import registry
@@ -210,7 +212,7 @@ def build_service_document(service: Service, calendar: SchoolCalendar, terms: Na
     if len(places) > 1:
         hidden_codes["venues"] = frozenset({SEVERAL_VENUES, *([] if places[0].access is None else [MIXED_ACCESS])})
     is_located = any(place.point for place in places)
-    return SearchDocument(
+    document = SearchDocument(
         id=str(service.id),
         kind=service.kind,
         url=service.get_absolute_url(),
@@ -237,6 +239,7 @@ def build_service_document(service: Service, calendar: SchoolCalendar, terms: Na
         },
         signs=get_match_keys(service),
     )
+    return add_sessions(document, service, today, calendar)
 
 
 def _is_holiday_camp(service: Service, calendar: SchoolCalendar) -> bool:
@@ -322,7 +325,7 @@ def _body(service: Service) -> Iterator[str]:
                 yield from _names(fact.point) if fact.point and fact.answer == Answer.YES else ()
                 yield from (fact.description, fact.details)
     for schedule in get_schedules(service):
-        yield schedule.description
+        yield get_full_description(schedule)
     for answer in service.answers.all():
         yield answer.answer
     for language in service.languages.all():

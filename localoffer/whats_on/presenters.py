@@ -20,7 +20,6 @@ from localoffer.listings.sessions import (
 from localoffer.schedules.descriptions import describe_missing_terms
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.schedules.session_keys import SessionKey
-from localoffer.schedules.session_notes import parse_note
 from localoffer.schedules.slots import Recurrence, Slot
 from localoffer.search.changes import DISTANCES
 from localoffer.search.query_string import SearchLink
@@ -152,7 +151,7 @@ def _get_differing_notes(cards: Iterable[list[Slot]], calendar: SchoolCalendar) 
     notes = {}
     for session in present_slots(list(noted.values()), calendar):
         if session.key:
-            own = parse_note(noted[session.key].note)
+            own = noted[session.key].details
             ages = session.ages if own.ages else ""
             cost = session.cost if own.cost else ""
             notes[session.key] = " | ".join(filter(None, (session.note, ages, cost)))

@@ -7,7 +7,6 @@ from math import ceil, inf
 
 from localoffer.listings.sessions import ACTIVITY_KINDS, DAYS_IN_WEEK, ListingSession, find_slots, present_slots
 from localoffer.schedules.occurrences import SchoolCalendar
-from localoffer.schedules.session_notes import parse_note
 from localoffer.schedules.slots import Recurrence, Slot
 
 NEARBY_MILES = 10
@@ -24,7 +23,7 @@ def arrange_slots(slots: Sequence[Slot]) -> list[Slot]:
     dated = (slot for slot in slots if slot.recurrence not in REPEATING)
     daily = (slot for slot in slots if slot.recurrence == Recurrence.DAILY)
     by_distance = sorted(daily, key=lambda slot: inf if slot.miles is None else slot.miles)
-    nearest = _keep_first(by_distance, key=lambda slot: (slot.service_id, parse_note(slot.note).ages))
+    nearest = _keep_first(by_distance, key=lambda slot: (slot.service_id, slot.details.ages))
     return [
         *sorted((repeats[0] for repeats in clubs), key=lambda slot: slot.age_fit),
         *sorted(dated, key=lambda slot: (slot.recurrence, slot.starts.date(), slot.age_fit)),
@@ -37,7 +36,7 @@ def group_repeats(slots: Iterable[Slot]) -> list[list[Slot]]:
     groups = defaultdict(list)
     for slot in slots:
         if slot.recurrence in REPEATING:
-            ages = parse_note(slot.note).ages
+            ages = slot.details.ages
             key = (slot.service_id, slot.recurrence, slot.venue_checksum, slot.miles, slot.suited_ages, ages)
             groups[key].append(slot)
     return list(groups.values())

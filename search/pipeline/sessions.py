@@ -1,4 +1,4 @@
-"""Make the day, time of day, distance and accessibility hold for the same session at the same venue.
+"""Make the age, cost, day, time of day, distance and accessibility hold for the same session at the same venue.
 
 Facet codes describe a whole listing, so on their own they would match "Saturday morning within 1 mile" to a club
 that meets nearby on Monday mornings and across town on Saturday afternoons.
@@ -10,18 +10,45 @@ from dataclasses import replace
 from functools import lru_cache
 
 from search.backends import engine, local_engine
+from search.backends.sessions import SessionTable, asks_about_sessions
 from search.backends.venues import VenueChooser, is_met_unevenly, meets
-from search.documents import DAY_PARTS, DAYS, FACETS, MIXED_ACCESS, SEVERAL_VENUES
+from search.documents import FACETS, MIXED_ACCESS, SESSION_CODES, SEVERAL_VENUES, VARIED_SESSIONS
 from search.pipeline.pages import iter_hits
 from search.query import AccessNeed, FacetCount, Hit, Preference, SearchRequest, SearchResult, StoredPlace
 
 _AT_SEVERAL_VENUES = Preference("venues", (SEVERAL_VENUES,))
 _WITH_MIXED_ACCESS = Preference("venues", (MIXED_ACCESS,))
-_MAX_MIXED_ACCESS_PAGES = 500
-_SEASONS = ("term_time", "school_holidays")
+_WITH_VARIED_SESSIONS = Preference("sessions", (VARIED_SESSIONS,))
+_MAX_LOADED_PAGES = 500
+_TIED_FACETS = {"day": "time", "time": "day"}
 
 
 def require_same_session(request: SearchRequest) -> SearchRequest:
+    """Make the age, cost, day, time of day and season hold for one session."""
+    request = _tie_time_to_day(request)
+    if not _depends_on_session(request):
+        return replace(request, without_session=frozenset(), session_gaps={})
+    choice = _get_varied_sessions().choose(request)
+    return replace(request, without_session=choice.without_session, session_gaps=choice.session_gaps)
+
+
+def _depends_on_session(request: SearchRequest) -> bool:
+    return asks_about_sessions(request) and bool(_get_varied_sessions())
+
+
+def _get_varied_sessions() -> SessionTable:
+    """Return the sessions of every listing where some have their own ages or price."""
+    index = local_engine()
+    return _load_varied_sessions(index, index.version())
+
+
+@lru_cache(maxsize=1)
+def _load_varied_sessions(index: Hashable, version: Hashable) -> SessionTable:
+    hits = iter_hits(SearchRequest(demands=(_WITH_VARIED_SESSIONS,), sort="az"), _MAX_LOADED_PAGES)
+    return SessionTable({hit.id: hit.sessions for hit in hits})
+
+
+def _tie_time_to_day(request: SearchRequest) -> SearchRequest:
     """Tie the time of day to the day when either is a selected filter. The parser ties those that are both typed."""
     days, times = request.wanted_codes("day"), request.wanted_codes("time")
     if not (days and times):
@@ -36,10 +63,12 @@ def require_same_venue(request: SearchRequest) -> SearchRequest:
     """Exclude listings that run at the requested time only at venues outside the radius, and find access gaps."""
     request = require_access_at_venue(request)
     radius = request.radius
-    if radius is None or not (request.wanted_codes("day") or request.wanted_codes("time")):
+    names_a_time = request.wanted_codes("day") or request.wanted_codes("time")
+    if radius is None or not (names_a_time or _depends_on_session(request)):
         return request
-    # A hit's distance is to its nearest venue that runs at the requested time.
-    hits = iter_hits(replace(request, demands=(*request.demands, _AT_SEVERAL_VENUES), sort="az"))
+    candidates = _AT_SEVERAL_VENUES if names_a_time else _WITH_VARIED_SESSIONS
+    # A hit's distance is to its nearest venue that has a matching session.
+    hits = iter_hits(replace(request, demands=(*request.demands, candidates), sort="az"))
     return replace(request, excluded=frozenset(hit.id for hit in hits if (hit.distance_miles or 0) > radius))
 
 
@@ -65,11 +94,11 @@ def _get_mixed_access_hits() -> tuple[Hit, ...]:
 
 @lru_cache(maxsize=1)
 def _load_mixed_access_hits(version: Hashable) -> tuple[Hit, ...]:
-    return tuple(iter_hits(SearchRequest(demands=(_WITH_MIXED_ACCESS,), sort="az"), _MAX_MIXED_ACCESS_PAGES))
+    return tuple(iter_hits(SearchRequest(demands=(_WITH_MIXED_ACCESS,), sort="az"), _MAX_LOADED_PAGES))
 
 
 def recount_facets(result: SearchResult, request: SearchRequest) -> SearchResult:
-    """Count each time of day on the selected days only, and each day at the selected times.
+    """Count each day, time of day, season and cost among the sessions that pass the other filters.
 
     Access needs are counted at the venue of the session. `request` has not been through `require_same_session`.
     """
@@ -78,9 +107,11 @@ def recount_facets(result: SearchResult, request: SearchRequest) -> SearchResult
     depends_on_venue = bool(request.access_needs and _get_mixed_access_hits())
     if chooser.has_conditions and facets.get("access"):
         facets["access"] = _recount_access(facets["access"], request, chooser)
-    for facet, other, codes in (("day", "time", DAYS), ("time", "day", tuple(DAY_PARTS)), ("season", "", _SEASONS)):
+    depends_on_session = _depends_on_session(request)
+    for facet, codes in SESSION_CODES.items():
+        other = _TIED_FACETS.get(facet, "")
         is_tied = request.wanted_codes(other) and (request.filters.get(facet) or request.filters.get(other))
-        if not (is_tied or depends_on_venue):
+        if not (is_tied or depends_on_session or (depends_on_venue and facet != "cost")):
             continue
         kept = tuple(item for item in request.preferences if not item.is_overridden_by_facet(facet))
         choices = [replace(request, filters={**request.filters, facet: (code,)}, preferences=kept) for code in codes]

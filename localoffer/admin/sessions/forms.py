@@ -10,12 +10,15 @@ from wagtail.admin.forms import WagtailAdminModelForm
 from localoffer.models import Frequency, Schedule
 from localoffer.models.fields import LinesFormField
 from localoffer.providers.editable_fields.schedules import TIMES, WEEKS
+from localoffer.providers.editable_fields.session_details import build_detail_inputs, clean_details
 from localoffer.providers.form_fields import DayField
 from localoffer.schedules.descriptions import describe_pattern
+from localoffer.schedules.details import DETAIL_FIELDS
 from localoffer.schedules.occurrences import DAYS
 
-PROVIDER_FIELDS = TIMES.get_row_inputs(None)
+PROVIDER_FIELDS = TIMES.get_row_inputs(None) | build_detail_inputs()
 MORE_OPTIONS = [
+    *DETAIL_FIELDS,
     "interval", "dtstart", "bymonthday", "valid_from", "valid_to", "except_dates",
     "description", "notes", "schedule_link", "attending_type",
 ]  # fmt: skip
@@ -37,6 +40,12 @@ class SessionForm(WagtailAdminModelForm):
     closes_at = PROVIDER_FIELDS["closes"]
     overnight = PROVIDER_FIELDS["overnight"]
     season = PROVIDER_FIELDS["season"]
+    minimum_age = PROVIDER_FIELDS["minimum_age"]
+    maximum_age = PROVIDER_FIELDS["maximum_age"]
+    age_description = PROVIDER_FIELDS["age_description"]
+    price = PROVIDER_FIELDS["price"]
+    price_description = PROVIDER_FIELDS["price_description"]
+    is_online = PROVIDER_FIELDS["is_online"]
 
     dtstart = DayField(
         label="Date of the first session", help_text="Needed if it skips weeks or months.", required=False
@@ -73,6 +82,10 @@ class SessionForm(WagtailAdminModelForm):
             self.fields[name].widget.format = "%H:%M"
             if at := getattr(schedule, name):
                 self.initial[name] = at.replace(second=0)
+        if self.is_bound and not any(self.add_prefix(name) in self.data for name in DETAIL_FIELDS):
+            # A form from release 4 does not have these inputs, and must not clear them.
+            for name in DETAIL_FIELDS:
+                self.fields[name].disabled = True
 
     @property
     def more_options(self) -> list[forms.BoundField]:
@@ -92,6 +105,8 @@ class SessionForm(WagtailAdminModelForm):
         self._set_days(days)
         if self._any_changed("opens_at", "closes_at", "overnight"):
             self._validate_times()
+        if self._any_changed(*DETAIL_FIELDS):
+            clean_details(self.cleaned_data)
 
     def save(self, commit: bool = True) -> Any:
         if self.is_valid() and (self.instance.byday, self.instance.bymonthday) != self.submitted_days:
@@ -107,7 +122,7 @@ class SessionForm(WagtailAdminModelForm):
         for name in ("opens_at", "closes_at"):
             if name not in self.changed_data:
                 self.cleaned_data[name] = getattr(self.instance, name)
-        for name in ("description", "notes"):
+        for name in ("description", "notes", "age_description", "price_description"):
             stored = getattr(self.instance, name)
             if self.cleaned_data[name].splitlines() == stored.strip().splitlines():
                 self.cleaned_data[name] = stored

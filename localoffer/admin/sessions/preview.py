@@ -10,6 +10,7 @@ from wagtail.admin.auth import any_permission_required
 from localoffer.admin.sessions.forms import SessionForm
 from localoffer.models import Schedule
 from localoffer.schedules.descriptions import describe_pattern, describe_season
+from localoffer.schedules.details import get_details
 from localoffer.schedules.occurrences import Occurrence, SchoolCalendar, find_first_omitted_day, planned_occurrences
 from localoffer.schedules.school_calendar import school_calendar
 from search.lib import dates
@@ -36,9 +37,13 @@ def present_preview(form: SessionForm) -> dict[str, Any]:
     schedule, calendar = form.instance, school_calendar()
     hours = " to ".join(format_time(at) for at in (schedule.opens_at, schedule.closes_at) if at)
     sessions = planned_occurrences(schedule, on=dates.today(), calendar=calendar, days=366)
+    details = get_details(schedule)
+    summary = [describe_pattern(schedule), hours, describe_season(schedule), details.ages, details.cost]
+    if details.is_online:
+        summary.append("online only")
     return {
         "schedule": schedule,
-        "summary": ", ".join(filter(None, (describe_pattern(schedule), hours, describe_season(schedule)))),
+        "summary": ", ".join(filter(None, summary)),
         "omitted_from": find_first_omitted_day([schedule], dates.today(), calendar),
         "dates": [_describe_date(session, schedule.season, calendar) for session in sessions[:DATES_SHOWN]],
     }

@@ -6,6 +6,11 @@ from decimal import Decimal
 POUNDS = re.compile(r"£?\s*(\d{1,5}|\d{1,2},\d{3})(?:[.,](\d{1,2}))?")
 PENCE = re.compile(r"(\d{1,2})p")
 FREE = {"free", "free of charge", "no charge", "no cost"}
+# Matches "Free" and "It is free for families", but not a partial price such as "Free for under-5s".
+FREE_FOR_ALL = re.compile(
+    r"^\W*(?:(?:it|this|the service|everything|coming) is )?free(?: of charge| for families| for everyone| to use)?\W*(?:$|[.!;:\n])",
+    re.IGNORECASE,
+)
 
 
 def parse_price(text: str) -> Decimal | None:

@@ -16,6 +16,7 @@ from localoffer.schedules.descriptions import (
     one_off_day,
 )
 from localoffer.schedules.occurrences import SchoolCalendar, find_first_omitted_day, get_horizon, occurrences_of
+from localoffer.schedules.session_notes import get_full_description
 from localoffer.schedules.timetable import get_timetable
 from signpost.caching.expiry import has_passed
 
@@ -57,7 +58,7 @@ def present_times(timetable: Iterable[tuple[Schedule, str]], today: date) -> tup
 
 
 def _present_time(schedule: Schedule, today: date) -> Time:
-    texts = without_repeats(schedule.description, schedule.notes)
+    texts = without_repeats(get_full_description(schedule), schedule.notes)
     return Time(
         pattern=describe_pattern(schedule),
         day=one_off_day(schedule),

@@ -13,6 +13,7 @@ from localoffer.providers.editable_fields.places import AccessibilityField, Venu
 from localoffer.providers.editable_fields.prices import PRICES
 from localoffer.providers.editable_fields.questions import AnswersField
 from localoffer.providers.editable_fields.schedules import TIMES, CancelledDatesField
+from localoffer.providers.editable_fields.session_details import SESSION_DETAILS
 
 # (code, title) of each form page, in order.
 PAGES = (
@@ -24,6 +25,7 @@ PAGES = (
     ("where", "Where it is"),
     ("times", "Days and times"),
     ("cost", "What it costs"),
+    ("sessions", "Sessions with their own ages or price"),
     ("access", "Accessibility"),
     ("contact", "Contact details"),
     ("questions", "Questions families ask"),
@@ -39,6 +41,7 @@ FIELDS: tuple[Field, ...] = (
     NEEDS,
     PhotoField("photo", "photo", "Photo"),
     PRICES,
+    SESSION_DETAILS,
     PHONES,
     ContactsField("contact", "contact", "Who to ask for"),
     AnswersField("answer", "questions", "Questions families ask", trusted=True),

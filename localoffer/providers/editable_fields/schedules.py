@@ -14,6 +14,7 @@ from localoffer.providers.editable_fields.parts import RelatedField
 from localoffer.providers.form_fields import ClockField, DayField
 from localoffer.schedules.descriptions import DAY_NAMES, describe_pattern, join_with_and
 from localoffer.schedules.occurrences import DAYS
+from localoffer.schedules.session_notes import get_full_description
 from search.lib import dates
 from signpost.dates import format_date, format_time, format_weekday_date
 
@@ -39,7 +40,7 @@ class SchedulesField(RelatedField):
         elif ticks := _get_day_choices(part):
             value |= ticks
         else:
-            value["words"] = describe_pattern(part) or part.description  # for display only
+            value["words"] = describe_pattern(part) or get_full_description(part)  # for display only
         return value | {
             "opens": _serialize_time(part.opens_at),
             "closes": _serialize_time(part.closes_at),

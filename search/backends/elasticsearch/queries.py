@@ -191,6 +191,9 @@ class RequestQueries:
             for fit in self.fits
         ]
         for at, fit in enumerate(self.fits):
+            if ids := request.session_gaps.get(fit.preference):
+                self.fits[at] = fit.without(Q("terms", id=sorted(ids)))
+        for at, fit in enumerate(self.fits):
             if exemption := request.get_exemption(fit.preference):
                 self.fits[at] = replace(fit, exempt=any_of(*exemption))
         self.unexempted = [fit.fits for fit in self.fits if fit.exempt is not None]
@@ -348,7 +351,7 @@ def _limits(request: SearchRequest) -> list[Query]:
     """Return the age and distance filters, and the excluded documents."""
     limits = [] if request.age is None else [_aged(request.age, request.age)]
     gaps = (request.access_gaps.get((code,), ()) for code in request.filters.get("access", ()))
-    if excluded := request.excluded.union(*gaps):
+    if excluded := request.excluded.union(request.without_session, *gaps):
         limits.append(not_(Q("terms", id=sorted(excluded))))
     if request.cutoff and request.cutoff.relevant is not None:
         limits.append(Q("terms", id=sorted(request.cutoff.relevant)))

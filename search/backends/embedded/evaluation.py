@@ -72,7 +72,8 @@ class Evaluation:
                 within=lambda miles: _within(columns, request.near, miles),
             )
 
-        self.excluded = _with_ids(db, columns, request.excluded) if request.excluded else columns.nobody
+        excluded = request.excluded | request.without_session
+        self.excluded = _with_ids(db, columns, excluded) if excluded else columns.nobody
         self.limits = _all_of(self.scope & ~self.excluded, _limits(columns, request))
         if request.cutoff and request.cutoff.relevant is not None:
             self.limits = self.limits & _with_ids(db, columns, request.cutoff.relevant)
@@ -98,6 +99,9 @@ class Evaluation:
         )
         # A document that contains the query verbatim matches, however the query was parsed.
         self.fits = [fit.also(self.matcher.saying_it | self.pages) for fit in fits_to(request.preferences)]
+        for at, fit in enumerate(self.fits):
+            if ids := request.session_gaps.get(fit.preference):
+                self.fits[at] = replace(fit.without(_with_ids(db, columns, ids)), silent=fit.silent)
         for at, fit in enumerate(self.fits):
             if fit.preference.is_access_need:
                 need = fit.preference.codes

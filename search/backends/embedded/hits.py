@@ -8,13 +8,15 @@ import numpy as np
 
 from search.backends.embedded.columns import miles_apart, on_sphere
 from search.backends.next_occurrence import OccurrenceFilter
+from search.backends.sessions import SessionTable, asks_about_sessions
 from search.backends.venues import VenueChooser
 from search.documents import ADVICE_KINDS, slots
-from search.query import Hit, Near, Preference, SearchRequest, StoredPlace
+from search.query import Hit, Near, Preference, SearchRequest, StoredPlace, StoredSession
 
 # The result card's columns (see `storage.as_row`): scalar values, then JSON values.
 SINGLE = ("kind", "title", "url", "summary", "reach", "confirmed_on", "closed")
-MANY = ("places", "occurrences", "card", "alike")
+MANY = ("places", "occurrences", "card", "alike", "sessions")
+_TIMES_SHOWN = 2
 
 # The stored values of those columns, by name.
 Card = Mapping[str, Any]
@@ -39,8 +41,14 @@ def build_hit(
     window shows its next one outside it.
     """
     kind, title, url, summary, reach, confirmed_on, closed = single
-    every_place, starts, card, alike = many
+    every_place, starts, card, alike, sessions = many
     places = _get_candidates(every_place, reach, request)
+    chosen = []
+    if sessions and asks_about_sessions(request):
+        chosen = SessionTable({document_id: sessions}).choose(request).sessions
+    if chosen:
+        starts = _limit_starts(starts, chosen)
+        places = _limit_places(places, chosen) or places
     place, coming = _where_and_when(places, starts, request, window)
     if (
         not coming
@@ -53,6 +61,8 @@ def build_hit(
         place, coming = _where_and_when(places, starts, request, window)
     miles = _miles(place, request.near) if place and place["at"] and request.near and reach == "place" else None
     label, card = (place["label"], card | place["card"]) if place else ("", card)
+    if chosen:
+        card = card | _describe_sessions(_get_sessions_at(place, chosen))
     confirmed = date.fromisoformat(confirmed_on) if confirmed_on else None
     fits, lacks = verdict
     if kind in ADVICE_KINDS:
@@ -60,7 +70,7 @@ def build_hit(
     # Positional arguments, because keywords here cost a tenth of the search time.
     return Hit(
         document_id, kind, title, url, summary, reach, label, miles, coming, confirmed, bool(closed), has_all_words,
-        fits, lacks, card, tuple(alike), only_fills, every_place,
+        fits, lacks, card, tuple(alike), only_fills, every_place, sessions,
     )  # fmt: skip
 
 
@@ -82,6 +92,40 @@ def _get_candidates(places: Sequence[StoredPlace], reach: str, request: SearchRe
         return [place for place in places if place["at"]]
     best = VenueChooser(request).choose(places, reach)
     return [place for place in best if place["at"]] or best[:1]
+
+
+def _get_sessions_at(place: StoredPlace | None, sessions: Sequence[StoredSession]) -> list[StoredSession]:
+    return [session for session in sessions if place is None or session["at"] in (None, place["at"])]
+
+
+def _limit_starts(starts: Sequence[str], sessions: Sequence[StoredSession]) -> list[str]:
+    timestamps = {start for session in sessions for start, _ in session["spans"]}
+    return [start for start in starts if datetime.fromisoformat(start).timestamp() in timestamps]
+
+
+def _limit_places(places: Sequence[StoredPlace], sessions: Sequence[StoredSession]) -> list[StoredPlace]:
+    """Return the venues of these sessions, without the dates of any others."""
+    limited: list[StoredPlace] = []
+    for place in places:
+        if held_here := _get_sessions_at(place, sessions):
+            starts = place["occurrences"] and _limit_starts(place["occurrences"], held_here)
+            limited.append({**place, "occurrences": starts})
+    return limited
+
+
+def _describe_sessions(sessions: Sequence[StoredSession]) -> dict[str, str]:
+    """Return card fields for the sessions' times, and for their ages and cost where they all agree."""
+    card = {}
+    for name in ("ages", "cost"):
+        texts = {session["card"].get(name) for session in sessions}
+        if len(texts) == 1 and all(texts):
+            card[name] = texts.pop()
+    times = list(dict.fromkeys(filter(None, (session["card"].get("when") for session in sessions))))
+    if sessions:
+        card["when"] = "; ".join(times[:_TIMES_SHOWN])
+    if len(times) > _TIMES_SHOWN:
+        card["when"] += " and other times"
+    return card
 
 
 def _miles(place: StoredPlace, near: Near) -> float:

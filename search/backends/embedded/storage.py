@@ -24,12 +24,12 @@ from typing import Any
 
 from search.backends import duplicates
 from search.backends.embedded import postings
-from search.documents import TRANSLATION, SearchDocument
+from search.documents import TRANSLATION, DocumentSession, SearchDocument
 from search.lib import analysis, dates
 from search.semantic import embeddings
 
 # Increment this when the tables or tokenisation change. An older file is emptied and must be rebuilt.
-SCHEMA = 22
+SCHEMA = 23
 LOCK_TIMEOUT_SECONDS = 20
 FULL_TEXT_BATCH_SIZE = 200
 # The duration of an occurrence with no end time.
@@ -47,7 +47,7 @@ CREATE TABLE document (
     kind TEXT NOT NULL, url TEXT NOT NULL, title TEXT NOT NULL, sort_title TEXT NOT NULL, summary TEXT NOT NULL,
     reach TEXT NOT NULL, minimum_age REAL, maximum_age REAL, closed INTEGER NOT NULL, confirmed_on TEXT,
     codes TEXT NOT NULL, told TEXT NOT NULL, places TEXT NOT NULL, occurrences TEXT NOT NULL, minutes TEXT NOT NULL,
-    card TEXT NOT NULL, alike TEXT NOT NULL,
+    card TEXT NOT NULL, sessions TEXT NOT NULL, alike TEXT NOT NULL,
     changed INTEGER NOT NULL, gone INTEGER NOT NULL, tokens BLOB NOT NULL, meaning BLOB NOT NULL
 );
 CREATE TABLE token (number INTEGER PRIMARY KEY, token TEXT NOT NULL UNIQUE);
@@ -59,8 +59,8 @@ CREATE TABLE word (number INTEGER PRIMARY KEY, word TEXT NOT NULL UNIQUE, token 
 """
 _COLUMNS = (
     "id", "source", "fingerprint", "kind", "url", "title", "sort_title", "summary", "reach", "minimum_age",
-    "maximum_age", "closed", "confirmed_on", "codes", "told", "places", "occurrences", "minutes", "card", "alike", "changed",
-    "gone", "tokens", "meaning",
+    "maximum_age", "closed", "confirmed_on", "codes", "told", "places", "occurrences", "minutes", "card", "sessions",
+    "alike", "changed", "gone", "tokens", "meaning",
 )  # fmt: skip
 _UPSERT = (
     f"INSERT INTO document ({', '.join(_COLUMNS)}) VALUES ({', '.join('?' * len(_COLUMNS))})"  # noqa: S608 constant column names
@@ -348,8 +348,24 @@ def _content_values(document: SearchDocument) -> tuple[object, ...]:
         json.dumps(_moments(document.occurrences)),
         json.dumps([_minutes(start, document.ends.get(start)) for start in sorted(document.occurrences, key=_aware)]),
         json.dumps(dict(sorted(document.card.items()))),
+        json.dumps([_serialize_session(session) for session in document.sessions]),
         json.dumps(duplicates.keys(document)),
     )
+
+
+def _serialize_session(session: DocumentSession) -> dict[str, object]:
+    spans = []
+    for start, end in session.occurrences.items():
+        timestamp = int(_aware(start).timestamp())
+        spans.append((timestamp, timestamp + 60 * _minutes(start, end)))
+    return {
+        "minimum_age": session.minimum_age,
+        "maximum_age": session.maximum_age,
+        "codes": sorted(session.costs | session.times),
+        "spans": spans,
+        "at": session.point and (session.point.latitude, session.point.longitude),
+        "card": dict(sorted(session.card.items())),
+    }
 
 
 def _lists(codes: Mapping[str, frozenset[str]]) -> dict[str, list[str]]:

@@ -26,6 +26,7 @@ IMPORTED: list[dict[str, Any]] = [
     {"byday": "SA", "opens_at": time(18), "closes_at": time(9)},
     {"byday": "most days", "closes_at": time(23, 59, 59)},
     {"valid_from": DAY, "opens_at": time(9)},
+    {"byday": "SA", "minimum_age": 5, "price": 3, "price_description": "£3\nor £30 a term", "is_online": True},
     {"description": "By appointment.\nRing first."},
 ]
 
@@ -65,6 +66,9 @@ def test_answers_become_a_schedule(answers, expected):
         ({"day": "10/1/2027"}, "day", "conflicting_days"),
         ({"byday": [], "day": "10/1/2027", "valid_to": "1/2/2027"}, "valid_to", "conflicting_days"),
         ({"bymonthday": "15"}, "bymonthday", "conflicting_days"),
+        ({"minimum_age": "9", "maximum_age": "5"}, "maximum_age", "invalid_age_range"),
+        ({"price": "12", "price_description": "Free"}, "price_description", "conflicting_price"),
+        ({"price": "-1"}, "price", "min_value"),
         ({"opens_at": "4"}, "opens_at", "invalid"),
         ({"opens_at": "", "closes_at": "4pm"}, "opens_at", "required"),
         ({"closes_at": "9am"}, "closes_at", "end_before_start"),
@@ -124,3 +128,12 @@ def test_preview_combines_the_saved_pattern_with_unsaved_answers(editor, setting
     ]
     assert Schedule.objects.get().except_dates == []
     assert signed_in("Board member").post(url, answers).status_code == 302
+
+
+def test_ages_and_price_are_saved_and_a_post_without_them_keeps_them():
+    answers = ANSWERS | {"byday": ["SA"]}
+    schedule = SessionForm(answers | {"maximum_age": "8", "price": "£3", "is_online": "on"}).save(commit=False)
+
+    schedule = SessionForm(answers, instance=schedule).save(commit=False)
+
+    assert (schedule.maximum_age, schedule.price, schedule.is_online) == (8, 3, True)

@@ -145,10 +145,10 @@ def test_sessions_keep_their_own_venue_ages_and_cost(import_text):
     assert {
         place.location.name: (
             place.location.mask_exact_address,
-            *place.schedules.values_list("byday", "description").get(),
+            *place.schedules.values_list("byday", "description", "minimum_age", "maximum_age", "price").get(),
         )
         for place in service.places.all()
-    } == {"North Pool": (False, "MO", "Ages 5 to 8\nCost: £3"), "South Pool": (True, "TH", "Ages 9 to 11\nCost: £4")}
+    } == {"North Pool": (False, "MO", "", 5, 8, 3), "South Pool": (True, "TH", "", 9, 11, 4)}
 
 
 def test_day_and_hours_in_one_cell_become_a_schedule():

@@ -211,6 +211,6 @@ def test_online_is_not_a_venue():
         "Moved": (1, []),
         "Both": (1, ["in_person", "online"]),
     }
-    assert set(Schedule.objects.filter(attending_type="Online").values_list("byday", flat=True)) == {"MO", "WE"}
-    assert listing("Both").schedules.get().description == "Online session"
+    assert set(Schedule.objects.filter(is_online=True).values_list("byday", flat=True)) == {"MO", "WE"}
+    assert listing("Both").schedules.get().is_online
     assert is_empty(load(table))

@@ -7,10 +7,11 @@ import pytest
 import vobject
 from django.http import QueryDict
 
+from cms.compat.session_notes import is_free
 from localoffer.imports.actions.run import import_services
 from localoffer.models import Contact, CostOption, Location, Phone, Schedule, Service, ServiceTerm, Term
 from localoffer.schedules.session_keys import SessionKey
-from localoffer.schedules.session_notes import is_free, is_online_only
+from localoffer.schedules.session_notes import is_online_only
 from localoffer.shortlist.cookie import COOKIE, MyList
 from localoffer.whats_on.filters import parse_selection
 from search.lib.dates import LONDON
@@ -208,7 +209,7 @@ def test_a_full_list_fits_in_a_cookie_and_loses_nothing():
 
 def test_an_online_session_has_its_own_note_and_price_and_no_venue(client):
     swimming = Service.objects.get(name="Saturday swimming")
-    Schedule.objects.update(description="Online only. Members get a link.")
+    Schedule.objects.update(is_online=True, description="Members get a link.")
     CostOption.objects.create(service=swimming, option="Friday", amount=3)
     CostOption.objects.create(service=swimming, option="Online Saturday", amount=0)
 

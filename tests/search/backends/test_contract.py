@@ -5,7 +5,7 @@ from datetime import UTC, date, datetime
 
 import pytest
 
-from search.documents import DocumentPlace, Point, SearchDocument
+from search.documents import DocumentPlace, DocumentSession, Point, SearchDocument
 from search.query import Near, Preference, SearchRequest, verbatim
 
 HOME = Near(Point(52.40, -1.50), "CV1")
@@ -528,3 +528,26 @@ def test_a_run_without_sessions_matches_only_its_own_holiday(index):
     hits = index.search(SearchRequest(preferences=(half_term,))).hits
 
     assert {hit.id for hit in hits if hit.fits_all} == {"february", "undated"}
+
+
+def test_a_session_gap_fails_a_filter_and_a_preference(index):
+    saturday = Preference("day", ("saturday",))
+    index.put("test", [club(name, codes={"day": frozenset(saturday.codes)}) for name in ("juniors", "teens")])
+    juniors = frozenset({"juniors"})
+
+    typed = index.search(SearchRequest("club", preferences=(saturday,), session_gaps={saturday: juniors}))
+
+    assert [(hit.id, hit.lacks) for hit in typed.hits] == [("teens", ()), ("juniors", (saturday,))]
+    assert result_ids(index, SearchRequest("club", without_session=juniors)) == ["teens"]
+
+
+def test_a_hit_shows_the_session_that_matches(index):
+    first, second = (datetime(2040, 1, day, 10, tzinfo=UTC) for day in (1, 2))
+    juniors = DocumentSession(5, 8, occurrences={first: None}, point=NEXT_DOOR[0].point)
+    card = {"when": "Mondays", "ages": "Ages 13 to 17", "cost": "£12"}
+    teens = DocumentSession(13, 17, occurrences={second: None}, point=FAR_AWAY[0].point, card=card)
+    index.put("test", [club(places=NEXT_DOOR + FAR_AWAY, occurrences=(first, second), sessions=(juniors, teens))])
+
+    [hit] = index.search(SearchRequest(age=15)).hits
+
+    assert (hit.next, hit.place, hit.card) == (second, "Nuneaton", card)

@@ -8,12 +8,17 @@ from localoffer.imports.formats.recurrence import read_rule
 from localoffer.imports.formats.row import Row
 from localoffer.imports.types import Values
 from localoffer.lib.contacts import is_personal_name
+from localoffer.lib.values.ages import MAX_AGE
 from localoffer.models import Payer, Season
 from localoffer.oruk.send_text import (
     describe_schedule,
     strip_generated_text,
 )
+from localoffer.schedules.session_notes import extract_details, read_cost
 from signpost.phones.recogniser import normalize_numbers
+
+# Where a table's session holds its own ages and cost. Open Referral UK has no such fields.
+DETAILS_KEY = "session details"
 
 
 class PartsMapper(Mapper):
@@ -66,6 +71,7 @@ class PartsMapper(Mapper):
         }
         values = read_rule(row, values)
         self.store_extra(send)
+        values = _add_details(row, values)
         self.store_child_extra(row)
         return values
 
@@ -152,3 +158,21 @@ class PartsMapper(Mapper):
 def _with_extension(phone: Values) -> str:
     number, extension = phone["number"], phone["extension"]
     return f"{number} ext. {extension}" if extension else number
+
+
+def _add_details(row: Row, schedule: Values) -> Values:
+    """Add a session's details from a table's columns, or else from its text."""
+    extracted = extract_details(schedule)
+    columns = row.object(DETAILS_KEY)
+    if not columns:
+        return extracted
+    values = extracted | schedule  # the text stays whole, because a column may overrule it
+    if ages := columns.object("ages"):
+        values["minimum_age"] = ages.number("minimum_age", 0, MAX_AGE)
+        values["maximum_age"] = ages.number("maximum_age", 0, MAX_AGE)
+        values["age_description"] = ages.text("age_description") or ""
+    if cost := columns.text("cost"):
+        values |= read_cost(cost)
+    if columns.raw("is_online") is True:
+        values["is_online"] = True
+    return values
