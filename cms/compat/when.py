@@ -16,10 +16,15 @@ def parse_sessions(text: str) -> list[Session]:
 
 
 def parse_start_and_end(opens: str, closes: str) -> dict[str, str]:
-    sessions = parse_sessions(" to ".join(filter(None, (opens, closes))))
+    text = " to ".join(filter(None, (opens, closes)))
+    reading = read_when(text[1:] if closes and text.startswith("07:") else text)
+    sessions = reading.sessions
     if len(sessions) != 1 or sessions[0].keys() - {"opens_at", "closes_at"}:
         return {}
     hours = sessions[0]
+    is_overnight = closes and hours.get("closes_at", "24:00") < "12:00" < hours["opens_at"]
+    if not (reading.is_sure or is_overnight):
+        return {}
     return hours if opens or "closes_at" in hours else {"closes_at": hours["opens_at"]}
 
 

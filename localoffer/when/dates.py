@@ -9,6 +9,7 @@ from search.lib.dates import today
 
 # A date with no year is looked for in the twelve months that start this long ago.
 _LOOK_BACK = timedelta(days=60)
+_YEARS = range(1800, 3000)
 _NEARBY = timedelta(weeks=8)
 
 
@@ -28,7 +29,7 @@ def resolve_dates(
         days = _add_years(written)
     except ValueError:
         return [], Doubt.BAD_DATE
-    if days != sorted(days) or days[-1].year == date.max.year:
+    if days != sorted(days) or any(day.year not in _YEARS for day in days):
         return [], Doubt.BAD_DATE
     codes = [get_day_code(day) for day in days]
     if any(each.weekday not in ("", code) for each, code in zip(written, codes, strict=True)):

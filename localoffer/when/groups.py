@@ -78,7 +78,7 @@ def _join_prose(text: str, doubts: list[Doubt]) -> Iterator[Part]:
     for _, run in groupby(find_parts(text), lambda part: part.kind in _PUNCTUATION):
         phrase = list(run)
         start = next((at for at, part in enumerate(phrase) if part.kind in _PROSE), len(phrase))
-        while 0 < start < len(phrase) and phrase[start - 1].kind in (Kind.FILLER, Kind.LABEL):
+        while 0 < start < len(phrase) and phrase[start - 1].kind in (Kind.FILLER, Kind.LABEL, Kind.EXCEPT):
             start -= 1
         yield from phrase[:start]
         has_hours = has_hours or bool(select(phrase[:start], Kind.HOURS))
@@ -130,7 +130,8 @@ def _share_limits(groups: list[Group], doubts: list[Doubt]) -> None:
     closing = ending[ending.index(breaks[0]) :] if breaks else []
     for group in groups[:-1]:
         group.extend(select(closing, Kind.LABEL))
-    have_same_days = sum(bool(select(group, *_DAYS_OR_DATES)) for group in groups) <= 1
+    # As in “Sat 10-12 and 2-4”. After a comma, the hours may replace the first ones.
+    have_same_days = all(select(group[:1], Kind.AND) and not select(group, *_DAYS_OR_DATES) for group in groups[1:])
     for kind in _LIMITS:
         limited = [group for group in groups if _get_limits(group, kind)]
         if len(limited) in (0, len(groups)):

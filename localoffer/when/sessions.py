@@ -38,6 +38,8 @@ class SessionBuilder:
                 self.doubts.append(Doubt.NO_END)
             return [dict.fromkeys(("dtstart", "valid_from", "valid_to"), str(day)) | hours for day in dates]
         self._guess_period()
+        if self.first and self.last and self.last < self.first:
+            self.doubts.append(Doubt.BAD_DATE)
         session = self._read_pattern() | hours | self._read_limits()
         if "byday" not in session and (session != hours or self.repeat):
             self.doubts.append(Doubt.NO_DAYS)
@@ -166,7 +168,7 @@ class SessionBuilder:
         if stated := self._agree(self._take(Kind.MONTHLY_DAYS)):
             # “Every second Tuesday” can mean fortnightly, and “1st Sat and Mondays” every Monday.
             may_be_interval = self._take(Kind.EVERY) and len(stated) == 1 and stated[0][0] in "234"
-            if (may_be_interval or len(days) > 1) and not is_monthly:
+            if (may_be_interval and not is_monthly) or len(days) > 1:
                 self.doubts.append(Doubt.WHICH_WEEKS)
             if {int(code[:-2]) for code in stated} <= _WEEKS_OF_MONTH:
                 return list(stated)

@@ -54,6 +54,7 @@ _TABLE: tuple[tuple[Kind, Any, str], ...] = (
     (Kind.VAGUE, None, "late, next, soon, was, moved, moving, change, changes, spring, autumn, winter, season"),
     (Kind.VAGUE, None, "second last, 2nd last, penultimate"),
     (Kind.STOPPED, None, "suspended, paused, postponed, cancelled, on hold, ended, finished, stopped, no longer"),
+    (Kind.STOPPED, None, "ceased, folded, disbanded, discontinued, on a break, until further notice"),
     (Kind.OTHER, None, "every other, alternate, alternating, alt"),
     (
         Kind.EXCEPT,

@@ -112,7 +112,10 @@ def test_morning_or_evening_is_shown_as_text(load):
     (warning,) = load("Name,Day,Start time,End time\nHeron,Friday,7:00,9:00\n")
 
     assert warning.startswith("row 2: Times:")
-    assert Service.objects.get().schedules.values_list("opens_at", "description").get() == (None, "7:00 to 9:00")
+    assert Service.objects.get().schedules.values_list("opens_at", "description").get() == (
+        None,
+        "Friday, 7:00 to 9:00",
+    )
 
 
 @pytest.mark.parametrize(

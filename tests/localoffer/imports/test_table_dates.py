@@ -6,9 +6,9 @@ import pytest
 
 from cms.compat.when import spell_out_dates
 from localoffer.listings.cards import format_times
-from localoffer.listings.facets import get_facet_codes
 from localoffer.models import Service
 from localoffer.schedules.occurrences import SchoolCalendar, occurrences
+from localoffer.when.types import Doubt
 
 pytestmark = pytest.mark.django_db
 
@@ -18,8 +18,30 @@ def today(settings):
     settings.TODAY = date(2026, 11, 2)
 
 
+def get_guess(name):
+    (guess,) = Service.objects.get(name=name).schedules.get().time_check["guesses"]
+    return guess
+
+
+@pytest.mark.parametrize(
+    ("headings", "cells"),
+    [("Start,Finish", "15/02/2027,22/02/2027"), ("Start date,End date", "2/15/2027 12:00:00 AM,2/22/2027 12:00:00 AM")],
+)
+def test_a_period_as_exports_give_it(load, headings, cells):
+    load(f"Name,Time,Day,{headings}\nCamp,10am-3pm,Monday,{cells}\n")
+
+    schedule = Service.objects.get().schedules.get()
+    assert f"{schedule.byday} {schedule.valid_from} {schedule.valid_to}" == "MO 2027-02-15 2027-02-22"
+
+
+def test_a_date_that_is_left_out_is_cancelled(load):
+    load("Name,When\nClub,Tuesdays 4-5pm (not 16 Feb)\n")
+
+    assert Service.objects.get().schedules.get().except_dates == ["2027-02-16"]
+
+
 def test_a_dated_row_is_not_weekly(load):
-    (warning,) = load(
+    warnings = load(
         "Name,Day,Date,Time\n"
         "Panto,Saturday,12/12/2026,2-4pm\n"
         "Panto,Saturday,19/12/2026,2-4pm\n"
@@ -31,8 +53,8 @@ def test_a_dated_row_is_not_weekly(load):
     panto, party, picnic, swim = Service.objects.order_by("name")
     assert {str(each.valid_to) for each in panto.schedules.all()} == {"2026-12-12", "2026-12-19"}
     assert party.schedules.get().valid_to == date(2026, 12, 12)
-    assert picnic.schedules.values_list("byday", "description").get() == ("", "Saturday 12 June")
-    assert warning.startswith("row 5: Times:")
+    assert picnic.schedules.get().valid_to == date(2027, 6, 12)
+    assert not warnings
     assert swim.schedules.get().byday == "SA"
 
 
@@ -42,7 +64,8 @@ def test_a_dated_row_is_not_weekly(load):
         ("Mon-Wed,15/02/2027,17/02/2027", ("MO,TU,WE", "2027-02-15", "2027-02-17")),
         ("Mon-Wed,15-Feb-27,17/02/2027 00:00", ("MO,TU,WE", "2027-02-15", "2027-02-17")),
         (",15/02/2027,15 Feb 2027", ("", "2027-02-15", "2027-02-15")),
-        ("Mondays,15/02/2027,15/02/2027", ("MO", "2027-02-15", "2027-02-15")),
+        ("Mondays,15/02/2027,15/02/2027", ("", "2027-02-15", "2027-02-15")),
+        ("Monday,15 Feb,22 Feb", ("MO", "2027-02-15", "2027-02-22")),
         ("Monday,15/02/2027,Ongoing", ("MO", "2027-02-15", "None")),
         (",Monday 15th February 2027,", ("", "2027-02-15", "2027-02-15")),
         ("Monday,15/02/2027,31/12/9999", ("MO", "2027-02-15", "None")),
@@ -83,20 +106,19 @@ def test_cancelled_in_place_of_a_date_is_not_published(load):
 def test_a_date_on_another_weekday_is_reported(load):
     warnings = load("Name,Day,Date\nPanto,Saturday,2027-01-08\n")
 
-    assert "“8 January 2027” is a Friday" in warnings[0]
+    assert Doubt.DISAGREE in warnings[0]
 
 
 @pytest.mark.parametrize(
     ("headings", "cells", "advice"),
     [
-        ("Day,Start date,End date", "Tuesday,16/02/2027,", "the session repeats from 16 February 2027"),
-        ("Day,Start date,End date", ",15/02/2027,17/02/2027", "Add the days of the week"),
-        ("Day,Start date,End date", "Monday,15/02/2027,19/02/2026", "The end date is before the start date"),
-        ("Day,Start date,End date", "Monday,15 Feb,22 Feb", "with its day, month and year"),
-        ("Day,Start,Finish", "Monday,15/02/2027,22/02/2027", "Map these columns to Start date and End date"),
+        ("Day,Start date,End date", "Tuesday,16/02/2027,", Doubt.NO_END),
+        ("Day,Start date,End date", ",15/02/2027,17/02/2027", Doubt.NO_DAYS),
+        ("Day,Start date,End date", "Monday,15/02/2027,19/02/2026", Doubt.BAD_DATE),
+        ("Day,Start date,End date", "Monday,16 Feb,23 Feb", Doubt.NO_YEAR),
         ("Day,Review due,From", "Monday,01/06/2027,15/02/2027", "From: “15/02/2027” is not used"),
-        ("Day,Date,Start date,End date", "Monday,15/02/2027,04/01/2027,22/03/2027", "“15 February 2027” is not used"),
-        ("Day,Date,Start date", "Monday,15/02/2027,04/01/2027", "“4 January 2027” is not used"),
+        ("Day,Date,Start date,End date", "Monday,15/02/2027,04/01/2027,22/03/2027", Doubt.NO_END),
+        ("Day,Date,Start date", "Monday,15/02/2027,04/01/2027", Doubt.NO_END),
         ("Day,Notes", "Monday,Not running on 29 March", "Add any cancelled dates"),
         ("Day,Notes", "Monday,Not 29 March", "Add any cancelled dates"),
         ("Day,Notes", "Mon-Fri,Closed bank holiday Monday", "Add any cancelled dates"),
@@ -143,14 +165,12 @@ def test_a_date_is_kept_beside_its_programmes_start_and_end(load):
         "Drama,1-3pm,,3 and 24 August,03/08/2027,24/08/2027\n"
     )
 
-    drama, swim = (service.schedules.get() for service in Service.objects.order_by("name"))
-    assert swim.valid_from == swim.valid_to == date(2027, 3, 31)
-    assert (
-        format_times([drama], date(2026, 11, 2)) == "3 and 24 August (1pm to 3pm), from 3 August 2027 to 24 August 2027"
-    )
+    drama, swim = Service.objects.order_by("name")
+    assert swim.schedules.values_list("valid_from", "valid_to").get() == (date(2027, 3, 31),) * 2
+    assert {str(each.valid_to) for each in drama.schedules.all()} == {"2027-08-03", "2027-08-24"}
 
 
-def test_a_range_without_days_has_sessions_only_within_a_working_week_or_weekend(load):
+def test_a_range_without_days_has_sessions_only_if_it_is_daily(load):
     load(
         "Name,Time,Start date,End date,Frequency\n"
         "Camp,10am-3pm,15/02/2027,17/02/2027,\n"
@@ -163,10 +183,11 @@ def test_a_range_without_days_has_sessions_only_within_a_working_week_or_weekend
     for service in Service.objects.all():
         sessions = occurrences(service.schedules.all(), on=date(2027, 2, 1), calendar=SchoolCalendar())
         days[service.name] = [session.starts.day for session in sessions]
-    assert days == {"Camp": [15, 16, 17], "Festival": [20, 21], "Whole week": [], "Twice": []}
+    assert days == {"Camp": [], "Festival": [20, 21], "Whole week": [], "Twice": []}
+    assert get_guess("Camp")["byday"] == "MO,TU,WE"
 
 
-def test_other_text_can_stop_a_range_being_daily(load):
+def test_a_range_without_days_is_only_guessed_to_be_daily(load):
     load(
         "Name,Time,Start date,End date,Notes\n"
         "Forest,10-2,15/02/2027,19/02/2027,Not Wednesday\n"
@@ -176,19 +197,18 @@ def test_other_text_can_stop_a_range_being_daily(load):
         "Drama,10-3,15/02/2027,19/02/2027,Bring a friend and some money\n"
     )
 
-    assert Service.objects.get(schedules__opens_at__isnull=False).name == "Drama"
+    assert not Service.objects.filter(schedules__opens_at__isnull=False).exists()
+    assert get_guess("Drama")["byday"] == "MO,TU,WE,TH,FR"
     assert Service.objects.filter(schedules__valid_to="2027-02-19").count() == 5
 
 
 def test_a_longer_range_without_days_shows_its_dates_and_ends(load):
     (warning,) = load("Name,Time,Start date,End date\nScheme,10am-3pm,26/07/2027,20/08/2027\n")
 
-    when = format_times(Service.objects.get().schedules.all(), date(2026, 11, 2))
-    assert when == "10am to 3pm, ask which days it runs, from 26 July 2027 to 20 August 2027"
-    assert "not in What's on" in warning
+    assert Service.objects.get().schedules.get().description == "26 July 2027 to 20 August 2027, 10am-3pm"
+    assert Doubt.NO_DAYS in warning
     assert not Service.objects.not_over(date(2027, 8, 21)).exists()
-    codes = get_facet_codes(Service.objects.get(), on=date(2027, 8, 19), calendar=SchoolCalendar())
-    assert codes["period"] == {"2027-08-19", "2027-08-20"}
+    assert get_guess("Scheme")["valid_from"] == "2027-07-26"
 
 
 def test_a_sessions_ages_are_not_shown_as_its_days(load):
@@ -222,10 +242,10 @@ def test_a_list_of_dates_gives_a_session_on_each(load):
 
     art, lego = Service.objects.order_by("name")
     assert {each.valid_to.day for each in lego.schedules.all()} == {16, 18}
-    assert art.schedules.get().byday == ""
+    assert {each.valid_to.day for each in art.schedules.all()} == {1, 8}
 
 
 def test_unclear_hours_beside_a_date_ask_for_am_or_pm(load):
     (warning,) = load("Name,Date,Time\nGaming,17/02/2027,6-8\n")
 
-    assert warning.endswith("Add am or pm")
+    assert warning.endswith(Doubt.AM_OR_PM)

@@ -4,11 +4,12 @@ from dataclasses import replace
 from datetime import timedelta
 
 from localoffer.imports.formats.table.cautions import add_row_context
-from localoffer.imports.formats.table.cells import PLACEHOLDERS
+from localoffer.imports.formats.table.cells import PLACEHOLDERS, split_list
 from localoffer.imports.formats.table.dates import ONGOING, parse_single_date, read_date_cell, read_period
 from localoffer.imports.formats.table.entry import Entry
 from localoffer.imports.formats.unsure import unsure_session
 from localoffer.when.grammar import find_parts
+from localoffer.when.groups import get_weekdays
 from localoffer.when.reader import MAX_LENGTH, read_when
 from localoffer.when.types import Doubt, Kind, Reading, Session
 from localoffer.when.words import find_likely_hours
@@ -16,6 +17,7 @@ from search.lib.dates import today
 
 # An older start date is when a service opened, not the day of an event.
 _RECENT = timedelta(days=365)
+_DATE_DOUBTS = {Doubt.UNREAD, Doubt.DISAGREE, Doubt.NO_YEAR, Doubt.NO_END, Doubt.BAD_DATE, Doubt.PART_OF_YEAR}
 _DATED = {Kind.DATES, Kind.PERIOD, Kind.MONTHLY_DAYS, Kind.REPEAT, Kind.SEASON}
 _REPEATING = {Kind.DAYS, Kind.MONTHLY_DAYS, Kind.REPEAT, Kind.SEASON}
 
@@ -24,12 +26,12 @@ def read_schedules(entry: Entry) -> list[Session]:
     cells = _get_cells(entry)
     if not cells:
         return []
-    words = ", ".join(dict.fromkeys(cells.values()))
     kinds = {part.kind for cell in cells.values() for part in find_parts(cell[:MAX_LENGTH])}
     reading = _read_cells(entry, cells, kinds)
     if reading.is_sure or (Kind.NO_TIMES in kinds and not reading.sessions):
-        schedules = reading.sessions or [{"description": words}]
+        schedules = reading.sessions or [{"description": _join_cells(cells)}]
     else:
+        words = _join_cells(cells)
         reason = ". ".join(reading.doubts)
         entry.warn("Times", f"“{words[:60]}” is shown as written until you answer it in Check times. {reason}")
         schedules = [unsure_session(words, reading.sessions, f"{reason}.") | _get_period(reading)]
@@ -53,6 +55,18 @@ def _get_cells(entry: Entry) -> dict[str, str]:
         "frequency": fields.get("frequency", ""),
     }
     return {name: text for name, text in cells.items() if text}
+
+
+def _join_cells(cells: dict[str, str]) -> str:
+    """Return the words that families see, without a list of days that the other cells repeat."""
+    day = cells.get("day", "")
+    rest = ", ".join(dict.fromkeys(text for name, text in cells.items() if name != "day"))
+    parts = find_parts(day[:MAX_LENGTH])
+    if len(parts) == 1 and parts[0].kind in (Kind.DAY, Kind.DAYS):
+        if get_weekdays(parts) <= get_weekdays(find_parts(rest[:MAX_LENGTH])):
+            return rest
+        day = ", ".join(split_list(day))
+    return ", ".join(filter(None, (day, rest)))
 
 
 def _read_cells(entry: Entry, cells: dict[str, str], kinds: set[Kind]) -> Reading:
@@ -84,6 +98,9 @@ def _has_lone_start(entry: Entry, start: str) -> bool:
 
 def _get_period(reading: Reading) -> Session:
     """Return an unsure row's first and last dates, if they are not in doubt, so that its listing still ends."""
-    if len(reading.sessions) != 1 or not set(reading.doubts) <= {Doubt.NO_DAYS, Doubt.AM_OR_PM, Doubt.WHICH_WEEKS}:
-        return {}
-    return {name: value for name, value in reading.sessions[0].items() if name in ("valid_from", "valid_to")}
+    period = {}
+    for name, outermost in (("valid_from", min), ("valid_to", max)):
+        days = [session.get(name, "") for session in reading.sessions]
+        if days and all(days) and _DATE_DOUBTS.isdisjoint(reading.doubts):
+            period[name] = outermost(days)
+    return period

@@ -1,0 +1,68 @@
+import pytest
+
+from cms.compat.when import parse_start_and_end
+from localoffer.imports.formats.table.entry import Entry
+from localoffer.imports.formats.table.schedules import read_schedules
+
+
+def read_hours(written, name="Club"):
+    """Return a row's start and end, after a question mark if they are a guess."""
+    opens, closes = written.split("|")
+    (schedule,) = read_schedules(Entry(2, {"name": name, "opens": opens, "closes": closes}))
+    if "time_check" in schedule:
+        return " ".join(("?", *schedule["time_check"]["guesses"][0].values()))
+    return " ".join(schedule.values())
+
+
+@pytest.mark.parametrize(
+    ("written", "expected"),
+    [
+        ("10:30|2:30", "10:30 14:30"),
+        ("10:30:00|02:30:00", "10:30 14:30"),
+        ("12:30|01:30", "12:30 13:30"),
+        ("09:00|05:00", "09:00 17:00"),
+        ("6:30|18:00", "06:30 18:00"),
+        ("07:30|18:00", "07:30 18:00"),
+        ("07:30am|09:00", "07:30 09:00"),
+        ("7:00|9:00 PM", "19:00 21:00"),
+        ("10|12", "10:00 12:00"),
+        ("1530|", "15:30"),
+        ("22:00|02:00", "22:00 02:00"),
+        ("4pm|9am", "? 16:00 09:00"),
+        ("16:00|05:30", "16:00 17:30"),
+        ("7pm|midnight", "19:00 00:00"),
+    ],
+)
+def test_start_and_end(written, expected):
+    assert " ".join(parse_start_and_end(*written.split("|")).values()) == expected.removeprefix("? ")
+    assert read_hours(written) == expected
+
+
+@pytest.mark.parametrize(
+    "written",
+    [
+        "7:00|9:00",
+        "07:00|09:00",
+        "7:00:00|9:00:00",
+        "7.30|",
+        "04:30|06:00",
+        "4:30 AM|6:00 AM",
+        "10:30 AM|2:30 AM",
+    ],
+)
+def test_times_that_may_be_twelve_hours_out_are_not_read(written):
+    assert parse_start_and_end(*written.split("|")) == {}
+    assert read_hours(written).startswith("?")
+
+
+@pytest.mark.parametrize(
+    ("name", "written", "expected"),
+    [
+        ("Youth club", "7|9", "19:00 21:00"),
+        ("Youth club", "9|11", "09:00 11:00"),
+        ("Breakfast club", "7|9", "? 07:00 09:00"),
+        ("Quiz night", "9|11", "? 21:00 23:00"),
+    ],
+)
+def test_the_name_suggests_morning_or_evening(name, written, expected):
+    assert read_hours(written, name) == expected
