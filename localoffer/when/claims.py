@@ -49,6 +49,7 @@ _LIMITING_PAIRS: dict[Kind, tuple[Kind | str, ...]] = {
     Kind.ORDINAL: ("week", "weeks"),
     Kind.EXCEPT: (*_SESSION_WORDS, "currently", "on"),
 }
+_NEUTRAL_WORDS = {"this", "has", "have", "does", "do", "now", "currently", "temporarily", "permanently"}
 _ALSO_ORDINARY = {"sun", "sat", "wed", "weekend", "weekday", "ongoing"}
 
 # Splitting prose into parts is slow, so a sentence is read only if it has one of these.
@@ -245,4 +246,5 @@ def _is_plain(parts: list[Part]) -> bool:
         return False  # “Open in the school holidays” may be as well as in term.
     if _has(parts[:1], "we") and _has(parts[1:2], Kind.WORD) and _has(parts[2:3], "on"):
         parts = parts[2:]  # “We bake on…”
+    parts = [part for part in parts if part.text.lower() not in _NEUTRAL_WORDS]
     return not _has(parts, Kind.WORD, Kind.REMARK, Kind.LABEL, Kind.VAGUE, Kind.ORDINAL, Kind.AND, Kind.MONTH)

@@ -78,7 +78,7 @@ def _fits_time_of_year(claim: Claim, session: Values) -> bool:
 
 def apply_claims(session: Values, claims: list[Claim]) -> list[Values]:
     """Return the best guess at the sessions. A claim that does not say how they differ changes nothing."""
-    if any(claim.kind in (Kind.STOPPED, Kind.CLOSED) and claim.is_plain for claim in claims):
+    if any(claim.kind == Kind.STOPPED or (claim.kind == Kind.CLOSED and claim.is_plain) for claim in claims):
         return []
     for claim in claims:
         session = session | _get_changes(claim, session)

@@ -78,8 +78,10 @@ def _join(heading: str, words: frozenset[str], cell: str) -> str:
         return f"{cell} week"
     if cell.isdecimal() and words & {"weeks", "sessions"} and not words & {"week", "age"}:
         return f"{cell} weeks"
-    if not may_mention_time(cell):
-        return ""
+    return _add_lead_in(words, cell) if may_mention_time(cell) else ""
+
+
+def _add_lead_in(words: frozenset[str], cell: str) -> str:
     opening = find_parts(cell)[0]
     if opening.kind in (Kind.HOURS, Kind.REPEAT, Kind.WORD):
         return cell
