@@ -48,5 +48,6 @@ def _get_likely_clubs() -> QuerySet[Service]:
     may_be_mistyped = Q(kind=Kind.SERVICE) & (is_leisure | Q(checked_on=None))
     is_unsure = match_unsure_listings()
     is_club = Q(kind__in=ACTIVITY_KINDS) | (may_be_mistyped & (match_sessions(short) | is_unsure))
-    has_no_set_times = match_sessions(Schedule.objects.all()) & ~match_sessions(timed) & ~is_unsure
+    lacking_a_time = Schedule.objects.filter(time_check__isnull=True).exclude(freq="")
+    has_no_set_times = match_sessions(Schedule.objects.all()) & ~match_sessions(timed | lacking_a_time) & ~is_unsure
     return Service.objects.published().not_over(dates.today()).filter(is_club).exclude(has_no_set_times)

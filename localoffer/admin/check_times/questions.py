@@ -1,6 +1,7 @@
 """One question in Check times, with its guess or its answer."""
 
 from copy import copy
+from functools import cached_property
 
 from localoffer.imports.diff import field_values
 from localoffer.imports.formats.oruk.parts import PartsMapper
@@ -13,6 +14,10 @@ from localoffer.models import Schedule, Service
 from localoffer.models.time_checks import NO_DATES, remove_words, serialize_session
 from localoffer.schedules.descriptions import describe_pattern
 from localoffer.when.reader import read_when
+from localoffer.when.types import Reading
+
+# Earlier releases added this to the source's words.
+_CAUTION = "Check the dates before you go"
 
 
 class Question:
@@ -35,6 +40,12 @@ class Question:
     def is_from_earlier_release(self) -> bool:
         """Those imports stored no reason or guess, and not always the source's own words."""
         return not self.stored["reason"]
+
+    @property
+    def reason(self) -> str:
+        if self.is_from_earlier_release:
+            return ". ".join(("An earlier import gave it no dates", *self._reading.doubts)) + "."
+        return str(self.stored["reason"])
 
     @property
     def version(self) -> str:
@@ -72,6 +83,10 @@ class Question:
         return [self.build_session(guess) for guess in guesses or [{}]]
 
     def _read_words(self) -> list[Values]:
-        reading = read_when(describe_pattern(self.sessions[0]), self.stored["words"])
         mapper = PartsMapper(Row({}), self.listing.pk, Terms())
-        return [mapper.schedule(Row(session)) for session in reading.sessions]
+        return [mapper.schedule(Row(session)) for session in self._reading.sessions]
+
+    @cached_property
+    def _reading(self) -> Reading:
+        words = self.stored["words"].replace(_CAUTION, "")
+        return read_when(describe_pattern(self.build_undated()), words)

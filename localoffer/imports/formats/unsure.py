@@ -17,4 +17,6 @@ def mark_unsure(schedule: Values, words: str, guesses: Iterable[Values], reason:
     if words not in description:
         description = f"{words}\n{description}".strip()
     time_check = build_time_check(words, guesses, reason)
-    return schedule | NO_DATES | {"description": description, "time_check": time_check, "is_unsure": True}
+    if schedule["opens_at"] or schedule["freq"] or schedule["byday"]:
+        schedule = schedule | NO_DATES
+    return schedule | {"description": description, "time_check": time_check, "is_unsure": True}
