@@ -14,8 +14,8 @@ from django.db.models import Q, QuerySet
 from localoffer.lib.formatting import format_age_range
 from localoffer.listings.cards import FLAGGED_WARNING, SCHOOL_DATES, format_contact, format_wait
 from localoffer.listings.loading import load_with_parts, load_with_prices
+from localoffer.listings.presenters.session_prices import SessionPrices
 from localoffer.listings.presenters.wording import describe_requirements
-from localoffer.listings.session_prices import SessionPrices
 from localoffer.models import Flag, Kind, Location, LocationType, Reach, Schedule, Service, Status
 from localoffer.models.services.choices import NO_DIAGNOSIS
 from localoffer.models.services.listing import ServiceQuerySet

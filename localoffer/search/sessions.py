@@ -7,7 +7,7 @@ from datetime import date
 from localoffer.lib.formatting import format_age_range
 from localoffer.listings.cards import format_times
 from localoffer.listings.facets import SESSION_KINDS, get_schedules, get_time_codes, get_weekdays
-from localoffer.listings.session_prices import SessionPrices
+from localoffer.listings.presenters.session_prices import SessionPrices
 from localoffer.models import Schedule, Service
 from localoffer.schedules.descriptions import is_upcoming
 from localoffer.schedules.details import NO_DETAILS, SessionDetails, get_details
