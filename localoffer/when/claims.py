@@ -154,6 +154,8 @@ def _read_phrase(part: Part, context: _Context, *, is_name: bool) -> Part | None
         return _read_length(part, context)
     if part.kind == Kind.UNIT and part.value not in ("day", "week") and context.follows("a", "per"):
         return part._replace(kind=Kind.REPEAT, value=Repeat(part.value), start=context.before[0].start)
+    if part.kind == Kind.MONTHLY_DAYS and context.precedes(Kind.REPEAT):
+        return part._replace(end=context.after[0].end)
     if part.kind in _LIMITING_PAIRS and context.precedes(*_LIMITING_PAIRS[part.kind]):
         return _join(part, context.after[0])
     if part.text.lower() == "dates" and context.follows("for"):
@@ -179,11 +181,9 @@ def _read_length(number: Part, context: _Context) -> Part | None:
     """Read “a 6-week course” and “8 sessions”, but not “babies from 6 weeks” or “2 sessions a week”."""
     after = [part for part in context.after[:_REACH] if part.text != "-"]
     is_length = number.value in _COURSE_LENGTHS and _has(after[:1], "week", "weeks", "wks", "weekly", "sessions")
-    if (
-        not is_length
-        or context.follows(Kind.FROM, Kind.AGE)
-        or _has(after[1:], Kind.NUMBER, "to", "old", "week", Kind.LABEL)
-    ):
+    is_age = context.follows(Kind.FROM, Kind.AGE) or _has(after[1:], Kind.NUMBER, "to", "old")
+    is_rate = _has(after[1:], "week", "free")
+    if not is_length or is_age or is_rate:
         return None
     return after[0]._replace(kind=Kind.UNIT, start=number.start)
 
