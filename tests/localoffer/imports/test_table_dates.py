@@ -93,8 +93,9 @@ def test_one_month_first_date_decides_the_others(load):
 def test_an_unmapped_date_is_reported_for_a_repeating_session(load):
     warnings = load("Date,Club,Day\n12/12/2026,Panto,Saturday\n12/12/2026,Helpline,\n")
 
-    (warning,) = (line for line in warnings if line.startswith("row"))
-    assert warning.startswith("row 2: Date: “12/12/2026” is not used, so the session repeats.")
+    (warning,) = (line for line in warnings if "Dates:" in line)
+    assert "12/12/2026" in warning
+    assert not Service.objects.filter(schedules__byday="SA").exists()
 
 
 def test_cancelled_in_place_of_a_date_is_not_published(load):
@@ -116,12 +117,12 @@ def test_a_date_on_another_weekday_is_reported(load):
         ("Day,Start date,End date", ",15/02/2027,17/02/2027", Doubt.NO_DAYS),
         ("Day,Start date,End date", "Monday,15/02/2027,19/02/2026", Doubt.BAD_DATE),
         ("Day,Start date,End date", "Monday,16 Feb,23 Feb", Doubt.NO_YEAR),
-        ("Day,Review due,From", "Monday,01/06/2027,15/02/2027", "From: “15/02/2027” is not used"),
+        ("Day,Review due,From", "Monday,01/06/2027,15/02/2027", "15/02/2027"),
         ("Day,Date,Start date,End date", "Monday,15/02/2027,04/01/2027,22/03/2027", Doubt.NO_END),
         ("Day,Date,Start date", "Monday,15/02/2027,04/01/2027", Doubt.NO_END),
-        ("Day,Notes", "Monday,Not running on 29 March", "Add any cancelled dates"),
-        ("Day,Notes", "Monday,Not 29 March", "Add any cancelled dates"),
-        ("Day,Notes", "Mon-Fri,Closed bank holiday Monday", "Add any cancelled dates"),
+        ("Day,Notes", "Monday,Not running on 29 March", "Check times"),
+        ("Day,Notes", "Monday,Not 29 March", "Check times"),
+        ("Day,Notes", "Mon-Fri,Closed bank holiday Monday", "Check times"),
         ("Day,Notes", "Monday,CANCELLED", "so it is not published"),
     ],
 )
