@@ -53,11 +53,11 @@ class Entry:
     # The source ID that an earlier import gave the row, if it is not the one that the fields give.
     earlier_id: str = ""
     venue_id: UUID | None = None
-    other_dates: Collection[date] = ()
     old_urls: list[str] = field(default_factory=list)
     access: list[Statement] = field(default_factory=list)
     # The statements that hold for everyone at the venue, or None if the table has no accessibility.
     venue_access: list[Statement] | None = None
+    other_dates: Collection[date] = ()
 
     @classmethod
     def from_cells(
