@@ -84,6 +84,17 @@ class SessionTable:
             chosen &= kept | self._find_listings_without(kept)[self._listing]
         return Choice(list(compress(self._sessions, chosen)), excluded, gaps)
 
+    def find_uneven_codes(self, request: SearchRequest, facet: str) -> list[str]:
+        """Return the codes that a backend may miscount, because a listing has them only at sessions that fail."""
+        conditions = [*_get_filters(request), *filter(_is_about_a_session, request.preferences)]
+        passing = np.logical_and.reduce([self._find_passing(condition) for condition in conditions])
+        uneven = []
+        for code in SESSION_CODES[facet]:
+            having = self._having([code])
+            if (self._find_listings_without(having & passing) != self._find_listings_without(having)).any():
+                uneven.append(code)
+        return uneven
+
     def _find_passing(self, condition: Preference) -> Mask:
         if condition.ages:
             lowest, highest = condition.ages

@@ -111,13 +111,24 @@ def recount_facets(result: SearchResult, request: SearchRequest) -> SearchResult
     for facet, codes in SESSION_CODES.items():
         other = _TIED_FACETS.get(facet, "")
         is_tied = request.wanted_codes(other) and (request.filters.get(facet) or request.filters.get(other))
-        if not (is_tied or depends_on_session or (depends_on_venue and facet != "cost")):
+        if is_tied or (depends_on_venue and facet != "cost"):
+            stale = list(codes)
+        elif depends_on_session:
+            stale = _get_varied_sessions().find_uneven_codes(request, facet)
+        else:
             continue
-        kept = tuple(item for item in request.preferences if not item.is_overridden_by_facet(facet))
-        choices = [replace(request, filters={**request.filters, facet: (code,)}, preferences=kept) for code in codes]
-        totals = engine().totals([require_access_at_venue(require_same_session(choice)) for choice in choices])
-        facets[facet] = _order_counts(zip(codes, totals, strict=True))
+        counts = {item.value: item.count for item in facets.get(facet, ())}
+        counts.update(_count_codes(request, facet, stale))
+        facets[facet] = _order_counts(counts.items())
     return replace(result, facets={facet: facets[facet] for facet in FACETS if facets.get(facet)})
+
+
+def _count_codes(request: SearchRequest, facet: str, codes: list[str]) -> Iterable[tuple[str, int]]:
+    """Return the total that selecting each code would give."""
+    kept = tuple(item for item in request.preferences if not item.is_overridden_by_facet(facet))
+    choices = [replace(request, filters={**request.filters, facet: (code,)}, preferences=kept) for code in codes]
+    totals = engine().totals([require_access_at_venue(require_same_session(choice)) for choice in choices])
+    return zip(codes, totals, strict=True)
 
 
 def _recount_access(

@@ -75,6 +75,15 @@ def test_search_and_whats_on_agree(sessions, fees, filters):
         assert execute_search(SearchRequest("judo", preferences=tuple(typed))).result.total == expected
 
 
+def test_a_count_is_the_total_that_selecting_it_gives():
+    add_club(JUNIORS, TEENS)
+
+    result = execute_search(SearchRequest("judo", age=15, filters={"day": ("saturday",)})).result
+
+    assert result.total == 0
+    assert [(count.value, count.count) for count in result.facets["day"]] == [("tuesday", 1)]
+
+
 def test_typed_filters_hold_for_one_session(client):
     add_club(JUNIORS, TEENS)
     expected = {
