@@ -157,7 +157,7 @@ def _get_whats_on_steps(user: User) -> list[Step]:
             "times",
             "Check times",
             f"Imported listings with times to check: {unsure}.",
-            reverse("check_times:start"),
+            reverse("check_times:start" if unsure else "check_times:index"),
             is_done=not unsure,
             can_open=can_edit,
         ),

@@ -27,6 +27,7 @@ def queue_undated_sessions(apps, schema_editor):
     for session in undated.values("id", *COPIED):
         key = session.pop("id")
         lines = [line for line in session["description"].splitlines() if ABOUT_TIME.search(line)]
+        lines = [line for line in lines if not line.startswith("Cost: ")]
         if CLOSURE.fullmatch(session["description"]) or not (lines or session["byday"] or session["opens_at"]):
             continue
         times = {name: value for name, value in session.items() if name != "description"}
