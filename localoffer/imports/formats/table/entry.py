@@ -1,8 +1,9 @@
 """One row of a table, with its cells keyed by the fields that their columns are mapped to."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
+from datetime import date
 from typing import Self
 from uuid import UUID
 
@@ -56,6 +57,8 @@ class Entry:
     access: list[Statement] = field(default_factory=list)
     # The statements that hold for everyone at the venue, or None if the table has no accessibility.
     venue_access: list[Statement] | None = None
+    # The whole table’s full dates.
+    other_dates: Collection[date] = ()
 
     @classmethod
     def from_cells(
