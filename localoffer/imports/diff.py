@@ -11,6 +11,7 @@ from django.utils.formats import date_format
 
 from localoffer.models import Schedule, Term
 from localoffer.schedules.descriptions import describe_pattern, describe_season, one_off_day
+from localoffer.schedules.session_notes import get_full_description, get_full_texts
 from signpost.dates import format_date, format_time
 
 MAX_DISPLAY_LENGTH = 2_000
@@ -83,7 +84,7 @@ def format_schedules(schedules: Iterable[Schedule]) -> str:
     """Format schedules as families read them, one per line."""
     lines = []
     for schedule in schedules:
-        parts = [*describe_session(schedule), schedule.attending_type, schedule.schedule_link]
+        parts = [*describe_session(schedule), get_full_texts(schedule)["attending_type"], schedule.schedule_link]
         parts += [f"cancelled on {format_date(date.fromisoformat(day))}" for day in schedule.except_dates or ()]
         lines.append(", ".join(filter(None, parts)))
     return "\n".join(lines)
@@ -92,13 +93,13 @@ def format_schedules(schedules: Iterable[Schedule]) -> str:
 def describe_session(session: Schedule) -> list[str]:
     hours = " to ".join(format_time(time) for time in (session.opens_at, session.closes_at) if time)
     if day := one_off_day(session):
-        return [format_date(day), hours, session.description, session.notes]
+        return [format_date(day), hours, get_full_description(session), session.notes]
     parts = [describe_pattern(session), hours, describe_season(session)]
     if first_day := session.dtstart or session.valid_from:
         parts.append(f"from {format_date(first_day)}")
     if session.valid_to:
         parts.append(f"until {format_date(session.valid_to)}")
-    return [*parts, session.description, session.notes]
+    return [*parts, get_full_description(session), session.notes]
 
 
 def field_values(row: models.Model) -> dict[str, Any]:

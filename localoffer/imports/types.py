@@ -7,6 +7,7 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
+from localoffer.schedules.session_notes import embed_details
 from localoffer.suggestions.types import Suggestion
 
 Values = dict[str, Any]
@@ -92,7 +93,7 @@ class Listing:
     def field_digests(self) -> dict[str, str]:
         """Return a short digest of each supplied field."""
         fields: Values = dict(self.values)
-        fields.update({f"parts.{name}": rows for name, rows in self.parts.items()})
+        fields.update({f"parts.{name}": rows for name, rows in _as_published(self.parts).items()})
         if self.organisation is not None:
             row = self.organisation
             fields["organisation"] = [row.id, row.values, row.identifiers]
@@ -100,7 +101,14 @@ class Listing:
             fields["organisation"] = self.organisation_id
         if self.places is not None:
             fields["places"] = [
-                [place.id, place.location_id, place.values, place.location, place.accessibility, place.parts]
+                [
+                    place.id,
+                    place.location_id,
+                    place.values,
+                    place.location,
+                    place.accessibility,
+                    _as_published(place.parts),
+                ]
                 for place in self.places
             ]
         if secret := [place.address for place in self.places or () if place.is_secret]:
@@ -111,6 +119,13 @@ class Listing:
             fields["school"] = self.school
         digests = {name: digest(value) for name, value in fields.items()}
         return digests | {VISIBLE_TO: self.visible_to.isoformat()} if self.visible_to else digests
+
+
+def _as_published(parts: dict[str, list[Values]]) -> dict[str, list[Values]]:
+    """Write each session's details into its text, so that digests from releases 1 to 4 still match."""
+    if "schedules" not in parts:
+        return parts
+    return parts | {"schedules": [embed_details(schedule) for schedule in parts["schedules"]]}
 
 
 def digest(value: Any) -> str:

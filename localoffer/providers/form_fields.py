@@ -53,6 +53,9 @@ class AgeField(forms.FloatField):
         super().__init__(**kwargs)
         self.error_messages["invalid"] = f"{self.label}: {self.error_messages['invalid']}"
 
+    def prepare_value(self, value: Any) -> Any:
+        return int(value) if isinstance(value, float) and value.is_integer() else value
+
     def to_python(self, value: Any) -> Any:
         if isinstance(value, str):
             value = _YEARS.sub("", value.strip())

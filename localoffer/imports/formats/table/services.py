@@ -8,6 +8,7 @@ from uuid import NAMESPACE_URL, uuid5
 from django.core.exceptions import ValidationError
 
 from localoffer.imports.formats.base import join_lines
+from localoffer.imports.formats.oruk.parts import DETAILS_KEY
 from localoffer.imports.formats.table import cells
 from localoffer.imports.formats.table.access import build_facts, find_own_statements
 from localoffer.imports.formats.table.columns import PLAIN_FIELDS, SESSION
@@ -19,9 +20,9 @@ from localoffer.imports.formats.table.venues import Address
 from localoffer.imports.term_mapping import key
 from localoffer.imports.types import OLD_URLS_KEY
 from localoffer.imports.values.access import Statement
-from localoffer.lib.formatting import format_age_range
 from localoffer.lib.values.prices import parse_price
 from localoffer.listing_fields import nest_by_api_path
+from localoffer.schedules.session_notes import build_age_values
 
 LISTS = re.compile(r"\s*[;|]\s*|\s*,\s*|\n+")
 
@@ -157,21 +158,12 @@ def _add_ages(service: TableRow, ages: list[cells.Ages]) -> None:
 
 def _add_sessions(service: TableRow, entries: list[Entry], ages: list[cells.Ages], source: str) -> None:
     """Set the venues and schedules. With several venues, each has its own schedules."""
-    ages_differ = len({each for each in ages if each.is_stated}) > 1
-    costs_differ = len(_distinct(entries, "fees")) > 1
     has_venue = any(map(cells.has_venue, entries))
     places: dict[tuple[str, ...], dict[str, Any]] = {}
     online: set[tuple[str, ...]] = set()
     venue_access: dict[str, list[Statement]] = {}
-    for entry, age in zip(entries, ages, strict=True):
+    for entry, details in zip(entries, _read_session_details(entries, ages), strict=True):
         schedules = read_schedules(entry)
-        notes = (
-            "Online session" if has_venue and cells.is_online(entry) else "",
-            (age.text or format_age_range(age.limits.minimum, age.limits.maximum)) if ages_differ else "",
-            f"Cost: {cells.format_cost(entry.fields['fees'])}" if costs_differ and "fees" in entry.fields else "",
-        )
-        for schedule in schedules:
-            schedule["description"] = "\n".join(filter(None, (schedule.get("description"), *notes)))
         # A later row may leave out the venue, or the parts of it that are the same.
         parts = entry.values(PLACE)
         known = (known for known in reversed(places) if all(a in ("", b) for a, b in zip(parts, known, strict=True)))
@@ -179,8 +171,14 @@ def _add_sessions(service: TableRow, entries: list[Entry], ages: list[cells.Ages
         place = places.setdefault(place_key, {"schedules": []})
         if cells.is_online(entry):
             online.add(place_key)
-        attendance = {"attending_type": "Online"} if place_key in online else {}
-        place["schedules"] += [schedule | attendance for schedule in schedules]
+        shared_values: dict[str, Any] = {}
+        if has_venue and cells.is_online(entry):
+            details["is_online"] = True
+        elif place_key in online:
+            shared_values["attending_type"] = "Online"
+        if details:
+            shared_values[DETAILS_KEY] = details
+        place["schedules"] += [schedule | shared_values for schedule in schedules]
         if cells.has_venue(entry) and place_key not in online and "location" not in place:
             place["location"] = _build_location(entry, source)
             venue_access[place["location"]["id"]] = entry.venue_access or []
@@ -192,6 +190,19 @@ def _add_sessions(service: TableRow, entries: list[Entry], ages: list[cells.Ages
     service["schedules"] = [schedule for place in shared for schedule in place.pop("schedules")]
     if venues:
         service["service_at_locations"] = venues
+
+
+def _read_session_details(entries: list[Entry], ages: list[cells.Ages]) -> Iterator[dict[str, Any]]:
+    """Yield each row's ages and cost, where the rows differ."""
+    ages_differ = len({each for each in ages if each.is_stated}) > 1
+    costs_differ = len(_distinct(entries, "fees")) > 1
+    for entry, age in zip(entries, ages, strict=True):
+        details: dict[str, Any] = {}
+        if ages_differ and age.is_stated:
+            details["ages"] = build_age_values(age.limits, age.text)
+        if costs_differ and "fees" in entry.fields:
+            details["cost"] = cells.format_cost(entry.fields["fees"])
+        yield details
 
 
 def _add_own_access(
