@@ -66,6 +66,7 @@ nav:
       - reference/apis.md
       - reference/python-api.md
       - reference/import-formats.md
+      - reference/times.md
       - reference/ledger.md
       - reference/performance.md
       - reference/renamed.md

@@ -84,6 +84,7 @@ EVERYDAY = (
     "tests/localoffer/guides/test_views.py",
     "tests/localoffer/imports/test_tables.py",
     "tests/localoffer/imports/values/",
+    "tests/localoffer/when/test_reader.py",
     "tests/localoffer/lib/",
     "tests/localoffer/listings/test_cards.py",
     "tests/localoffer/maps/",

@@ -164,7 +164,7 @@ def test_day_is_not_weekly_if_the_times_say_otherwise(import_text):
     output, _ = import_text("Name,Day,Times\nSunbeams,Saturday,10am-12pm alternate weeks\n")
 
     schedule = Service.objects.get().schedules.get()
-    assert (schedule.byday, schedule.description) == ("", "Saturday\n10am-12pm alternate weeks")
+    assert (schedule.byday, schedule.description) == ("", "Saturday, 10am-12pm alternate weeks")
     assert output[0].startswith("warning row 2: Times:")
 
 
@@ -198,17 +198,17 @@ def test_afternoon_typed_into_excel_is_not_read_as_early_morning(tmp_path):
     workbook.active.append(["Name", "Day", "Start time", "End time"])
     workbook.active.append(["After school", "Monday", time(4, 30), time(6)])
     workbook.active.append(["Nursery", "Monday", time(6, 30), time(18)])
-    workbook.active.append(["Youth club", "Monday", time(7), time(9)])
+    workbook.active.append(["Zebra club", "Monday", time(7), time(9)])
     workbook.save(tmp_path / "clubs.xlsx")
     output = StringIO()
 
     call_command("import_services", tmp_path / "clubs.xlsx", stdout=output, stderr=output)
 
-    assert "warning row 4: Times: “7:00 to 9:00”" in output.getvalue()
+    assert "warning row 4: Times: “Monday, 7:00 to 9:00”" in output.getvalue()
     assert [sessions(each) for each in Service.objects.order_by("name")] == [
         [("MO", time(16, 30), time(18))],
         [("MO", time(6, 30), time(18))],
-        [("MO", None, None)],
+        [("", None, None)],
     ]
 
 

@@ -158,7 +158,7 @@ def test_ages_that_need_their_wording_go_in_eligibility(tmp_path: Path) -> None:
         ("Alternate Saturdays", ("", "", "Alternate Saturdays")),
         ("Not Fridays", ("", "", "Not Fridays")),
         ("Mon -", ("", "", "Mon -")),
-        ("Mon-Wed-Fri", ("", "", "Mon-Wed-Fri")),
+        ("Mon-Wed-Fri", ("WEEKLY", "MO,WE,FR", "")),
         ("Every second Tuesday", ("", "", "Every second Tuesday")),
         ("Every 2nd Tuesday of the month", ("MONTHLY", "2TU", "")),
         ("1st Monday and 3rd Tuesday", ("", "", "1st Monday and 3rd Tuesday")),
@@ -213,15 +213,15 @@ def test_spreadsheet_prices_and_phone_numbers_are_corrected(tmp_path: Path) -> N
         ("10am", "12 noon", (time(10), time(12), "")),
         ("10am", "midday", (time(10), time(12), "")),
         ("9.30 a.m.", "1:15 PM", (time(9, 30), time(13, 15), "")),
-        ("12am", "0130", (time(0), time(1, 30), "")),
-        ("4pm", "15.30pm", (time(16), time(15, 30), "")),
-        ("4", "late", (None, None, "4 to late")),
-        ("25:00", "", (None, None, "25:00")),
+        ("12am", "0130", (None, None, "Sat, 12am to 0130")),
+        ("4pm", "15.30pm", (None, None, "Sat, 4pm to 15.30pm")),
+        ("4", "late", (None, None, "Sat, 4 to late")),
+        ("25:00", "", (None, None, "Sat, 25:00")),
         ("9:00", "11:00", (time(9), time(11), "")),
         ("4", "6pm", (time(16), time(18), "")),
         ("9.30", "1.30", (time(9, 30), time(13, 30), "")),
         ("1.30", "3.30", (time(13, 30), time(15, 30), "")),  # unlikely to mean the night
-        ("2:00", "", (None, None, "2:00")),
+        ("2:00", "", (time(14), None, "")),
     ],
 )
 def test_time_formats(tmp_path: Path, opens: str, closes: str, hours: tuple[Any, Any, str]) -> None:
@@ -231,7 +231,8 @@ def test_time_formats(tmp_path: Path, opens: str, closes: str, hours: tuple[Any,
 
     assert output[-1].startswith("1 added")
     schedule = Service.objects.get().schedules.get()
-    assert (schedule.byday, (schedule.opens_at, schedule.closes_at, schedule.description)) == ("SA", hours)
+    assert (schedule.opens_at, schedule.closes_at, schedule.description) == hours
+    assert (schedule.time_check["guesses"][0]["byday"] if schedule.is_unsure else schedule.byday) == "SA"
 
 
 @pytest.mark.slow
@@ -246,16 +247,17 @@ def test_time_formats(tmp_path: Path, opens: str, closes: str, hours: tuple[Any,
         ("10:30 to 11:30pm", (time(22, 30), time(23, 30), "")),
         ("10:00-11:30", (time(10), time(11, 30), "")),
         ("10am to 12 noon", (time(10), time(12), "")),
-        ("7-9", (None, None, "7-9")),  # ambiguous
+        ("7-9", (None, None, "Sat, 7-9")),  # ambiguous
         ("1.30-3.30", (time(13, 30), time(15, 30), "")),
-        ("4pm till late", (None, None, "4pm till late")),
+        ("4pm till late", (None, None, "Sat, 4pm till late")),
     ],
 )
 def test_start_and_end_in_one_cell(tmp_path: Path, column: str, written: str, hours: tuple[Any, Any, str]) -> None:
     run("import_services", write_csv(tmp_path / "clubs.csv", f"Name,Day,{column}\nSunbeams,Sat,{written}\n"))
 
     schedule = Service.objects.get().schedules.get()
-    assert (schedule.byday, (schedule.opens_at, schedule.closes_at, schedule.description)) == ("SA", hours)
+    assert (schedule.opens_at, schedule.closes_at, schedule.description) == hours
+    assert (schedule.time_check["guesses"][0]["byday"] if schedule.is_unsure else schedule.byday) == "SA"
 
 
 def test_hours_without_a_day_appear_on_the_card(tmp_path: Path, directory: None) -> None:
