@@ -6,6 +6,7 @@ from uuid import UUID, uuid5
 from localoffer.imports.formats.base import Mapper
 from localoffer.imports.formats.recurrence import read_rule
 from localoffer.imports.formats.row import Row
+from localoffer.imports.formats.stated_dates import OTHER_CELLS
 from localoffer.imports.formats.unsure import mark_unsure
 from localoffer.imports.types import Values
 from localoffer.lib.contacts import is_personal_name
@@ -74,6 +75,8 @@ class PartsMapper(Mapper):
         if check := row.object("time_check"):
             guesses = [self.schedule(guess) for guess in check.objects("guesses")]
             values = mark_unsure(values, check.text("words") or "", guesses, check.text("reason") or "")
+        if cells := row.objects(OTHER_CELLS):
+            values[OTHER_CELLS] = {cell.text("heading") or "": cell.text("text") or "" for cell in cells}
         self.store_extra(send)
         values = _add_details(row, values)
         self.store_child_extra(row)
