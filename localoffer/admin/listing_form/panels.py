@@ -9,6 +9,7 @@ from wagtail.admin.panels import MultiFieldPanel, Panel
 
 from localoffer.listings.sessions import ACTIVITY_KINDS
 from localoffer.models import Kind, Service, ServiceAtLocation
+from localoffer.schedules.unsure import match_unsure_listings
 from localoffer.whats_on.visibility import get_visibility
 
 
@@ -59,4 +60,9 @@ class WhatsOnPanel(Panel):
                 return {"attrs": show_if_any(kind=other_kinds)}
             places = ServiceAtLocation.objects.filter(service=self.instance).select_related("location")
             with_own_details = places.exclude(schedules=None, cost_options=None, contacts=None, phones=None)
-            return {"visibility": get_visibility(self.instance), "places": with_own_details}
+            return {
+                "visibility": get_visibility(self.instance),
+                "places": with_own_details,
+                "has_times_to_check": Service.objects.filter(match_unsure_listings(), pk=self.instance.pk).exists(),
+                "listing": self.instance,
+            }

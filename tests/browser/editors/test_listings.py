@@ -215,7 +215,7 @@ def test_add_a_club_with_a_new_venue_and_organisation(editor: Page) -> None:
     editor.get_by_role("button", name="Choose a venue").click()
     create_in_chooser(editor, "Create venue", "Drum Hall")
     editor.get_by_role("button", name="Add price").click()
-    editor.get_by_label("Pounds").fill("4")
+    editor.get_by_label("Pounds (0 if free)").fill("4")
     editor.get_by_role("button", name="Add phone number").click()
     editor.get_by_role("textbox", name="Number").fill("024 7600 0000")
     checks.assert_accessible(editor)

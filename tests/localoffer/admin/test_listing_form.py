@@ -5,7 +5,7 @@ from bs4 import BeautifulSoup
 from django.urls import reverse
 
 from localoffer.admin.chooser_forms import NewListingForm
-from localoffer.models import Contact, Kind, Location, Phone, Service, ServiceAtLocation, Status
+from localoffer.models import Contact, Kind, Location, Phone, Schedule, Service, ServiceAtLocation, Status
 from localoffer.whats_on.visibility import Visibility
 from tests.localoffer.support.content import add_saturday_club
 from tests.localoffer.support.council import page
@@ -68,6 +68,16 @@ def test_publishing_says_why_a_club_is_not_in_whats_on(editor, kind, is_told):
     response = editor.post(ADD, form_of(editor, ADD) | CLUB | {"kind": kind}, follow=True)
 
     assert (Visibility.NO_DATES.label in response.text) == is_told
+
+
+def test_the_form_links_to_times_that_need_checking(editor):
+    club = add_saturday_club().service
+    url = reverse("check_times:listing", args=[club.pk])
+    assert url not in editor.get(edit_url(club)).text
+
+    Schedule.objects.create(service=club, description="Most Fridays", is_unsure=True)
+
+    assert url in editor.get(edit_url(club)).text
 
 
 def test_the_form_links_to_venues_with_their_own_details(editor):
