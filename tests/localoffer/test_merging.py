@@ -312,4 +312,4 @@ def test_an_editor_compares_merges_and_undoes(editor, kept, duplicate) -> None:
 def test_an_imported_listings_form_starts_with_its_name(editor, kept) -> None:
     form = page(editor, reverse("service:edit", args=[kept.pk]))
 
-    assert text(form.select_one("[role=tabpanel]")).startswith("Name")
+    assert text(form.select_one("[data-listing-form]")).startswith("Essentials Name")
