@@ -52,6 +52,7 @@ _ANY_FULL_NUMBER = re.compile(
     """,
     re.VERBOSE,
 )
+_PLAIN_NUMBER = re.compile(r"0[1-9](?: ?[0-9]){9}")
 _TIME_OR_DATE_SEPARATOR = re.compile(r"(?<![0-9+])([0-9]{1,2})[./](?=[0-9]{2})")
 
 
@@ -148,6 +149,8 @@ def normalize_numbers(text: str) -> frozenset[str]:
     """Return the digits of each full number without the leading 0 or +44, for comparison. If there is none, return
     all the digits.
     """
+    if _PLAIN_NUMBER.fullmatch(text):  # fast path
+        return frozenset({text[1:].replace(" ", "")})
     numbers = frozenset(number.digits for number in find_numbers(text) if not number.is_short)
     return numbers or frozenset({re.sub(r"\D", "", text)})
 

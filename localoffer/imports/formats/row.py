@@ -111,6 +111,8 @@ def _sanitize(value: Any, field: str, depth: int, budget: list[int]) -> Any:
     if budget[0] < 0:
         raise InvalidRowError(field, "is too large", code="too_large")
     match value:
+        case str():
+            return _text(value)
         case dict():
             return {
                 _text(str(key))[:200]: _sanitize(inner, field if depth else _text(str(key))[:200], depth + 1, budget)
@@ -118,8 +120,6 @@ def _sanitize(value: Any, field: str, depth: int, budget: list[int]) -> Any:
             }
         case list():
             return [_sanitize(inner, field, depth + 1, budget) for inner in value]
-        case str():
-            return _text(value)
         case bool() | None:
             return value
         case int():
@@ -187,6 +187,8 @@ class Row:
 
     def field(self, key: str, field: ListingField) -> Any:
         """Return the value for a listing field, read according to its type."""
+        if self.raw(key) is None:  # most are, in most sources
+            return [] if field.type in ("choices", "lines") else None
         match field.type:
             case "choice":
                 return self.choice(key, tuple(field.choices))
@@ -430,6 +432,8 @@ class Row:
 
     def extra(self) -> dict[str, Any]:
         """Return the unread fields and those passed to `keep()`. The unread fields are reported as ignored."""
+        if self.read.issuperset(self.value):
+            return dict(self.retained)
         rest = {
             key: value for key, value in self.value.items() if key not in self.read and value not in (None, "", [], {})
         }

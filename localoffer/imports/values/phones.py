@@ -84,6 +84,8 @@ def _digits(text: str) -> str:
 
 def _read_number(run: str) -> tuple[str | None, int]:
     """Return the number that starts `run`, and its length. Another number or opening hours may follow it."""
+    if is_national(run.replace(" ", "")):  # fast path
+        return run, len(run)
     if "e" in run.casefold():
         return None, len(run)
     if re.fullmatch(r"\d+\.0", run):  # a number exported as a decimal
