@@ -1,1 +1,1 @@
-"""Suggested types, topics and statutory requirements, for providers and imports."""
+"""Suggested types, topics, needs and statutory requirements, for providers and imports."""

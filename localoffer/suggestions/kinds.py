@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from datetime import time
 from typing import Any
 
-from localoffer.models import Kind
+from localoffer.models import Kind, Season
 from localoffer.suggestions.types import Clues, Evidence
 from localoffer.taxonomy.subjects import find_subjects
 
@@ -13,6 +13,8 @@ THINGS_TO_DO = "things-to-do"
 SCHOOLS = "schools-and-colleges"
 EARLY_YEARS = "early-years-and-childcare"
 FAMILIES = "parents-carers-and-siblings"
+# Sessions about these are usually clinics, courses or support groups.
+_SUPPORT_TOPICS = (FAMILIES, "diagnosis-and-after", "health-and-therapies", "mental-health-and-behaviour")
 # Times beyond these limits look like opening hours.
 MAX_SESSION_DAYS = 3
 MAX_SESSION_HOURS = 4
@@ -35,6 +37,12 @@ WEEKDAY = re.compile(r"\b(mon|tue|wed|thu|fri|sat|sun)(?:s|rs?|[a-z]*days?)?\b")
 EVENT_CATEGORY = re.compile(r"(?:(?:family|community|special|seasonal|local|one.off) )?events?", re.IGNORECASE)
 LINE_NAME = re.compile(r"(?<!\bon)line$", re.IGNORECASE)
 PHONE_TEXT = re.compile(r"\b(?:call|ring|phone|telephone|text|listen)", re.IGNORECASE)
+_SERVICE_TEXT = re.compile(
+    r"\b(?:advi[cs]|appointment|assess|clinic|therap|enquir|office|services?\b|help with|one.to.one"
+    r"|(?:call|ring|phone|telephone|text)\b(?![^.]*\b(?:book|join|details|first)))",
+    re.IGNORECASE,
+)
+_WEEKEND = frozenset({"SA", "SU"})
 
 
 def suggest_kind(evidence: Evidence, clues: Clues) -> str:
@@ -53,6 +61,22 @@ def suggest_kind(evidence: Evidence, clues: Clues) -> str:
 
 def is_filed_as_event(evidence: Evidence) -> bool:
     return any(map(EVENT_CATEGORY.fullmatch, evidence.categories))
+
+
+def are_sessions(schedules: Sequence[Mapping[str, Any]]) -> bool:
+    """Return whether the times are for attending. A club may last all day at the weekend or in the holidays."""
+    if _has_sessions(schedules):
+        return True
+    timed = [each for each in schedules if each.get("opens_at")]
+    if not timed:
+        return _has_undated_session(schedules)
+    return all(map(_is_day_camp, timed))
+
+
+def _is_day_camp(schedule: Mapping[str, Any]) -> bool:
+    days = _get_days([schedule])
+    is_day_off = schedule.get("season") == Season.SCHOOL_HOLIDAYS or (bool(days) and days <= _WEEKEND)
+    return is_day_off and _get_hours(schedule) <= MAX_DAY_CAMP_HOURS
 
 
 def _kind_from_name(clues: Clues) -> str:
@@ -90,7 +114,7 @@ def _is_school(clues: Clues) -> bool:
 
 def _kind_from_context(evidence: Evidence, clues: Clues) -> str:
     kinds = {subject.kind for subject in (*clues.in_categories, *clues.in_text) if subject.kind}
-    has_sessions = _has_sessions(evidence.schedules)
+    has_sessions = are_sessions(evidence.schedules)
     is_filed_as_leisure = THINGS_TO_DO in clues.source_topics
 
     if kinds == {Kind.HELPLINE} and not is_filed_as_leisure:
@@ -99,16 +123,20 @@ def _kind_from_context(evidence: Evidence, clues: Clues) -> str:
         return Kind.CHILDCARE
     if Kind.SUPPORT_GROUP in kinds and has_sessions and not is_filed_as_leisure:
         return Kind.SUPPORT_GROUP
-    if any(subject.kind in (Kind.SERVICE, Kind.HELPLINE, Kind.CHILDCARE) for subject in clues.in_text):
-        return Kind.SERVICE
+    in_text = {subject.kind for subject in clues.in_text}
+    if in_text & {Kind.SERVICE, Kind.HELPLINE, Kind.CHILDCARE}:
+        # A youth club may mention its counsellor.
+        is_club = has_sessions and Kind.ACTIVITY in in_text and _is_close_to_leisure(clues)
+        return Kind.ACTIVITY if is_club else Kind.SERVICE
     if EARLY_YEARS in clues.source_topics:
         return _kind_for_early_years(evidence, clues)
     if has_sessions and (is_filed_as_leisure or Kind.ACTIVITY in kinds):
         return Kind.ACTIVITY
-    if is_filed_as_leisure and _has_undated_session(evidence.schedules):
-        return Kind.ACTIVITY
     if has_sessions and FAMILIES in clues.source_topics and MEETING_TEXT.search(f"{clues.title} {clues.opening}"):
         return Kind.SUPPORT_GROUP
+    # Sessions make it a club unless something says otherwise, because a service is left out of What's on.
+    if has_sessions:
+        return "" if _reads_like_a_service(clues) else Kind.ACTIVITY
     if Kind.SERVICE in kinds or not _is_close_to_leisure(clues):
         return ""
     return Kind.ACTIVITY if _is_activity(evidence, clues) else ""
@@ -126,13 +154,20 @@ def _kind_for_early_years(evidence: Evidence, clues: Clues) -> str:
 def _is_activity(evidence: Evidence, clues: Clues) -> bool:
     """Return whether the times or words bear out a listing that only resembles something to do."""
     days = _get_days(evidence.schedules)
-    if _has_sessions(evidence.schedules):
-        return not clues.source_topics and not PHONE_TEXT.search(clues.opening)
     if len(days) > MAX_SESSION_DAYS:
         return False
     if days and THINGS_TO_DO in clues.source_topics:
         return True
     return any(subject.kind == Kind.ACTIVITY for subject in clues.in_text)
+
+
+def _reads_like_a_service(clues: Clues) -> bool:
+    if _SERVICE_TEXT.search(f"{clues.title}. {clues.opening}"):
+        return True
+    if _is_close_to_leisure(clues):
+        return False
+    closest = max(clues.similarity, key=lambda topic: clues.similarity[topic], default="")
+    return closest in _SUPPORT_TOPICS or any(subject.kind == Kind.SERVICE for subject in clues.in_categories)
 
 
 def _is_close_to_leisure(clues: Clues) -> bool:

@@ -16,7 +16,8 @@ from localoffer.suggestions.statutory import ABOUT_OTHERS, suggest_statutory
 from localoffer.suggestions.types import Clues, Evidence, Suggestion
 from localoffer.taxonomy.subjects import SENTENCE_END, find_subjects
 from search import registry
-from search.parser.listing_text import infer_codes
+from search.parser import vocabulary
+from search.parser.listing_text import find_term_codes
 from search.semantic.embeddings import Vector, word_vector
 
 USUAL_TOPICS: dict[str, str] = {
@@ -40,13 +41,20 @@ OPENING_SENTENCES = 2
 MAX_CHARACTERS = 1_000
 ABOUT_CARING = re.compile(r"\b(?:respite|care|caring|disab|autis|needs|child|young)", re.IGNORECASE)
 VENUE = re.compile(r"\s(?:at|@)\s.*|\s\(.*", re.IGNORECASE)
+_AUDIENCE = re.compile(r"\b(?:for|supports?|supporting) .*", re.IGNORECASE)
+_OTHERS_WELCOME = re.compile(
+    r"\b(?:includ\w+|such as|e\.?g|(?:or|and) other|any|all(?! ages)|also|not|(?:un)?suitable|access\w*|parking)\b",
+    re.IGNORECASE,
+)
+# A multi-sensory room or story is not for deafblind children alone.
+_NOT_A_NEED = re.compile(r"multi.?sensory(?! impair)", re.IGNORECASE)
 
 
 class Suggester:
     """Suggestions from the site's current categories. Create one for each import."""
 
     def __init__(self) -> None:
-        self._needs = registry.vocabulary("need")
+        self._needs = vocabulary.names("need", registry.vocabulary("need"))
         self._current_codes: dict[str, str] = {}
         self._centres: dict[str, Vector] = {}
         for term in registry.vocabulary("topic"):
@@ -68,6 +76,7 @@ class Suggester:
             kind="" if kind in (evidence.kind, Kind.SERVICE) else kind,
             topics=tuple(code for code in topics if code not in evidence.topics),
             statutory=tuple(code for code in statutory if code in self._requirements),
+            needs=self._choose_needs(evidence, clues),
         )
 
     def suggest_for_review(self, evidence: Evidence) -> dict[str, list[str]]:
@@ -90,7 +99,21 @@ class Suggester:
         return set(get_row_names())
 
     def _find_needs(self, text: str) -> list[str]:
-        return sorted(infer_codes(text, {"need": self._needs}).get("need", ()))
+        return sorted(find_term_codes(text, self._needs))
+
+    def _choose_needs(self, evidence: Evidence, clues: Clues) -> tuple[str, ...]:
+        """Return the needs that a listing is named after, or says that it is for.
+
+        A need that is only mentioned does not count, because it would hide the listing from families with other needs.
+        """
+        if evidence.needs:
+            return ()
+        phrases = [clues.title]
+        for sentence in SENTENCE_END.split(clues.opening):
+            audience = _AUDIENCE.search(sentence)
+            if audience and not _OTHERS_WELCOME.search(sentence):
+                phrases.append(audience[0])
+        return tuple(self._find_needs(_NOT_A_NEED.sub("", "\n".join(phrases))))
 
     def _match_topic(self, category: str) -> str | None:
         topics = {subject.topic for subject in find_subjects(category, "category") if subject.topic}

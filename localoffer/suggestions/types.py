@@ -21,6 +21,7 @@ class Evidence:
     # Each is keyed by the field names of `Schedule`.
     schedules: Sequence[Mapping[str, Any]] = ()
     minimum_age: float | None = None
+    needs: Sequence[str] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,6 +31,7 @@ class Suggestion:
     kind: str = ""
     topics: tuple[str, ...] = ()
     statutory: tuple[str, ...] = ()
+    needs: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping
 from search.lib.analysis import common_stems, stem
 from search.parser import vocabulary
 from search.parser.dates.days import days_in_listing
+from search.parser.phrases import Phrases
 from search.parser.recognisers.cost import price
 from search.parser.tokens import Span, TokenStream
 from search.registry import Term
@@ -37,6 +38,17 @@ def infer_codes(text: str, terms: Mapping[str, tuple[Term, ...]]) -> Mapping[str
     return {facet: frozenset(codes) for facet, codes in inferred.items()}
 
 
+def find_term_codes(text: str, names: Phrases[vocabulary.Meaning]) -> set[str]:
+    """Like `infer_codes()`, but quicker, for the `vocabulary.names()` of one facet."""
+    codes: set[str] = set()
+    for sentence in _SENTENCE.split(text)[:MAX_SENTENCES]:
+        stream = TokenStream(sentence)
+        for match in names.find(stream):
+            if _is_meant(stream, match.span):
+                codes.update(match.meaning.codes)
+    return codes
+
+
 def _sentence_codes(
     stream: TokenStream, terms: Mapping[str, tuple[Term, ...]]
 ) -> Iterator[tuple[str, tuple[str, ...]]]:
@@ -51,8 +63,12 @@ def _sentence_codes(
     ]
     matches += [match for match in vocabulary.phrase_meanings().find(stream) if match.meaning.filter in PHRASE_FACETS]
     for match in matches:
-        if not (_is_common_word(stream, match.span) or _is_negated(stream, match.span)):
+        if _is_meant(stream, match.span):
             yield match.meaning.filter, match.meaning.codes
+
+
+def _is_meant(stream: TokenStream, span: Span) -> bool:
+    return not (_is_common_word(stream, span) or _is_negated(stream, span))
 
 
 def _is_common_word(stream: TokenStream, span: Span) -> bool:

@@ -3,17 +3,20 @@
 from dataclasses import dataclass, field
 from functools import cache
 
+from localoffer.imports.preview.outlook import get_topics, is_hidden_by_type
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing
 from localoffer.listings.cards import format_times
 from localoffer.listings.sessions import ACTIVITY_KINDS, is_local
 from localoffer.models import Contact, Kind, Location, LocationType, Schedule, Status
+from localoffer.models.locations import outcode_of
 from localoffer.models.services.choices import PUBLIC_STATUSES, Delivery
 from localoffer.schedules.descriptions import future_start
 from localoffer.schedules.holiday_schemes import can_be_holiday_scheme, is_holiday_only
 from localoffer.schedules.occurrences import last_day, occurrences_of
 from localoffer.schedules.school_calendar import school_calendar
 from search.areas.current import area
+from search.geography import district_centroid
 from search.lib import dates
 
 
@@ -33,6 +36,10 @@ class Facts:
     has_contact_after_consent: bool = False
     hidden_contacts: int = 0
     is_online: bool = False
+    suggested_needs: list[str] = field(default_factory=list)
+    is_hidden_by_type: bool = False
+    # They redirect to the listing that this one repeats, if it is skipped or linked.
+    old_urls: list[str] = field(default_factory=list)
 
     def find_gaps(self, *, has_consent: bool = False) -> list[str]:
         """Return which of "topic", "place", "dates" and "contact" the listing lacks. Online counts as a place."""
@@ -76,6 +83,8 @@ class FactFinder:
             is_kind_suggested=bool(listing.suggestion.kind),
             topics=[names[term] for term in listing.terms or () if term[0] == "topic"],
             suggested_topics=[names["topic", code] for code in listing.suggestion.topics],
+            suggested_needs=[names["need", code] for code in listing.suggestion.needs],
+            old_urls=listing.values.get("old_urls", []),
             place=self._describe_place(venues),
             is_online=not venues and Delivery.ONLINE in listing.values.get("delivery", ()),
         )
@@ -83,12 +92,12 @@ class FactFinder:
             facts.dates = self._describe_dates(timetable)
         if facts.dates and (kind in ACTIVITY_KINDS or self._is_holiday_scheme(listing, kind, timetable)):
             facts.is_in_whats_on = not self.area.codes or is_local(venues, self.area)
+        facts.is_hidden_by_type = not facts.is_in_whats_on and is_hidden_by_type(listing)
         _add_contacts(facts, listing)
         return facts
 
     def _is_holiday_scheme(self, listing: Listing, kind: str, timetable: list[Schedule]) -> bool:
-        topics = [code for vocabulary, code in listing.terms or () if vocabulary == "topic"]
-        if not can_be_holiday_scheme(kind, listing.values.get("name", ""), [*topics, *listing.suggestion.topics]):
+        if not can_be_holiday_scheme(kind, listing.values.get("name", ""), get_topics(listing)):
             return False
         return bool(self._describe_dates([each for each in timetable if is_holiday_only(each, self.calendar)]))
 
@@ -114,6 +123,8 @@ class FactFinder:
 
 
 def _is_known_postcode(postcode: str) -> bool:
+    if district_centroid(outcode_of(postcode)):  # needs no query
+        return True
     return Location(postal_code=postcode).get_distance_point() is not None
 
 

@@ -34,7 +34,7 @@ class Headline:
         self.in_whats_on = 0
         self.hidden_contacts = 0
         self.unreachable = 0
-        # Row keys, by the code of a figure or "consent".
+        # Row keys, by the code of a figure, "consent" or "type".
         self.lacking: dict[str, list[int]] = defaultdict(list)
         added = plan.rows.filter(kind=RowKind.ADD, choice=Choice.TAKE, outcome__in=("", Outcome.DONE))
         for pk, stored in added.values_list("pk", "facts").iterator():
@@ -50,6 +50,8 @@ class Headline:
             return
         self.public += 1
         self.in_whats_on += facts.is_in_whats_on
+        if facts.is_hidden_by_type:
+            self.lacking["type"].append(pk)
         self.unreachable += facts.has_contact_after_consent and not facts.has_contact
         for gap in facts.find_gaps(has_consent=has_consent):
             self.lacking[gap].append(pk)

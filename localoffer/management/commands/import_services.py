@@ -30,7 +30,9 @@ class Command(QuickStartCommand):
         parser.add_argument("--mapping", type=Path, help="a CSV or JSON file that maps source terms to category codes")
         parser.add_argument("--dry-run", action="store_true", help="report the changes without saving them")
         parser.add_argument(
-            "--accept-suggestions", action="store_true", help="add suggested types, topics and statutory requirements"
+            "--accept-suggestions",
+            action="store_true",
+            help="add suggested types, topics, needs and statutory requirements",
         )
 
     def handle(self, *args: Any, **options: Any) -> None:

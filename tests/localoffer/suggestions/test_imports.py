@@ -7,12 +7,15 @@ from typing import Any
 
 import pytest
 from django.core.management import call_command
+from django.test import Client
+from django.urls import reverse
 
 from cms.models import User
 from localoffer.imports.actions.apply import apply, set_row_choice
 from localoffer.imports.actions.plan import create_plan, plan_scheduled_imports, populate_plan
 from localoffer.imports.actions.run import ImportCounts, import_services
 from localoffer.imports.actions.undo import undo
+from localoffer.imports.formats.unsure import unsure_session
 from localoffer.imports.term_mapping import Terms
 from localoffer.models import Choice, ImportPlan, Rhythm, Service, Source
 from search.lib import dates
@@ -20,6 +23,7 @@ from search.lib import dates
 pytestmark = pytest.mark.usefixtures("council")
 MESSY = Path(__file__).parents[1] / "data" / "messy_directory"
 SUGGESTED = ("activity", {"things-to-do"}, ["LO44"])
+EVENING = {"freq": "WEEKLY", "byday": "TU", "opens_at": "18:00", "closes_at": "19:00"}
 BARE: tuple[str, set[str], list[str]] = ("service", set(), [])
 
 
@@ -130,3 +134,39 @@ def test_a_category_that_a_mapping_ignores_suggests_nothing() -> None:
     import_services([_row("Health", name="Oaks")], source="Feed", terms=Terms({"Health": ""}), accept_suggestions=True)
 
     assert _stored() == BARE
+
+
+def test_a_suggested_need_is_stored_and_outlasts_a_change_of_topic() -> None:
+    _import(_row(name="Deaf Youth Club"))
+    _import(_row("Things to do", name="Deaf Youth Club"), accept=False)
+
+    assert Service.objects.about("need", ["deaf-and-hearing"]).get().name == "Deaf Youth Club"
+
+
+def test_a_session_that_waits_to_be_checked_makes_a_club() -> None:
+    _import(_row(name="Oaks", schedules=[unsure_session("Most weeks", [EVENING], "Which weeks?")]))
+
+    assert _stored()[0] == "activity"
+
+
+def test_sessions_that_the_default_type_hides_are_reported(admin_client: Client) -> None:
+    feed = [
+        _row(name="Oaks", schedules=[EVENING]),
+        _row(id="2", name="Elms", schedules=[EVENING], send={"kind": "service"}),
+        _row(id="3", name="Firs", schedules=[EVENING | {"byday": "MO,TU,WE,TH,FR", "opens_at": "09:00"}]),
+    ]
+    plan = populate_plan(create_plan(source=Source.objects.create(name="Feed")), feed)
+    response = admin_client.get(reverse("imports:plan", args=[plan.pk]), {"without": "type"})
+    assert "Show listings left out by their type" in response.text
+    assert [row.name for row in response.context["rows"]] == ["Oaks"]
+
+    import_services(feed, source="Feed")
+    assert ImportPlan.objects.latest("pk").trouble.startswith("Oaks: Type")
+
+
+def test_sessions_that_get_no_suggested_type_give_a_warning() -> None:
+    warnings: list[str] = []
+    row = _row(name="Oaks", description="Benefits advice", schedules=[EVENING])
+    import_services([row], source="Feed", warn=warnings.append, accept_suggestions=True)
+
+    assert [line.split(": ")[:2] for line in warnings] == [["warning Oaks", "Type"]]

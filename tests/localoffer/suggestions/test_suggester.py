@@ -137,3 +137,34 @@ def test_a_listing_filed_under_events_is_an_event_unless_weekly(schedules, kind)
     found = Suggester().suggest(Evidence("Santa Grotto", categories=["Events"], schedules=schedules))
 
     assert (found.kind, found.topics) == (kind, ("things-to-do",))
+
+
+@pytest.mark.parametrize(
+    ("name", "description", "needs"),
+    [
+        ("Deaf Youth Club", "", ("deaf-and-hearing",)),
+        ("Oaks", "A club for autistic teenagers.", ("autism",)),
+        ("Oaks", "For disabled children, including those with autism.", ()),
+        ("Oaks", "Suitable for wheelchair users. Our coach is deaf.", ()),
+        ("Multi-sensory stories", "", ()),
+    ],
+)
+def test_a_need_is_suggested_only_if_the_listing_is_for_it(name, description, needs) -> None:
+    assert Suggester().suggest(Evidence(name, description)).needs == needs
+
+
+@pytest.mark.parametrize(
+    ("name", "description", "day", "hours", "kind"),
+    [
+        ("Chatterbox", "Make friends and build confidence. Call Jo to book.", "TU", 2, "activity"),
+        ("Next Steps", "Young adults learn to budget and shop together.", "TU", 2, "activity"),
+        ("The Den", "A youth club with games, music and a counsellor.", "TU", 2, "activity"),
+        ("Sunbeams", "", "SA", 6, "activity"),
+        ("Next Steps", "Drop in to see an adviser.", "TU", 2, ""),
+        ("Sunbeams", "", "MO,TU,WE,TH,FR", 6, ""),
+    ],
+)
+def test_sessions_make_a_club_unless_it_reads_like_a_service(name, description, day, hours, kind) -> None:
+    schedules = [{"byday": day, "opens_at": time(10), "closes_at": time(10 + hours)}]
+
+    assert Suggester().suggest(Evidence(name, description, schedules=schedules)).kind == kind
