@@ -3,7 +3,7 @@
 from uuid import UUID
 
 from localoffer.lib.old_urls import OldUrl, parse_old_url
-from localoffer.models import Service
+from localoffer.models import Choice, PlanRow, PlanState, Service
 from localoffer.models.services.merge import get_current_listing_id
 from signpost.caching.lookups import cache_until_changed
 
@@ -32,4 +32,23 @@ def _load_old_urls() -> dict[str, list[tuple[OldUrl, UUID]]]:
     for pk, urls in Service.objects.exclude(old_urls=[]).order_by().values_list("pk", "old_urls"):
         for old in filter(None, map(parse_old_url, urls)):
             by_path.setdefault(old.path, []).append((old, pk))
+    owned = {old for candidates in by_path.values() for old, _ in candidates}
+    for old, pk in _load_duplicate_urls().items():
+        if old not in owned:
+            by_path.setdefault(old.path, []).append((old, pk))
     return by_path
+
+
+def _load_duplicate_urls() -> dict[OldUrl, UUID]:
+    """Map the old URLs of the duplicates that imports skipped or linked to the listings that they repeat."""
+    rows = PlanRow.objects.filter(plan__state=PlanState.APPLIED).exclude(choice=Choice.TAKE).probable_duplicates()
+    originals: dict[UUID | None, UUID] = {}
+    urls = {}
+    for row in rows.only("service_id", "same_as", "duplicates", "facts"):
+        closest = min(row.duplicates, key=lambda duplicate: len(duplicate.get("differs", ())))
+        original = row.same_as or UUID(closest["id"])
+        # The row that it repeats may have been skipped too.
+        originals[row.service_id] = originals.get(original, original)
+        for old in filter(None, map(parse_old_url, row.facts.get("old_urls", ()))):
+            urls[old] = originals[row.service_id]
+    return urls

@@ -1,21 +1,24 @@
-"""Find probable duplicates by name, postcode, phone number and URL."""
+"""Find probable duplicates by name, postcode, phone number and URL, or by a session that they share."""
 
 from collections import defaultdict
 from collections.abc import Iterable
 from typing import Any
 from uuid import UUID
 
-from django.db.models.functions import Coalesce
+from django.db.models.functions import Coalesce, Lower
 
-from localoffer.imports.types import Listing
+from localoffer.imports.preview.outlook import get_likely_schedules
+from localoffer.imports.types import Listing, Values
 from localoffer.match_keys import phone_keys, postcode_key, url_key
 from localoffer.models import Contact, Phone, Schedule, School, Service, ServiceAtLocation, SourceRecord
 from localoffer.schedules.occurrences import weekdays
+from localoffer.suggestions.kinds import are_sessions
 from search.backends.duplicates import short_name
 
 # Minimum Jaccard similarity between the words of two names.
 MIN_NAME_SIMILARITY = 0.5
 MAX_DUPLICATES = 5
+_START_FIELDS = ("byday", "valid_from", "opens_at")
 
 MatchKeys = dict[str, frozenset[str]]
 
@@ -30,6 +33,8 @@ class DuplicateFinder:
         self.by_name: dict[frozenset[str], set[UUID]] = defaultdict(set)
         self.postcodes: dict[UUID, set[str]] = defaultdict(set)
         self.days: dict[UUID, set[int]] = defaultdict(set)
+        self._starts: dict[UUID, set[str]] = defaultdict(set)
+        self._emails: dict[UUID, str] = {}
         self.schools: set[UUID] = set()
         self.prepared: dict[str, list[dict[str, Any]]] = {}
 
@@ -56,9 +61,12 @@ class DuplicateFinder:
         for pk, postcode in places.iterator():
             if self._add(pk, "postcode", postcode_key(postcode)):
                 self.postcodes[pk].add(postcode_key(postcode))
-        schedules = Schedule.objects.exclude(byday="")
-        for pk, byday in schedules.values_list(Coalesce("service", "service_at_location__service"), "byday").iterator():
-            self.days[pk] |= weekdays(byday)
+        schedules = Schedule.objects.values(*_START_FIELDS, owner=Coalesce("service", "service_at_location__service"))
+        for schedule in schedules.iterator():
+            self._starts[schedule["owner"]] |= _get_starts(schedule)
+            if schedule["byday"]:
+                self.days[schedule["owner"]] |= weekdays(schedule["byday"])
+        self._emails = dict(services.exclude(email="").values_list("pk", Lower("email")))
         contacts = Contact.objects.exclude(service=None).exclude(phone="").values_list("service_id", "phone")
         phones = Phone.objects.exclude(service=None).values_list("service_id", "number")
         for pk, phone in (*contacts, *phones):
@@ -85,6 +93,7 @@ class DuplicateFinder:
         for key_type, values in match_keys.items():
             for pk in {pk for value in values for pk in self.by_match_key.get((key_type, value), ())}:
                 shared.setdefault(pk, []).append(key_type)
+        starts = get_session_starts(listing)
         matches = []
         for pk, common in shared.items():
             other_words = short_name(names[pk])
@@ -96,20 +105,33 @@ class DuplicateFinder:
                 continue  # a club or service that is named after its school
             elif common and len(name_words & other_words) / len(name_words | other_words) >= MIN_NAME_SIMILARITY:
                 matches.append((len(common), pk, ["similar name", *common]))
+            elif signs := self._match_session(pk, listing, starts, common):
+                matches.append((0, pk, signs))
         matches.sort(key=lambda match: (-match[0], names[match[1]]))
         return [
             {
                 "id": str(pk),
                 "name": names[pk],
                 "signs": common,
-                "differs": self._find_differences(pk, listing, match_keys["postcode"]),
+                "differs": self._find_differences(pk, listing, match_keys["postcode"], common),
             }
             for _, pk, common in matches[:MAX_DUPLICATES]
         ]
 
-    def _find_differences(self, pk: UUID, listing: Listing, postcodes: frozenset[str]) -> list[str]:
-        """Return the signs that `listing` is the same club at another venue or on another day."""
+    def _match_session(self, pk: UUID, listing: Listing, starts: frozenset[str], common: list[str]) -> list[str]:
+        """Return the signs of one club under two names: the same place and time, and a phone number or email."""
+        if "postcode" not in common or starts.isdisjoint(self._starts.get(pk, ())):
+            return []
+        signs = ["times", *common]
+        if self._emails.get(pk) == listing.values.get("email", "").lower():
+            signs.append("email")
+        return signs if "phone" in signs or "email" in signs else []
+
+    def _find_differences(self, pk: UUID, listing: Listing, postcodes: frozenset[str], signs: list[str]) -> list[str]:
+        """Return the signs that `listing` is another club, or the same one at another venue or on another day."""
         differs = []
+        if "name" not in signs and "similar name" not in signs:
+            differs.append("name")
         if pk in self.postcodes and postcodes - self.postcodes[pk]:
             differs.append("postcode")
         days = {day for row in listing.get_all_parts("schedules") for day in weekdays(row.get("byday", ""))}
@@ -128,6 +150,21 @@ def get_match_keys(listing: Listing) -> MatchKeys:
         "phone": phone_keys(phones),
         "web address": _non_empty([url_key(listing.values.get("url") or "")]),
     }
+
+
+def get_session_starts(listing: Listing) -> frozenset[str]:
+    """Return a key for each session's day and time. Opening hours have none, because a building's teams share them."""
+    schedules = get_likely_schedules(listing)
+    if not are_sessions(schedules):
+        return frozenset()
+    return frozenset().union(*map(_get_starts, schedules))
+
+
+def _get_starts(schedule: Values) -> set[str]:
+    days = schedule.get("byday") or schedule.get("valid_from")
+    if not days or not schedule.get("opens_at"):
+        return set()
+    return {f"{day} {schedule['opens_at']}" for day in str(days).split(",")}
 
 
 def _non_empty(values: Iterable[str]) -> frozenset[str]:

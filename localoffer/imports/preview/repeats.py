@@ -1,9 +1,11 @@
 """Find listings that one file or feed gives twice, under different IDs."""
 
 from collections import defaultdict, deque
+from itertools import product
 from typing import Any, NamedTuple
 
-from localoffer.imports.duplicates import get_match_keys
+from localoffer.imports.duplicates import get_match_keys, get_session_starts
+from localoffer.imports.preview.outlook import get_likely_schedules
 from localoffer.imports.term_mapping import key
 from localoffer.imports.types import Listing, digest
 from search.backends.duplicates import MEETING_WORDS, short_name
@@ -26,6 +28,7 @@ class _Row(NamedTuple):
 class RepeatFinder:
     def __init__(self) -> None:
         self.by_name: dict[frozenset[str], deque[_Row]] = defaultdict(lambda: deque(maxlen=MAX_NAMESAKES))
+        self._by_session: dict[tuple[Any, ...], _Row] = {}
 
     def add(self, listing: Listing) -> list[dict[str, Any]]:
         """Remember `listing`, and return the closest earlier row that it repeats, as in `PlanRow.duplicates`."""
@@ -34,10 +37,23 @@ class RepeatFinder:
         matches = [match for earlier in namesakes if (match := _compare(row, earlier))]
         namesakes.append(row)
         matches.sort(key=lambda match: len(match["differs"]))
-        return matches[:1]
+        same_session = self._add_sessions(row, get_session_starts(listing))
+        return (matches or same_session)[:1]
+
+    def _add_sessions(self, row: _Row, starts: frozenset[str]) -> list[dict[str, Any]]:
+        """Remember the row's sessions, and return the rows of any name with the same place, time and contact."""
+        place = row.details["postcode"] or row.details["venue"]
+        if not place:
+            return []
+        matches = []
+        for start, contact in sorted(product(starts, row.details["phone"] | row.details["email"])):
+            earlier = self._by_session.setdefault((place, start, contact), row)
+            if earlier is not row and (match := _compare(row, earlier, is_namesake=False)):
+                matches.append(match)
+        return matches
 
 
-def _compare(row: _Row, earlier: _Row) -> dict[str, Any] | None:
+def _compare(row: _Row, earlier: _Row, *, is_namesake: bool = True) -> dict[str, Any] | None:
     shared = []
     differs = []
     conflicts = []
@@ -55,7 +71,7 @@ def _compare(row: _Row, earlier: _Row) -> dict[str, Any] | None:
 
     if "postcode" in conflicts:
         return None
-    if conflicts and ("ages" in differs or not SAME_CLUB.issubset(shared)):
+    if is_namesake and conflicts and ("ages" in differs or not SAME_CLUB.issubset(shared)):
         return None
 
     signs = [label for label in shared if label in (*SEPARATING, "venue", "phone", "web address", "email")]
@@ -64,15 +80,16 @@ def _compare(row: _Row, earlier: _Row) -> dict[str, Any] | None:
     # With the same place and time, other wording cannot mean another session.
     if "description" in differs and set(SEPARATING) <= set(shared):
         differs.remove("description")
-    name_sign = "name" if "name" in shared else "similar name"
-    return {"id": earlier.id, "name": earlier.name, "signs": [name_sign, *signs], "differs": differs, "in_file": True}
+    if is_namesake:
+        signs.insert(0, "name" if "name" in shared else "similar name")
+    return {"id": earlier.id, "name": earlier.name, "signs": signs, "differs": differs, "in_file": True}
 
 
 def _get_details(listing: Listing) -> dict[str, frozenset[str]]:
     """Return comparable values by label. Text is hashed, so that a large file needs little memory."""
     values = listing.values
     venues = [place.location for place in listing.places or () if place.location]
-    schedules = listing.get_all_parts("schedules")
+    schedules = get_likely_schedules(listing)
     texts: dict[str, list[Any]] = {
         "name": [listing.name],
         "venue": [venue.get(name) for venue in venues for name in ("name", "address_1", "city")],

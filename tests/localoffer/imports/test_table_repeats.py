@@ -4,7 +4,7 @@ from uuid import NAMESPACE_URL, uuid5
 
 import pytest
 
-from localoffer.models import Choice, Location
+from localoffer.models import Choice, Location, SourceRecord
 from tests.localoffer.imports.test_untidy_tables import listing, load
 
 pytestmark = pytest.mark.django_db
@@ -47,3 +47,42 @@ def test_changed_categories_are_called_categories():
     row = load("Name,Category\nA,Things to do\n").rows.get()
 
     assert [each["label"] for each in row.differences] == ["Categories"]
+
+
+@pytest.mark.parametrize("is_other_source", [False, True])
+@pytest.mark.parametrize(
+    ("first", "second", "expected"),
+    [
+        ("Sat 1-2pm,01632 960111", "Saturday 13:00-14:00,01632960111", [Choice.TAKE]),
+        ("Sat 1-2pm,pool@example.org", "Sat 1-2pm,Pool@example.org", [Choice.TAKE]),
+        ("Sat 1-2pm,01632 960111", "Sat 3-4pm,01632 960111", []),
+        ("Sat 1-2pm,01632 960111", "Sat 1-2pm,01632 960222", []),
+        ("Mon-Fri 9am-5pm,01632 960111", "Mon-Fri 9am-5pm,01632 960111", []),
+    ],
+)
+def test_one_session_under_two_names_is_offered_as_a_duplicate(first, second, expected, is_other_source):
+    heading = "Name,Postcode,Times,Contact\n"
+    table = f"{heading}Otters,SY8 2PG,{first}\n"
+    if is_other_source:
+        load(table)
+        SourceRecord.objects.update(source="other")
+        table = heading
+
+    plan = load(f"{table}SEND swimming,SY8 2PG,{second}\n")
+
+    assert [row.choice for row in plan.rows.probable_duplicates()] == expected
+
+
+@pytest.mark.parametrize("second_id", [1, 2])
+def test_the_old_address_of_a_skipped_duplicate_leads_to_the_listing(client, second_id):
+    load(f"ID,Name,Postcode,Old URL\n1,Otters,SY8 2PG,/a.html\n{second_id},Otters,SY8 2PG,/b.html\n")
+
+    assert client.get("/b.html").url == listing("Otters").get_absolute_url()
+
+
+def test_a_duplicate_that_is_added_later_takes_back_its_old_address(client):
+    table = "ID,Name,Postcode,Old URL\n1,Otters,SY8 2PG,/a.html\n2,{},SY8 2PG,/b.html\n"
+    load(table.format("Otters"))
+    load(table.format("Seals"))
+
+    assert client.get("/b.html").url == listing("Seals").get_absolute_url()
