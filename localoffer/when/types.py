@@ -51,6 +51,7 @@ class Kind(IntEnum):
     BRACKET = auto()
     BREAK = auto()  # the end of a sentence or line
     FILLER = auto()
+    MINUTES = auto()  # “hour”: 60
     AGE = auto()  # “ages”, “under”
     YEARS = auto()  # “yrs”
     LABEL = auto()  # “ages 8-12”, “juniors”, “£3”
@@ -60,6 +61,9 @@ class Kind(IntEnum):
     @property
     def is_about_time(self) -> bool:
         return self < Kind.EVERY
+
+
+DAY_KINDS = (Kind.DAY, Kind.DAYS, Kind.MONTHLY_DAYS)
 
 
 class Part(NamedTuple):
@@ -79,6 +83,7 @@ class Clock(NamedTuple):
     minute: int = 0
     half: str = ""
     is_padded: bool = False
+    has_minutes: bool = False
 
 
 class WrittenDate(NamedTuple):
