@@ -2,8 +2,8 @@
 
 import pytest
 
+from localoffer.imports.formats.table.cells import repair_cells
 from localoffer.imports.formats.table.entry import Entry
-from localoffer.imports.formats.table.repairs import repair_cells
 from localoffer.models import Service
 
 pytestmark = pytest.mark.django_db

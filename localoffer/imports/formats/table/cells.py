@@ -5,7 +5,9 @@ from dataclasses import dataclass
 from typing import Any
 
 from localoffer.imports.formats.row import BOOLEANS
-from localoffer.imports.formats.table.entry import PLACE, Entry
+from localoffer.imports.formats.table.columns import PLAIN_FIELDS, SESSION
+from localoffer.imports.formats.table.entry import AGES, PLACE, Entry
+from localoffer.imports.values import age_dates
 from localoffer.imports.values.contacts import Contacts, parse_contacts, split_email_note
 from localoffer.lib.contacts import is_named_after, is_personal_name
 from localoffer.lib.formatting import format_price
@@ -34,6 +36,10 @@ DESCRIBED_FOR_PARENTS = re.compile(
     re.IGNORECASE,
 )
 ABOUT_ADULTS = re.compile(r"\badult|\b18\b", re.IGNORECASE)
+# "TBC" tells a family something, and so does "None" as a cost or a referral.
+_NO_VALUE = re.compile(r"(?:n[/.]?a|not applicable|not known|unknown|null)\.?|[-–—?.]+", re.IGNORECASE)
+# The other fields identify a row, keep it private, or have readers that know about placeholders.
+_SHOWN_AS_WRITTEN = frozenset({*PLAIN_FIELDS, *SESSION, *AGES, "fees", "organisation", "terms", "languages"})
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,6 +49,27 @@ class Ages:
     limits: AgeRange = NO_AGES
     text: str = ""
     is_stated: bool = False
+
+
+def repair_cells(entry: Entry) -> None:
+    """Clear the row's placeholders, and restore ages that have become a date."""
+    for code in _SHOWN_AS_WRITTEN.intersection(entry.fields):
+        text = entry.fields[code]
+        if _NO_VALUE.fullmatch(text) or (code in SESSION and text.casefold() == "none"):
+            del entry.fields[code]
+    if match := age_dates.DATE.fullmatch(entry.fields.get("ages", "")):
+        _repair_ages(entry, match[1])
+
+
+def _repair_ages(entry: Entry, text: str) -> None:
+    limits = age_dates.find_typed_numbers(text)
+    if limits and limits[0] < limits[1]:
+        ages = f"{limits[0]} to {limits[1]}"
+        entry.fields["ages"] = ages
+        entry.warn("Ages", f"“{text}” was read as “{ages}”, because spreadsheets turn such ranges into dates")
+    else:
+        del entry.fields["ages"]
+        entry.warn("Ages", f"“{text}” is a date, so it is not published. Write a range with “to”, not a hyphen")
 
 
 def parse_value(text: str, field: ListingField) -> Any:

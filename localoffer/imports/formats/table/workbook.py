@@ -5,11 +5,11 @@ from collections.abc import Collection, Iterator, Mapping
 
 from localoffer.imports.exceptions import HiddenRow
 from localoffer.imports.formats.table.access import VenueAccess
+from localoffer.imports.formats.table.cells import repair_cells
 from localoffer.imports.formats.table.columns import CODES, DATES, PLAIN_FIELDS, SKIP
 from localoffer.imports.formats.table.confidential import mark_confidential
 from localoffer.imports.formats.table.entry import PLACE, YES, Cells, Entry
 from localoffer.imports.formats.table.old_urls import OldUrlReader
-from localoffer.imports.formats.table.repairs import repair_cells
 from localoffer.imports.formats.table.services import SESSION, TableRow, build_services, derive_id
 from localoffer.imports.formats.table.venues import Address
 from localoffer.imports.formats.warnings import warn
