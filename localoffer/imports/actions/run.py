@@ -16,6 +16,7 @@ from localoffer.imports.actions.plan import build_error_row, build_plan_row
 from localoffer.imports.duplicates import DuplicateFinder
 from localoffer.imports.formats.row import InvalidRowError, collapse_whitespace
 from localoffer.imports.formats.warnings import WarningLog
+from localoffer.imports.preview.outlook import is_hidden_by_type
 from localoffer.imports.reader import BATCH_SIZE, ListingReader
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Listing
@@ -33,6 +34,7 @@ from signpost.transactions import batch_transaction, batched, discard_writes, up
 
 # The most errors stored in the report. All of them are passed to `say`.
 MAX_STORED_ERRORS = 1_000
+_HIDDEN_BY_TYPE = "Type: none is given, so its sessions are not in What’s on. If it is a club, make it an Activity"
 
 
 @dataclass(slots=True)
@@ -193,6 +195,7 @@ class _ImportRun:
                 batch.write("")
             if not self.dry_run:
                 record_changes(batch.touched)
+        self._report_hidden_sessions(batch)
         self.outcome.added += batch.count(ADDED)
         self.outcome.changed += batch.count(CHANGED)
         self.outcome.unchanged += batch.count(UNCHANGED)
@@ -203,6 +206,13 @@ class _ImportRun:
                     f"warning {result.listing.name}: {', '.join(labels)}: a change was held back, because the listing "
                     "was checked or edited here. To accept it, run this import under Local Offer > Imports"
                 )
+
+    def _report_hidden_sessions(self, batch: Batch) -> None:
+        """Without suggestions, a missing type is expected, so only the admin's report mentions it."""
+        report = self.log_warning if self.suggester else self.warnings.add
+        for result in batch.results:
+            if result.is_new and is_hidden_by_type(result.listing):
+                report(f"warning {result.listing.name}: {_HIDDEN_BY_TYPE}")
 
     def record_results(self, batch: Batch) -> None:
         """Record the outcome and undo log for each listing."""

@@ -1,4 +1,4 @@
-"""Fill the gaps that a source leaves with a suggested type, topics and statutory requirements.
+"""Fill the gaps that a source leaves with a suggested type, topics, needs and statutory requirements.
 
 Each suggestion is stored beside the source's digests, so it is made only once. It then stays until an editor changes it
 or the source states its own value.
@@ -7,6 +7,7 @@ or the source states its own value.
 from collections.abc import Container
 
 from localoffer.coverage.selectors import get_row_names
+from localoffer.imports.preview.outlook import get_likely_schedules
 from localoffer.imports.term_mapping import Terms, key
 from localoffer.imports.types import Listing
 from localoffer.imports.writer.change_set import ChangeSet
@@ -18,7 +19,9 @@ from localoffer.suggestions.types import Evidence, Suggestion
 SUGGESTED = "suggested."
 KIND = "suggested.kind"
 TOPICS = "suggested.topics"
+_NEEDS = "suggested.needs"
 STATUTORY = "suggested.statutory"
+_TERM_DIFFERENCES = {"topic": (TOPICS, "Suggested: Topics"), "need": (_NEEDS, "Suggested: Needs")}
 
 
 def suggest_for(listing: Listing, suggester: Suggester, *, ignored: Container[str] = ()) -> Suggestion:
@@ -32,7 +35,8 @@ def suggest_for(listing: Listing, suggester: Suggester, *, ignored: Container[st
         topics=[code for vocabulary, code in terms if vocabulary == "topic"],
         statutory=listing.values.get("statutory", ()),
         categories=[name for name in unknown if key(name) not in ignored],
-        schedules=listing.get_all_parts("schedules"),
+        schedules=get_likely_schedules(listing),
+        needs=[code for vocabulary, code in terms if vocabulary == "need"],
         minimum_age=listing.values.get("minimum_age"),
     )
     return suggester.suggest(evidence)
@@ -40,7 +44,12 @@ def suggest_for(listing: Listing, suggester: Suggester, *, ignored: Container[st
 
 def build_suggestion_digests(suggestion: Suggestion, previous: dict[str, str]) -> dict[str, str]:
     """Return the suggestions to store among the digests. An earlier one is never replaced."""
-    latest = {KIND: suggestion.kind, TOPICS: " ".join(suggestion.topics), STATUTORY: " ".join(suggestion.statutory)}
+    latest = {
+        KIND: suggestion.kind,
+        TOPICS: " ".join(suggestion.topics),
+        _NEEDS: " ".join(suggestion.needs),
+        STATUTORY: " ".join(suggestion.statutory),
+    }
     digests = {}
     for name, codes in latest.items():
         if stored := previous.get(name, codes):
@@ -50,7 +59,8 @@ def build_suggestion_digests(suggestion: Suggestion, previous: dict[str, str]) -
 
 def get_suggested_term_ids(digests: dict[str, str], terms: Terms) -> set[int]:
     topics = [("topic", code) for code in digests.get(TOPICS, "").split()]
-    return {terms.ids[topic] for topic in topics if topic in terms.ids}
+    needs = [("need", code) for code in digests.get(_NEEDS, "").split()]
+    return {terms.ids[term] for term in (*topics, *needs) if term in terms.ids}
 
 
 def compare_suggestions(service: Service, changed: set[str], changes: ChangeSet, terms: Terms) -> None:
@@ -68,7 +78,9 @@ def compare_suggestions(service: Service, changed: set[str], changes: ChangeSet,
     if WHOLE in changes.stored.edited_children[ServiceTerm, "service_id"].get(service.pk, ()):
         return
     if TOPICS in changed:
-        _add_topics(service, suggestion.topics, changes, terms)
+        _add_terms(service, "topic", suggestion.topics, changes, terms)
+    if _NEEDS in changed:
+        _add_terms(service, "need", suggestion.needs, changes, terms)
 
     if STATUTORY in changed and not service.statutory and not changes.get_guard(service, "statutory"):
         _set_statutory(service, suggestion.statutory, changes)
@@ -82,12 +94,13 @@ def _set_statutory(service: Service, codes: tuple[str, ...], changes: ChangeSet)
     changes.set_values(service, {"statutory": list(codes)})
 
 
-def _add_topics(service: Service, codes: tuple[str, ...], changes: ChangeSet, terms: Terms) -> None:
+def _add_terms(service: Service, vocabulary: str, codes: tuple[str, ...], changes: ChangeSet, terms: Terms) -> None:
     linked = {link.term_id for link in changes.stored.term_links.get(service.pk, ())}
-    missing = [("topic", code) for code in codes if terms.ids["topic", code] not in linked]
+    missing = [(vocabulary, code) for code in codes if terms.ids[vocabulary, code] not in linked]
     if not missing:
         return
-    names = "; ".join(terms.public_names[topic] for topic in missing)
-    if changes.should_apply_children(ServiceTerm, "service_id", service, TOPICS, "Suggested: Topics", "", names):
-        for topic in missing:
-            changes.create(ServiceTerm(service=service, term_id=terms.ids[topic]), on=service)
+    names = "; ".join(terms.public_names[term] for term in missing)
+    difference_key, label = _TERM_DIFFERENCES[vocabulary]
+    if changes.should_apply_children(ServiceTerm, "service_id", service, difference_key, label, "", names):
+        for term in missing:
+            changes.create(ServiceTerm(service=service, term_id=terms.ids[term]), on=service)
