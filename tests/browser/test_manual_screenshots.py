@@ -121,6 +121,13 @@ def test_editors(sign_in: SignIn, save: Save) -> None:
     save("session.png", crop(session))
 
 
+def test_check_times(sign_in: SignIn, save: Save) -> None:
+    editor = sign_in("editor")
+    visit(editor, "/admin/check-times/start/")
+    expect(heading(editor, "Puppet makers")).to_be_visible()
+    save("check-times.png", crop(editor.locator(".check-times")))
+
+
 def test_page_editor(sign_in: SignIn, save: Save) -> None:
     editor = sign_in("editor")
     visit(editor, "/admin/guides/?q=young+carers")

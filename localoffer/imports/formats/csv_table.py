@@ -108,6 +108,7 @@ def rows(file: IO[bytes], *, source: str, columns: Mapping[str, str]) -> Iterato
             return
         _report_unused_columns(mapping)
         earlier_ids = EarlierIds(mapping, source)
+        earlier_ids.find_moves(spool.groups())
         venues = choose_venues(reader.addresses, source)
         for entries in groups:
             earlier_ids.restore(entries)

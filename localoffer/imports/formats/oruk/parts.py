@@ -8,6 +8,7 @@ from localoffer.imports.formats.recurrence import read_rule
 from localoffer.imports.formats.row import Row
 from localoffer.imports.formats.stated_dates import OTHER_CELLS
 from localoffer.imports.formats.unsure import mark_unsure
+from localoffer.imports.formats.warnings import ImportWarnings
 from localoffer.imports.types import Values
 from localoffer.lib.contacts import is_personal_name
 from localoffer.lib.values.ages import MAX_AGE
@@ -73,7 +74,8 @@ class PartsMapper(Mapper):
         }
         values = read_rule(row, values)
         if check := row.object("time_check"):
-            guesses = [self.schedule(guess) for guess in check.objects("guesses")]
+            with ImportWarnings():  # discarded, because the reason covers them
+                guesses = [self.schedule(guess) for guess in check.objects("guesses")]
             values = mark_unsure(values, check.text("words") or "", guesses, check.text("reason") or "")
         if cells := row.objects(OTHER_CELLS):
             values[OTHER_CELLS] = {cell.text("heading") or "": cell.text("text") or "" for cell in cells}
