@@ -78,13 +78,13 @@ EVERYDAY = (
     "tests/governance/scrutiny/test_questions.py",
     "tests/governance/test_states.py",
     # The Local Offer.
+    "tests/localoffer/admin/test_listing_form.py",
     "tests/localoffer/admin/test_sessions.py",
     "tests/localoffer/coverage/",
     "tests/localoffer/feedback/test_safeguarding.py",
     "tests/localoffer/guides/test_views.py",
     "tests/localoffer/imports/test_tables.py",
     "tests/localoffer/imports/values/",
-    "tests/localoffer/when/test_reader.py",
     "tests/localoffer/lib/",
     "tests/localoffer/listings/test_cards.py",
     "tests/localoffer/maps/",
@@ -104,6 +104,7 @@ EVERYDAY = (
     "tests/localoffer/topics/test_pages.py",
     "tests/localoffer/webhooks/",
     "tests/localoffer/whats_on/test_views.py",
+    "tests/localoffer/when/test_reader.py",
     # Search.
     "tests/search/backends/test_contract.py",
     "tests/search/crisis/test_assessment.py",

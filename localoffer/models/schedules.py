@@ -14,7 +14,7 @@ from localoffer.models.base import History, PreDeleteMixin, PreDeleteQuerySet, T
 from localoffer.models.fields import Dates
 from localoffer.models.services.listing import AGE, Service
 from localoffer.models.services.parts import ServiceAtLocation
-from localoffer.models.time_checks import TimeChecked
+from localoffer.models.services.time_checks import TimeChecked
 from localoffer.when.reader import parse_days
 
 # An Open Referral UK day code, such as "MO" or "2SA".

@@ -16,7 +16,7 @@ _SHORT_RUN_DAYS = 140
 
 
 def get_days(*sessions: Values) -> set[str]:
-    days = set()
+    days: set[str] = set()
     for session in sessions:
         first = _get_first_date(session)
         if session.get("byday"):

@@ -8,6 +8,7 @@ from collections import Counter
 from collections.abc import Hashable, Iterable
 from dataclasses import replace
 from functools import lru_cache
+from typing import cast
 
 from search.backends import engine, local_engine
 from search.backends.sessions import SessionTable, asks_about_sessions
@@ -39,7 +40,7 @@ def _depends_on_session(request: SearchRequest) -> bool:
 def _get_varied_sessions() -> SessionTable:
     """Return the sessions of every listing where some have their own ages or price."""
     index = local_engine()
-    return _load_varied_sessions(index, index.version())
+    return _load_varied_sessions(cast(Hashable, index), index.version())
 
 
 @lru_cache(maxsize=1)

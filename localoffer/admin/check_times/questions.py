@@ -11,7 +11,7 @@ from localoffer.imports.types import Values, digest
 from localoffer.imports.writer.time_answers import get_imported_values
 from localoffer.imports.writer.undo_log import parse_values
 from localoffer.models import Schedule, Service
-from localoffer.models.time_checks import NO_DATES, remove_words, serialize_session
+from localoffer.models.services.time_checks import NO_DATES, remove_words, serialize_session
 from localoffer.schedules.descriptions import describe_pattern
 from localoffer.when.reader import read_when
 from localoffer.when.types import Reading

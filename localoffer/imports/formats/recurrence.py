@@ -15,7 +15,7 @@ from localoffer.imports.formats.row import Row
 from localoffer.imports.formats.unsure import mark_unsure
 from localoffer.imports.types import Values
 from localoffer.models import Frequency
-from localoffer.models.time_checks import NO_DATES, build_time_check
+from localoffer.models.services.time_checks import NO_DATES, build_time_check
 from localoffer.schedules.descriptions import describe_pattern
 from localoffer.schedules.occurrences import DAYS, Timetable, rule_days, weekdays
 from localoffer.when.reader import parse_days

@@ -8,7 +8,7 @@ from localoffer.imports.formats.recurrence import as_timetable, describe_hours, 
 from localoffer.imports.formats.unsure import mark_unsure
 from localoffer.imports.formats.warnings import warn
 from localoffer.imports.types import Listing, Values
-from localoffer.models.time_checks import build_time_check
+from localoffer.models.services.time_checks import build_time_check
 from localoffer.schedules.descriptions import describe_pattern, describe_season, join_with_and
 from localoffer.when.claims import find_claims
 from localoffer.when.disagreements import Disagreement, Verdict, check_session

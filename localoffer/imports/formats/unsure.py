@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 
 from localoffer.imports.types import Values
-from localoffer.models.time_checks import NO_DATES, build_time_check
+from localoffer.models.services.time_checks import NO_DATES, build_time_check
 
 
 def unsure_session(words: str, guesses: Iterable[Values], reason: str) -> Values:

@@ -11,7 +11,7 @@ from localoffer.imports.types import Listing, Values
 from localoffer.imports.writer.stored_rows import StoredRows
 from localoffer.imports.writer.undo_log import parse_values
 from localoffer.models import Schedule
-from localoffer.models.time_checks import NO_CHECK, remove_words, serialize_session
+from localoffer.models.services.time_checks import NO_CHECK, remove_words, serialize_session
 
 _KEYS = ("id", "oruk_id", "service_id", "service_at_location_id")
 

@@ -15,7 +15,7 @@ from localoffer.imports.actions.run import import_services
 from localoffer.imports.actions.undo import undo
 from localoffer.imports.formats.unsure import unsure_session
 from localoffer.models import Contact, ImportPlan, Schedule, Service
-from localoffer.models.time_checks import NO_CHECK
+from localoffer.models.services.time_checks import NO_CHECK
 from localoffer.reviews.actions.date_conflicts import flag_date_conflicts
 from localoffer.schedules.unsure import count_unsure_listings
 from tests.localoffer.support.editors import dashboard_links, form_of, signed_in

@@ -58,7 +58,7 @@ class PartsMapper(Mapper):
     def schedule(self, row: Row) -> Values:
         send = row.object("send") or Row({}, row.at("send"))
         season, cancelled = send.choice("season", Season) or Season.ALL_YEAR.value, send.days("except")
-        values = {
+        values: Values = {
             "oruk_id": self.part_id(row),
             "valid_from": row.day("valid_from"),
             "valid_to": row.day("valid_to"),
