@@ -25,7 +25,7 @@ def needs_and_topics(service: Service) -> set[str]:
 def test_sample_is_imported_with_derived_ids() -> None:
     output, code = run("import_services", DATA / "outpost/services.json")
 
-    assert (output[-1], code) == ("20 added, 0 changed, 0 unchanged, 0 gone, 0 refused; 1 with times to check", 0)
+    assert (output[-1], code) == ("20 added, 0 changed, 0 unchanged, 0 gone, 0 refused", 0)
     brownies = Service.objects.get(name="12th Aylesbury Brownies")
     assert brownies.pk == derive_uuid(SOURCE, "service", 1)
     assert (brownies.source, brownies.source_id) == (SOURCE, "1")
