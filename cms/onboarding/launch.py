@@ -1,6 +1,5 @@
 """Work out the steps of the launch checklist from the site's content. Too slow for the dashboard."""
 
-from collections import Counter
 from typing import Any
 
 from django.urls import reverse
@@ -21,7 +20,6 @@ from localoffer.schools.selectors import has_schools
 from localoffer.shared_contacts.selectors import get_missing_contacts
 from localoffer.shared_contacts.standard import LOCAL_OFFER_TEAM
 from localoffer.topics.availability import get_empty_topics
-from localoffer.whats_on.visibility import Visibility
 
 NAMES_SHOWN = 5
 
@@ -151,7 +149,6 @@ def _get_whats_on_steps(user: User) -> list[Step]:
     can_edit = user.has_perm("localoffer.change_service")
     unsure = count_unsure_listings()
     clubs = find_clubs()
-    reasons = Counter(reason for _, reason in clubs.missing)
     return [
         Step(
             "times",
@@ -164,7 +161,7 @@ def _get_whats_on_steps(user: User) -> list[Step]:
         Step(
             "whats_on",
             f"Get your clubs into What’s on ({clubs.shown} of {clubs.total})",
-            f"No dates: {reasons[Visibility.NO_DATES]}. Wrong type: {reasons[Visibility.WRONG_TYPE]}.",
+            f"No dates: {len(clubs.undated)}. Wrong type: {len(clubs.mistyped)}.",
             reverse("check_times:index"),
             is_done=clubs.are_enough_shown,
             can_open=can_edit,

@@ -148,6 +148,17 @@ class ListingBulkAction(BulkAction):
         return f"{self.display_name}: {count}."
 
 
+def report_change(request: HttpRequest, plan: ImportPlan | None) -> None:
+    """Say how many listings a bulk change affected, and offer to undo it."""
+    if plan is None:
+        messages.info(request, "None of the selected listings needed this change.")
+        return
+    text = f"{plan.place}. {plan.changed:,} listing{pluralize(plan.changed)} changed."
+    if plan.unchanged:
+        text += f" {plan.unchanged:,} did not need it."
+    messages.success(request, text, buttons=[messages.button(reverse("imports:undo", args=[plan.pk]), "Undo")])
+
+
 class UndoableBulkAction(ListingBulkAction):
     """Base class for changes that are recorded under Imports. They can apply to every listing in a filtered list."""
 
@@ -171,14 +182,9 @@ class UndoableBulkAction(ListingBulkAction):
         self, objects: list[Service], *, by: AbstractBaseUser, data: dict[str, Any], **kwargs: Any
     ) -> tuple[int, int]:
         plan = self.change(data, service_ids=[service.pk for service in objects], by=by)
-        if plan is None:
-            messages.info(self.request, "None of the selected listings needed this change.")
-            return 0, 0
-        text = f"{plan.place}. {plan.changed:,} listing{pluralize(plan.changed)} changed."
-        if plan.unchanged:
-            text += f" {plan.unchanged:,} did not need it."
-        messages.success(self.request, text, buttons=[messages.button(reverse("imports:undo", args=[plan.pk]), "Undo")])
-        return plan.changed, 0
+        report_change(self.request, plan)
+        changed = plan.changed if plan else 0
+        return changed, 0
 
     def get_success_message(self, num_parent_objects: int, num_child_objects: int) -> None:
         """Leave the message to `execute_action`, because Wagtail's cannot have a button."""

@@ -89,7 +89,9 @@ def _is_about(claim: Claim, session: Values, listing_days: set[str]) -> bool:
 def _is_detail(disagreement: Disagreement, session: Values, others: list[Values]) -> bool:
     """Return whether a claim plainly gives a season or weeks of the month, which many sources have no field for."""
     claim, column = disagreement
-    if not claim.is_plain or not is_plain_heading(column):
+    # Limiting a session to term time adds no date, so it needs no sentence of its own.
+    is_clear = claim.is_plain or (claim.value == "term_time" and not column)
+    if not is_clear or not is_plain_heading(column):
         return False
     days = get_days(session)
     may_be_about_another = not column and days & get_days(*others)

@@ -4,7 +4,7 @@ from datetime import date, time
 from typing import Any
 
 from localoffer.when.claims import Claim
-from localoffer.when.dates import get_day_code, resolve_dates
+from localoffer.when.dates import find_next_months, get_day_code, resolve_dates
 from localoffer.when.types import Clock, Kind, Part, Repeat, WrittenDate
 from search.lib.dates import today
 
@@ -13,6 +13,7 @@ Values = dict[str, Any]
 
 # A session that ends this soon after its start already has the dates of its course or event.
 _SHORT_RUN_DAYS = 140
+_WHOLE_YEAR = (1, 12)
 
 
 def get_days(*sessions: Values) -> set[str]:
@@ -85,11 +86,19 @@ def apply_claims(session: Values, claims: list[Claim]) -> list[Values]:
     days = get_days(session)
     named = [code for claim in claims if claim.kind == Kind.MONTHLY_DAYS for code in claim.value if code[-2:] in days]
     if not named:
+        if is_weekly(session) and any(_rules_out(claim, days) for claim in claims):
+            # The editor must choose the days, so that a wrong guess cannot be accepted with one click.
+            return [session | {"freq": "", "byday": ""}]
         return [session]
     monthly = session | {"freq": "MONTHLY", "byday": ",".join(dict.fromkeys(named))}
     if rest := [code for code in _get_codes(session) if code[-2:] not in get_days(monthly)]:
         return [session | {"byday": ",".join(rest)}, monthly]
     return [monthly]
+
+
+def _rules_out(claim: Claim, weekly_days: set[str]) -> bool:
+    names_other_days = claim.kind == Kind.DAYS and weekly_days.isdisjoint(claim.value)
+    return names_other_days or claim.value == Repeat("month")
 
 
 def _get_changes(claim: Claim, session: Values) -> Values:
@@ -103,6 +112,9 @@ def _get_changes(claim: Claim, session: Values) -> Values:
         case Kind.PERIOD:
             first, last = _resolve_period(claim.value)
             return {field: day for field, day in (("valid_from", first), ("valid_to", last)) if day}
+        case Kind.MONTH_RANGE if claim.value != _WHOLE_YEAR:
+            first, last = find_next_months(*claim.value)
+            return {"valid_from": first, "valid_to": last}
         case Kind.DATES if len(claim.value) == 1 and claim.value[0].year:
             day = _resolve(claim.value[0])
             if day and get_day_code(day) in get_days(session):

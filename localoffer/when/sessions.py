@@ -41,7 +41,7 @@ class SessionBuilder:
         if self.first and self.last and self.last < self.first:
             self.doubts.append(Doubt.BAD_DATE)
         session = self._read_pattern() | hours | self._read_limits()
-        if "byday" not in session and (session != hours or self.repeat):
+        if "byday" not in session and Doubt.WHICH_WEEKS not in self.doubts and (session != hours or self.repeat):
             self.doubts.append(Doubt.NO_DAYS)
         return [session] if session else []
 
@@ -125,6 +125,8 @@ class SessionBuilder:
             self.first, self.last = find_next_months(*months[0])
         elif self.first and not self.last and counts and "week" in get_values(self.parts, Kind.UNIT):
             self.last = self.first + timedelta(weeks=counts[0], days=-1)
+            if self.repeat != _DAILY:
+                self.weekdays = self.weekdays or [get_day_code(self.first)]
 
     def _read_pattern(self) -> Session:
         self._agree([get_weekdays([part]) for part in select(self.parts, *DAY_KINDS)])
@@ -141,6 +143,8 @@ class SessionBuilder:
             return pattern
         if self.repeat.unit != ("month" if monthly_days else "week"):
             self.doubts.append(Doubt.WHICH_WEEKS)
+            if self.repeat.unit == "month":
+                return {}  # Any week that we guessed could be published with one click.
         elif self.repeat.interval > 1:
             pattern["interval"] = self.repeat.interval
             if self.first and get_day_code(self.first) in days:
@@ -181,7 +185,9 @@ class SessionBuilder:
         if not is_monthly:
             return ()
         self.doubts.append(Doubt.WHICH_WEEKS)
-        week = (self.first.day + 6) // 7 if self.first else 1
+        if not self.first:
+            return ()
+        week = (self.first.day + 6) // 7
         return [f"{week}{day}" for day in days]
 
     def _take_exceptions(self, *kinds: Kind) -> list[Part]:

@@ -26,6 +26,14 @@ class Clubs:
         return self.shown + len(self.missing)
 
     @property
+    def mistyped(self) -> list[Service]:
+        return [listing for listing, reason in self.missing if reason == Visibility.WRONG_TYPE]
+
+    @property
+    def undated(self) -> list[Service]:
+        return [listing for listing, reason in self.missing if reason == Visibility.NO_DATES]
+
+    @property
     def are_enough_shown(self) -> bool:
         return self.shown > 0 and self.shown >= self.total * _ENOUGH
 

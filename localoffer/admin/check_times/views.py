@@ -16,14 +16,17 @@ from wagtail.admin.menu import MenuItem
 from wagtail.admin.views.generic import WagtailAdminTemplateMixin
 from wagtail.admin.viewsets.base import ViewSet
 
+from localoffer.admin.bulk_actions import report_change
 from localoffer.admin.check_times.actions import save_answer
 from localoffer.admin.check_times.clubs import find_clubs
 from localoffer.admin.check_times.forms import AnswerFormSet
 from localoffer.admin.check_times.questions import Question
+from localoffer.exceptions import ActionError
 from localoffer.imports.diff import format_schedules
-from localoffer.models import Schedule, Service
+from localoffer.imports.edits.actions import set_field
+from localoffer.models import Kind, Schedule
 from localoffer.schedules.unsure import count_unsure_listings, get_unsure_sessions
-from localoffer.whats_on.visibility import find_visibility
+from localoffer.whats_on.visibility import get_visibility
 
 _PERMISSION = "localoffer.change_service"
 _PAGE_SIZE = 50
@@ -49,6 +52,18 @@ class _IndexView(_Screen):
         page = Paginator(answered, _PAGE_SIZE).get_page(self.request.GET.get("p"))
         answers = [(session, format_schedules([session])) for session in page]
         return super().get_context_data(clubs=find_clubs(), page=page, answers=answers, **kwargs)
+
+    def post(self, request: Any) -> HttpResponse:
+        ticked = request.POST.getlist("listings")
+        ids = [listing.pk for listing in find_clubs().mistyped if str(listing.pk) in ticked]
+        if not ids:
+            messages.error(request, "Select at least one listing.")
+            return redirect(request.path)
+        try:
+            report_change(request, set_field(service_ids=ids, name="kind", value=Kind.ACTIVITY, by=request.user))
+        except ActionError as error:
+            messages.error(request, str(error))
+        return redirect(request.path)
 
 
 class _QuestionView(_Screen):
@@ -87,7 +102,7 @@ class _QuestionView(_Screen):
 
     def _report_saved(self, session: Schedule) -> None:
         listing = self.question.listing
-        visibility = find_visibility(Service.objects.filter(pk=listing.pk))[listing.pk]
+        visibility = get_visibility(listing)
         buttons = [
             messages.button(reverse("check_times:question", args=[session.pk]), "Change answer"),
             messages.button(reverse("service:edit", args=[listing.pk]), "Edit listing"),

@@ -27,7 +27,6 @@ from localoffer.listings.change_log import record_changes
 from localoffer.listings.provenance import IMPORTED, import_change_reason
 from localoffer.models import ImportPlan, Outcome, PlanRow, PlanState, RowKind, Source, SourceRecord
 from localoffer.reviews.actions.date_conflicts import withdraw_date_flags
-from localoffer.schedules.unsure import count_unsure_listings
 from localoffer.suggestions.suggester import Suggester
 from search.lib import dates
 from signpost.transactions import batch_transaction, batched, discard_writes, update_in_batches
@@ -49,7 +48,6 @@ class ImportCounts:
     # Listings with a change that was not applied, because of a local edit or confirmation.
     held_back: int = field(default=0, compare=False)
     # All the source's listings that are in Check times.
-    unsure: int = field(default=0, compare=False)
 
     def __str__(self) -> str:
         return (
@@ -123,7 +121,6 @@ class _ImportRun:
             withdraw_date_flags()
         listed = SourceRecord.objects.of(self.source).listed().filter(service__merged_into=None).values("service_id")
         self.outcome.hidden_contacts = contacts_without_consent(listed).count()
-        self.outcome.unsure = count_unsure_listings(self.source)
         with batch_transaction():
             source, _ = Source.objects.get_or_create(name=self.source)
             if source.last_read_on != self.today:

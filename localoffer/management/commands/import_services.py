@@ -68,15 +68,8 @@ class Command(QuickStartCommand):
                 f"warning source: {count:,} {pluralize(count, 'contact needs,contacts need')} consent. "
                 "Named people stay hidden until you record it under Local Offer > Listings"
             )
-        self.stdout.write(_summarize(outcome))
+        if outcome.held_back:
+            self.stderr.write(f"warning source: {outcome.held_back:,} with changes held back")
+        self.stdout.write(str(outcome))
         if outcome.refused:
             raise SystemExit(1)
-
-
-def _summarize(outcome: ImportCounts) -> str:
-    parts = [str(outcome)]
-    if outcome.held_back:
-        parts.append(f"{outcome.held_back} with changes held back")
-    if outcome.unsure and (outcome.added or outcome.changed):
-        parts.append(f"{outcome.unsure} with times to check")
-    return "; ".join(parts)

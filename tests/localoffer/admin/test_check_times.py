@@ -167,8 +167,10 @@ def test_age_groups_with_the_same_words_keep_their_own_answers(editor):
 
 
 def test_corrected_source_leaves_the_queue():
-    assert load(club(FRIDAY | {"interval": 2}), club(FRIDAY | {"byweekno": "3"}, name="Seals")).unsure == 2
-    assert load(club(FRIDAY), club(FRIDAY, name="Seals")).unsure == 0
+    load(club(FRIDAY | {"interval": 2}), club(FRIDAY | {"byweekno": "3"}, name="Seals"))
+    assert count_unsure_listings() == 2
+    load(club(FRIDAY), club(FRIDAY, name="Seals"))
+    assert count_unsure_listings() == 0
 
 
 def test_answer_is_not_flagged_for_the_same_doubt(editor):
@@ -232,5 +234,6 @@ def test_launch_checklist_counts_the_clubs_in_whats_on(editor):
 
     answer(editor, NO_SET_TIMES)
     assert outstanding() == {"whats_on"}
-    Service.objects.filter(name="Seals").update(kind="activity")
+    assert "Select at least one listing." in editor.post(INDEX, follow=True).text
+    editor.post(INDEX, {"listings": Service.objects.get(name="Seals").pk})
     assert not outstanding()

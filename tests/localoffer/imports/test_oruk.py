@@ -67,7 +67,7 @@ def test_series_ends_on_its_until_date():
     ],
 )
 def test_rule_is_converted_exactly(tmp_path, rule, expected):
-    output = import_rows(tmp_path, a_service(schedules=[HOURS | {"dtstart": "2027-01-04"} | rule]))
+    output = import_rows(tmp_path, a_service("Sunbeams", schedules=[HOURS | {"dtstart": "2027-01-04"} | rule]))
 
     assert dates(days=400) == expected
     assert "warning" not in output
@@ -112,7 +112,7 @@ def test_closure_of_one_venue_leaves_the_others_open(tmp_path):
         {"location": {"name": "Oak"}, "regular_schedule": [MONDAYS], "holidayScheduleCollection": closed},
         {"location": {"name": "Elm"}, "regular_schedule": [MONDAYS]},
     ]
-    import_rows(tmp_path, a_service(service_at_locations=places))
+    import_rows(tmp_path, a_service("Sunbeams", service_at_locations=places))
 
     at = {name: Schedule.objects.filter(service_at_location__location__name=name) for name in ("Oak", "Elm")}
     assert (dates(schedules=at["Oak"]), dates(schedules=at["Elm"])) == ("4/1 25/1", "4/1 11/1 18/1 25/1")
@@ -120,7 +120,7 @@ def test_closure_of_one_venue_leaves_the_others_open(tmp_path):
 
 def test_holiday_hours_replace_the_usual_hours(tmp_path):
     holiday = {"closed": False, "opens_at": "14:00", "start_date": "2027-01-05", "end_date": "2027-01-20"}
-    import_rows(tmp_path, a_service(regular_schedules=[MONDAYS], holiday_schedules=[holiday]))
+    import_rows(tmp_path, a_service("Sunbeams", regular_schedules=[MONDAYS], holiday_schedules=[holiday]))
 
     assert [starts.hour for starts in sessions()] == [10, 14, 14, 10]
 

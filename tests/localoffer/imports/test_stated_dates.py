@@ -185,7 +185,7 @@ def test_long_description_must_be_about_the_sessions() -> None:
     introduction = "Everyone is welcome. " * 20
 
     assert correct("Choir", f"{introduction}We learn a song in sign language each month") == "TU"
-    assert correct("Choir", f"{introduction}We meet in the village hall each month") == "? TU"
+    assert correct("Choir", f"{introduction}We meet in the village hall each month") == "? no days"
 
 
 @pytest.mark.parametrize(

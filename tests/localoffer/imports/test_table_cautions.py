@@ -48,7 +48,7 @@ def test_an_unmapped_column_is_only_for_editors(load, client):
 def test_a_cell_affects_only_its_own_row(load):
     load("Name,Day,Time,Notes\nSwim,Monday,2-4pm,Monthly\nSwim,Friday,2-4pm,\n")
 
-    assert set(map(summarise, Schedule.objects.values())) == {"? MO", "FR"}
+    assert set(map(summarise, Schedule.objects.values())) == {"? no days", "FR"}
 
 
 @pytest.mark.parametrize("when", ["Tuesdays 2-4pm all year", "Usually Tuesdays 2-4pm"])

@@ -43,4 +43,5 @@ def test_closing_line_counts_held_changes_and_times_to_check(load, tmp_path, adm
     output, _ = run("import_services", path)
 
     assert any("Boccia" in line and "held back" in line for line in output)
-    assert output[-1].endswith("0 refused; 1 with changes held back; 1 with times to check")
+    assert any("Check times" in line for line in output)
+    assert output[-2].endswith("1 with changes held back")

@@ -9,7 +9,7 @@ def summarise(schedule: dict[str, Any]) -> str:
         guesses = "; ".join(map(summarise, schedule["time_check"]["guesses"]))
         return f"? {guesses}".strip()
     if not schedule.get("byday"):
-        return str(schedule.get("valid_to"))
+        return str(schedule.get("valid_to") or "no days")
     words = [schedule["byday"]]
     for label, field in (("every ", "interval"), ("", "season"), ("from ", "valid_from"), ("to ", "valid_to")):
         if schedule.get(field) not in (None, 1, "all_year"):

@@ -120,6 +120,7 @@ def test_unclear_text_gives_no_schedule(text):
         ("Every 3rd Sunday 2-4", Doubt.WHICH_WEEKS, "MONTHLY 3SU 14:00 16:00"),
         ("Sat 10-12, book by Thursday", Doubt.UNREAD, "SA 10:00 12:00 Book by Thursday"),
         ("Tue 4-5pm including school holidays", Doubt.UNREAD, "TU 16:00 17:00"),
+        ("6 weeks from 12 Jan 2027, 10-12", Doubt.UNREAD, "TU 10:00 12:00 2027-01-12 2027-02-22"),
         ("Tuesdays 10-12 for 6 weeks from 12 Jan", Doubt.UNREAD, "TU 10:00 12:00 2027-01-12 2027-02-22"),
         ("Sat 10-12 Apr-Oct", Doubt.PART_OF_YEAR, "SA 10:00 12:00 2027-04-01 2027-10-31 Apr-Oct"),
         ("Mon 4pm, not in August", Doubt.DAYS_OFF, "MO 16:00 Not in August"),
