@@ -47,15 +47,29 @@ def find_clubs() -> Clubs:
     return Clubs(shown=list(visibility.values()).count(Visibility.SHOWN), missing=missing)
 
 
+def list_possible_clubs(clubs: Clubs) -> list[Service]:
+    """Return the listings whose type to ask about. Childcare and support groups are often right, so are not counted."""
+    kinds = (Kind.CHILDCARE, Kind.SUPPORT_GROUP)
+    others = (
+        Service.objects.published().filter(_match_short_sessions(), kind__in=kinds, checked_on=None).order_by("name")
+    )
+    visibility = find_visibility(others)
+    return clubs.mistyped + [listing for listing in others if visibility[listing.pk] == Visibility.WRONG_TYPE]
+
+
+def _match_short_sessions() -> Q:
+    timed = Schedule.objects.exclude(opens_at=None).alias(length=F("closes_at") - F("opens_at"))
+    is_short = Q(length__gt=timedelta(0), length__lte=timedelta(hours=MAX_SESSION_HOURS)) | Q(closes_at=None)
+    return match_sessions(timed.filter(is_short))
+
+
 def _get_likely_clubs() -> QuerySet[Service]:
     """Return activities and events, and the clubs that an import may have left as services."""
     timed = Schedule.objects.exclude(opens_at=None)
-    is_short = Q(length__gt=timedelta(0), length__lte=timedelta(hours=MAX_SESSION_HOURS)) | Q(closes_at=None)
-    short = timed.alias(length=F("closes_at") - F("opens_at")).filter(is_short)
     is_leisure = Q(pk__in=Service.objects.about("topic", [THINGS_TO_DO]).values("pk"))
     may_be_mistyped = Q(kind=Kind.SERVICE) & (is_leisure | Q(checked_on=None))
     is_unsure = match_unsure_listings()
-    is_club = Q(kind__in=ACTIVITY_KINDS) | (may_be_mistyped & (match_sessions(short) | is_unsure))
+    is_club = Q(kind__in=ACTIVITY_KINDS) | (may_be_mistyped & (_match_short_sessions() | is_unsure))
     lacking_a_time = Schedule.objects.filter(time_check__isnull=True).exclude(freq="")
     has_no_set_times = match_sessions(Schedule.objects.all()) & ~match_sessions(timed | lacking_a_time) & ~is_unsure
     return Service.objects.published().not_over(dates.today()).filter(is_club).exclude(has_no_set_times)

@@ -18,7 +18,7 @@ from wagtail.admin.viewsets.base import ViewSet
 
 from localoffer.admin.bulk_actions import report_change
 from localoffer.admin.check_times.actions import save_answer
-from localoffer.admin.check_times.clubs import find_clubs
+from localoffer.admin.check_times.clubs import find_clubs, list_possible_clubs
 from localoffer.admin.check_times.forms import AnswerFormSet
 from localoffer.admin.check_times.questions import Question
 from localoffer.exceptions import ActionError
@@ -51,11 +51,14 @@ class _IndexView(_Screen):
         answered = answered.select_related("service", "service_at_location__service").order_by("-pk")
         page = Paginator(answered, _PAGE_SIZE).get_page(self.request.GET.get("p"))
         answers = [(session, format_schedules([session])) for session in page]
-        return super().get_context_data(clubs=find_clubs(), page=page, answers=answers, **kwargs)
+        clubs = find_clubs()
+        return super().get_context_data(
+            clubs=clubs, possible_clubs=list_possible_clubs(clubs), page=page, answers=answers, **kwargs
+        )
 
     def post(self, request: Any) -> HttpResponse:
         ticked = request.POST.getlist("listings")
-        ids = [listing.pk for listing in find_clubs().mistyped if str(listing.pk) in ticked]
+        ids = [listing.pk for listing in list_possible_clubs(find_clubs()) if str(listing.pk) in ticked]
         if not ids:
             messages.error(request, "Select at least one listing.")
             return redirect(request.path)

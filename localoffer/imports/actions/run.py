@@ -47,7 +47,6 @@ class ImportCounts:
     hidden_contacts: int = field(default=0, compare=False)
     # Listings with a change that was not applied, because of a local edit or confirmation.
     held_back: int = field(default=0, compare=False)
-    # All the source's listings that are in Check times.
 
     def __str__(self) -> str:
         return (

@@ -237,3 +237,13 @@ def test_launch_checklist_counts_the_clubs_in_whats_on(editor):
     assert "Select at least one listing." in editor.post(INDEX, follow=True).text
     editor.post(INDEX, {"listings": Service.objects.get(name="Seals").pk})
     assert not outstanding()
+
+
+def test_childcare_is_asked_about_but_not_counted_as_a_club(editor):
+    load(club(FRIDAY | {"closes_at": "20:00"}))
+    Service.objects.update(kind="childcare")
+
+    context = editor.get(INDEX).context
+
+    assert context["possible_clubs"] == [Service.objects.get()]
+    assert context["clubs"].total == 0
