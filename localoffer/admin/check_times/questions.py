@@ -3,9 +3,10 @@
 from copy import copy
 from functools import cached_property
 
-from localoffer.imports.diff import field_values
+from localoffer.imports.diff import field_values, format_schedules
 from localoffer.imports.formats.oruk.parts import PartsMapper
 from localoffer.imports.formats.row import Row
+from localoffer.imports.formats.table.entry import COLUMN_SUFFIX
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Values, digest
 from localoffer.imports.writer.time_answers import get_imported_values
@@ -16,7 +17,7 @@ from localoffer.schedules.descriptions import describe_pattern
 from localoffer.when.reader import read_when
 from localoffer.when.types import Reading
 
-# Earlier releases added this to the source's words.
+# Imports add this to the source's words.
 _CAUTION = "Check the dates before you go"
 
 
@@ -46,6 +47,20 @@ class Question:
         if self.is_from_earlier_release:
             return ". ".join(("An earlier import gave it no dates", *self._reading.doubts)) + "."
         return str(self.stored["reason"])
+
+    @property
+    def words(self) -> str:
+        """The source's times, without the caution that Signpost adds for families."""
+        session = self.build_undated()
+        if self.is_from_earlier_release:
+            return format_schedules([session])
+        return session.description.replace(f"{_CAUTION}.", "")
+
+    @property
+    def other_columns(self) -> dict[str, str]:
+        """The row's unpublished cells by heading, which often hold the answer."""
+        stored = self.listing.extra.items()
+        return {key.removesuffix(COLUMN_SUFFIX): text for key, text in stored if key.endswith(COLUMN_SUFFIX)}
 
     @property
     def version(self) -> str:

@@ -81,7 +81,6 @@ class _QuestionView(_Screen):
             kwargs["formset"] = AnswerFormSet(None, self.question)
         return super().get_context_data(
             question=self.question,
-            imported=format_schedules([self.question.build_undated()]),
             skip_url=_get_next_url(after=self.kwargs["pk"]),
             **kwargs,
         )
@@ -100,17 +99,18 @@ class _QuestionView(_Screen):
                 return self.render_to_response(self.get_context_data(formset=formset))
             sessions = formset.sessions
         save_answer(question=self.question, sessions=sessions, by=request.user)
-        self._report_saved(sessions[0])
+        self._report_saved(sessions)
         return redirect(_get_next_url(after=pk))
 
-    def _report_saved(self, session: Schedule) -> None:
+    def _report_saved(self, sessions: list[Schedule]) -> None:
         listing = self.question.listing
         visibility = get_visibility(listing)
         buttons = [
-            messages.button(reverse("check_times:question", args=[session.pk]), "Change answer"),
+            messages.button(reverse("check_times:question", args=[sessions[0].pk]), "Change answer"),
             messages.button(reverse("service:edit", args=[listing.pk]), "Edit listing"),
         ]
-        messages.success(self.request, f"Saved “{listing}”. {visibility.label}", buttons=buttons)
+        times = format_schedules(sessions).rstrip(".")
+        messages.success(self.request, f"Saved “{listing}”: {times}. {visibility.label}", buttons=buttons)
 
 
 def _get_next_url(*, after: int = 0, **filters: Any) -> str:

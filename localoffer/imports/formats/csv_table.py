@@ -13,7 +13,7 @@ from localoffer.imports.formats import outpost_csv
 from localoffer.imports.formats.table.columns import CODES, KEEP, KNOWN_HEADINGS
 from localoffer.imports.formats.table.dates import complete_dates, find_dates, parse_full_dates, put_days_first
 from localoffer.imports.formats.table.earlier_ids import EarlierIds
-from localoffer.imports.formats.table.entry import Cells, Entry
+from localoffer.imports.formats.table.entry import COLUMN_SUFFIX, Cells, Entry
 from localoffer.imports.formats.table.mapping import (
     find_name_columns,
     find_respondent_columns,
@@ -120,7 +120,7 @@ def rows(file: IO[bytes], *, source: str, columns: Mapping[str, str]) -> Iterato
 def _report_unused_columns(mapping: Mapping[str, str]) -> None:
     for heading, code in mapping.items():
         if code not in CODES:
-            ignore(f"{heading} (column)")
+            ignore(heading + COLUMN_SUFFIX)
 
 
 def _share_venues(entries: list[Entry], venues: Mapping[Address, tuple[UUID, Address]], source: str) -> None:

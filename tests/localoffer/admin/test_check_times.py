@@ -5,6 +5,7 @@ from importlib import import_module
 from types import SimpleNamespace
 
 import pytest
+from bs4 import BeautifulSoup
 from django.apps import apps
 from django.db import connection
 from django.urls import reverse
@@ -247,3 +248,16 @@ def test_childcare_is_asked_about_but_not_counted_as_a_club(editor):
 
     assert context["possible_clubs"] == [Service.objects.get()]
     assert context["clubs"].total == 0
+
+
+def test_a_paused_club_shows_its_note_and_can_be_closed(editor):
+    load(club(UNSURE))
+    Service.objects.update(extra={"Notes (column)": "Paused <no coach>"})
+    page = BeautifulSoup(editor.get(reverse("check_times:start"), follow=True).text, "html.parser")
+    assert "Notes: Paused <no coach>" in page.get_text()
+
+    url = page.find("a", string="change its status")["href"]
+    response = editor.post(url, {"status": "temporarily closed", "reason": "No coach"}, follow=True)
+
+    assert response.resolver_match.view_name == "check_times:question"
+    assert Service.objects.get().status == "temporarily closed"

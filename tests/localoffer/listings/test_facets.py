@@ -24,6 +24,7 @@ def import_listing(**values: Any) -> Service:
 
 
 def import_and_get_codes(**values: Any) -> dict[str, set[str]]:
+    values.setdefault("name", "Sunbeams")  # A name with a day in it would disagree with other days.
     return {
         facet: set(item)
         for facet, item in get_facet_codes(import_listing(**values), on=TODAY, calendar=school_calendar()).items()

@@ -26,6 +26,7 @@ CLOSED_DAYS = re.compile(
     re.IGNORECASE,
 )
 BOOKING_ANSWERS = {"yes": "You need to book.", "no": "You do not need to book."}
+COLUMN_SUFFIX = " (column)"
 NOTES_HEADING = re.compile(r"note|comment", re.IGNORECASE)
 PERSONAL_TITLE = re.compile(r"(?:mr|mrs|ms|miss|mx|dr|rev|prof|cllr)\.?", re.IGNORECASE)
 BARE_AGES = re.compile(r"[\d\s.+–-]+|\d+ to \d+")
@@ -82,7 +83,7 @@ class Entry:
                     text = entry._read_closed(heading, cell)
                 entry.fields[code] = f"{entry.fields[code]}\n{text}" if code in entry.fields else text
             elif cell and code != SKIP:
-                entry.rest[f"{heading} (column)"] = cell
+                entry.rest[heading + COLUMN_SUFFIX] = cell
         return entry
 
     def _read_closed(self, heading: str, cell: str) -> str:
@@ -102,7 +103,7 @@ class Entry:
     @property
     def unpublished_cells(self) -> dict[str, str]:
         """`rest`, keyed by the table's own headings."""
-        return {label.removesuffix(" (column)"): text for label, text in self.rest.items()}
+        return {label.removesuffix(COLUMN_SUFFIX): text for label, text in self.rest.items()}
 
     @property
     def notes(self) -> list[str]:
