@@ -7,7 +7,7 @@ from itertools import groupby, pairwise
 from typing import Any, NamedTuple
 
 from localoffer.when.grammar import find_parts, get_values
-from localoffer.when.types import Kind, Part, Repeat
+from localoffer.when.types import OTHER_SEASON, Kind, Part, Repeat
 from localoffer.when.words import WORDS
 
 _MAX_TEXT_LENGTH = 10_000
@@ -41,7 +41,6 @@ _TIMETABLE_WORDS = _SESSION_WORDS | {
 }
 _EVENT_WORDS = {"holiday", "halloween", "hallowe'en", "bonfire", "fireworks", "festive", "santa", "annual", "festival"}
 _EVENT_TYPES = ("camp", "scheme", "playscheme", "party", "activities")
-_OTHER_SEASON = {"term_time": "school_holidays", "school_holidays": "term_time"}
 # “Some Tuesdays”, “various dates”, “3rd week”, “not running”
 _LIMITING_PAIRS: dict[Kind, tuple[Kind | str, ...]] = {
     Kind.VAGUE: (*_WEEKDAYS, Kind.UNIT, "only"),
@@ -160,8 +159,8 @@ def _read_phrase(part: Part, context: _Context, *, is_name: bool) -> Part | None
         return _join(part, context.after[0])
     if part.text.lower() == "dates" and context.follows("for"):
         return _join(context.before[0], part)
-    if part.kind == Kind.EXCEPTION and len(part.value) == 1 and part.value[0].value in _OTHER_SEASON:
-        return part._replace(kind=Kind.SEASON, value=_OTHER_SEASON[part.value[0].value])
+    if part.kind == Kind.EXCEPTION and len(part.value) == 1 and part.value[0].value in OTHER_SEASON:
+        return part._replace(kind=Kind.SEASON, value=OTHER_SEASON[part.value[0].value])
     if part.kind == Kind.SEASON and _adds_season(context):
         return part._replace(value="all_year")
     if part.kind == Kind.DATES and _has(context.before[:_REACH], "back", "restarts", "resumes", "reopens"):

@@ -136,6 +136,8 @@ _RULES: tuple[tuple[Kind, str, Callable[[_Parts], Any]], ...] = (
     (Kind.PERIOD, "FROM FILLER? DATES | DATES ONWARDS", lambda parts: (*_dates(parts), None)),
     (Kind.PERIOD, "(UNTIL | ^ TO) FILLER? DATES", lambda parts: (None, *_dates(parts))),
     (Kind.DATES, f"((DATES | DAY? {_NTH}) {_AND}){{1,50}} DATES", _dates),
+    # six-weekly
+    (Kind.REPEAT, "NUMBER TO REPEAT", lambda parts: Repeat(parts[-1].value.unit, parts[0].value)),
     # every 2 weeks; alternate; (first Saturday) of the month
     (Kind.REPEAT, f"EVERY {_NTH}? UNIT | OTHER UNIT?", _repeat),
     (Kind.REPEAT, "((?<= MONTHLY_DAYS) | (?<= MONTHLY_DAYS PART_OF_DAY)) FILLER? UNIT", _repeat),

@@ -9,12 +9,11 @@ from localoffer.when.dates import find_next_months, get_day_code, resolve_dates
 from localoffer.when.grammar import get_values
 from localoffer.when.groups import Group, get_weekdays, select
 from localoffer.when.hours import resolve_hours
-from localoffer.when.types import DAY_CODES, DAY_KINDS, Doubt, Kind, Part, Repeat, Session, WrittenDate
+from localoffer.when.types import DAY_CODES, DAY_KINDS, OTHER_SEASON, Doubt, Kind, Part, Repeat, Session, WrittenDate
 
 _SHORT_RUN = timedelta(weeks=8)
 _ONCE = Repeat("once")
 _DAILY = Repeat("day")
-_OTHER_SEASON = {"term_time": "school_holidays", "school_holidays": "term_time"}
 _WEEKS_OF_MONTH = {-1, 1, 2, 3, 4, 5}
 
 
@@ -206,7 +205,7 @@ class SessionBuilder:
         return _drop_blanks({"valid_from": str(self.first or ""), "valid_to": str(self.last or ""), "send": extension})
 
     def _read_season(self) -> str | None:
-        opposites = [_OTHER_SEASON.get(part.value) for part in self._take_exceptions(Kind.SEASON)]
+        opposites = [OTHER_SEASON.get(part.value) for part in self._take_exceptions(Kind.SEASON)]
         season: str | None = self._agree(opposites + self._take(Kind.SEASON))
         if season == "term_time":
             self._take_exceptions(Kind.HOLIDAY, Kind.BANK_HOLIDAY)

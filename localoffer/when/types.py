@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 Session = dict[str, Any]
 
 DAY_CODES = ("MO", "TU", "WE", "TH", "FR", "SA", "SU")
+OTHER_SEASON = {"term_time": "school_holidays", "school_holidays": "term_time"}
 
 
 class Kind(IntEnum):

@@ -123,7 +123,8 @@ def test_editors(sign_in: SignIn, save: Save) -> None:
 
 def test_check_times(sign_in: SignIn, save: Save) -> None:
     editor = sign_in("editor")
-    visit(editor, "/admin/check-times/start/")
+    menu(editor, "Settings > Import settings > Check times")
+    select(editor, "Check times")
     expect(heading(editor, "Puppet makers")).to_be_visible()
     save("check-times.png", crop(editor.locator(".check-times")))
 

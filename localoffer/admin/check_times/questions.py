@@ -6,6 +6,7 @@ from functools import cached_property
 from localoffer.imports.diff import field_values, format_schedules
 from localoffer.imports.formats.oruk.parts import PartsMapper
 from localoffer.imports.formats.row import Row
+from localoffer.imports.formats.stated_dates import CHECK_DATES
 from localoffer.imports.formats.table.entry import COLUMN_SUFFIX
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Values, digest
@@ -16,9 +17,6 @@ from localoffer.models.services.time_checks import NO_DATES, remove_words, seria
 from localoffer.schedules.descriptions import describe_pattern
 from localoffer.when.reader import read_when
 from localoffer.when.types import Reading
-
-# Imports add this to the source's words.
-_CAUTION = "Check the dates before you go"
 
 
 class Question:
@@ -54,7 +52,7 @@ class Question:
         session = self.build_undated()
         if self.is_from_earlier_release:
             return format_schedules([session])
-        return session.description.replace(f"{_CAUTION}.", "")
+        return session.description.replace(f"{CHECK_DATES}.", "")
 
     @property
     def other_columns(self) -> dict[str, str]:
@@ -103,5 +101,5 @@ class Question:
 
     @cached_property
     def _reading(self) -> Reading:
-        words = self.stored["words"].replace(_CAUTION, "")
+        words = self.stored["words"].replace(CHECK_DATES, "")
         return read_when(describe_pattern(self.build_undated()), words)

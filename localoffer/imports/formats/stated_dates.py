@@ -16,6 +16,7 @@ from localoffer.when.fitting import is_weekly, says_weekly
 
 # The key under which a table's schedule brings its row's other cells, which may be private.
 OTHER_CELLS = "other_cells"
+CHECK_DATES = "Check the dates before you go"
 _MAX_QUOTE_LENGTH = 80
 
 
@@ -73,7 +74,7 @@ def _describe(schedule: Values) -> str:
         describe_season(timetable),
         describe_period(schedule["valid_from"], schedule["valid_to"]),
     )
-    return f"{capfirst(', '.join(filter(None, details)))}. Check the dates before you go."
+    return f"{capfirst(', '.join(filter(None, details)))}. {CHECK_DATES}."
 
 
 def _without_weekly_wording(schedule: Values) -> Values:
