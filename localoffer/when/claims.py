@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
-from itertools import groupby, pairwise
+from itertools import groupby, pairwise, takewhile
 from typing import Any, NamedTuple
 
 from localoffer.when.grammar import find_parts, get_values
@@ -218,9 +218,12 @@ def _has_other_subject(phrase: Part, context: _Context) -> bool:
     """Detect “monthly fee”, “£30 per term”, “ring Mon-Fri” and “checked 10 Aug”."""
     if phrase.kind in (Kind.DAYS, Kind.HOURS):
         return _has(context.before, "office", "ring", "call", "phone")
+    if phrase.kind == Kind.MONTHLY_DAYS:
+        return context.follows("your", "their")  # a first visit
     if phrase.kind not in (Kind.REPEAT, Kind.UNIT, Kind.DATES, Kind.MONTH) or phrase.value == Repeat("week", 2):
         return False
-    if context.precedes(*OTHER_SUBJECTS):
+    nouns = list(takewhile(lambda part: part.kind in (Kind.WORD, Kind.REMARK), context.after[:2]))
+    if context.precedes(*OTHER_SUBJECTS) or (_has(nouns, *OTHER_SUBJECTS) and not _has(nouns, *_TIMETABLE_WORDS)):
         return True
     for part in context.before[:_REACH]:
         if _has([part], *_SESSION_WORDS, "-"):

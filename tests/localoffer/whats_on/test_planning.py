@@ -334,8 +334,8 @@ def test_a_week_long_event_has_a_card_for_each_child(client, tmp_path):
     path = tmp_path / "camps.csv"
     path.write_text(
         "Name,Start date,End date,Times,Ages\n"
-        "Otters,15/02/2027,19/02/2027,9-12,5-7\n"
-        "Otters,15/02/2027,19/02/2027,1-4pm,8-12\n"
+        "Otters,15/02/2027,19/02/2027,Daily 9-12,5-7\n"
+        "Otters,15/02/2027,19/02/2027,Daily 1-4pm,8-12\n"
     )
     run("import_services", path)
 
