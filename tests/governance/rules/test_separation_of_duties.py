@@ -92,7 +92,7 @@ def test_override_is_shown_on_decision_and_in_register(send_board, written_by_th
 
     assert result.overrides == (override,)
     text = " ".join(follow_up.describe(result))
-    assert "two officers approved" in text
+    assert "two officers gave permission" in text
     assert "Clerk" not in text, "names are inside only"
     assert list(decision_selectors.overrides(body=send_board.body)) == [override]
 
@@ -205,5 +205,5 @@ def test_public_can_filter_decisions_by_override(send_board, written_by_the_cler
     assert ">1 decision<" in page
     assert [each["id"] for each in listed] == [flagged.pk]
     assert len(table.splitlines()) == 2
-    assert "two officers approved" in client.get(flagged.get_absolute_url()).content.decode()
+    assert "two officers gave permission" in client.get(flagged.get_absolute_url()).content.decode()
     assert client.get("/decisions.json", {"duties": "none"}).json()["decisions"] == []

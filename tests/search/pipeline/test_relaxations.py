@@ -11,6 +11,8 @@ from search.lib.request_cache import request_cache_scope
 from search.pipeline.parameters import read_parameters
 from search.pipeline.relaxations import relaxations
 from search.pipeline.run import execute_search
+from search.pipeline.sessions import require_same_session
+from search.query import SearchRequest
 
 pytestmark = pytest.mark.django_db
 
@@ -35,6 +37,8 @@ def relaxed_totals(text):
 
 def test_backend_calls_are_not_repeated(opera, monkeypatch):
     indexing_actions.rebuild()
+    # Sessions are loaded once for each version of the index, not for each search.
+    require_same_session(SearchRequest(filters={"cost": ("free",)}))
     calls = Counter()
 
     def counted(name, method):
