@@ -138,7 +138,7 @@ def test_edition_page_links_to_blocking_condition(send_board, edition, submissio
     now = shown.partition("Next step")[2].partition("</section>")[0]
     assert recorded_condition.text in now
     assert "(Director of Education, by " in now
-    assert reverse("governance_admin:act", args=["condition", recorded_condition.pk, "discharge"]) in now
+    assert reverse("governance_admin:act", args=["condition", recorded_condition.pk, "list"]) in now
     assert "Confirm decision" not in now
 
 
