@@ -1,4 +1,4 @@
-"""Who causes each change of state, and what it records. The manual's diagrams and table are generated from this."""
+"""The actor and evidence for each state transition. The manual's diagrams and table are generated from this."""
 
 from dataclasses import dataclass
 

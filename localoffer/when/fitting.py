@@ -170,7 +170,9 @@ def _resolve_period(period: tuple[WrittenDate | None, ...]) -> tuple[date | None
     days, _ = resolve_dates([written for written in period if written])
     if not days:
         return None, None
-    return (days[0] if period[0] else None), (days[-1] if period[-1] else None)
+    first = days[0] if period[0] else None
+    last = days[-1] if period[-1] else None
+    return first, last
 
 
 def _get_repeat(session: Values) -> Repeat:

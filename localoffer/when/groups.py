@@ -161,7 +161,8 @@ def _only_closes_days(limit: Part) -> bool:
 def _share_days(groups: list[Group], doubts: list[Doubt]) -> None:
     """Give both sessions in “Sat 10-12 and 2-4pm” their day."""
     has_days_first = select(groups[0], *_DAYS_OR_DATES)
-    for previous, group in pairwise(groups if has_days_first else groups[::-1]):
+    ordered = groups if has_days_first else groups[::-1]
+    for previous, group in pairwise(ordered):
         if select(group, *_DAYS_OR_DATES):
             continue
         group.extend(select(previous, *_DAYS_OR_DATES))

@@ -1,4 +1,4 @@
-"""What a row's other cells say about its sessions."""
+"""Comparison of a row's sessions with its other cells."""
 
 from datetime import date
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""Who an edition is waiting for in each state, and who gets the main button."""
+"""An edition's status and main button, by state and role."""
 
 from datetime import timedelta
 
