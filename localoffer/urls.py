@@ -8,6 +8,7 @@ from localoffer.feedback import views as feedback_views
 from localoffer.guides import views as guide_views
 from localoffer.listings import views as listing_views
 from localoffer.maps import views as map_views
+from localoffer.places_to_go import views as place_views
 from localoffer.print_packs import views as print_pack_views
 from localoffer.providers import claim_views
 from localoffer.providers import views as provider_views
@@ -37,6 +38,7 @@ urlpatterns = [
     path("whats-on/", whats_on_views.whats_on, name="whats-on"),
     path("whats-on/map.json", map_views.whats_on_map, name="whats-on-map"),
     path("whats-on/calendar.ics", whats_on_views.whats_on_calendar, name="whats-on-calendar"),
+    path("places-to-go/", place_views.places_to_go, name="places-to-go"),
     path("schools/", school_views.schools, name="schools"),
     path("schools/map.json", map_views.schools_map, name="schools-map"),
     path("schools.json", school_views.schools_json, name="schools-json"),

@@ -1,0 +1,1 @@
+"""Places to go: parks, soft play, pools, museums and other days out."""
