@@ -138,7 +138,7 @@ FIELDS = (
     ListingField("kind", "summary", same_row=True, api_help="How results are grouped.", columns=("listing type", "kind")),
     ListingField("status", "status", api=STANDARD),
     ListingField("is_about_danger", "status", api=None),
-    ListingField("is_place_to_go", None, api=None),
+    ListingField("is_place_to_go", "summary", api=None),
     ListingField(
         "description", "summary", api=STANDARD, columns=("description", "about", "details", "summary", "what we do", "what happens there"),
         question=Question("about", "Description", "Describe it as you would to a parent on the phone. Short sentences are best."),

@@ -39,6 +39,7 @@ urlpatterns = [
     path("whats-on/map.json", map_views.whats_on_map, name="whats-on-map"),
     path("whats-on/calendar.ics", whats_on_views.whats_on_calendar, name="whats-on-calendar"),
     path("places-to-go/", place_views.places_to_go, name="places-to-go"),
+    path("places-to-go/map.json", map_views.places_to_go_map, name="places-to-go-map"),
     path("schools/", school_views.schools, name="schools"),
     path("schools/map.json", map_views.schools_map, name="schools-map"),
     path("schools.json", school_views.schools_json, name="schools-json"),

@@ -148,6 +148,17 @@ def _art(draw: ImageDraw) -> None:
     _person(draw, 1260, 840, 450, CORAL, 0)
 
 
+def _museum(draw: ImageDraw) -> None:
+    _outdoors(draw)
+    draw.rectangle((470, 330, 1130, 760), GOLD)
+    draw.polygon([(410, 330), (800, 110), (1190, 330)], CORAL)
+    for x in (500, 620, 920, 1040):
+        draw.rectangle((x, 330, x + 60, 760), WHITE)
+    draw.rectangle((720, 500, 880, 760), NAVY)
+    _wheelchair_user(draw, 300, 840, PLUM)
+    _person(draw, 1280, 840, 400, TEAL, 1)
+
+
 def _music(draw: ImageDraw) -> None:
     _room(draw, "#eadff2")
     for index, colour in enumerate((TEAL, CORAL, PLUM, LEAF, CORAL)):
@@ -228,6 +239,7 @@ ILLUSTRATIONS: dict[str, tuple[Path | Callable[[ImageDraw], None], str]] = {
     "sport": (_sport, "Three children play with a ball near a goal. One uses a wheelchair."),
     "cycling": (_cycling, "A young person stands beside a red tricycle in a park."),
     "art": (_art, "Two children beside an easel with a painting of a rainbow."),
+    "museum": (_museum, "Two children outside a museum with a level entrance. One uses a wheelchair."),
     "music": (_music, "Three children with a drum, under colourful musical notes."),
     "theatre": (_theatre, "Two young people in a spotlight on a stage."),
     "farm": (_farm, "A child meets a brown pony in a field."),

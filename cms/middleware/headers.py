@@ -14,7 +14,9 @@ from django.http.response import HttpResponseBase
 from localoffer.shortlist import cookie
 
 # The views with "Use my location", and those with "Show on a map".
-LOCATION_VIEWS = frozenset({"localoffer:schools", "localoffer:search", "localoffer:whats-on"})
+LOCATION_VIEWS = frozenset(
+    {"localoffer:places-to-go", "localoffer:schools", "localoffer:search", "localoffer:whats-on"}
+)
 MAP_VIEWS = LOCATION_VIEWS | {"localoffer:service", "sufficiency:index"}
 
 # Even "self" is denied, so that an injected script cannot use these features.

@@ -29,6 +29,7 @@ CACHED_VIEWS = frozenset(
         "localoffer:annual-report",
         "localoffer:annual-reports",
         "localoffer:coverage",
+        "localoffer:places-to-go",
         "localoffer:schools",
         "localoffer:service",
         "localoffer:short-breaks-statement",

@@ -13,6 +13,8 @@ from cms.models.footer import default_links
 from governance.documents.pages import GovernedPage
 from governance.public.sections import has_content
 from localoffer.listings.sessions import has_sessions
+from localoffer.places_to_go.links import get_places_url
+from localoffer.places_to_go.selectors import has_places
 from localoffer.topics.selectors import get_filled_sections
 from signpost.caching.lookups import cache_until_changed
 from signpost.caching.page_tree import PageNode, PageTree, get_page_tree, get_restricted_page_ids
@@ -57,7 +59,7 @@ def header_links(request: HttpRequest | None) -> list[Link]:
     try:
         site = find_site(request)
         pages = dict(_get_menu_pages(site)) if site else None
-        has_whats_on = bool(site) and has_sessions()
+        leisure = _get_leisure_links() if site else []
     except (DatabaseError, DisallowedHost):
         pages = None
     if pages is None:
@@ -65,14 +67,21 @@ def header_links(request: HttpRequest | None) -> list[Link]:
     sections = []
     if LOCAL_OFFER.href in pages:
         sections.append(pages[LOCAL_OFFER.href])
-        if has_whats_on:
-            sections.append(WHATS_ON)
+        sections += leisure
         if young_people := _get_offer_sections(request).get("young_people"):
             sections.append(young_people)
     if STRATEGIES.href in pages and _get_governance_sections(request):
         sections.append(STRATEGIES)
     fixed = {link.href for link in (*sections, STRATEGIES, URGENT_HELP)}
     return [*sections, *(link for link in pages.values() if link.href not in fixed), URGENT_HELP]
+
+
+def _get_leisure_links() -> list[Link]:
+    places = Link("Places to go", get_places_url())
+    # Looking for a place can read every listing, which would slow every page of a large directory after an edit.
+    if has_sessions():
+        return [WHATS_ON, places]
+    return [places] if has_places() else []
 
 
 @cache_until_changed

@@ -8,6 +8,7 @@ from signpost.caching.page_tree import private_pages_q
 VIEW_NAMES = {
     "localoffer:search": "Search",
     "localoffer:whats-on": "What’s on",
+    "localoffer:places-to-go": "Places to go",
     "localoffer:schools": "Find a school or college",
     "localoffer:my-list": "My list",
     "localoffer:print-pack": "Print packs",

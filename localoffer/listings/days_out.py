@@ -24,18 +24,21 @@ _OPEN_BY = time(11)
 _OPEN_UNTIL = time(15)
 
 
-@cache
 def match_places_to_go() -> Q:
     """Match the listings that belong in Places to go, whether or not they are public."""
+    return Q(is_place_to_go=True) | (Q(is_place_to_go=None) & match_likely_places())
+
+
+@cache
+def match_likely_places() -> Q:
     public_venues = Location.objects.physical().filter(mask_exact_address=False, services__service=OuterRef("pk"))
-    guess = (
+    return (
         Q(kind__in=(Kind.ACTIVITY, Kind.SERVICE))
         & ~Q(tier=Tier.SPECIALIST)
         & (_match_attractions() | _match_leisure_with_opening_hours())
         & ~Q(name__iregex=_whole_words(_NOT_A_DAY_OUT))
         & Exists(public_venues)
     )
-    return Q(is_place_to_go=True) | (Q(is_place_to_go=None) & guess)
 
 
 def _whole_words(pattern: str) -> str:

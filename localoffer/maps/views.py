@@ -15,6 +15,8 @@ from django.views.decorators.http import require_safe
 from localoffer.listings.sessions import find_slots
 from localoffer.maps.markers import Marker, build_markers
 from localoffer.models import Location, Reach, Service
+from localoffer.places_to_go.filters import parse_place_filters
+from localoffer.places_to_go.selectors import find_venues
 from localoffer.schedules.school_calendar import school_breaks, school_calendar
 from localoffer.schools.filters import parse_filters
 from localoffer.schools.selectors import find_schools
@@ -57,6 +59,20 @@ def whats_on_map(request: HttpRequest) -> JsonResponse:
         venues[slot.service_id].update(location.pk for location in slot.locations)
     services = load_services(islice(venues, MAX_LISTINGS))
     markers = build_markers(services, near=filters.near, miles=filters.miles, venues=venues)
+    return map_response(markers, considered=len(services), is_limited=len(venues) > MAX_LISTINGS)
+
+
+@require_safe
+@request_cache_scope()
+def places_to_go_map(request: HttpRequest) -> JsonResponse:
+    query = parse_place_filters(request.GET).search.request
+    places = [match.place for match in find_venues(query) if not match.is_unsure]
+    venues: dict[UUID, set[UUID]] = {place.listing.pk: set() for place in places}
+    for place in places:
+        if place.location_id:
+            venues[place.listing.pk].add(place.location_id)
+    services = load_services(islice(venues, MAX_LISTINGS))
+    markers = build_markers(services, venues=venues)
     return map_response(markers, considered=len(services), is_limited=len(venues) > MAX_LISTINGS)
 
 

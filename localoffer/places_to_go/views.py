@@ -1,8 +1,38 @@
 """The Places to go page."""
 
+from django.core.paginator import Paginator
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import redirect
+from django.shortcuts import render
+from django.views.decorators.http import require_safe
+from wagtail.views import serve
+
+from localoffer.places_to_go.filters import PARAMETERS, parse_place_filters
+from localoffer.places_to_go.links import is_path_taken
+from localoffer.places_to_go.presenters import build_choices, iter_removal_links, present_place
+from localoffer.places_to_go.selectors import find_places, get_places
+from search.lib.request_cache import request_cache_scope
+from search.query import PAGE_SIZE
 
 
+@require_safe
+@request_cache_scope()
 def places_to_go(request: HttpRequest) -> HttpResponse:
-    return redirect("localoffer:search")
+    asks_for_list = any(name in request.GET for name in (*PARAMETERS, "page"))
+    if is_path_taken() and not asks_for_list:
+        response: HttpResponse = serve(request, request.path_info)
+        return response
+
+    filters = parse_place_filters(request.GET)
+    query = filters.search.request
+    matches = find_places(query)
+    results = Paginator(matches, PAGE_SIZE).get_page(request.GET.get("page"))
+    context = {
+        "is_empty": not get_places(),
+        "filters": filters,
+        "results": results,
+        "total": sum(not match.is_unsure for match in matches),
+        "cards": [present_place(match, query) for match in results],
+        "choices": build_choices(query),
+        "chosen": list(iter_removal_links(filters)),
+    }
+    return render(request, "localoffer/places_to_go/index.html", context)

@@ -17,7 +17,6 @@ from search.lib.formatting import age_label, miles
 def build_choices(filters: SchoolFilters) -> dict[str, list[dict[str, Any]]]:
     """Return each field's items for the Design System's macros. Only needs that some school has are offered."""
     needs = get_recorded_needs().union(filters.needs)
-    radius = filters.search.request.miles
     return {
         "type": [
             {"value": code, "text": name, "hint": {"text": TYPE_DESCRIPTIONS[code]}, "checked": code in filters.types}
@@ -29,11 +28,15 @@ def build_choices(filters: SchoolFilters) -> dict[str, list[dict[str, Any]]]:
             for term in registry.vocabulary("need")
             if term.code in needs
         ],
-        "miles": [
-            {"value": f"{distance:g}", "text": f"Within {miles(distance)}", "selected": distance == radius}
-            for distance in sorted(filter(None, {*DISTANCES, radius}))
-        ],
+        "miles": build_distance_choices(filters.search.request.miles),
     }
+
+
+def build_distance_choices(radius: float | None) -> list[dict[str, Any]]:
+    return [
+        {"value": f"{distance:g}", "text": f"Within {miles(distance)}", "selected": distance == radius}
+        for distance in sorted(filter(None, {*DISTANCES, radius}))
+    ]
 
 
 def get_needs_outside_register(filters: SchoolFilters) -> list[str]:

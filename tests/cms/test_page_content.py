@@ -15,7 +15,7 @@ from localoffer.models import GuideIndexPage, GuidePage, YoungPeoplePage
 from tests.errors import raises_code
 from tests.localoffer.support.content import add_guide, add_saturday_club
 
-SECTIONS = ["Local Offer", "What’s on", "For young people", "Strategies and decisions"]
+SECTIONS = ["Local Offer", "What’s on", "Places to go", "For young people", "Strategies and decisions"]
 
 
 @pytest.fixture

@@ -14,17 +14,18 @@ from localoffer.models import Service
 
 # Each illustration, and a pattern for the names of the listings that it suits.
 SCENES = {
-    "swimming": "swim|warm water",
+    "swimming": "swim|warm water|leisure pool",
     "sport": "football|sports day",
     "cycling": "cycles|trike|bikes",
     "art": "art afternoons|art club|artists",
+    "museum": "museum",
     "music": "music|dance|disco|late club",
     "theatre": "drama|relaxed show",
     "farm": "pony|farm",
-    "play": "stay and play|sensory play|soft play|play day|brick",
+    "play": "stay and play|sensory play|soft play|play barn|play day|brick",
     "cooking": "saucepan|ladle",
     "screen": "film|gaming",
-    "park": "playground|forest|fun day|waymarkers|sibling",
+    "park": "playground|country park|forest|fun day|waymarkers|sibling",
     "meeting": "forum|workshop|evening|money morning|next steps|sign language",
 }
 # Listing name: the text and colour of its logo.

@@ -2,10 +2,10 @@
 
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, HelpPanel, InlinePanel, MultiFieldPanel, ObjectList, Panel
 
+from localoffer.admin.listing_form.forms import ListingEditForm
 from localoffer.admin.listing_form.panels import FoldedPanel, WhatsOnPanel, show_if_any
 from localoffer.admin.privacy_warnings import ProvenancePanel
 from localoffer.admin.sessions.panels import SessionPanel, SessionsPanel
-from localoffer.admin_base.forms import ListingForm
 from localoffer.listing_fields import FIELDS, Section
 from localoffer.listings.questionnaire import SEN_REPORT_QUESTION
 from localoffer.models import Kind, Tier
@@ -119,6 +119,6 @@ LISTING_PANELS = ObjectList(
         FieldPanel("statutory", classname="collapsed"),
         ProvenancePanel(template="localoffer/admin/listings/provenance.html", heading="Checks and sources"),
     ],
-    base_form_class=ListingForm,
+    base_form_class=ListingEditForm,
     attrs={"data-listing-form": True, "data-controller": "w-rules", "data-action": "change->w-rules#resolve"},
 )

@@ -278,14 +278,15 @@ class Service(PreDeleteMixin, Tracked, ClusterableModel):
         help_text="For example, a refuge. The page gets an “Exit this page” button and is not saved for offline use. "
         "If you choose “Unknown”, this is worked out from the listing’s names.",
     )
+    description = models.TextField(blank=True)
     is_place_to_go = models.BooleanField(
         "show in Places to go",
         null=True,
         blank=True,
+        default=None,  # so that a form post without the field keeps the answer
         help_text="For somewhere that a family can visit, such as a park, soft play, pool or museum. "
         "Imports never change your answer.",
     )
-    description = models.TextField(blank=True)
     url = models.URLField("website", max_length=500, blank=True)
     email = models.EmailField(blank=True)
     photo = models.ForeignKey(

@@ -19,6 +19,7 @@ PUBLIC = [
     "/local-offer/",
     "/local-offer/search/?q=swimming+near+CV6",
     "/local-offer/whats-on/",
+    "/local-offer/places-to-go/?access=step_free&access=secure_site&near=CV6",
     "/local-offer/schools/?need=autism&near=CV6",
     "/local-offer/my-list/",
     "/local-offer/print/?need=autism&age=7&area=CV6&large=1",

@@ -1,0 +1,65 @@
+"""Say whether a place is open today, and if not, when it next is."""
+
+from collections.abc import Sequence
+from datetime import date, datetime, timedelta
+
+from localoffer.listings.cards import SCHOOL_DATES, summarise
+from localoffer.models import Schedule
+from localoffer.schedules.descriptions import is_upcoming, join_with_and
+from localoffer.schedules.occurrences import Occurrence, SchoolCalendar, occurrences_of
+from signpost.caching.expiry import has_passed
+from signpost.dates import format_time, format_weekday_day_month
+
+
+def describe_hours(schedules: Sequence[Schedule], now: datetime, calendar: SchoolCalendar) -> str:
+    """Return text such as "Open today, 9am to 5pm". Times that give no dates are shown as they were written."""
+    today = now.date()
+    current = [schedule for schedule in schedules if is_upcoming(schedule, today)]
+    sessions = []
+    for schedule in current:
+        sessions += occurrences_of(schedule, on=today, calendar=calendar)
+    upcoming = [session for session in sessions if not _has_closed(session, now)]
+    if not upcoming:
+        written = "; ".join(schedule.description for schedule in current if schedule.description)
+        return summarise(written) or "Check opening times before you go"
+
+    day = min(session.starts for session in upcoming).date()
+    hours = _list_hours([session for session in upcoming if session.starts.date() == day])
+    text = f"{_describe_day(day, today)}, {join_with_and(hours)}"
+    if calendar.is_public_holiday(day):
+        return f"{text}. Bank holiday hours may differ"
+    if not all(calendar.is_certain(schedule.season, day) for schedule in current):
+        return f"{text}. {SCHOOL_DATES}"
+    return text
+
+
+def _has_closed(session: Occurrence, now: datetime) -> bool:
+    return session.ends is not None and has_passed(session.ends, now)
+
+
+def _describe_day(day: date, today: date) -> str:
+    if day == today:
+        return "Open today"
+    if day == today + timedelta(days=1):
+        return "Next open tomorrow"
+    return f"Next open {format_weekday_day_month(day)}"
+
+
+def _list_hours(sessions: list[Occurrence]) -> list[str]:
+    """Leave out a session that falls within another, as a quiet hour does within the opening hours."""
+    latest_end_first = sorted(sessions, key=_get_end, reverse=True)
+    shown: list[Occurrence] = []
+    for session in sorted(latest_end_first, key=lambda session: session.starts):
+        if not shown or _get_end(session) > _get_end(shown[-1]):
+            shown.append(session)
+    return [_format_hours(session) for session in shown]
+
+
+def _get_end(session: Occurrence) -> datetime:
+    return session.ends or session.starts
+
+
+def _format_hours(session: Occurrence) -> str:
+    if session.ends is None:
+        return f"from {format_time(session.starts)}"
+    return f"{format_time(session.starts)} to {format_time(session.ends)}"

@@ -1,0 +1,152 @@
+"""Find public places to go by distance, age, access and cost."""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from datetime import date
+from math import inf
+from typing import Any
+from uuid import UUID
+
+from django.db.models import QuerySet
+
+from localoffer.listings.cards import build_card
+from localoffer.listings.days_out import match_places_to_go
+from localoffer.listings.facets import VenueAccess, get_access_by_venue, get_cost_codes, get_schedules
+from localoffer.listings.loading import load_in_batches
+from localoffer.models import Flag, LocationType, Schedule, Service
+from localoffer.models.services.listing import ServiceQuerySet
+from localoffer.privacy.masking import masked
+from localoffer.schedules.details import includes_age
+from search.documents import Point
+from search.lib import dates
+from search.query import SearchRequest
+from signpost.caching.lookups import cache_until_changed
+from signpost.database.compiled import cache_sql, fetch_rows
+from signpost.geo import miles_between
+
+
+@dataclass(frozen=True, slots=True)
+class Place:
+    """A masked listing at one of its venues, if it has any."""
+
+    listing: Service
+    card: Mapping[str, str]
+    costs: set[str]
+    schedules: list[Schedule]
+    access: VenueAccess
+    location_id: UUID | None = None
+    point: Point | None = None
+    label: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Match:
+    """A place that no filter rules out. It is unsure if a filtered fact is unknown, or only partly true."""
+
+    place: Place
+    miles: float | None
+    is_unsure: bool
+
+
+def has_places() -> bool:
+    return _has_places(dates.today())
+
+
+def get_places() -> list[Place]:
+    return _load_places(dates.today())
+
+
+def find_venues(request: SearchRequest) -> list[Match]:
+    """Return sure matches first. Each group is nearest first if there is a location, and otherwise by name."""
+    matches = []
+    for place in get_places():
+        miles = None
+        if request.near and place.point:
+            miles = miles_between(request.near.point, place.point)
+        answers = set(_check_filters(place, miles, request))
+        if False not in answers:
+            matches.append(Match(place, miles, is_unsure=None in answers))
+    return sorted(matches, key=_get_rank)
+
+
+def find_places(request: SearchRequest) -> list[Match]:
+    """Return each listing once, at its best venue."""
+    best: dict[UUID, Match] = {}
+    for match in find_venues(request):
+        best.setdefault(match.place.listing.pk, match)
+    return list(best.values())
+
+
+def _check_filters(place: Place, miles: float | None, request: SearchRequest) -> Iterator[bool | None]:
+    """Yield whether the place passes each filter, or None if that is unsure."""
+    if request.age is not None:
+        yield includes_age((place.listing.minimum_age, place.listing.widest_age), request.age)
+    if request.radius is not None:
+        yield None if miles is None else miles <= request.radius
+    if costs := request.filters.get("cost"):
+        yield _check_cost(place, costs)
+    for code in request.filters.get("access", ()):
+        yield _check_access(place.access, code)
+
+
+def _check_cost(place: Place, codes: tuple[str, ...]) -> bool | None:
+    if place.costs.intersection(codes):
+        return True
+    return False if "cost" in place.card else None
+
+
+def _check_access(access: VenueAccess, code: str) -> bool | None:
+    if code in access.yes:
+        return True
+    return False if code in access.no else None
+
+
+def _get_rank(match: Match) -> tuple[bool, bool, float, str]:
+    listing = match.place.listing
+    miles = inf if match.miles is None else match.miles
+    return match.is_unsure, listing.is_closed, miles, listing.name.casefold()
+
+
+def _get_listings(today: date) -> ServiceQuerySet:
+    ended = Flag.objects.reported_closed().values("service")
+    return Service.objects.published().filter(match_places_to_go()).not_over(today).exclude(pk__in=ended)
+
+
+@cache_until_changed
+def _has_places(today: date) -> bool:
+    return bool(fetch_rows(*_select_one_place(today)))
+
+
+@cache_sql
+def _select_one_place(today: date) -> QuerySet[Service, Any]:
+    return _get_listings(today).order_by().values("slug")[:1]
+
+
+@cache_until_changed
+def _load_places(today: date) -> list[Place]:
+    places: list[Place] = []
+    keys = _get_listings(today).values_list("pk", flat=True)
+    for listing in load_in_batches(Service.objects.published(), keys):
+        places.extend(_build_places(masked(listing), today))
+    return places
+
+
+def _build_places(listing: Service, today: date) -> Iterator[Place]:
+    card = build_card(listing, on=today)
+    costs = get_cost_codes(listing, today)
+    access = get_access_by_venue(listing, today)
+    venues = [venue for venue in access if venue.location.location_type == LocationType.PHYSICAL]
+    if not venues:
+        yield Place(listing, card, costs, get_schedules(listing), VenueAccess())
+    for venue in venues:
+        location = venue.location
+        yield Place(
+            listing,
+            card,
+            costs,
+            get_schedules(listing, [venue]),
+            access[venue],
+            location_id=location.pk,
+            point=location.get_distance_point(),
+            label=location.label if location.public_name in listing.name else location.name_and_label,
+        )

@@ -1,0 +1,168 @@
+"""Places to go, on a directory that was imported and never edited."""
+
+from datetime import datetime
+
+import pytest
+from django.urls import reverse
+
+from localoffer.imports.actions.run import import_services
+from localoffer.models import GuideIndexPage, Location, Schedule, Service, ServiceAtLocation, Status
+from localoffer.places_to_go.hours import describe_hours
+from localoffer.schedules.school_calendar import school_calendar
+from search.lib.dates import LONDON
+from search.models import Postcode
+from tests.localoffer.support.council import at, page, text, topics
+from tests.localoffer.support.editors import form_of
+from tests.localoffer.support.feeds import a_service, run
+
+pytestmark = pytest.mark.usefixtures("directory")
+
+PLACES = "/local-offer/places-to-go/"
+SHEET = """\
+Name,Description,Opening times,Postcode,Cost,Accessibility,Ages
+Abbey Park,Swings and a lake.,Dawn to dusk,CV3 2NQ,Free,Step-free access; Changing Places,
+Tumbles,An indoor soft play with a cafe.,Every day 9am-6pm,CV6 1AA,£6,Step-free access,0-11
+Clock Museum,Three floors of clocks.,Tuesday to Sunday 10am-4pm,CV1 3ES,£4,No wheelchair access,
+Colliery Pool,Warm water.,,CV6 2AB,,,
+Park Road Clinic,Walk-in care.,Every day 9am-6pm,CV6 3AB,Free,Step-free access,
+Museum Lego Club,Build together.,Saturdays 10am-11am,CV6 4AB,Free,Step-free access,
+"""
+EVERY_DAY = [{"freq": "WEEKLY", "byday": "MO,TU,WE,TH,FR,SA,SU", "opens_at": "09:00", "closes_at": "17:00"}]
+
+
+@pytest.fixture
+def sheet(tmp_path):
+    for code, latitude in (("CV61AA", 52.43), ("CV13ES", 52.40), ("CV32NQ", 52.37)):
+        Postcode.objects.create(code=code, latitude=latitude, longitude=-1.5)
+    path = tmp_path / "directory.csv"
+    path.write_text(SHEET)
+    run("import_services", str(path))
+    return path
+
+
+def get_cards(client, **filters):
+    return {text(card.a): text(card) for card in page(client, PLACES, **filters).select(".place-card")}
+
+
+def get_mapped(client, **filters):
+    markers = client.get(f"{PLACES}map.json", filters).json()["markers"]
+    return {listing["title"] for marker in markers for listing in marker["listings"]}
+
+
+def get_menu_link(client):
+    return page(client, "/").select_one(".govuk-service-navigation").select_one(f"a[href^='{PLACES}']")
+
+
+def test_a_spreadsheet_fills_the_page_and_the_menu(client, sheet):
+    cards = get_cards(client)
+    assert list(cards) == ["Abbey Park", "Clock Museum", "Colliery Pool", "Tumbles"]
+    assert "Dawn to dusk CV3 Free Step-free access Changing Places toilet" in cards["Abbey Park"]
+    assert "9am to 6pm" in cards["Tumbles"]
+    assert get_menu_link(client)["href"] == PLACES
+
+
+@pytest.mark.parametrize(
+    ("name", "fields", "is_place"),
+    [
+        ("Jump Zone", {"schedules": EVERY_DAY, "attributes": topics("Things to do")}, True),
+        ("Walk-in Centre", {"schedules": EVERY_DAY}, False),
+        ("Oak Gardens", {"attributes": topics("Social care")}, False),
+        ("Hilltop Farm", {"send": {"tier": "specialist"}}, False),
+        ("Radford Park", {"send": {"kind": "setting"}}, False),
+        ("Cycling at Coombe Park", {}, False),
+        ("Memorial Park Tennis", {}, False),
+        ("Wanderers", {"description": "Trips to the zoo and more."}, False),
+    ],
+)
+def test_the_guess(client, name, fields, is_place):
+    import_services([a_service(name, service_at_locations=[at("CV6 1AA", 52.4, -1.5)], **fields)], source="feed")
+    assert Service.objects.published().exists()
+    assert (name in get_cards(client)) == is_place
+
+
+def test_step_free_places_come_nearest_first_then_those_to_check(client, sheet):
+    cards = get_cards(client, near="CV6 1AA", access="step_free")
+    assert list(cards) == ["Tumbles", "Abbey Park", "Colliery Pool"]
+    assert "Step-free access: not known" in cards["Colliery Pool"]
+    assert get_mapped(client, access="step_free") == {"Tumbles", "Abbey Park"}
+
+
+def test_the_other_filters(client, sheet):
+    assert list(get_cards(client, cost="free")) == ["Abbey Park", "Colliery Pool"]
+    assert list(get_cards(client, near="CV3 2NQ", miles=1)) == ["Abbey Park"]
+    assert "Tumbles" not in get_cards(client, age=15)
+    assert page(client, PLACES, near="nowhere at all").select(".search-problems")
+
+
+def test_the_distance_is_to_the_venue_that_has_the_access(client, sheet):
+    with_steps = Location.objects.get(postal_code="CV1 3ES")
+    ServiceAtLocation.objects.create(service=Service.objects.get(name="Abbey Park"), location=with_steps)
+    assert "CV1" in get_cards(client, near="CV1 3ES")["Abbey Park"]
+    assert "CV3" in get_cards(client, near="CV1 3ES", access="step_free")["Abbey Park"]
+
+
+def test_an_editors_answer_wins_and_survives_an_import(client, editor, sheet):
+    for name, guess, answer in (("Abbey Park", "yes", "false"), ("Museum Lego Club", "no", "true")):
+        url = reverse("service:edit", args=[Service.objects.get(name=name).pk])
+        assert f"Automatic (currently {guess})" in text(page(editor, url))
+        assert editor.post(url, form_of(editor, url) | {"is_place_to_go": answer}).status_code == 302
+    sheet.write_text(SHEET.replace("Swings", "Slides").replace("Build", "Play"))
+    run("import_services", str(sheet))
+    cards = get_cards(client)
+    assert "Abbey Park" not in cards
+    assert "Play together" in cards["Museum Lego Club"]
+
+
+def test_a_confidential_venue_needs_an_editors_yes_and_is_masked(client, sheet):
+    Location.objects.filter(postal_code="CV3 2NQ").update(mask_exact_address=True, name="Rose Cottage")
+    assert "Abbey Park" not in get_cards(client)
+    Service.objects.filter(name="Abbey Park").update(is_place_to_go=True, alert="Come to CV3 2NQ.")
+    card = get_cards(client)["Abbey Park"]
+    assert "Rose Cottage" not in card
+    assert "2NQ" not in card
+    assert "Abbey Park" not in get_mapped(client)
+
+
+def test_a_closed_place_comes_last_and_a_draft_is_left_out(client, sheet):
+    Service.objects.filter(name="Abbey Park").update(status=Status.TEMPORARILY_CLOSED)
+    Service.objects.filter(name="Tumbles").update(status=Status.INACTIVE, is_place_to_go=True)
+    cards = get_cards(client)
+    assert list(cards) == ["Clock Museum", "Colliery Pool", "Abbey Park"]
+    assert "Temporarily closed" in cards["Abbey Park"]
+
+
+def test_todays_hours(sheet):
+    # The Saturday club's hour is within the museum's day.
+    schedules = list(Schedule.objects.filter(opens_at="10:00").order_by("closes_at"))
+    for day, hour, expected in (
+        (19, 12, "Open today, 10am to 4pm"),
+        (19, 17, "Next open tomorrow, 10am to 4pm"),
+        (20, 17, "Next open Tuesday 22 December, 10am to 4pm"),
+        (25, 12, "Open today, 10am to 4pm. Bank holiday hours may differ"),
+    ):
+        now = datetime(2026, 12, day, hour, tzinfo=LONDON)
+        assert describe_hours(schedules, now, school_calendar()) == expected
+
+
+def test_a_postcode_is_not_cached_or_passed_on(client, sheet, settings):
+    settings.PAGE_CACHE = True
+    client.get(PLACES, {"near": "CV5 6FB"})
+    response = client.get(PLACES, {"near": "CV5 6FB"})
+    assert "Cache-Status" not in response
+    assert response["Referrer-Policy"] == "same-origin"
+    assert "geolocation=(self)" in response["Permissions-Policy"]
+
+
+def test_an_empty_directory_offers_other_ideas(client):
+    soup = page(client, PLACES)
+    assert "Tell us about a place" in text(soup.main)
+    assert not soup.select("#filters")
+    assert get_menu_link(client) is None
+
+
+def test_an_editors_page_keeps_the_url(client, sheet):
+    own = GuideIndexPage.objects.get()
+    own.slug = "places-to-go"
+    own.save()
+    assert text(page(client, PLACES).h1) == own.title
+    assert page(client, get_menu_link(client)["href"]).select(".place-card")
