@@ -10,13 +10,13 @@ from uuid import UUID
 from django.db.models import QuerySet
 
 from localoffer.listings.cards import build_card
-from localoffer.listings.days_out import match_places_to_go
 from localoffer.listings.facets import VenueAccess, get_access_by_venue, get_cost_codes, get_schedules
 from localoffer.listings.loading import load_in_batches
 from localoffer.models import Flag, LocationType, Schedule, Service
 from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.privacy.masking import masked
 from localoffer.schedules.details import includes_age
+from localoffer.taxonomy.days_out import match_places_to_go
 from search.documents import Point
 from search.lib import dates
 from search.query import SearchRequest

@@ -84,6 +84,12 @@ def open_entry(page: Page, menu_path: str, name: str | re.Pattern[str]) -> None:
     follow(page.locator("main").get_by_role("link", name=name).first)
 
 
+def test_places_to_go(live_demonstration: str, desktop: Page, save: Save) -> None:
+    desktop.set_viewport_size({"width": 1280, "height": 1000})
+    visit(desktop, live_demonstration + "/local-offer/places-to-go/")
+    save("places-to-go.png", capture(desktop))
+
+
 def test_families(live_demonstration: str, desktop: Page, phone: Page, save: Save) -> None:
     desktop.set_viewport_size({"width": 1100, "height": 825})
     phone.set_viewport_size({"width": 360, "height": 825})

@@ -3,8 +3,8 @@
 from typing import Any
 
 from localoffer.admin_base.forms import ListingForm
-from localoffer.listings.days_out import match_likely_places
 from localoffer.models import Service
+from localoffer.taxonomy.days_out import match_likely_places
 
 
 class ListingEditForm(ListingForm):

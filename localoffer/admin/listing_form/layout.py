@@ -102,6 +102,7 @@ LISTING_PANELS = ObjectList(
         ProvenancePanel(template="localoffer/admin/listings/warnings.html"),
         MultiFieldPanel(_ESSENTIALS, heading="Essentials"),
         FoldedPanel(section_panels("status"), heading="Status and notice"),
+        FoldedPanel(section_panels("places_to_go"), heading="Places to go"),
         FoldedPanel([FieldPanel("needs"), FieldPanel("topics")], heading="Needs and topics"),
         FoldedPanel(section_panels("eligibility"), heading="Who it is for"),
         FoldedPanel(section_panels("referral"), heading="Referrals", attrs=_MAY_NEED_REFERRAL),
