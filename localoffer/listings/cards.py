@@ -12,7 +12,7 @@ from localoffer.lib.formatting import format_age_range, format_price
 from localoffer.listings.facets import FULL_PRICE, SESSION_KINDS, get_cost_codes, get_current_prices, get_schedules
 from localoffer.listings.presenters.schools import present_school
 from localoffer.listings.presenters.text import opening_sentences
-from localoffer.listings.presenters.wording import needs_no_reassurance
+from localoffer.listings.presenters.wording import choose_wording, needs_no_reassurance
 from localoffer.models import (
     AccessFact,
     Answer,
@@ -29,9 +29,11 @@ from localoffer.models import (
     ServiceAtLocation,
     Tier,
 )
+from localoffer.schedules.closures import describe_imminent_closures, serialize_closures
 from localoffer.schedules.descriptions import describe_pattern, describe_season, future_start, is_upcoming, one_off_day
 from localoffer.schedules.details import get_details
 from localoffer.schedules.occurrences import last_day
+from localoffer.schedules.session_notes import get_unsure_words
 from localoffer.schedules.timetable import get_cancellations
 from search import geography
 from search.areas.current import area
@@ -41,7 +43,6 @@ from signpost.dates import format_date, format_time, format_weekday_day_month
 MAX_WRITTEN_DAYS_LENGTH = 80
 MAX_SUMMARY_LENGTH = 220
 PATTERNS_SHOWN = 2
-CANCELLED_SHOWN = 2
 WEEKS_IN_YEAR = 52
 MAX_WAIT_IN_WEEKS = 8
 MAX_WAIT_IN_MONTHS = 23
@@ -68,6 +69,7 @@ def build_card(service: Service, *, on: date) -> Mapping[str, str]:
         "ages": format_age_range(service.minimum_age, service.maximum_age, service.maximum_age_with_plan),
         "when": format_times(get_schedules(service), on),
         "not_on": format_cancellations(service, on),
+        "closures": serialize_closures(get_cancellations(service, on)),
         "waiting": format_availability(service),
         "diagnosis": _format_diagnosis(service),
         "plan": Plan.NEEDED.label if service.plan == Plan.NEEDED else "",
@@ -78,6 +80,8 @@ def build_card(service: Service, *, on: date) -> Mapping[str, str]:
         "organisation": service.organization.name if service.organization else "",
         "contact": format_contact(service, service.places.all()),
     }
+    if service.kind == Kind.SERVICE and choose_wording(service).has_sessions:
+        fields["runs_sessions"] = "yes"
     if school := present_school(service):
         fields |= {"school_type": school.type_name, "specialism": school.specialism}
         fields["right_to_request"] = school.right_to_request
@@ -103,6 +107,7 @@ def build_venue_card(service: Service, places: list[ServiceAtLocation], *, on: d
     return {
         "when": format_times(get_schedules(service, places), on),
         "not_on": format_cancellations(service, on, places),
+        "closures": serialize_closures(get_cancellations(service, on, places=places)),
         "contact": format_contact(service, places),
         **build_access_caveats(places),
     }
@@ -198,12 +203,13 @@ def format_times(timetable: Collection[Schedule], on: date) -> str:
 
 
 def format_cancellations(service: Service, on: date, places: Collection[ServiceAtLocation] | None = None) -> str:
-    """Describe the next cancelled dates, at all venues or at `places`."""
-    days = [str(day) for day in get_cancellations(service, on, places=places)]
-    return "; ".join(days[:CANCELLED_SHOWN]) + (" and other days" if len(days) > CANCELLED_SHOWN else "")
+    """Describe the cancelled dates that are soon, at all venues or at `places`."""
+    return describe_imminent_closures(get_cancellations(service, on, places=places), on)
 
 
 def _format_schedule(schedule: Schedule, on: date) -> str:
+    if words := get_unsure_words(schedule):
+        return capfirst(summarise(words).rstrip("."))
     once = one_off_day(schedule)
     days = format_weekday_day_month(once) if once else describe_pattern(schedule)
     hours = (

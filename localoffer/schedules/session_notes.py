@@ -78,6 +78,15 @@ def get_full_description(schedule: Any) -> str:
     return get_full_texts(schedule)["description"]
 
 
+def get_unsure_words(schedule: Any) -> str:
+    """Return the source's words, if they stand in for a session's days, hours and period until an editor checks it."""
+    if not schedule.is_unsure or schedule.freq:
+        return ""
+    words: str = (schedule.time_check or {}).get("words", "")
+    # Only the description is public, and masked.
+    return words if words in schedule.description else ""
+
+
 def describe_groups(*notes: str) -> str:
     """Return one note for groups that meet together."""
     groups = [", ".join(note.splitlines()).removeprefix("Groups: ") for note in notes if note]

@@ -14,6 +14,7 @@ from localoffer.listings.cards import format_availability, format_outside_area
 from localoffer.listings.freshness import Freshness, load_rules
 from localoffer.listings.presenters.confirmations import Confirmed, present_listing_confirmation
 from localoffer.listings.presenters.contacts import ContactMethod, present_contacts
+from localoffer.listings.presenters.key_facts import KeyFacts, present_key_facts
 from localoffer.listings.presenters.places import Place, get_access_features, present_place
 from localoffer.listings.presenters.prices import Price, present_prices
 from localoffer.listings.presenters.registrations import Registration, find_charity_numbers, present_registrations
@@ -122,6 +123,12 @@ class PublicListing:
     charity_numbers: tuple[str, ...]
     provenance: tuple[Provenance, ...]
     term_dates_notice: str = ""
+    key_facts: KeyFacts | None = None
+
+    @property
+    def contact_methods(self) -> tuple[ContactMethod, ...]:
+        """The listing's own contacts, or else its venues'."""
+        return self.ways or tuple(dict.fromkeys(way for place in self.places for way in place.ways))
 
     @property
     def not_on_next(self) -> tuple[Cancellation, ...]:
@@ -153,6 +160,8 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
         (row.answer for row in service.answers.all() if row.question == SEN_REPORT_QUESTION and _is_url(row.answer)), ""
     )
     introduction, rest_of_description = split_introduction(service.description)
+    venues = tuple(present_place(venue, service.checked_on, today, points) for venue in places)
+    wording = choose_wording(service)
     return PublicListing(
         id=str(service.id),
         name=service.name,
@@ -176,7 +185,7 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
         confirmed=present_listing_confirmation(service),
         ages=format_age_range(service.minimum_age, service.maximum_age, service.maximum_age_with_plan),
         is_for=paragraphs(service.eligibility_description),
-        wording=choose_wording(service),
+        wording=wording,
         prices=prices,
         fees=tuple(text for text in paragraphs(service.fees) if not (prices and text.lower().rstrip(".") == "free")),
         times=present_times(times, today),
@@ -201,7 +210,7 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
         more_dates=sessions[DATES_SHOWN_FIRST:MAX_DATES],
         term_dates_notice=present_term_dates_notice(service, today, calendar),
         cancelled=get_cancellations(service, today),
-        places=tuple(present_place(venue, service.checked_on, today, points) for venue in places),
+        places=venues,
         ways=present_contacts(
             (row for part in parts for row in part.contacts.all()),
             (row for part in parts for row in part.phones.all()),
@@ -226,6 +235,7 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
         registrations=present_registrations(service),
         charity_numbers=find_charity_numbers(service),
         provenance=present_provenance(service),
+        key_facts=present_key_facts(service, venues, wording, today),
     )
 
 

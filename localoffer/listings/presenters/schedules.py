@@ -16,7 +16,7 @@ from localoffer.schedules.descriptions import (
     one_off_day,
 )
 from localoffer.schedules.occurrences import SchoolCalendar, find_first_omitted_day, get_horizon, occurrences_of
-from localoffer.schedules.session_notes import get_full_description
+from localoffer.schedules.session_notes import get_full_description, get_unsure_words
 from localoffer.schedules.timetable import get_timetable
 from signpost.caching.expiry import has_passed
 
@@ -59,7 +59,7 @@ def present_times(timetable: Iterable[tuple[Schedule, str]], today: date) -> tup
 
 def _present_time(schedule: Schedule, today: date) -> Time:
     texts = without_repeats(get_full_description(schedule), schedule.notes)
-    return Time(
+    presented = Time(
         pattern=describe_pattern(schedule),
         day=one_off_day(schedule),
         first_day=None if one_off_day(schedule) else future_start(schedule, today),
@@ -70,6 +70,10 @@ def _present_time(schedule: Schedule, today: date) -> Time:
         words=tuple(line for text in texts for line in text.splitlines() if line.strip()),
         timetable=schedule.schedule_link,
     )
+    if words := get_unsure_words(schedule):
+        season = "" if presented.season in words else presented.season
+        return replace(presented, first_day=None, last_day=None, season=season)
+    return presented
 
 
 def present_sessions(

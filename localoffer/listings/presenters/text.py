@@ -29,6 +29,11 @@ def split_introduction(text: str) -> tuple[str, tuple[str, ...]]:
     return first[:end], (*paragraphs(first[end:]), *rest)
 
 
+def first_sentence(text: str) -> str:
+    first_line = text.strip().partition("\n")[0]
+    return _SENTENCE_BREAK.split(first_line)[0].strip()
+
+
 def opening_sentences(text: str) -> str:
     """Return the whole first sentence, with those that follow if it is too short to say much or is a question."""
     opening = ""

@@ -63,16 +63,20 @@ def choose_wording(service: Service) -> Wording:
     )
 
 
-def describe_requirements(service: Service) -> str:
+def describe_requirements(service: Service, *, with_referral: bool = True) -> str:
     """Return a short sentence such as "You need an EHC plan and a referral.", or "" if anyone can go."""
     needed = {
         "an EHC plan": service.plan == Plan.NEEDED,
         "a diagnosis": service.diagnosis == Diagnosis.NEEDED,
-        "a referral": bool(service.referral) and Referral.SELF not in service.referral,
+        "a referral": with_referral and needs_referral(service),
     }
     if not any(needed.values()):
         return ""
     return f"You need {get_text_list([name for name in needed if needed[name]], 'and')}."
+
+
+def needs_referral(service: Service) -> bool:
+    return bool(service.referral) and Referral.SELF not in service.referral
 
 
 def is_about_danger(service: Service) -> bool:
@@ -98,9 +102,8 @@ def _has_sessions(service: Service) -> bool:
     """Return whether the times are dates to go to. "Service" is the default type, so it includes imported clubs."""
     if service.kind != Kind.SERVICE:
         return service.kind in SESSION_KINDS
-    needs_referral = service.referral and Referral.SELF not in service.referral
     is_by_appointment = service.tier == Tier.SPECIALIST or service.waiting_weeks
-    if needs_referral or (is_by_appointment and not service.short_break):
+    if needs_referral(service) or (is_by_appointment and not service.short_break):
         return False
     schedules = get_schedules(service)
     return bool(schedules) and len(get_weekdays(schedules)) <= MAX_SESSION_DAYS

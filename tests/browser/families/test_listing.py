@@ -1,20 +1,26 @@
 """The layout of the listing page on a phone."""
 
+import pytest
+
 from tests.browser.support import checks
 
 WIDTH, HEIGHT = 360, 740
 
 
-def test_key_details_come_before_the_description(live_demonstration, phone):
+@pytest.mark.parametrize(
+    "slug",
+    [
+        "quiet-swim-with-hoist-and-pool-lift",
+        "copperbeech-park-playground-and-changing-places-toilet",
+        "adhd-assessment-and-medicine-clinic",
+    ],
+)
+def test_key_facts_are_on_the_first_screen(live_demonstration, phone, slug):
     phone.set_viewport_size({"width": WIDTH, "height": HEIGHT})
-    phone.goto(f"{live_demonstration}/local-offer/services/quiet-swim-with-hoist-and-pool-lift/")
+    phone.goto(f"{live_demonstration}/local-offer/services/{slug}/")
+    banner = phone.locator(".site-phase").bounding_box()
 
-    rows = [
-        f".listing__facts .govuk-summary-list__row:has(dt:text-is('{name}'))"
-        for name in ("Who", "When", "Where", "Cost")
-    ]
-    boxes = [phone.locator(part).bounding_box() for part in (".listing__summary", ".listing__contact", *rows, ".prose")]
-
-    bottoms = [box["y"] + box["height"] for box in boxes]
-    assert bottoms == sorted(bottoms)
+    for name in ("When", "Where", "Who", "Cost", "How to"):
+        box = phone.locator(f".listing__facts .govuk-summary-list__row:has(dt:has-text('{name}'))").bounding_box()
+        assert box["y"] + box["height"] - banner["height"] <= HEIGHT
     checks.assert_no_horizontal_scroll(phone)

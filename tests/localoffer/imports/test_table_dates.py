@@ -6,8 +6,10 @@ import pytest
 
 from cms.compat.when import spell_out_dates
 from localoffer.listings.cards import format_times
+from localoffer.listings.presenters.schedules import present_times
 from localoffer.models import Service
 from localoffer.schedules.occurrences import SchoolCalendar, occurrences
+from localoffer.schedules.timetable import get_timetable
 from localoffer.when.types import Doubt
 
 pytestmark = pytest.mark.django_db
@@ -250,3 +252,18 @@ def test_unclear_hours_beside_a_date_ask_for_am_or_pm(load):
     (warning,) = load("Name,Date,Time\nGaming,17/02/2027,6-8\n")
 
     assert warning.endswith(Doubt.AM_OR_PM)
+
+
+@pytest.mark.parametrize("words", ["15-19 February 2027, 10am-3pm", "Saturdays 10am-1pm, March to October"])
+def test_a_card_shows_an_unsure_period_once(load, words):
+    load(f'Name,When\nClub,"{words}"\n')
+
+    assert format_times(Service.objects.get().schedules.all(), date(2026, 11, 2)) == words
+
+
+def test_an_unsure_session_does_not_repeat_its_season(load):
+    load("Name,Description,When\nClub,We meet fortnightly.,Tuesdays 4-5pm term time\n")
+
+    (shown,) = present_times(get_timetable(Service.objects.get()), date(2026, 11, 2))
+
+    assert " ".join((shown.season, *shown.words)).count("in term time") == 1

@@ -104,7 +104,7 @@ def test_summary_shows_the_key_details(client):
     soup = page(client, publish_listing(**FULL))
 
     summary = summary_rows(soup)
-    assert list(summary) == ["Who", "When", "Where", "Cost"]
+    assert list(summary) == ["When", "Where", "Who", "Cost", "How to join", "Access"]
     assert summary["Who"] == (
         "Ages 5 to 18, or 25 with an EHC plan Children who like music. You do not need a diagnosis "
         "or an EHC plan. A parent or carer needs to stay."
@@ -647,7 +647,7 @@ def test_text_generated_by_a_release_1_feed_is_not_imported(waiting, generated):
     assert Location.objects.get().accessibility.get().details == "Side door."
 
 
-def test_opening_sentences_come_first_and_the_rest_follows_the_key_facts(client):
+def test_opening_sentences_are_apart_from_the_rest_of_the_description(client):
     more = f"We sing {'and dance ' * 20}together."
 
     soup = page(client, publish_listing(description=f"Music at St. Mary's. All welcome. {more}"))
@@ -722,3 +722,53 @@ def test_related_listing_is_called_online_only_if_it_is(client):
     rows = page(client, address, status=410).select(".hits li")
 
     assert set(map(text, rows)) == {"Chat Online or by phone", "Quiz Online or by phone", "Music"}
+
+
+def key_facts(client: Any, **values: Any) -> dict[str, str]:
+    """Return the key facts without their "More" links, which must each have a target."""
+    soup = page(client, publish_listing(**values))
+    for link in soup.select(".listing__more"):
+        assert soup.select_one(link.extract()["href"])
+    return summary_rows(soup.select_one(".listing__facts"))
+
+
+def test_key_facts_are_short(client):
+    assert key_facts(client, **FULL) == {
+        "When": "Every Saturday, 10am to midday",
+        "Where": "Quill Hall, CV6",
+        "Who": "Ages 5 to 18, or 25 with an EHC plan",
+        "Cost": "£4.50",
+        "How to join": "Ring us first. Call 01632 960123",
+        "Access": "Partly: Hoist. No: Lift.",
+    }
+
+
+def test_key_facts_say_what_a_family_needs_first(client):
+    facts = key_facts(client, application_process="Ring us.", send={"referral": ["gp"], "plan": "needed"})
+
+    assert facts["Who"].endswith("You need an EHC plan.")
+    assert facts["How to use it"] == "You need a referral from a GP."
+
+
+def test_key_facts_do_not_promise_what_only_one_venue_has(client):
+    facts = key_facts(client, service_at_locations=[*FULL["service_at_locations"], at("CV1 5LP", 52.35, -1.5, "Hut")])
+
+    assert facts["Where"].startswith("2 venues")
+    assert facts["Access"] == "See the venue details."
+
+
+def test_key_facts_give_a_monthly_sessions_next_date_and_own_price(client):
+    monthly = {"id": key("monthly"), "freq": "MONTHLY", "byday": "1SA", "opens_at": "10:00", "description": "Cost: £3"}
+
+    facts = key_facts(client, schedules=[monthly], fees="Free")
+
+    assert "Next: Saturday 5 December" in facts["When"]
+    assert facts["Cost"] == "£3"
+
+
+def test_a_shortened_fact_stays_text(client):
+    assert key_facts(client, fees="<b>Ask</b> us. " * 20)["Cost"].startswith("<b>Ask</b>")
+
+
+def test_a_thin_listing_does_not_repeat_its_key_facts(client):
+    assert not page(client, publish_listing(minimum_age=5, fees="£3")).select(".listing__details")

@@ -5,7 +5,7 @@ from wagtail.images.models import Image
 from wagtail.images.tests.utils import get_test_image_file
 
 import search.indexing.actions
-from localoffer.models import Service, Status
+from localoffer.models import Schedule, Service, Status
 from tests.localoffer.support.council import page, text
 
 pytestmark = pytest.mark.usefixtures("council")
@@ -35,3 +35,18 @@ def test_long_first_sentence_is_not_cut(client):
 
 def test_overdue_listing_has_a_warning(client):
     assert "may be out of date" in text(card_with(client, checked_on="2024-01-01"))
+
+
+@pytest.mark.parametrize(
+    ("query", "warning"),
+    [("swimming", "Not on: Saturday 5 December."), ("swimming on 20 February", "Not on: Saturday 20 February.")],
+)
+def test_a_closure_is_shown_only_if_it_is_soon_or_asked_for(client, query, warning):
+    Schedule.objects.filter(byday="SA").update(except_dates=["2026-12-05", "2027-02-20", "2027-03-20"])
+    search.indexing.actions.rebuild()
+
+    assert warning in text(page(client, q=query).select_one(".card:-soup-contains('Saturday swimming')"))
+
+
+def test_a_service_that_runs_sessions_shows_their_times(client):
+    assert "Every Saturday, 10am" in text(card_with(client, kind="service"))
