@@ -468,7 +468,11 @@ def test_a_role_that_repeats_who_confirmed_is_left_out(client):
 def test_schedule_notes_are_shown_without_repetition(client):
     soup = page(client, publish_listing(**EXTRA_DETAILS))
 
-    when = soup.find("dt", string=lambda words: words and words.strip() == "When").find_next("dd")
+    when = (
+        soup.select_one(".listing__details")
+        .find("dt", string=lambda words: words and words.strip() == "When")
+        .find_next("dd")
+    )
     assert [text(item) for item in when.select("li")] == [
         "Every Saturday, from 10am The quiet hour is at 11am. Ring the bell.",
         "Every Monday Bring a towel.",
@@ -767,7 +771,10 @@ def test_key_facts_give_a_monthly_sessions_next_date_and_own_price(client):
 
 
 def test_a_shortened_fact_stays_text(client):
-    assert key_facts(client, fees="<b>Ask</b> us. " * 20)["Cost"].startswith("<b>Ask</b>")
+    url = publish_listing()
+    Service.objects.update(fees="<b>Ask</b> us. " * 20)
+
+    assert "Cost <b>Ask</b>" in facts_text(page(client, url))
 
 
 def test_a_thin_listing_does_not_repeat_its_key_facts(client):

@@ -49,4 +49,4 @@ def test_a_closure_is_shown_only_if_it_is_soon_or_asked_for(client, query, warni
 
 
 def test_a_service_that_runs_sessions_shows_their_times(client):
-    assert "Every Saturday, 10am" in text(card_with(client, kind="service"))
+    assert "Every Saturday, 10am" in text(card_with(client, kind="service", waiting_weeks=None))
