@@ -128,7 +128,7 @@ def test_a_site_without_topic_pages_shows_each_category_with_its_own_picture(cli
     for term in registry.vocabulary("topic"):
         add_listing(term.name, term.code)
 
-    tiles = BeautifulSoup(client.get("/").text, "html.parser").select("[aria-labelledby=by-topic] li")
+    tiles = BeautifulSoup(client.get("/local-offer/").text, "html.parser").select("[aria-labelledby=by-topic] li")
 
     searches = [f"/local-offer/search/?topic={term.code}" for term in registry.vocabulary("topic")]
     assert [tile.a["href"] for tile in tiles] == searches

@@ -152,3 +152,22 @@ def test_glossary_sorts_terms_under_their_letters():
     letters = [(letter, list(map(str, entries))) for letter, entries in glossary.entries_by_letter().items()]
 
     assert letters == [("0-9", ["20-week limit"]), ("A", ["ADHD", "autism"]), ("S", ["SENCO"])]
+
+
+def test_the_home_page_shows_the_editors_first_six_topics(client):
+    index = TopicIndexPage.objects.get()
+    topics = [index.add_child(instance=TopicPage(title=title, summary="Help.")) for title in "ABCDEFG"]
+    topics[-1].move(topics[0], pos="left")
+
+    soup = page(client, "/")
+
+    assert links(soup, "by-topic") == list("GABCDE")
+    assert len(page(client, soup.find("a", string="See all topics")["href"]).select(".picture-tile")) == 7
+
+
+def test_the_home_page_puts_things_to_do_before_the_topics(client, topic):
+    Service.objects.filter(name="Saturday swimming").update(is_place_to_go=True)
+
+    tiles = page(client, "/").select(".picture-tile a")
+
+    assert [text(tile) for tile in tiles[:3]] == ["What’s on", "Places to go", "Autism"]
