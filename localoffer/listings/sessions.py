@@ -14,6 +14,7 @@ from django.db.models import Q, QuerySet
 from localoffer.lib.formatting import format_age_range
 from localoffer.listings.cards import FLAGGED_WARNING, SCHOOL_DATES, format_contact, format_wait
 from localoffer.listings.loading import load_with_parts, load_with_prices
+from localoffer.listings.opening_hours import drop_opening_hours
 from localoffer.listings.presenters.session_prices import SessionPrices
 from localoffer.listings.presenters.wording import describe_requirements
 from localoffer.models import Flag, Kind, Location, LocationType, Reach, Schedule, Service, Status
@@ -23,6 +24,7 @@ from localoffer.privacy.masking import get_text_masker, masked
 from localoffer.schedules.details import includes_age
 from localoffer.schedules.holiday_schemes import match_holiday_schemes
 from localoffer.schedules.occurrences import SchoolCalendar, get_horizon
+from localoffer.schedules.school_calendar import school_breaks
 from localoffer.schedules.session_keys import SessionKey
 from localoffer.schedules.slots import AgeFit, Recurrence, Slot, limit_to_locations, load_slots, merge_duplicates
 from localoffer.taxonomy.all_needs import find_general_listings
@@ -36,7 +38,9 @@ from signpost.database.compiled import cache_sql, fetch_rows
 from signpost.geo import miles_between
 
 ACTIVITY_KINDS = (Kind.ACTIVITY, Kind.EVENT)
+LISTED_KINDS = (*ACTIVITY_KINDS, Kind.SUPPORT_GROUP)
 DAYS_IN_WEEK = 7
+_ADULT_AGE = 18
 # An import keeps age groups that set no limit as text.
 _ALL_AGES = re.compile(
     r"^Ages: (?:all ages$|(?=.*\bchildren\b)(?=.*\bteenagers\b)(?=.*\badults\b))", re.IGNORECASE | re.MULTILINE
@@ -77,6 +81,7 @@ class ListingSession:
     is_online: bool = False
     requirements: str = ""
     contact: str = ""  # set by `add_contacts()`
+    is_support_group: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -100,6 +105,7 @@ class SessionFilters:
     age: float | None = None
     filters: Mapping[str, tuple[str, ...]] = field(default_factory=lambda: MappingProxyType({}))
     other_ages: tuple[float, ...] = ()
+    with_groups: bool = False  # include support groups, most of which are for parents
 
     @property
     def ages(self) -> tuple[float, ...]:
@@ -120,11 +126,11 @@ def find_slots(
     with_cancelled: bool = False,
 ) -> list[Slot]:
     """Return the sessions from `first` to `last` inclusive that have not ended. Show them with `present_slots()`."""
-    today = now.date()
-    if today <= first and (last - today).days < DAYS_IN_WEEK:
-        slots = [slot for slot in _get_week_slots(today, calendar, area()) if first <= slot.starts.date() <= last]
+    if period := _find_common_period(first, last, now.date()):
+        slots = _get_local_slots(*period, calendar, area(), with_groups=narrowed.with_groups)
+        slots = [slot for slot in slots if first <= slot.starts.date() <= last]
     else:
-        slots = _load_local_slots(first, last, calendar, area())
+        slots = _load_local_slots(first, last, calendar, area(), with_groups=narrowed.with_groups)
     if narrowed.ages:
         slots = list(_limit_to_ages(slots, narrowed.ages))
     if needs := narrowed.filters.get("need"):
@@ -159,6 +165,8 @@ def present_slots(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[Listi
     """Add the listings' details, masked for the public."""
     services = load_with_prices(Service.objects.published().filter(pk__in={slot.service_id for slot in slots}))
     listings = {service.pk: (service, get_text_masker(service), service.get_absolute_url()) for service in services}
+    format_place = cache(_format_place)
+    format_address = cache(_format_address)
     sessions = []
     for slot in slots:
         if slot.service_id not in listings:  # it was withdrawn during this request
@@ -172,7 +180,7 @@ def present_slots(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[Listi
                 slot.ends,
                 mask(service.name),
                 href,
-                place=mask(_format_place(slot)),
+                place=mask(format_place(slot.venue, slot.locations, is_online=slot.is_online)),
                 ages=mask(slot.details.ages) or ages,
                 cost=mask(cost),
                 is_full=service.waiting_open is False,
@@ -181,7 +189,7 @@ def present_slots(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[Listi
                 doubt=FLAGGED_WARNING if service.flagged_on else "" if slot.is_certain else SCHOOL_DATES,
                 is_cancelled=slot.is_cancelled,
                 recurrence=slot.recurrence,
-                addresses=tuple(map(mask, filter(None, map(_format_address, slot.locations)))),
+                addresses=tuple(map(mask, filter(None, map(format_address, slot.locations)))),
                 venue_key=mask(slot.venue),
                 key=slot.key,
                 availability=format_wait(service.waiting_open, service.waiting_weeks, service.waiting_as_of),
@@ -192,6 +200,7 @@ def present_slots(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[Listi
                 note=mask(slot.details.remove_repeats(slot.note)),
                 is_online=slot.is_online,
                 requirements=describe_requirements(service),
+                is_support_group=slot.kind == Kind.SUPPORT_GROUP,
             )
         )
     return sessions
@@ -211,12 +220,12 @@ def add_contacts(sessions: Sequence[ListingSession]) -> list[ListingSession]:
     return completed
 
 
-def _format_place(slot: Slot) -> str:
-    if slot.is_online:
+def _format_place(venue: str, locations: Iterable[Location], *, is_online: bool) -> str:
+    if is_online:
         return "Online"
-    if not slot.venue:
+    if not venue:
         return ""
-    return " or ".join(dict.fromkeys(location.name_and_label for location in slot.locations))
+    return " or ".join(dict.fromkeys(location.name_and_label for location in locations))
 
 
 def _format_address(location: Location) -> str:
@@ -253,21 +262,33 @@ def get_open_listings() -> ServiceQuerySet:
 
 
 @cache
-def _get_open_activities() -> ServiceQuerySet:
+def _get_open_activities(*, with_groups: bool = False) -> ServiceQuerySet:
     """Return a shared queryset, which is slow to build. Refine it before evaluating it."""
-    return get_open_listings().filter(Q(kind__in=ACTIVITY_KINDS) | match_holiday_schemes())
+    kinds = LISTED_KINDS if with_groups else ACTIVITY_KINDS
+    return get_open_listings().filter(Q(kind__in=kinds) | match_holiday_schemes())
 
 
-@cache_until_changed
-def _get_week_slots(today: date, calendar: SchoolCalendar, local: Area) -> tuple[Slot, ...]:
-    return tuple(_load_local_slots(today, today + timedelta(days=DAYS_IN_WEEK - 1), calendar, local))
+def _find_common_period(first: date, last: date, today: date) -> tuple[date, date] | None:
+    """Return this week or the school holiday, if that is what the dates ask for. Other ranges are too many to cache."""
+    week_ends = today + timedelta(days=DAYS_IN_WEEK - 1)
+    if today <= first and last <= week_ends:
+        return today, week_ends
+    for holiday in school_breaks():
+        if (first, last) == (max(holiday.first, today), holiday.last):
+            return first, last
+    return None
 
 
-def _load_local_slots(first: date, last: date, calendar: SchoolCalendar, local: Area) -> list[Slot]:
+def _load_local_slots(
+    first: date, last: date, calendar: SchoolCalendar, local: Area, *, with_groups: bool
+) -> list[Slot]:
     """Return the sessions of open activities, unless all their known venues are beyond the area's neighbours."""
-    slots = load_slots(_get_open_activities(), first, last, calendar)
-    slots = [slot for slot in slots if slot.kind in ACTIVITY_KINDS or slot.is_holiday_only]
+    slots = load_slots(_get_open_activities(with_groups=with_groups), first, last, calendar)
+    slots = drop_opening_hours([slot for slot in slots if slot.kind in LISTED_KINDS or slot.is_holiday_only])
     return [slot for slot in slots if is_local(slot.locations, local)] if local.codes else slots
+
+
+_get_local_slots = cache_until_changed(_load_local_slots)
 
 
 def is_local(locations: Iterable[Location], local: Area) -> bool:
@@ -282,7 +303,7 @@ def _get_upcoming(slots: Iterable[Slot], now: datetime) -> list[Slot]:
 
 def _limit_to_ages(slots: Iterable[Slot], ages: Sequence[float]) -> Iterator[Slot]:
     fields = ("minimum_age", "maximum_age", "maximum_age_with_plan", "eligibility_description")
-    listings = {pk: values for pk, *values in _get_open_activities().values_list("pk", *fields)}
+    listings = {pk: values for pk, *values in _get_open_activities(with_groups=True).values_list("pk", *fields)}
     for slot in slots:
         if slot.service_id not in listings:
             continue
@@ -292,6 +313,8 @@ def _limit_to_ages(slots: Iterable[Slot], ages: Sequence[float]) -> Iterator[Slo
         limits = slot.details.get_age_limits(lowest, highest)
         if suited := tuple(age for age in ages if includes_age(limits, age)):
             yield slot._replace(suited_ages=suited, age_fit=_get_age_fit(*limits, eligibility))
+        elif slot.kind == Kind.SUPPORT_GROUP and limits == (_ADULT_AGE, None):  # the parent's age, not the child's
+            yield slot
 
 
 def _get_age_fit(lowest: float | None, highest: float | None, eligibility: str) -> AgeFit:
@@ -302,7 +325,7 @@ def _get_age_fit(lowest: float | None, highest: float | None, eligibility: str) 
 
 def _limit_to_needs(slots: Iterable[Slot], needs: Sequence[str]) -> Iterator[Slot]:
     """Yield the sessions for any of these needs, and those that are open to every disabled child."""
-    tagged = set(_get_open_activities().about("need", needs).values_list("pk", flat=True))
+    tagged = set(_get_open_activities(with_groups=True).about("need", needs).values_list("pk", flat=True))
     # A club for all needs may still ask for a diagnosis.
     general = {} if set(needs) == {NO_DIAGNOSIS} else _get_general_activities()
     for slot in slots:
@@ -315,7 +338,7 @@ def _limit_to_needs(slots: Iterable[Slot], needs: Sequence[str]) -> Iterator[Slo
 
 @cache_until_changed
 def _get_general_activities() -> dict[UUID, frozenset[str]]:
-    return find_general_listings(_get_open_activities())
+    return find_general_listings(_get_open_activities(with_groups=True))
 
 
 @cache_per_request
@@ -327,7 +350,7 @@ def _find_accessible_locations(*codes: str) -> set[UUID]:
 @cache_per_request
 def _load_priced_activities() -> dict[UUID, Service]:
     """An empty What's on page filters again for each broader selection that it suggests."""
-    return {service.pk: service for service in load_with_prices(_get_open_activities())}
+    return {service.pk: service for service in load_with_prices(_get_open_activities(with_groups=True))}
 
 
 def _limit_to_costs(slots: Iterable[Slot], costs: Sequence[str], on: date) -> list[Slot]:

@@ -79,6 +79,7 @@ class Slot(NamedTuple):
     note: str = ""  # everything that is particular to it, in words
     is_online: bool = False
     details: SessionDetails = NO_DETAILS
+    must_wait: bool = False  # the listing is full or has a waiting list
 
     @property
     def day_code(self) -> str:
@@ -103,6 +104,9 @@ def load_slots(services: QuerySet[Service], first: date, last: date, calendar: S
             if _may_be_club(listing.kind, schedule) and is_holiday_only(schedule, calendar):
                 holiday_days[listing.id].update(_get_weekly_days(schedule))
     for schedule, listing, venues in schedules:
+        sessions = list(planned_occurrences(schedule, on=first, calendar=calendar, days=(last - first).days))
+        if not sessions:
+            continue
         details = get_details(schedule)
         note = _join_notes(get_full_description(schedule), schedule.notes, details)
         locations = () if details.is_online else venues
@@ -112,7 +116,7 @@ def load_slots(services: QuerySet[Service], first: date, last: date, calendar: S
             recurrence = Recurrence.HOLIDAY_CLUB
         checksum = make_venue_checksum(locations)
         venue = _format_venue(locations[0]) if len(locations) == 1 else ""
-        for session in planned_occurrences(schedule, on=first, calendar=calendar, days=(last - first).days):
+        for session in sessions:
             is_certain = calendar.is_certain(schedule.season, session.starts.date())
             slots.append(
                 Slot(
@@ -132,6 +136,7 @@ def load_slots(services: QuerySet[Service], first: date, last: date, calendar: S
                     note=note,
                     is_online=details.is_online,
                     details=details,
+                    must_wait=listing.waiting_open is False or bool(listing.waiting_weeks),
                 )
             )
     return sorted(slots, key=lambda slot: (slot.starts, slot.name, slot.venue, not slot.is_cancelled, slot.service_id))
@@ -235,7 +240,9 @@ def _get_query() -> CombinedQuery:
     places = ServiceAtLocation.objects.filter(service__in=wanted)
     schedules = Schedule.objects.filter(opens_at__isnull=False)
     parts: dict[str, QuerySet[Any, Any]] = {
-        "services": Service.objects.filter(pk__in=wanted).values_list("id", "name", "reach", "kind"),
+        "services": Service.objects.filter(pk__in=wanted).values_list(
+            "id", "name", "reach", "kind", "waiting_open", "waiting_weeks"
+        ),
         "places": places.values_list("id", "service", "location"),
         "schedules": schedules.filter(service__in=wanted).values_list("id", "service", *TIMETABLE_FIELDS),
         "place_schedules": schedules.filter(service_at_location__in=places).values_list(

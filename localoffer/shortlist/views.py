@@ -76,7 +76,7 @@ def add(request: HttpRequest) -> HttpResponse:
 @require_POST
 @require_same_origin
 def remove(request: HttpRequest) -> HttpResponse:
-    """Remove `ids`. Days that are ticked elsewhere on What's on are added, so that they are not lost."""
+    """Remove `ids`, and add any `ticked` sessions, which release 4's What's on form posts with them."""
     kept = list_of(request).without(_get_posted_list(request, "ids").items)
     return _save_and_redirect(request, kept, _keep_public(_get_posted_list(request, "ticked")), "list")
 

@@ -77,16 +77,19 @@ class ParsedSelection:
     problems: tuple[Problem, ...] = ()
     ages: Mapping[float, str] = field(default_factory=dict)  # each child's age, and its label
     age_text: str = ""  # as typed
+    with_groups: bool = False
 
     @property
     def narrowed(self) -> SessionFilters:
         request = self.asked.request
         others = tuple(age for age in self.ages if age != request.age)
-        return SessionFilters(request.near, request.miles, request.age, request.filters, other_ages=others)
+        return SessionFilters(
+            request.near, request.miles, request.age, request.filters, other_ages=others, with_groups=self.with_groups
+        )
 
 
 def parse_selection(parameters: QueryDict, *, today: date, breaks: Sequence[SchoolBreak]) -> ParsedSelection:
-    """Parse `when` (a named range's code) or `from` and `to`, then SEARCH_PARAMETERS and `page`."""
+    """Parse `when` (a named range's code) or `from` and `to`, then SEARCH_PARAMETERS, `groups` and `page`."""
     problems: list[Problem] = []
     span = _parse_custom_range(parameters, today, problems) or _parse_named_range(parameters, today, breaks, problems)
     age_text = strip_control_characters(", ".join(parameters.getlist("age")))[:MAX_AGE_TEXT]
@@ -107,14 +110,16 @@ def parse_selection(parameters: QueryDict, *, today: date, breaks: Sequence[Scho
         days = (("from", span.first.isoformat()), ("to", span.last.isoformat()))
     elif parameters.get("when"):
         days = (("when", span.code),)
+    groups = [("groups", "yes")] if parameters.get("groups") == "yes" else []
     return ParsedSelection(
         span=span,
         asked=asked,
-        selection=Selection((*days, *asked.parameters, *other_ages)),
+        selection=Selection((*days, *asked.parameters, *other_ages, *groups)),
         page=_parse_page(parameters.get("page", "")),
         problems=(*problems, *asked.problems),
         ages=ages,
         age_text=age_text,
+        with_groups=bool(groups),
     )
 
 
@@ -122,6 +127,8 @@ def get_named_ranges(today: date, breaks: Sequence[SchoolBreak]) -> Iterator[Dat
     """Yield the named ranges: the next few days, then the known school holidays, soonest first."""
     yield DateRange(today, today + timedelta(days=DAYS_IN_WEEK - 1), "Next 7 days", "week")
     yield DateRange(today, today, "Today", "today")
+    tomorrow = today + timedelta(days=1)
+    yield DateRange(tomorrow, tomorrow, "Tomorrow", "tomorrow")
     yield DateRange(*get_weekend_dates(today, dates.now().time()), "This weekend", "weekend")
     holidays = [
         DateRange(max(holiday.first, today), holiday.last, name, code)

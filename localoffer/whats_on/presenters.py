@@ -1,15 +1,15 @@
-"""Build the What's on page: events, sessions by day, daily places, filter options and broader selections."""
+"""Build the What's on page: sessions by day, filter options and broader selections."""
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
-from datetime import date, datetime, timedelta
+from datetime import date, datetime, time, timedelta
 from itertools import islice
-from typing import ClassVar
 
 from django.template.defaultfilters import pluralize
 from django.utils.text import get_text_list
 
 from localoffer.listings.sessions import (
+    NO_FILTERS,
     Day,
     ListingSession,
     SessionFilters,
@@ -20,20 +20,24 @@ from localoffer.listings.sessions import (
 from localoffer.schedules.descriptions import describe_missing_terms
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.schedules.session_keys import SessionKey
-from localoffer.schedules.slots import Recurrence, Slot
 from localoffer.search.changes import DISTANCES
 from localoffer.search.query_string import SearchLink
-from localoffer.whats_on.filters import FILTERS, DateRange, ParsedSelection, Selection, get_named_ranges
-from localoffer.whats_on.selectors import arrange_slots, group_repeats, split_by_distance
+from localoffer.whats_on.filters import FILTERS, HOLIDAYS, DateRange, ParsedSelection, Selection, get_named_ranges
+from localoffer.whats_on.rows import Row, paginate_slots
+from localoffer.whats_on.selectors import split_by_distance
 from search import registry
 from search.pipeline.relaxations import MAX_RELAXATIONS
 from search.registry import SchoolBreak, Term
-from signpost.dates import format_weekday_day_month, get_weekend_dates
+from signpost.caching.expiry import has_passed
+from signpost.caching.lookups import cache_until_changed
+from signpost.dates import format_day_month, format_weekday_day_month, get_weekend_dates
 
-PAGE_SIZE = 30
+_LATE_IN_DAY = time(16)
 EXTENDED_DAYS = 28
 HOLIDAYS_SHOWN = 2
 Terms = Mapping[str, tuple[Term, ...]]  # by facet in FILTERS
+# Filtered slots hold a family's ages and distances, so they are never cached.
+_present_common_page = cache_until_changed(present_slots)
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,8 +52,6 @@ class Option:
 @dataclass(frozen=True, slots=True)
 class WhatsOnPage:
     """The context for the What's on page."""
-
-    max_day_choices: ClassVar[int] = 35  # the weekdays of a summer holiday
 
     heading: str
     total: int
@@ -69,14 +71,13 @@ class WhatsOnPage:
     choices: dict[str, tuple[Option, ...]]
     wider: tuple[SearchLink, ...]
     selection: Selection
-    events: tuple[ListingSession, ...] = ()
-    daily: tuple[ListingSession, ...] = ()
-    daily_page: int | None = None  # the first page, from this one, with daily places
     further_page: int | None = None  # the page on which the sessions beyond `nearby_miles` start
     nearby_miles: int = 0
-    holiday_clubs: tuple[ListingSession, ...] = ()
-    repeats: Mapping[SessionKey, list[Slot]] = field(default_factory=dict)  # a card's sessions, by the first
-    notes: Mapping[SessionKey, str] = field(default_factory=dict)  # for the cards whose days have different notes
+    folds: Mapping[SessionKey | None, str] = field(default_factory=dict)
+    day_pages: Mapping[date, int] = field(default_factory=dict)  # the page on which each day starts
+    continued_day: date | None = None  # the day that the next page starts with
+    with_groups: bool = False
+    has_venues: bool = False
     age_error: str = ""
     has_need: bool = False
     has_general_sessions: bool = False
@@ -87,6 +88,13 @@ class WhatsOnPage:
     def ages(self) -> tuple[float, ...]:
         return tuple(self.typed_ages)
 
+    def group_by_fold(self, day: Day) -> dict[str, list[ListingSession]]:
+        """Group a day's sessions by the heading that they are folded under, which is empty for those in view."""
+        groups: dict[str, list[ListingSession]] = {}
+        for session in day.sessions:
+            groups.setdefault(self.folds.get(session.key, ""), []).append(session)
+        return groups
+
     def describe_ages(self, ages: Iterable[float]) -> str:
         return str(get_text_list([self.typed_ages[age] for age in ages], "and"))
 
@@ -95,33 +103,34 @@ def build_whats_on_page(
     parsed: ParsedSelection, *, now: datetime, calendar: SchoolCalendar, breaks: tuple[SchoolBreak, ...]
 ) -> WhatsOnPage:
     slots = find_slots(parsed.span.first, parsed.span.last, now=now, calendar=calendar, narrowed=parsed.narrowed)
-    repeats = {group[0].key: group for group in group_repeats(slots)}
-    slots = arrange_slots(slots)
     nearby, further, nearby_miles = split_by_distance(slots)
-    nearby_pages = _paginate(nearby) or [[]]
-    pages = nearby_pages + _paginate(further)
-    page = min(parsed.page, len(pages))
-    sessions = present_slots(pages[page - 1], calendar)
-    clubs = [session for session in sessions if session.recurrence == Recurrence.HOLIDAY_CLUB]
+    nearby_pages = dict(enumerate(paginate_slots(nearby) or [[]], start=1))
+    further_pages = dict(enumerate(paginate_slots(further), start=len(nearby_pages) + 1))
+    page_count = len(nearby_pages) + len(further_pages)
+    page = min(parsed.page, page_count)
+    pages = nearby_pages if page in nearby_pages else further_pages
+    is_common_page = parsed.span.code and parsed.narrowed == NO_FILTERS
+    present = _present_common_page if is_common_page else present_slots
+    sessions = present(tuple(row.slot for row in pages[page]), calendar)
+    next_rows = pages.get(page + 1)
     asked = parsed.asked
     terms = {facet: registry.vocabulary(facet) for facet in FILTERS}
     return WhatsOnPage(
         heading=_heading(parsed.span),
         total=len(slots),
         page=page,
-        pages=len(pages),
-        events=tuple(session for session in sessions if session.recurrence == Recurrence.ONE_OFF),
-        days=group_by_day(session for session in sessions if session.recurrence == Recurrence.REGULAR),
-        daily=tuple(session for session in sessions if session.recurrence == Recurrence.DAILY),
-        holiday_clubs=tuple(sorted(clubs, key=lambda club: (club.is_full, club.has_waiting_list))),
-        repeats=repeats,
-        notes=_get_differing_notes((repeats.get(slot.key, []) for slot in pages[page - 1]), calendar),
+        pages=page_count,
+        days=group_by_day(sessions),
+        folds={row.slot.key: row.fold for row in pages[page] if row.fold},
+        day_pages=_find_day_pages(pages),
+        continued_day=next_rows[0].day if next_rows else None,
+        with_groups=parsed.with_groups,
+        has_venues=any(slot.locations for slot in slots),
         has_need="need" in parsed.narrowed.filters,
         has_general_sessions=any(session.is_general for session in sessions),
-        daily_page=_find_daily_page(pages, page),
-        further_page=len(nearby_pages) + 1 if further else None,
+        further_page=min(further_pages, default=None),
         nearby_miles=nearby_miles,
-        spans=tuple(_range_links(parsed, now.date(), breaks)),
+        spans=tuple(_range_links(parsed, now, breaks)),
         chosen=tuple(SearchLink(text, broader.href) for text, broader, _ in _active_filters(parsed, terms)),
         problems=tuple(problem.text for problem in parsed.problems),
         first=parsed.span.first,
@@ -143,45 +152,36 @@ def build_whats_on_page(
     )
 
 
-def _get_differing_notes(cards: Iterable[list[Slot]], calendar: SchoolCalendar) -> dict[SessionKey, str]:
-    mixed = [slots for slots in cards if len({slot.note for slot in slots}) > 1]
-    if not mixed:
-        return {}
-    noted = {slot.key: slot for slots in mixed for slot in slots if slot.note}
-    notes = {}
-    for session in present_slots(list(noted.values()), calendar):
-        if session.key:
-            own = noted[session.key].details
-            ages = session.ages if own.ages else ""
-            cost = session.cost if own.cost else ""
-            notes[session.key] = " | ".join(filter(None, (session.note, ages, cost)))
-    return notes
-
-
-def _paginate(slots: list[Slot]) -> list[list[Slot]]:
-    return [slots[start : start + PAGE_SIZE] for start in range(0, len(slots), PAGE_SIZE)]
-
-
-def _find_daily_page(pages: list[list[Slot]], first: int) -> int | None:
-    for number, slots in enumerate(pages[first - 1 :], start=first):
-        if any(slot.recurrence == Recurrence.DAILY for slot in slots):
-            return number
-    return None
+def _find_day_pages(pages: Mapping[int, list[Row]]) -> dict[date, int]:
+    first_pages: dict[date, int] = {}
+    for number, rows in pages.items():
+        for row in rows:
+            first_pages.setdefault(row.day, number)
+    return first_pages
 
 
 def _heading(span: DateRange) -> str:
-    first, last = (format_weekday_day_month(day) for day in (span.first, span.last))
-    days = first if first == last else f"{first} to {last}"
+    if span.first == span.last:
+        days = format_weekday_day_month(span.first)
+    elif span.first.month == span.last.month:
+        days = f"{span.first.day} to {format_day_month(span.last)}"
+    else:
+        days = f"{format_day_month(span.first)} to {format_day_month(span.last)}"
     return f"{span.name}: {days}" if span.name else days
 
 
-def _range_links(parsed: ParsedSelection, today: date, breaks: tuple[SchoolBreak, ...]) -> Iterator[SearchLink]:
+def _range_links(parsed: ParsedSelection, now: datetime, breaks: tuple[SchoolBreak, ...]) -> Iterator[SearchLink]:
+    """Yield links to the named ranges. Tomorrow replaces Today when it is late, as the week starts with tonight."""
     anytime = parsed.selection.without("from").without("to").without("when")
-    offered = list(get_named_ranges(today, breaks))
-    holidays_from = len(offered) - sum(span.code not in ("week", "today", "weekend") for span in offered)
-    for span in offered[: holidays_from + HOLIDAYS_SHOWN]:
-        target = anytime if span.code == "week" else anytime.changed("when", span.code)
-        yield SearchLink(span.name, target.href, is_here=span.code == parsed.span.code)
+    spans = list(get_named_ranges(now.date(), breaks))
+    holidays = [span.code for span in spans if span.code in HOLIDAYS]
+    is_late = has_passed(datetime.combine(now.date(), _LATE_IN_DAY, now.tzinfo), now)
+    day = "tomorrow" if is_late else "today"
+    offered = {"week", day, "weekend", *holidays[:HOLIDAYS_SHOWN], parsed.span.code}
+    for span in spans:
+        if span.code in offered:
+            target = anytime if span.code == "week" else anytime.changed("when", span.code)
+            yield SearchLink(span.name, target.href, is_here=span.code == parsed.span.code)
 
 
 def _active_filters(parsed: ParsedSelection, terms: Terms) -> Iterator[tuple[str, Selection, SessionFilters]]:
@@ -204,6 +204,8 @@ def _active_filters(parsed: ParsedSelection, terms: Terms) -> Iterator[tuple[str
             filters = {name: codes for name, codes in narrowed.filters.items() if name != facet}
             broader = replace(narrowed, filters=filters | ({facet: remaining} if remaining else {}))
             yield names.get(code, code), _selection(selection.without(facet, code)), broader
+    if parsed.with_groups:
+        yield "With groups for parents", _selection(selection.without("groups")), replace(narrowed, with_groups=False)
 
 
 def _selection(query_string: object) -> Selection:
@@ -222,17 +224,20 @@ def _relaxed_links(
     """Yield links to broader selections that have results, with counts."""
     span = parsed.span
     for text, selection, narrowed in islice(_active_filters(parsed, terms), MAX_RELAXATIONS):
-        count = len(arrange_slots(find_slots(span.first, span.last, now=now, calendar=calendar, narrowed=narrowed)))
+        count = len(find_slots(span.first, span.last, now=now, calendar=calendar, narrowed=narrowed))
         if count:
             yield SearchLink(f"Without “{text}”: {count}", selection.href)
     for other in _get_later_ranges(span):
         slots = find_slots(other.first, other.last, now=now, calendar=calendar, narrowed=parsed.narrowed)
-        if count := len(arrange_slots(slots)):
+        if count := len(slots):
             days = parsed.selection.without("when").changed("from", other.first.isoformat())
             yield SearchLink(f"{other.name}: {count}", days.changed("to", other.last.isoformat()).href)
 
 
 def _get_later_ranges(span: DateRange) -> Iterator[DateRange]:
+    if span.code == "today":
+        tomorrow = span.last + timedelta(days=1)
+        yield DateRange(tomorrow, tomorrow, "Tomorrow")
     if span.code == "weekend":
         yield DateRange(*get_weekend_dates(span.last + timedelta(days=1)), "Next weekend")
     later = span.first + timedelta(days=EXTENDED_DAYS - 1)

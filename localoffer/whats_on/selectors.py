@@ -55,7 +55,7 @@ def split_by_distance(slots: list[Slot]) -> tuple[list[Slot], list[Slot], int]:
 
 
 def get_week_highlights(now: datetime, calendar: SchoolCalendar, *, limit: int) -> list[ListingSession]:
-    """Return a session of each of the first `limit` activities in this week's What's on, in time order."""
+    """Return a session of each of the first `limit` activities that `arrange_slots()` gives this week, in time order."""
     slots = find_slots(now.date(), now.date() + timedelta(days=DAYS_IN_WEEK - 1), now=now, calendar=calendar)
     activities = [slot for slot in slots if slot.kind in ACTIVITY_KINDS]
     chosen = _keep_first(arrange_slots(activities), key=lambda slot: slot.service_id)[:limit]

@@ -6,8 +6,9 @@ from uuid import UUID
 
 from django.db.models import QuerySet, TextChoices
 
-from localoffer.listings.sessions import ACTIVITY_KINDS, get_open_listings, is_local
-from localoffer.models import Service
+from localoffer.listings.opening_hours import drop_opening_hours
+from localoffer.listings.sessions import LISTED_KINDS, get_open_listings, is_local
+from localoffer.models import Kind, Service
 from localoffer.schedules.holiday_schemes import match_holiday_schemes
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.schedules.slots import Slot, load_slots
@@ -22,6 +23,8 @@ class Visibility(TextChoices):
     """Each label is a message for an editor."""
 
     SHOWN = "shown", "In What’s on."
+    ON_REQUEST = "on_request", "In What’s on when a family chooses “Include groups for parents”."
+    PLACE_TO_GO = "place_to_go", "Not in What’s on: its opening hours belong in Places to go."
     WRONG_TYPE = "wrong_type", "Not in What’s on: its type is not Activity or Event, and it is not a holiday scheme."
     NO_DATES = "no_dates", "Not in What’s on: it has no dates with a start time in the next 12 months."
     OUT_OF_AREA = "out_of_area", "Not in What’s on: its venues are outside your area and its neighbours."
@@ -35,11 +38,17 @@ def find_visibility(listings: QuerySet[Service]) -> dict[UUID, Visibility]:
     The status is checked last, so that a draft's other problems show before it is published.
     """
     upcoming = _load_upcoming_slots(listings)
+    sessions = drop_opening_hours([slot for slots in upcoming.values() for slot in slots])
+    with_sessions = {slot.service_id for slot in sessions}
     schemes = set(listings.filter(match_holiday_schemes()).values_list("pk", flat=True))
     open_ids = set(get_open_listings().filter(pk__in=listings.values("pk")).values_list("pk", flat=True))
     return {
         listing.pk: _explain(
-            listing, upcoming[listing.pk], is_scheme=listing.pk in schemes, is_open=listing.pk in open_ids
+            listing,
+            upcoming[listing.pk],
+            is_scheme=listing.pk in schemes,
+            is_open=listing.pk in open_ids,
+            has_sessions=listing.pk in with_sessions,
         )
         for listing in listings
     }
@@ -59,10 +68,12 @@ def _load_upcoming_slots(listings: QuerySet[Service]) -> defaultdict[UUID, list[
     return upcoming
 
 
-def _explain(listing: Service, slots: list[Slot], *, is_scheme: bool, is_open: bool) -> Visibility:
+def _explain(listing: Service, slots: list[Slot], *, is_scheme: bool, is_open: bool, has_sessions: bool) -> Visibility:
     if not slots:
         return Visibility.NO_DATES
-    if listing.kind not in ACTIVITY_KINDS:
+    if not has_sessions:
+        return Visibility.PLACE_TO_GO
+    if listing.kind not in LISTED_KINDS:
         slots = [slot for slot in slots if is_scheme and slot.is_holiday_only]
     if not slots:
         return Visibility.WRONG_TYPE
@@ -71,4 +82,8 @@ def _explain(listing: Service, slots: list[Slot], *, is_scheme: bool, is_open: b
         return Visibility.OUT_OF_AREA
     if not listing.is_public:
         return Visibility.NOT_PUBLIC
-    return Visibility.SHOWN if is_open else Visibility.CLOSED
+    if not is_open:
+        return Visibility.CLOSED
+    if listing.kind == Kind.SUPPORT_GROUP:
+        return Visibility.ON_REQUEST
+    return Visibility.SHOWN

@@ -17,7 +17,7 @@ pytestmark = pytest.mark.slow
 
 SEARCH = ("q", "near", "miles", "age", "need", "topic", "kind", "day", "time", "cost", "access", "sort", "page", "without",
           "literal", "told", "language", "delivery", "season")  # fmt: skip
-WHATS_ON = ("from", "to", "when", "page", *SEARCH_PARAMETERS)
+WHATS_ON = ("from", "to", "when", "groups", "page", *SEARCH_PARAMETERS)
 ORUK = ("page", "per_page", "search", "format", "full", "full_service", "minimal", "modified_after", "taxonomy_term_id",
         "taxonomy_id", "parent_id", "top_only", "organization_id", "minimum_age", "maximum_age", "start_time", "end_time",
         "day", "postcode", "proximity")  # fmt: skip

@@ -54,7 +54,8 @@ def list_possible_clubs(clubs: Clubs) -> list[Service]:
         Service.objects.published().filter(_match_short_sessions(), kind__in=kinds, checked_on=None).order_by("name")
     )
     visibility = find_visibility(others)
-    return clubs.mistyped + [listing for listing in others if visibility[listing.pk] == Visibility.WRONG_TYPE]
+    hidden_by_type = (Visibility.WRONG_TYPE, Visibility.ON_REQUEST)
+    return clubs.mistyped + [listing for listing in others if visibility[listing.pk] in hidden_by_type]
 
 
 def _match_short_sessions() -> Q:

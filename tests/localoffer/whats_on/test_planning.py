@@ -5,7 +5,9 @@ from uuid import uuid4
 
 import pytest
 import vobject
+from django.db import connection
 from django.http import QueryDict
+from django.test.utils import CaptureQueriesContext
 
 from cms.compat.session_notes import is_free
 from localoffer.imports.actions.run import import_services
@@ -33,9 +35,12 @@ def weekday_club(name, kind="activity", timetable=(HOLIDAYS,), **fields):
     return a_service(name, service_at_locations=[place], send={"kind": kind}, **fields)
 
 
-def get_cards(client, **filters):
-    soup = page(client, WHATS_ON, when="february-half-term", **filters)
-    return {text(card.a): card for card in soup.select(".session-card")}
+def get_rows(client, **filters):
+    """Return each listing's rows from Monday to Friday."""
+    rows = {}
+    for row in page(client, WHATS_ON, **{"from": "2027-02-15", "to": "2027-02-19"}, **filters).select(".session"):
+        rows.setdefault(text(row.a), []).append(row)
+    return rows
 
 
 def press(client, action, *ids):
@@ -67,23 +72,38 @@ def test_holiday_schemes_are_listed_but_not_opening_hours(client):
     import_services(listings, source="clubs")
     Service.objects.filter(name="Acorns").update(waiting_open=True, waiting_weeks=6)
 
-    cards = get_cards(client)
+    rows = get_rows(client)
 
-    assert list(cards) == ["Camp", "Larks Playscheme", "Owls", "Acorns"]
-    assert "Waiting list: about 6 weeks" in text(cards["Acorns"])
-    assert "3pm" not in text(cards["Acorns"])
-    assert not page(client, WHATS_ON).select(".session-card")
+    assert list(rows) == ["Camp", "Larks Playscheme", "Owls", "Acorns"]
+    assert "Waiting list: about 6 weeks" in text(rows["Acorns"][0].find_parent("details"))
+    assert not any("3pm" in text(row) for row in rows["Acorns"])
+    assert [text(row.a) for row in page(client, WHATS_ON).select(".session")] == ["Saturday swimming"]
 
 
-def test_a_holiday_event_on_weekdays_only_is_a_club(client):
+def test_a_holiday_event_on_weekdays_only_is_a_club_even_at_a_place_to_go(client):
     week = {"valid_from": "2027-02-15", "valid_to": "2027-02-21"}
     camp = weekday_club("Multi sports", "event", [week])
     exhibition = weekday_club("Dinosaurs", "event", [week | {"byday": "MO,TU,WE,TH,FR,SA,SU"}])
     import_services([camp, exhibition], source="clubs")
+    Service.objects.update(is_place_to_go=True)
 
-    sections = {name: text(card.find_previous("h3")) for name, card in get_cards(client).items()}
+    assert list(get_rows(client)) == ["Multi sports"]
 
-    assert sections == {"Multi sports": "Holiday clubs and childcare", "Dinosaurs": "Open most days"}
+
+def test_camps_are_on_each_day_without_crowding_it(client):
+    camps = [weekday_club(f"Camp {letter}") for letter in "ABCDE"]
+    import_services([*camps, weekday_club("Judo", timetable=[{"byday": "TU", "opens_at": "17:00"}])], source="clubs")
+
+    tuesday = page(client, WHATS_ON, when="february-half-term").find(id="day-2027-02-16").parent
+
+    assert [text(row.a) for row in tuesday.ul.select("li")] == ["Judo", "Camp A", "Camp B", "Camp C"]
+    assert [text(row.a) for row in tuesday.details.select("li")] == ["Camp D", "Camp E"]
+
+
+def test_a_fold_is_open_if_it_has_a_chosen_session(client, chosen):
+    [fold] = page(client, WHATS_ON, when="february-half-term").select(".day details[open]")
+
+    assert fold.button["value"] == chosen
 
 
 def test_several_ages_are_parsed():
@@ -112,7 +132,7 @@ def test_sessions_say_which_ages_they_suit(client):
     limits = {"Both": 5, "Teens": 13, "Adults": 18, "Unknown": None}
     import_services([weekday_club(name, minimum_age=age) for name, age in limits.items()], source="clubs")
 
-    tags = {name: text(card.select_one(".govuk-tag")) for name, card in get_cards(client, age="7, 13yrs").items()}
+    tags = {name: text(rows[0].select_one(".govuk-tag")) for name, rows in get_rows(client, age="7, 13yrs").items()}
 
     assert tags == {"Both": "Suits both ages", "Teens": "Suits age 13", "Unknown": "Ask about ages"}
 
@@ -131,20 +151,20 @@ def test_a_need_keeps_general_clubs_but_not_other_specialists(client):
         for term in Term.objects.of("need").filter(code__in=codes):
             ServiceTerm.objects.create(service=Service.objects.get(name=name), term=term)
 
-    cards = get_cards(client, need="deaf-and-hearing")
+    rows = get_rows(client, need="deaf-and-hearing")
 
-    assert list(cards) == ["Broad", "Deaf club", "Pan-disability football", "Untagged"]
-    assert [name for name, card in cards.items() if "For the need you chose" in text(card)] == ["Deaf club"]
-    assert not get_cards(client, need="no-diagnosis-needed")
+    assert list(rows) == ["Broad", "Deaf club", "Pan-disability football", "Untagged"]
+    assert [name for name in rows if "For the need you chose" in text(rows[name][0])] == ["Deaf club"]
+    assert not get_rows(client, need="no-diagnosis-needed")
 
 
 def test_chosen_sessions_are_listed_by_day_shared_and_removed(client, chosen):
     import_services([weekday_club("Acorns")], source="clubs")
-    days = [box["value"] for box in get_cards(client)["Acorns"].select("input")]
+    days = [row.button["value"] for row in get_rows(client)["Acorns"]]
 
     response = press(client, "add", days[1], days[3])
 
-    assert get_cards(client)["Acorns"].find(id=response.url.partition("#")[2])
+    assert get_rows(client)["Acorns"][1].find(id=response.url.partition("#")[2])
     for url in (MY_LIST, f"{MY_LIST}offline/", f"{MY_LIST}?ids={client.cookies[COOKIE].value}"):
         soup = page(client, url)
         headings = [text(day) for day in soup.select(".saved-day")]
@@ -232,27 +252,25 @@ def test_only_a_plain_note_removes_a_venue_or_price():
         assert not is_free(note)
 
 
-def test_a_card_has_requirements_each_days_note_and_no_sibling_price(client):
+def test_a_row_has_requirements_each_days_note_and_no_sibling_price(client):
     timetable = [HOLIDAYS, HOLIDAYS | {"opens_at": "15:00", "description": "Quiet session"}]
     import_services([weekday_club("Acorns", timetable=timetable)], source="clubs")
     Service.objects.update(plan="needed", diagnosis="needed", referral=["school"])
     for payer, amount in (("child", 45), ("sibling", 15)):
         CostOption.objects.create(service=Service.objects.get(name="Acorns"), payer=payer, amount=amount)
 
-    card = text(get_cards(client)["Acorns"])
+    row = text(get_rows(client)["Acorns"][1])
 
-    assert "You need an EHC plan, a diagnosis and a referral." in card
-    assert "3pm. Quiet session" in card
-    assert "£45" in card
-    assert "£15" not in card
+    assert "You need an EHC plan, a diagnosis and a referral." in row
+    assert "3pm Acorns Quiet session" in row
+    assert "£45" in row
+    assert "£15" not in row
 
 
 @pytest.mark.parametrize("action", ["add", "remove"])
-def test_any_button_saves_the_days_ticked_under_every_club(client, chosen, action):
+def test_ticked_days_from_a_release_4_form_are_saved(client, chosen, action):
     import_services([weekday_club("Acorns"), weekday_club("Owls")], source="clubs")
-    soup = page(client, WHATS_ON, when="february-half-term")
-    assert {control["form"] for control in soup.select("[name=ticked], .my-list-button__button")} == {"plan"}
-    ticked = [card.input["value"] for card in soup.select(".session-card")]
+    ticked = [rows[0].button["value"] for rows in get_rows(client).values()]
 
     client.post(f"{MY_LIST}{action}/", {"ids": chosen, "ticked": ticked}, headers={"Origin": "http://testserver"})
 
@@ -262,7 +280,7 @@ def test_any_button_saves_the_days_ticked_under_every_club(client, chosen, actio
 def test_an_age_error_comes_first_and_keeps_the_text(client):
     soup = page(client, WHATS_ON, age="7 & 133")
 
-    assert "133" in text(soup.h1.find_previous("a", href="#age"))
+    assert "133" in text(soup.h1.find_previous("a", href="#filters"))
     assert soup.select_one("#age")["value"] == "7 & 133"
 
 
@@ -313,24 +331,24 @@ def test_each_session_has_its_own_ages_and_cost(client, tmp_path):
         return [row.partition("Judo ")[2] for row in session_rows(page(client, WHATS_ON, **filters)) if "Judo" in row]
 
     teens, both, juniors = find()
-    assert (teens, juniors) == ("Age 12 and over | £5", "Ages 5 to 11 | Free")
-    assert both == "Groups: Ages 5 to 11, Cost: £3; Ages: Year 8 to 11, Cost: £5 Age 5 and over | Free or £5 or £3"
-    assert find(age="14") == [teens, "Ages: Year 8 to 11 | £5"]
+    assert (teens, juniors) == ("Age 12 and over. £5", "Ages 5 to 11. Free")
+    assert both == "Groups: Ages 5 to 11, Cost: £3; Ages: Year 8 to 11, Cost: £5 Age 5 and over. Free or £5 or £3"
+    assert find(age="14") == [teens, "Ages: Year 8 to 11. £5"]
     listing = page(client, "/local-offer/services/judo/")
     assert "Cost: £3" in [line.get_text() for line in listing.select(".listing__lines .listing__quiet")]
-    assert find(cost="under_5") == ["Ages 5 to 11 | £3", juniors]
+    assert find(cost="under_5") == ["Ages 5 to 11. £3", juniors]
 
 
-def test_holiday_club_has_a_card_for_each_age_group(client):
+def test_holiday_club_has_a_row_for_each_age_group(client):
     groups = [{"byday": "MO,TU", "description": "Ages 5 to 11"}, {"byday": "TH,FR", "description": "Ages 12 to 17"}]
     import_services([weekday_club("Camp", timetable=[HOLIDAYS | group for group in groups])], source="clubs")
 
-    facts = page(client, WHATS_ON, when="february-half-term").select(".session-card .listing__quiet")
+    facts = [row.select_one(".listing__quiet") for row in get_rows(client)["Camp"]]
 
-    assert [text(each).split(" | ")[1] for each in facts] == ["Ages 5 to 11", "Ages 12 to 17"]
+    assert [text(each).split(". ")[1] for each in facts] == ["Ages 5 to 11"] * 2 + ["Ages 12 to 17"] * 2
 
 
-def test_a_week_long_event_has_a_card_for_each_child(client, tmp_path):
+def test_a_week_long_event_has_a_row_for_each_child(client, tmp_path):
     path = tmp_path / "camps.csv"
     path.write_text(
         "Name,Start date,End date,Times,Ages\n"
@@ -339,6 +357,17 @@ def test_a_week_long_event_has_a_card_for_each_child(client, tmp_path):
     )
     run("import_services", path)
 
-    facts = page(client, WHATS_ON, when="february-half-term", age="6 and 10").select(".session-card .listing__quiet")
+    facts = [row.select_one(".listing__quiet") for row in get_rows(client, age="6 and 10")["Otters"]]
 
-    assert [text(each) for each in facts] == ["Ages 5 to 7", "Ages 8 to 12"]
+    assert [text(each) for each in facts] == ["Ages 5 to 7", "Ages 8 to 12"] * 5
+
+
+def test_a_holiday_is_calculated_again_only_after_a_change(client):
+    page(client, WHATS_ON, when="february-half-term")
+    with CaptureQueriesContext(connection) as queries:
+        page(client, WHATS_ON, when="february-half-term")
+    assert not any("localoffer_schedule" in query["sql"] for query in queries)
+
+    Location.objects.update(mask_exact_address=True)
+
+    assert "Quill Pool" not in text(page(client, WHATS_ON, when="february-half-term"))

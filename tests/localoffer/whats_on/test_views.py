@@ -15,7 +15,7 @@ from localoffer.models import AccessFact, Answer, Flag, Location, Schedule, Serv
 from localoffer.reviews.actions.flag import flag
 from localoffer.schedules.school_calendar import school_breaks, school_calendar
 from localoffer.whats_on.filters import MAX_DAYS, parse_selection
-from localoffer.whats_on.presenters import PAGE_SIZE
+from localoffer.whats_on.rows import MAX_PAGE_ROWS, PAGE_SIZE
 from localoffer.whats_on.selectors import get_week_highlights
 from search.lib.dates import LONDON
 from search.pipeline.parameters import SearchParameters
@@ -60,7 +60,7 @@ def test_default_is_next_seven_days_in_order(client: Client) -> None:
     assert session_rows(soup) == [
         "9am to 10am Chess Chess hall, CV6",
         "10am to midday Friday club Friday club hall, CV6",
-        "10am to midday Saturday swimming Quill Pool, CV6 | Ages 5 to 11 | Free Full, with a wait of about 3 months (Nov 2026)",
+        "10am to midday Saturday swimming Quill Pool, CV6. Ages 5 to 11. Free Full, with a wait of about 3 months (Nov 2026)",
     ]
     assert [text(each) for each in soup.select("h3.govuk-heading-m")] == ["Friday 27 November", "Saturday 28 November"]
     assert text(soup.select_one("[aria-current=page].chip")) == "Next 7 days"
@@ -178,7 +178,7 @@ def test_pagination(client: Client) -> None:
 
     first, second = page(client, WHATS_ON), page(client, WHATS_ON, page="2")
 
-    assert len(sessions(first)) == PAGE_SIZE
+    assert len(first.select(".day > ul .session")) == PAGE_SIZE
     assert len(sessions(first)) + len(sessions(second)) == 10 * 4 + 1
     assert sessions(page(client, WHATS_ON, page="1000000000")) == sessions(second)
 
@@ -405,26 +405,68 @@ def test_home_page_prefers_events_then_sessions_to_daily_places(client: Client) 
     assert text(soup.select_one(".session-card__when")) == "Saturday 28 November, 10am to midday"
 
 
-@pytest.mark.parametrize("when", ["week", "weekend"])
-def test_events_come_first_and_daily_places_are_listed_once(client: Client, when: str) -> None:
-    park = club("Park", "SA,SU")
-    park["service_at_locations"] += club("Other park", "MO,TU,FR")["service_at_locations"]
-    others = [dated("Fair", "2026-11-29", "2026-11-29"), dated("Exhibition", "2026-11-29", "2026-12-20")]
-    import_services([park, *others], source="clubs")
+def test_events_and_daily_clubs_are_listed_by_day_and_full_ones_folded(client: Client) -> None:
+    events = [dated("Fair", "2026-11-29", "2026-11-29"), dated("Exhibition", "2026-11-28", "2026-12-20")]
+    import_services(events, source="clubs")
 
-    soup = page(client, WHATS_ON, when=when)
+    saturday, sunday = page(client, WHATS_ON, when="weekend").select(".day")
 
-    assert sessions(soup) == ["Fair", "Saturday swimming", "Park", "Exhibition"]
-    assert sessions(soup.select_one("[aria-labelledby=most-days]")) == ["Park", "Exhibition"]
+    assert sessions(saturday.ul) == ["Exhibition"]
+    assert sessions(sunday.ul) == ["Fair", "Exhibition"]
+    assert "Full or waiting list (1)" in text(saturday.summary)
+    assert sessions(saturday.select_one("details:not([open])")) == ["Saturday swimming"]
 
 
-def test_daily_places_on_a_later_page_are_linked_from_the_first(client: Client) -> None:
-    import_services([club("Park", "MO,TU,WE,TH,FR"), club("Club", "MO,TU,WE,TH")], source="clubs")
+def test_a_place_to_go_has_its_quiet_hour_but_not_its_opening_hours(client: Client) -> None:
+    museum = club("Toy Museum", "MO,TU,WE,TH,FR")
+    hours = museum["service_at_locations"][0]["schedules"]
+    hours.append(hours[0] | {"id": key("quiet"), "byday": "SU", "description": "Quiet hour"})
+    import_services([museum], source="clubs")
 
-    link = page(client, WHATS_ON, to="2027-01-31").select_one("a[href$='#most-days']")
+    soup = page(client, WHATS_ON)
 
-    assert "page=2" in link["href"]
-    assert sessions(page(client, link["href"]))[-1] == "Park"
+    assert sessions(soup) == ["Saturday swimming", "Toy Museum"]
+    assert soup.main.find("a", string="Places to go")
+
+
+def test_day_links_reach_later_pages(client: Client) -> None:
+    import_services([club(f"Club {number}", "MO,TU,WE,TH") for number in range(4)], source="clubs")
+    soup = page(client, WHATS_ON, to="2026-12-10")
+
+    first, *_, last = soup.select(".day-links a")
+
+    assert text(soup.select_one(first["href"])) == "Today, Tuesday 24 November"
+    url, anchor = last["href"].split("#")
+    assert text(page(client, url).find(id=anchor)) == "Thursday 10 December"
+    assert soup.find("a", string="More on Monday 7 December")["href"] == url
+
+
+def test_folded_rows_are_limited_too(client: Client) -> None:
+    Schedule.objects.update(byday="MO,TU,WE,TH,FR,SA,SU")
+
+    assert len(sessions(page(client, WHATS_ON, to="2027-02-23"))) == MAX_PAGE_ROWS
+
+
+def test_tomorrow_is_offered_late_in_the_day_or_when_today_is_empty(client: Client) -> None:
+    import_services([club("Chess", "WE")], source="clubs")
+    assert not page(client, WHATS_ON).find("a", string="Tomorrow")
+    assert page(client, WHATS_ON, when="today").find("a", string="Tomorrow: 1")
+
+    with patch("search.lib.dates.now", return_value=on(24, hour=16)):
+        link = page(client, WHATS_ON).find("a", string="Tomorrow")
+
+    assert sessions(page(client, link["href"])) == ["Chess"]
+
+
+def test_groups_for_parents_are_included_on_request(client: Client) -> None:
+    import_services([club("Coffee morning", "WE", kind="support_group") | {"minimum_age": 18}], source="clubs")
+    assert sessions(page(client, WHATS_ON)) == ["Saturday swimming"]
+
+    soup = page(client, WHATS_ON, groups="yes", age="7", need="autism")
+
+    assert sessions(soup) == ["Coffee morning", "Saturday swimming"]
+    assert soup.select_one("#groups[checked]")
+    assert "Coffee morning" in client.get(soup.select_one("a[href^='/'][href*='calendar.ics']")["href"]).text
 
 
 def test_highlights_query_count_is_bounded(client: Client, django_assert_max_num_queries) -> None:

@@ -1,10 +1,11 @@
 """The reason that editors are given agrees with What's on."""
 
 from datetime import date, timedelta
+from functools import partial
 
 import pytest
 
-from localoffer.listings.sessions import find_slots
+from localoffer.listings.sessions import SessionFilters, find_slots
 from localoffer.models import Kind, Location, Schedule, SchoolTerm, Season, Service, ServiceAtLocation, Status
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.whats_on.visibility import Visibility, get_visibility
@@ -12,6 +13,7 @@ from search.lib import dates
 
 pytestmark = pytest.mark.django_db
 HOLIDAYS = {"season": Season.SCHOOL_HOLIDAYS}
+WEEKDAYS = {"byday": "MO,TU,WE,TH,FR"}
 PAST = date(2020, 1, 1)
 
 
@@ -23,9 +25,11 @@ def add_club(listing, session):
 
 def assert_visibility(club, expected):
     today = dates.today()
-    slots = find_slots(today, today + timedelta(days=366), now=dates.now(), calendar=school_calendar())
+    find = partial(find_slots, today, today + timedelta(days=366), now=dates.now(), calendar=school_calendar())
     assert get_visibility(club) == expected
-    assert bool(slots) == (expected == Visibility.SHOWN)
+    assert bool(find()) == (expected == Visibility.SHOWN)
+    with_groups = find(narrowed=SessionFilters(with_groups=True))
+    assert bool(with_groups) == (expected in (Visibility.SHOWN, Visibility.ON_REQUEST))
 
 
 @pytest.mark.parametrize(
@@ -34,7 +38,10 @@ def assert_visibility(club, expected):
         ({}, {}, Visibility.SHOWN),
         ({}, {"opens_at": None}, Visibility.NO_DATES),
         ({}, {"valid_to": PAST}, Visibility.NO_DATES),
-        ({"kind": Kind.SUPPORT_GROUP}, {}, Visibility.WRONG_TYPE),
+        ({"kind": Kind.SUPPORT_GROUP}, {}, Visibility.ON_REQUEST),
+        ({"is_place_to_go": True}, {}, Visibility.SHOWN),
+        ({"is_place_to_go": True}, WEEKDAYS, Visibility.PLACE_TO_GO),
+        ({"is_place_to_go": False}, WEEKDAYS, Visibility.SHOWN),
         ({"kind": Kind.CHILDCARE}, {}, Visibility.WRONG_TYPE),
         ({"kind": Kind.CHILDCARE}, HOLIDAYS, Visibility.SHOWN),
         ({"kind": Kind.SERVICE}, HOLIDAYS, Visibility.WRONG_TYPE),
