@@ -14,7 +14,6 @@ from django.db.models import Q, QuerySet
 from localoffer.lib.formatting import format_age_range
 from localoffer.listings.cards import FLAGGED_WARNING, SCHOOL_DATES, format_contact, format_wait
 from localoffer.listings.loading import load_with_parts, load_with_prices
-from localoffer.listings.opening_hours import drop_opening_hours
 from localoffer.listings.presenters.session_prices import SessionPrices
 from localoffer.listings.presenters.wording import describe_requirements
 from localoffer.models import Flag, Kind, Location, LocationType, Reach, Schedule, Service, Status
@@ -28,6 +27,7 @@ from localoffer.schedules.school_calendar import school_breaks
 from localoffer.schedules.session_keys import SessionKey
 from localoffer.schedules.slots import AgeFit, Recurrence, Slot, limit_to_locations, load_slots, merge_duplicates
 from localoffer.taxonomy.all_needs import find_general_listings
+from localoffer.taxonomy.opening_hours import drop_opening_hours
 from search.areas.current import Area, area
 from search.lib import dates
 from search.lib.request_cache import cache_per_request

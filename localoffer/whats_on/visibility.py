@@ -6,12 +6,12 @@ from uuid import UUID
 
 from django.db.models import QuerySet, TextChoices
 
-from localoffer.listings.opening_hours import drop_opening_hours
 from localoffer.listings.sessions import LISTED_KINDS, get_open_listings, is_local
 from localoffer.models import Kind, Service
 from localoffer.schedules.holiday_schemes import match_holiday_schemes
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.schedules.slots import Slot, load_slots
+from localoffer.taxonomy.opening_hours import drop_opening_hours
 from search.areas.current import area
 from search.lib import dates
 from signpost.caching.expiry import has_passed

@@ -5,9 +5,9 @@ from uuid import UUID
 
 from django.db.models import QuerySet
 
-from localoffer.listings.days_out import match_places_to_go
 from localoffer.models import Service
 from localoffer.schedules.slots import Recurrence, Slot
+from localoffer.taxonomy.days_out import match_places_to_go
 from signpost.database.compiled import cache_sql
 
 _LONGEST_SESSION = timedelta(hours=3)
