@@ -22,6 +22,7 @@ class CmsConfig(AppConfig):
             report_approval,
         )
         from cms.integrations.kept_files import actions as kept_files
+        from cms.integrations.promoted_results import selectors as promoted_results
         from cms.media import addresses as document_addresses
         from cms.site_import import signal_handlers as site_import_signal_handlers
         from cms.starter import signal_handlers as starter_signal_handlers
@@ -44,6 +45,7 @@ class CmsConfig(AppConfig):
         kept_files.register()
         letterhead.register_site()
         plan_listings.register()
+        promoted_results.register()
         report_approval.register()
         document_addresses.connect()
         account_signal_handlers.connect()

@@ -25,6 +25,7 @@ from cms.integrations.main_contact import get_main_contact
 from cms.integrations.personal_data import actions as personal_data_actions
 from cms.integrations.personal_data import admin as personal_data_admin
 from cms.integrations.personal_data.matches import find_matches
+from cms.integrations.promoted_results.admin import PromotedResultViewSet
 from cms.integrations.sufficiency import admin as sufficiency_admin
 from cms.legal import admin as legal_admin
 from cms.links import admin as links_admin
@@ -150,6 +151,11 @@ def status_menu_item() -> status_views.StatusMenuItem:
 @hooks.register("register_admin_viewset")
 def alert_banners_viewset() -> AlertBannerViewSet:
     return AlertBannerViewSet("alert_banners", url_prefix="alert-banners")
+
+
+@hooks.register("register_admin_viewset")
+def promoted_results_viewset() -> PromotedResultViewSet:
+    return PromotedResultViewSet("promoted_results", url_prefix="promoted-results")
 
 
 @hooks.register("insert_global_admin_css")

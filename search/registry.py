@@ -1,4 +1,4 @@
-"""Registries of facet vocabularies, document sources and school holidays.
+"""Registries of facet vocabularies, document sources, school holidays and promoted results.
 
 Other apps fill them in AppConfig.ready(), so that search imports none of those apps.
 """
@@ -104,3 +104,15 @@ def register_school_breaks(breaks: Callable[[], Iterable[SchoolBreak]]) -> None:
 def school_breaks() -> tuple[SchoolBreak, ...]:
     """Return the school holidays in order, or none if no calendar is registered."""
     return tuple(school_break for breaks in _calendar for school_break in breaks())
+
+
+_promotions: list[Callable[[str], str | None]] = []
+
+
+def register_promotions(find_id: Callable[[str], str | None]) -> None:
+    """Register a function that returns the ID of the document to put first for a search. It must not store the search."""
+    _promotions[:] = [find_id]
+
+
+def find_promoted_id(normalized_search: str) -> str | None:
+    return _promotions[0](normalized_search) if _promotions else None

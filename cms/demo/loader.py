@@ -60,7 +60,7 @@ from cms.models import SiteSettings, User
 from cms.onboarding import completion
 from governance.ledger import checkpoints
 from localoffer.imports.actions.run import import_services
-from localoffer.models import SchoolTerm, Source
+from localoffer.models import GuidePage, PromotedResult, SchoolTerm, Source
 from search.indexing import outbox
 from search.lib.dates import today
 from signpost.caching import table_versions
@@ -132,6 +132,8 @@ def _load_directory() -> None:
 def _load_guides() -> None:
     starter.load_guides(today())
     topics.load()
+    advice = GuidePage.objects.in_english().get(slug="free-independent-advice")
+    PromotedResult.objects.create(searches="red tape\njumping through hoops", page=advice)
 
 
 def _load_editors_work() -> None:

@@ -2,6 +2,7 @@
 
 from localoffer.models.browse.ages import AgePage
 from localoffer.models.browse.glossary import GlossaryEntry, GlossaryPage
+from localoffer.models.browse.promotions import PromotedResult
 from localoffer.models.browse.topics import KeyGuide, KeyService, TopicIndexPage, TopicPage, YoungPeoplePage
 from localoffer.models.browse.young_people import YoungPeopleTopicPage
 from localoffer.models.feedback import Comment, CommentState, Ground, PaperRequest, SafeguardingAlert, Theme
@@ -168,6 +169,7 @@ __all__ = [
     "Plan",
     "PlanRow",
     "PlanState",
+    "PromotedResult",
     "Provider",
     "ProviderAccess",
     "Reach",

@@ -175,6 +175,7 @@ class SearchWordsViewSetGroup(ViewSetGroup):
     menu_label = "Search"
     menu_icon = "search"
     menu_order = 1003
+    submenu_hook = "register_search_menu_item"
     add_to_settings_menu = True
     items = (
         SynonymGroupViewSet("synonyms"),

@@ -126,7 +126,12 @@ def test_an_editor_finds_imports_in_the_sidebar_and_rare_screens_under_settings(
     assert list_under(links, "Local Offer") == ["Listings", "Guides", "Imports", "Crisis contacts"]
     assert "Local Offer > Comments and alerts > Alert banners" in links
     assert list_under(links, "Settings > Import settings") == ["Sources", "Import mappings", "Check times"]
-    assert list_under(links, "Settings > Search") == ["Synonyms", "Publish synonyms", "Test queries"]
+    assert list_under(links, "Settings > Search") == [
+        "Synonyms",
+        "Publish synonyms",
+        "Test queries",
+        "Promoted results",
+    ]
     assert list_under(links, "Settings > Data sharing") == []
     assert len(list_under(links, "Settings > Directory settings")) == 7
     assert len(list_under(links, "Settings > Local Offer settings")) == 5

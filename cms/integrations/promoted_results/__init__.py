@@ -1,0 +1,1 @@
+"""Let editors put a page or a listing first for given searches."""
