@@ -90,6 +90,7 @@ EVERYDAY = (
     "tests/localoffer/listings/test_cards.py",
     "tests/localoffer/maps/",
     "tests/localoffer/oruk/test_api.py",
+    "tests/localoffer/places_to_go/",
     "tests/localoffer/print_packs/",
     "tests/localoffer/privacy/test_masked_locations.py",
     "tests/localoffer/providers/test_proposals.py",

@@ -29,6 +29,7 @@ from governance.public import sections as governance_sections
 from localoffer.feedback.selectors import get_latest_change
 from localoffer.listings.related import get_listings_for_guide
 from localoffer.listings.sessions import has_sessions
+from localoffer.places_to_go.links import get_places_url
 from localoffer.schools.selectors import has_schools
 from localoffer.search import browse
 from localoffer.search.fragments import render_card, render_choices
@@ -142,6 +143,7 @@ def environment(**options: Any) -> Environment:
         "has_listings": availability.has_listings,
         "has_annual_reports": availability.has_annual_reports,
         "search_hint": availability.get_search_hint,
+        "places_url": get_places_url,
         "independent_advice_url": availability.get_independent_advice_url,
         "governance_has": governance_sections.has_content,
         "governance_terms": glossary.find_terms,

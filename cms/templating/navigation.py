@@ -77,11 +77,12 @@ def header_links(request: HttpRequest | None) -> list[Link]:
 
 
 def _get_leisure_links() -> list[Link]:
-    places = Link("Places to go", get_places_url())
-    # Looking for a place can read every listing, which would slow every page of a large directory after an edit.
+    links = []
     if has_sessions():
-        return [WHATS_ON, places]
-    return [places] if has_places() else []
+        links.append(WHATS_ON)
+    if has_places():
+        links.append(Link("Places to go", get_places_url()))
+    return links
 
 
 @cache_until_changed

@@ -8,7 +8,7 @@ from django.db import migrations, models
 class Migration(migrations.Migration):
 
     dependencies = [
-        ('localoffer', '0057_undated_sessions_to_check'),
+        ('localoffer', '0058_places_to_go'),
         migrations.swappable_dependency(settings.WAGTAIL_PAGE_MODEL),
     ]
 
