@@ -14,7 +14,7 @@ from localoffer.listings.facets import SESSION_KINDS
 from localoffer.listings.freshness import Freshness, Rules, freshness, load_rules
 from localoffer.listings.related import INFORMATION_KINDS
 from localoffer.listings.sessions import ACTIVITY_KINDS, has_sessions
-from localoffer.models import Kind
+from localoffer.models import Kind, Reach
 from localoffer.schedules.descriptions import describe_missing_terms
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.search.changes import DISTANCES, WiderRadius, find_wider_radius, suggest_changes, within
@@ -30,7 +30,7 @@ from search.parser.intent import is_education_dispute
 from search.pipeline.explanations import access_caveats, unmatched_filters
 from search.pipeline.parameters import MAX_QUERY_LENGTH, SearchParameters
 from search.pipeline.run import SearchResponse
-from search.query import Hit, Intent
+from search.query import Hit, Intent, SearchResult
 from search.unmet_needs.summary import sign_summary, summarize_search
 
 # Facet headings, in the order of the filters column: the most important to families first.
@@ -147,6 +147,8 @@ class Results:
     question: QueryString
     whats_on_url: str = ""
     is_dispute: bool = False  # with a school or the council, so SENDIASS is offered
+    near_problem: str = ""  # the one of `problems` that is about the place
+    offers_map: bool = False
 
     @property
     def is_emergency(self) -> bool:
@@ -154,9 +156,10 @@ class Results:
 
     @property
     def filter_form_fields(self) -> tuple[tuple[str, str], ...]:
-        """The hidden fields of the filter form: every parameter that is not one of its checkboxes."""
+        """The hidden fields of the filter form: every parameter that it has no visible field for."""
         checkboxes = {(facet.name, choice.code) for facet in self.facets for choice in facet.choices}
-        return tuple(parameter for parameter in self.question.hidden("page") if parameter not in checkboxes)
+        parameters = self.question.hidden("page", "near", "miles", "age")
+        return tuple(parameter for parameter in parameters if parameter not in checkboxes)
 
 
 def build_results(asked: SearchParameters, answer: SearchResponse, *, today: date, calendar: SchoolCalendar) -> Results:
@@ -197,17 +200,15 @@ def build_results(asked: SearchParameters, answer: SearchResponse, *, today: dat
         ),
         urgent=answer.urgent,
         helpline=answer.helpline,
-        sorts=_sorts(query_string, asked),
+        sorts=_sorts(query_string, asked, result),
         distances=_distances(asked),
-        hidden=query_string.hidden("q", "near", "miles", "age") + _about_parameter(asked),
+        hidden=query_string.hidden("q") + _about_parameter(asked),
         corrected=_corrected(asked),
         understood=tuple(SearchLink(part.name, QueryString(asked.less(part)).href) for part in _unique_parts(asked)),
         exactly=query_string.changed("literal", "1").without("without").href,
         see_also=tuple(SearchLink(term, QueryString((("q", term),)).href) for term in asked.related),
         chosen=chosen,
-        chosen_count=sum(len(codes) for codes in request.filters.values())
-        + (request.age is not None)
-        + len(asked.demanded),
+        chosen_count=len(chosen),
         facets=_facets(answer, terms),
         support=support,
         cards=tuple(card for card in grouped[:end] if not _lacks_distance(card, answer)),
@@ -230,6 +231,8 @@ def build_results(asked: SearchParameters, answer: SearchResponse, *, today: dat
         question=query_string,
         whats_on_url="" if answer.urgent else _build_whats_on_url(asked),
         is_dispute=request.intent == Intent.ADVICE and is_education_dispute(request.corrected_question),
+        near_problem=asked.near_problem,
+        offers_map=_is_map_useful(answer),
     )
 
 
@@ -378,7 +381,26 @@ def _lacks_distance(card: Card, answer: SearchResponse) -> bool:
     return bool(answer.request.near) and card.hit.distance_miles is None and not is_exempt
 
 
-def _sorts(query_string: QueryString, asked: SearchParameters) -> tuple[SearchLink, ...]:
+def _is_map_useful(answer: SearchResponse) -> bool:
+    """Return whether there are venues to compare, for a family that is not just asking for advice."""
+    if answer.request.intent == Intent.ADVICE and not answer.request.near:
+        return False
+    matches = [hit for hit in answer.result.hits if not hit.only_fills]
+    return sum(len(hit.places) for hit in matches if hit.reach == Reach.PLACE) > 1
+
+
+def _sorts(query_string: QueryString, asked: SearchParameters, result: SearchResult) -> tuple[SearchLink, ...]:
+    """Return the order in use and those that would help with these results, or nothing if there is no choice."""
+    matches = [hit for hit in result.hits if not hit.only_fills]
+    offered = {"best", asked.request.sort}
+    if sum(hit.distance_miles is not None for hit in matches) > 1:
+        offered.add("near")
+    if sum(hit.kind in SESSION_KINDS and hit.next is not None for hit in matches) > 1:
+        offered.add("soonest")
+    if result.pages > 1:
+        offered.add("az")
+    if len(offered) == 1:
+        return ()
     return tuple(
         SearchLink(
             name,
@@ -386,7 +408,7 @@ def _sorts(query_string: QueryString, asked: SearchParameters) -> tuple[SearchLi
             is_here=asked.request.sort == sort,
         )
         for sort, name in SORT_NAMES.items()
-        if sort != "near" or asked.request.near
+        if sort in offered
     )
 
 
@@ -409,6 +431,9 @@ def _active_filters(query_string: QueryString, asked: SearchParameters, terms: T
     if request.near and request.miles is not None:
         text = f"Within {request.miles:g} mile{pluralize(request.miles)} of {request.near.label}"
         links.append(SearchLink(text, query_string.without("miles").href))
+    elif request.near and asked.near and not asked.near_problem:
+        anywhere = query_string.without("near").without("sort", "near")
+        links.append(SearchLink(f"Near {request.near.label}", anywhere.href))
     for hard_filter in asked.demanded:
         links.append(SearchLink(hard_filter.name, query_string.without(hard_filter.filter, hard_filter.value).href))
     for facet in FACET_NAMES:

@@ -21,7 +21,7 @@ function replaceContent(page) {
   document.title = page.title;
   if (!focused) return;
   // A cleared checkbox is no longer offered if it has no results.
-  const control = document.getElementById(focused.id) || panel.querySelector("summary");
+  const control = focused.isConnected ? focused : document.getElementById(focused.id) || panel.querySelector("summary");
   if (control) {
     control.focus({ preventScroll: true });
     scrollBy(0, control.getBoundingClientRect().top - top);
@@ -32,7 +32,8 @@ function replaceContent(page) {
 async function applyFilters(form) {
   controller.abort();
   controller = new AbortController();
-  const url = `${form.action}?${new URLSearchParams(new FormData(form))}`;
+  const filledFields = [...new FormData(form)].filter(([, value]) => value);
+  const url = `${form.action}?${new URLSearchParams(filledFields)}`;
   try {
     const response = await fetch(url, { signal: controller.signal });
     if (!response.ok) throw new Error(response.statusText);
@@ -43,20 +44,22 @@ async function applyFilters(form) {
   }
   history.replaceState(null, "", url + location.hash);
   shownQuery = location.search;
-  status.textContent = document.querySelector("#results-summary h1").textContent;
+  const messages = document.querySelectorAll(".search-problems, #results-summary h1");
+  status.textContent = [...messages].map((message) => message.textContent).join(" ");
   return true;
 }
 
-if (panel) {
-  panel.addEventListener("change", (event) => applyFilters(event.target.form));
-  panel.addEventListener("submit", async (event) => {
-    event.preventDefault();
-    // On a phone the panel covers the results. Moving to another fragment closes it and focuses the count.
-    const isCollapsible = document.getElementById("close-filters").offsetParent !== null;
-    if ((await applyFilters(event.target)) && isCollapsible) location.replace("#results-summary");
-  });
-  // Opening the panel adds a history entry, which still has the earlier filters.
-  addEventListener("popstate", () => {
-    if (location.search !== shownQuery) location.reload();
-  });
-}
+panel.addEventListener("change", ({ target }) => {
+  // A text field changes as it loses the focus, and an update then would move the control being pressed.
+  if (target.type !== "text") applyFilters(target.form);
+});
+panel.addEventListener("submit", async (event) => {
+  event.preventDefault();
+  // On a phone the panel covers the results. Moving to another fragment closes it and focuses the count.
+  const isCollapsible = document.getElementById("close-filters").offsetParent !== null;
+  if ((await applyFilters(event.target)) && isCollapsible) location.replace("#results-summary");
+});
+// Opening the panel adds a history entry, which still has the earlier filters.
+addEventListener("popstate", () => {
+  if (location.search !== shownQuery) location.reload();
+});

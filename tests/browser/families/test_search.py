@@ -56,20 +56,24 @@ def test_search_and_filter_by_keyboard(live_demonstration, desktop):
 
     press_tab_until(desktop, "What do you need?")
     desktop.keyboard.type("swimming")
-    press_tab_until(desktop, "Postcode or place")
-    desktop.keyboard.type("CV6 1AA")
     desktop.keyboard.press("Enter")
     expect(desktop.locator("h1")).to_contain_text("swimming:")
 
+    press_tab_until(desktop, "Postcode or place")
+    desktop.keyboard.type("CV6 1AA")
+    desktop.keyboard.press("Enter")
+    expect(desktop.get_by_label("Your filters")).to_contain_text("Near CV6 1AA")
+    expect(desktop.get_by_label("Postcode or place")).to_be_focused()
+
     press_tab_until(desktop, "nearest")
     desktop.keyboard.press("Enter")
-    expect(desktop.locator(".results-head__sort strong")).to_have_text("nearest")
+    expect(desktop.locator("#sorts strong")).to_have_text("nearest")
 
     press_tab_until(desktop, "Cost")
     desktop.keyboard.press("Enter")
     press_tab_until(desktop, "Under £5")
     desktop.keyboard.press("Space")
-    expect(desktop.locator(".results-chosen", has_text="Your filters")).to_contain_text("Under £5")
+    expect(desktop.get_by_label("Your filters")).to_contain_text("Under £5")
 
     press_tab_until(desktop, "Quiet swim with hoist and pool lift")
     desktop.keyboard.press("Enter")
@@ -82,8 +86,8 @@ def test_remove_active_filter(live_demonstration, desktop):
 
     desktop.get_by_role("link", name="Remove: Autism").first.click()
 
-    expect(desktop.locator(".results-chosen", has_text="Your filters")).not_to_contain_text("Autism")
-    expect(desktop.locator(".results-chosen", has_text="Your filters")).to_contain_text("Age 7")
+    expect(desktop.get_by_label("Your filters")).not_to_contain_text("Autism")
+    expect(desktop.get_by_label("Your filters")).to_contain_text("Age 7")
     assert desktop.locator("h1").inner_text() != before
 
 
@@ -119,22 +123,50 @@ def test_filters_update_the_results_in_place(live_demonstration, desktop):
     checkbox.check()
 
     expect(desktop.locator("#results-status")).to_contain_text(count)
-    expect(desktop.locator(".results-chosen", has_text="Your filters")).to_contain_text("Activity")
+    expect(desktop.get_by_label("Your filters")).to_contain_text("Activity")
     expect(desktop.locator("form[role=search] [name=kind]")).to_have_value("activity")
     expect(checkbox).to_be_focused()
     assert desktop.url.endswith("?q=respite&kind=activity")
     assert desktop.evaluate("window.isSamePage")
 
 
-def test_place_and_age_filters_work_on_a_phone(live_demonstration, phone):
-    phone.goto(live_demonstration + "/local-offer/search/?q=swimming")
+@pytest.mark.parametrize("has_javascript", [True, False])
+def test_mistyped_postcode_is_corrected_by_keyboard_on_a_phone(live_demonstration, open_page, has_javascript):
+    page = open_page("phone", java_script_enabled=has_javascript)
+    page.goto(live_demonstration + "/local-offer/search/?q=swimming&near=CV66+1AAA")
 
-    phone.get_by_role("link", name="Place and age").click()
-    phone.get_by_label("Postcode or place").fill("CV6")
-    follow(phone.get_by_role("button", name="Update"))
+    press_tab_until(page, "Filters")
+    page.keyboard.press("Enter")
+    press_tab_until(page, "Postcode or place", max_presses=5)
+    page.keyboard.type("CV6")
+    press_tab_until(page, "Age", max_presses=3)
+    page.keyboard.type("7")
+    page.keyboard.press("Enter")
 
-    expect(phone.get_by_label("Postcode or place")).to_have_value("CV6")
-    expect(phone.locator(".card").first).to_contain_text("miles")
+    expect(page.locator("#filters")).to_be_hidden()
+    expect(page.get_by_role("link", name=re.compile("^Filters"))).to_contain_text("(2")
+    expect(page.locator(".card").first).to_contain_text("miles")
+
+
+@pytest.mark.parametrize("has_javascript", [True, False])
+@pytest.mark.parametrize(
+    "query",
+    ["q=camhs&near=CV6&age=9", "q=what+is+an+ehcp", "q=swiming+on+saturday+for+7+year+old&near=CV66+1AAA&need=autism"],
+)
+def test_first_result_is_on_the_first_screen(live_demonstration, open_page, query, has_javascript):
+    page = open_page("phone", java_script_enabled=has_javascript)
+    page.goto(f"{live_demonstration}/local-offer/search/?{query}")
+
+    title = page.locator(".card__title").first.bounding_box()
+    demo_banner = page.locator(".site-phase").bounding_box()
+
+    assert title["y"] + title["height"] - demo_banner["height"] <= page.viewport_size["height"]
+
+
+def test_results_have_no_separators_for_a_screen_reader_to_read(live_demonstration, desktop):
+    desktop.goto(live_demonstration + "/local-offer/search/?q=swimming")
+
+    assert "|" not in desktop.get_by_role("main").aria_snapshot()
 
 
 def test_crisis_contacts_are_visible_without_scrolling(live_demonstration, phone):

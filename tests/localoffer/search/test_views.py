@@ -20,6 +20,7 @@ from tests.localoffer.support.feeds import a_service
 pytestmark = pytest.mark.usefixtures("council")
 
 JSON = "/local-offer/search.json"
+UNDERSTOOD = "[aria-label='From your search']"
 PARAMETERS = [
     "q", "near", "miles", "age", "need", "topic", "kind", "access", "day", "season", "time", "cost", "referral",
     "diagnosis", "delivery", "language", "literal", "sort", "page", "nonsense",
@@ -354,7 +355,7 @@ def test_parsed_filters_can_be_removed(client):
 
     soup = page(client, **parameters)
 
-    chips = soup.select("[aria-labelledby=understood] .chip")
+    chips = soup.select(f"{UNDERSTOOD} .chip")
     assert [text(chip).removeprefix("Remove: ").rstrip(" ✕") for chip in chips] == ["Near CV6", "Saturday"]
     understood = client.get(JSON, parameters).json()["understood"]
     assert [(part["filter"], part["without"]) for part in understood] == [
@@ -362,7 +363,7 @@ def test_parsed_filters_can_be_removed(client):
         ("day", chips[1]["href"]),
     ]
     anywhere = page(client, chips[0]["href"])
-    assert "Near CV6" not in text(anywhere.select_one("[aria-labelledby=understood]"))
+    assert "Near CV6" not in text(anywhere.select_one(UNDERSTOOD))
 
 
 def test_typo_is_corrected_and_can_be_undone(client):
@@ -383,7 +384,7 @@ def test_the_words_can_be_searched_for_exactly(client):
 
     exactly = soup.find("a", string="Search for exactly these words")["href"]
 
-    assert not page(client, exactly).select("[aria-labelledby=understood]")
+    assert not page(client, exactly).select(UNDERSTOOD)
 
 
 def form_data(soup, **changes):
@@ -396,10 +397,10 @@ def test_literal_mode_applies_to_one_query_and_can_be_removed(client):
     literal = page(client, q="swimming saturday", literal="1")
 
     nearer = page(client, **form_data(literal, near="CV6 1AA"))
-    assert not nearer.select("#understood")
-    assert page(client, **form_data(literal, q="swimming on saturday")).select("#understood")
+    assert not nearer.select(UNDERSTOOD)
+    assert page(client, **form_data(literal, q="swimming on saturday")).select(UNDERSTOOD)
     leaving = next(chip for chip in nearer.select(".chip") if "Exactly these words" in text(chip))
-    assert page(client, leaving["href"]).select("#understood")
+    assert page(client, leaving["href"]).select(UNDERSTOOD)
 
 
 def test_removed_filter_applies_to_one_query(client):
@@ -419,7 +420,7 @@ def test_url_has_nothing_from_the_previous_query(client):
 
 
 def parsed_filter_text(soup):
-    return " ".join(text(chip) for chip in soup.select("[aria-labelledby=understood] .chip"))
+    return " ".join(text(chip) for chip in soup.select(f"{UNDERSTOOD} .chip"))
 
 
 @pytest.mark.parametrize(
@@ -575,8 +576,8 @@ def test_heading_does_not_count_partial_matches(client, query, heading, first_li
 def test_nearest_is_offered_only_with_a_place(client):
     without, with_place = page(client), page(client, near="cv6")
 
-    assert "nearest" not in text(without.select_one(".results-head__sort"))
-    nearest = with_place.select_one(".results-head__sort").find("a", string="nearest")
+    assert not without.find("a", string="nearest")
+    nearest = with_place.select_one("#sorts").find("a", string="nearest")
     assert parse_qs(urlsplit(nearest["href"]).query) == {"near": ["cv6"], "sort": ["near"]}
 
 
@@ -586,6 +587,7 @@ def test_unknown_place_is_reported_and_ignored(client):
     assert "We do not know the place “Atlantis”. Check the postcode" in text(soup.select_one(".search-problems"))
     assert "Saturday swimming" in titles(soup)
     assert soup.select_one("#near")["value"] == "Atlantis"
+    assert soup.find("a", string="Change place")["href"] == "#filters"
 
 
 @pytest.mark.parametrize(("parameter", "value"), [("age", "seven"), ("age", "-3"), ("miles", "far"), ("miles", "-1")])
@@ -624,8 +626,9 @@ def test_the_filter_form_keeps_the_rest_of_the_search(client):
     form = page(client, q="swimming", near="cv6", need="autism", sort="az", page="2").select_one("#filters form")
 
     hidden = {(field["name"], field["value"]) for field in form.select("input[type=hidden]")}
-    assert hidden == {("q", "swimming"), ("near", "cv6"), ("sort", "az")}
-    assert [text(button) for button in form.select("button")] == ["Apply filters"]
+    assert hidden == {("q", "swimming"), ("sort", "az")}
+    assert form.select_one("#near")["value"] == "cv6"
+    assert [text(button) for button in form.select("[type=submit]")] == ["Apply filters"]
 
 
 def test_each_selected_filter_value_can_be_removed(client):
