@@ -628,7 +628,7 @@ def test_the_filter_form_keeps_the_rest_of_the_search(client):
     hidden = {(field["name"], field["value"]) for field in form.select("input[type=hidden]")}
     assert hidden == {("q", "swimming"), ("sort", "az")}
     assert form.select_one("#near")["value"] == "cv6"
-    assert [text(button) for button in form.select("[type=submit]")] == ["Apply filters"]
+    assert [text(button) for button in form.select("[type=submit]")] == ["Update", "Apply filters"]
 
 
 def test_each_selected_filter_value_can_be_removed(client):
@@ -913,7 +913,7 @@ def toggle(client, item):
     fields = [
         (field["name"], field["value"])
         for field in form.select("input")
-        if field["type"] == "hidden" or field.has_attr("checked") != (field is item.input)
+        if field.get("type") != "checkbox" or field.has_attr("checked") != (field is item.input)
     ]
     return page(client, f"{form['action']}?{urlencode(fields)}")
 
