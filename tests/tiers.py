@@ -99,6 +99,7 @@ EVERYDAY = (
     "tests/localoffer/schedules/",
     "tests/localoffer/schools/test_finder.py",
     "tests/localoffer/search/test_answers.py",
+    "tests/localoffer/search/test_controls.py",
     "tests/localoffer/search/test_result_card.py",
     "tests/localoffer/shortlist/test_views.py",
     "tests/localoffer/suggestions/test_suggester.py",

@@ -15,6 +15,7 @@ from localoffer.listings.freshness import Freshness, Rules, freshness, load_rule
 from localoffer.listings.related import INFORMATION_KINDS
 from localoffer.listings.sessions import ACTIVITY_KINDS, has_sessions
 from localoffer.models import Kind, Reach
+from localoffer.schedules.closures import with_requested_closures
 from localoffer.schedules.descriptions import describe_missing_terms
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.search.changes import DISTANCES, WiderRadius, find_wider_radius, suggest_changes, within
@@ -305,7 +306,7 @@ def _build_card(
     hit: Hit, asked: SearchParameters, terms: Terms, review_rules: Rules, today: date, calendar: SchoolCalendar
 ) -> Card:
     return Card(
-        hit,
+        with_requested_closures(hit, asked.request),
         _term_name(terms, "kind", hit.kind),
         freshness(hit.confirmed_on, today=today, rule=review_rules.of(hit.kind), is_flagged="doubt" in hit.card),
         lacks=unmatched_filters(hit, asked),

@@ -252,22 +252,28 @@ def test_my_list_is_accessible(live_demonstration, desktop):
 def test_half_term_is_planned_for_two_children(live_demonstration, phone, settings):
     settings.TODAY = date(2027, 1, 12)  # so that none of the half term has passed
     phone.goto(live_demonstration + "/local-offer/whats-on/")
-    follow(phone.get_by_role("navigation", name="Days").get_by_role("link", name="half term"))
-    phone.get_by_text("Filter by date").click()
+    follow(phone.get_by_role("navigation", name="Dates", exact=True).get_by_role("link", name="half term"))
+    phone.get_by_role("link", name="Filters", exact=True).click()
     phone.get_by_label("Children’s ages").fill("7 and 13")
     follow(phone.get_by_role("button", name="Apply filters"))
-    club = phone.locator(".session-card", has_text="Ladle and Larder")
+    phone.get_by_role("link", name="Tue 16").click()
+    club = phone.locator(".day", has_text="Tuesday 16").locator(".session", has_text="Ladle and Larder")
     expect(club).to_contain_text("Suits both ages")
-    club.locator("summary").click()
-    club.get_by_label("Tuesday").check()
-    other = phone.locator(".session-card", has_text="Larksome").first
-    other.locator("summary").click()
-    other.get_by_label("Thursday").check()
+    follow(club.get_by_role("button"))
+    thursday = phone.locator(".day", has_text="Thursday 18")
+    thursday.get_by_text("Full or waiting list").click()
     checks.assert_usable(phone)
 
-    follow(club.get_by_role("button", name="Add these days"))
+    follow(thursday.get_by_role("button", name="Larksome").first)
     follow(club.get_by_role("link", name="See my list").first)
 
     expect(phone.locator(".saved-day")).to_contain_text(["Tuesday", "Thursday"])
     expect(phone.get_by_role("button", name="Print this list")).to_be_visible()
     checks.assert_usable(phone)
+
+
+def test_whats_on_starts_on_the_first_screen(live_demonstration, phone):
+    phone.set_viewport_size({"width": 360, "height": 740})
+    phone.goto(live_demonstration + "/local-offer/whats-on/")
+
+    expect(phone.locator(".day > ul, .day > details").first).to_be_in_viewport()
