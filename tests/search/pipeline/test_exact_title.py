@@ -32,3 +32,7 @@ def test_word_in_several_titles_promotes_nothing():
 @pytest.mark.parametrize("how", [{"sort": "az"}, {"sort": "near"}, {"closed": True}])
 def test_explicit_sorts_and_closed_listings_are_unaffected(how):
     assert shown("sunbeams", "Fun day", "Sunbeams", **how)[0] == "Fun day"
+
+
+def test_phrase_in_several_titles_promotes_them_all():
+    assert shown("bus pass", "Travel training", "Bus pass desk", "Get a bus pass")[-1] == "Travel training"
