@@ -22,6 +22,7 @@ class StandardContact:
     advice: str
     finder_text: str
     finder_url: str
+    other_names: str = ""  # The names that families search for, separated by "|".
 
 
 @cache

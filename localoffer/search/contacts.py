@@ -1,0 +1,71 @@
+"""Answer a search for a team with its shared contact."""
+
+import re
+from dataclasses import replace
+
+from localoffer.shared_contacts.blocks import SharedContactBlock
+from localoffer.shared_contacts.selectors import get_names
+from localoffer.shared_contacts.standard import LOCAL_OFFER_TEAM, get_standard_contacts
+from search.lib import analysis
+from search.parser import HAPPENING
+from search.parser.vocabulary import generic_words
+from search.query import Preference, SearchRequest
+
+_VERB = r"(?:contact(?:ing)?|(?:tele)?phone|ring|call|email|get in touch with|get hold of)"
+_DETAILS = r"(?:(?:contact|(?:tele)?phone|email) (?:details|numbers?|address)|number|address)"
+# Only at either end of the query. In the middle, these words are usually part of a story.
+_CONTACT_REQUEST = re.compile(
+    rf"^(?:(?:what is|whats) the )?{_DETAILS} (?:for|of)\b"
+    rf"|\b{_DETAILS}$"
+    rf"|^(?:(?:how|who) (?:do i|can i|to) |i (?:need|want) to )?{_VERB}\b"
+    r"|\b(?:contacts?|(?:tele)?phone|email)$"
+)
+_TEAM_WORDS = frozenset(analysis.tokens("team department office officer"))
+_IGNORED_WORDS = _TEAM_WORDS.union(analysis.tokens("service"))
+
+
+def render_contacts(request: SearchRequest) -> list[str]:
+    """Return a box for each contact that the query asks for, with the same fallbacks as in a guide."""
+    boxes = (SharedContactBlock().render(key) for key in _find_keys(request))
+    return [box for box in boxes if box]
+
+
+def exclude_activities(request: SearchRequest) -> SearchRequest:
+    """Return the request for the results below a contact, where "team" does not mean a sports team."""
+    no_activities = Preference("kind", HAPPENING, refused=True)
+    return replace(request, demands=(*request.demands, no_activities))
+
+
+def _find_keys(request: SearchRequest) -> list[str]:
+    """Return the keys of the contacts that the query asks for. A bare subject, such as "transport", asks for none."""
+    text = " ".join(analysis.plain(request.corrected_question))
+    subject = _CONTACT_REQUEST.sub("", text)
+    wants_details = subject != text
+    names_a_team = not _TEAM_WORDS.isdisjoint(analysis.tokens(text))
+    if not (wants_details or names_a_team):
+        return []
+    if words := _get_words(subject):
+        return _match_names(words)
+    return [LOCAL_OFFER_TEAM] if wants_details else []
+
+
+def _match_names(words: set[str]) -> list[str]:
+    """Return the contacts with exactly this name, or else the only one whose names have all the words."""
+    exact = []
+    partial = []
+    for key, name in get_names().items():
+        names = [name]
+        if standard := get_standard_contacts().get(key):
+            names += [standard.name, *standard.other_names.split("|")]
+        if words in map(_get_words, names):
+            exact.append(key)
+        elif words <= _get_words(" ".join(names)):
+            partial.append(key)
+    is_specific = not words <= generic_words()
+    if is_specific and not exact and len(partial) == 1:
+        return partial
+    return exact
+
+
+def _get_words(name: str) -> set[str]:
+    return set(analysis.remove_stop_words(analysis.tokens(name))) - _IGNORED_WORDS
