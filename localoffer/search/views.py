@@ -2,6 +2,7 @@
 
 Invalid parameters are explained on the page and never cause an error response."""
 
+from dataclasses import replace
 from urllib.parse import parse_qsl, urlencode, urlsplit
 
 from django.conf import settings
@@ -12,6 +13,7 @@ from django.views.decorators.http import require_POST, require_safe
 
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.search.answers.selectors import find_quote, promote_quoted_guide
+from localoffer.search.contacts import exclude_activities, render_contacts
 from localoffer.search.feeds import render_feed
 from localoffer.search.openapi import build_description
 from localoffer.search.presenters import build_results
@@ -39,6 +41,9 @@ def search(request: HttpRequest) -> HttpResponse:
     if parameters != request.GET and len(url) <= MAX_REDIRECT_LENGTH:
         return redirect(url)
     query = read_parameters(parameters)
+    contacts = render_contacts(query.request)
+    if contacts:
+        query = replace(query, request=exclude_activities(query.request))
     answer = execute_search(query.request, relevant_only=True)
     quote = find_quote(query, answer)
     if quote:
@@ -49,6 +54,7 @@ def search(request: HttpRequest) -> HttpResponse:
         "localoffer/search/results.html",
         {
             "results": page,
+            "contacts": contacts,
             "definition": answer.definition,
             "quote": quote,
             "today": today(),
