@@ -41,6 +41,7 @@ _ANSWER_TYPES = (
     ),
 )
 _QUESTION_FILLER = "take wait now next usually"
+_LIST_SEPARATOR = re.compile(r",| (?:and|or) ", re.IGNORECASE)
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,11 +60,13 @@ class AnswerFinder:
 
     def __init__(self, title: str, html: str) -> None:
         self._title_tokens = frozenset(analysis.tokens(title))
+        self._subject_lists = [_split_subjects(part) for part in title.split(":")]
         self._title_vector = word_vector(title)
         self._candidates = [self._analyse(excerpt) for excerpt in split_into_excerpts(html)]
 
     def find(self, query: str, concepts: Sequence[Concept]) -> Excerpt | None:
         """Return the excerpt that matches well, and clearly better than any other."""
+        asked = self._find_title_words(concepts)
         concepts = [self._narrow(concept) for concept in concepts]
         candidates = self._select_candidates(query, concepts)
         if not (candidates and concepts):
@@ -71,11 +74,30 @@ class AnswerFinder:
         scores = self._score(candidates, query, concepts)
         best, *others = sorted(scores, reverse=True)
         lead = best - max([*others, CHANCE_SCORE])
-        excerpt = candidates[scores.index(best)].excerpt
-        if lead < MIN_LEAD or not excerpt.is_quotable:
+        winner = candidates[scores.index(best)]
+        excerpt = winner.excerpt
+        if lead < MIN_LEAD or not excerpt.is_quotable or self._has_other_subject(winner, asked):
             return None
         is_sure = best >= MIN_TYPED_SCORE if has_answer_type(query) else best + lead >= MIN_CONFIDENCE
         return excerpt if is_sure else None
+
+    def _find_title_words(self, concepts: Sequence[Concept]) -> set[str]:
+        """Return the title's tokens that the query has, as typed or else by a synonym."""
+        found: set[str] = set()
+        for concept in concepts:
+            shared = (self._title_tokens.intersection(way.tokens) for way in concept.ways)
+            found.update(next(filter(None, shared), ()))
+        return found
+
+    def _has_other_subject(self, candidate: _Candidate, asked: set[str]) -> bool:
+        """Return whether the query and the excerpt name different subjects of a title such as "Autism or ADHD"."""
+        tokens = set(analysis.tokens(candidate.text))
+        for subjects in self._subject_lists:
+            wanted = {subject for subject in subjects if subject & asked}
+            covered = {subject for subject in subjects if subject & tokens}
+            if wanted and covered and wanted.isdisjoint(covered):
+                return True
+        return False
 
     def _select_candidates(self, query: str, concepts: Sequence[Concept]) -> list[_Candidate]:
         """Return the excerpts that could answer. A query that only names the guide is best met by its summary."""
@@ -140,6 +162,11 @@ class AnswerFinder:
 def has_answer_type(query: str) -> bool:
     """Return whether the query asks how long, how much or what to do about a refusal."""
     return any(question.search(query) for question, _ in _ANSWER_TYPES)
+
+
+def _split_subjects(text: str) -> list[frozenset[str]]:
+    """Return the tokens of each item in a list such as "Blue Badge, Motability car or bus pass"."""
+    return [frozenset(analysis.query_terms(item)) for item in _LIST_SEPARATOR.split(text)]
 
 
 def _is_in(concept: Concept, tokens: frozenset[str]) -> bool:

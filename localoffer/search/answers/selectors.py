@@ -1,5 +1,6 @@
 """Find the quote for the guide that leads a results page."""
 
+import logging
 from dataclasses import dataclass, replace
 
 from wagtail.models import Page
@@ -17,6 +18,8 @@ from signpost.caching.page_tree import private_pages_q
 
 LEADING_RESULTS = 3
 
+logger = logging.getLogger(__name__)
+
 
 @dataclass(frozen=True, slots=True)
 class Quote:
@@ -29,7 +32,15 @@ class Quote:
 
 
 def find_quote(asked: SearchParameters, response: SearchResponse) -> Quote | None:
-    """Return None unless a leading guide clearly answers an English query."""
+    """Return None unless a leading guide clearly answers an English query. Never raises."""
+    try:
+        return _find_quote(asked, response)
+    except Exception:
+        logger.exception("Quoting a guide failed; showing its summary.")
+        return None
+
+
+def _find_quote(asked: SearchParameters, response: SearchResponse) -> Quote | None:
     has_best_results = response.result.page == 1 and asked.request.sort == "best"
     if not (asked.query and has_best_results) or asked.language != "en" or response.is_emergency:
         return None

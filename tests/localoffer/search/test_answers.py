@@ -1,5 +1,7 @@
 """A leading guide's card quotes the part that answers the search."""
 
+from unittest.mock import Mock
+
 import pytest
 from wagtail.models import PageViewRestriction
 
@@ -81,6 +83,18 @@ def test_only_a_clear_answer_is_chosen(query, anchor):
     assert (excerpt and excerpt.anchor) == anchor
 
 
+@pytest.mark.parametrize(
+    ("subject", "is_quoted"), [("adhd", False), ("autism", True), ("autism and adhd", True), ("an", True)]
+)
+def test_one_of_a_guides_subjects_does_not_answer_for_another(subject, is_quoted):
+    html = "<h2>How long it takes</h2><p>The wait for an autism assessment is 3 months.</p>"
+    query = f"how long is the wait for {subject} assessment"
+
+    excerpt = AnswerFinder("Autism or ADHD: ask for an assessment", html).find(query, literal_concepts(query))
+
+    assert bool(excerpt) == is_quoted
+
+
 def add_guide(title, body):
     return GuideIndexPage.objects.get().add_child(instance=GuidePage(title=title, summary="A summary.", body=body))
 
@@ -101,6 +115,14 @@ def test_the_guide_with_the_answer_leads_and_links_to_its_heading(client, guide)
     next_search = page(client, q="council decides")
     assert not next_search.blockquote
     assert guide.title not in text(next_search.select_one(".card"))
+
+
+def test_the_summary_is_shown_if_quoting_fails(client, guide, monkeypatch, caplog):
+    monkeypatch.setattr(AnswerFinder, "find", Mock(side_effect=ValueError))
+
+    assert guide.summary in text(page(client, q=QUESTION).select_one(".card"))
+    assert "Quoting a guide failed" in caplog.text
+    assert QUESTION not in caplog.text
 
 
 def test_only_published_public_text_is_quoted(client, guide):
