@@ -370,7 +370,7 @@ class Hit(NamedTuple):
     `distance_miles` is to the nearest venue, and None without a location or for a service available anywhere. `next`
     is the next occurrence. `fits` and `lacks` are the matched and unmatched preferences. `only_fills` marks a
     partial match, which is not counted in the total. Near-duplicates share a key in `alike`. `places` holds
-    every venue.
+    every venue. On the results page, `unknown` holds those of `lacks` that the document has no data for.
     """
 
     id: str
@@ -392,6 +392,7 @@ class Hit(NamedTuple):
     only_fills: bool = False
     places: Sequence[StoredPlace] = ()
     sessions: Sequence[StoredSession] = ()
+    unknown: tuple[Preference, ...] = ()
 
     @property
     def fits_all(self) -> bool:

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from search.backends import embedded_engine
 from search.documents import PLACE_KINDS
-from search.pipeline.urgent_results import put_first
+from search.pipeline.urgent_results import NO_LEISURE, put_first
 from search.query import Advice, Cutoff, Hit, Intent, SearchRequest, SearchResult
 
 
@@ -20,11 +20,18 @@ def lead_with_guide(result: SearchResult, request: SearchRequest, advice: Advice
         return result
     if not advice.guide_ids:
         return put_first(_find_guide_below_places(result, request), result)
-    guides = [hit for hit in result.hits if hit.id in advice.guide_ids]
-    if not guides and not (request.filters or request.demands or request.age is not None):
-        only_the_guide = Cutoff(advice.guide_ids, advice.guide_ids, is_guess=False)
-        guides = list(embedded_engine().search(replace(request, cutoff=only_the_guide, page=1)).hits)
-    return put_first(guides, result)
+    return put_first(load_guides(advice.guide_ids, result, request), result)
+
+
+def load_guides(ids: frozenset[str], result: SearchResult, request: SearchRequest) -> list[Hit]:
+    """Return the guides' hits. One that is not on the page is loaded only if no filter is selected."""
+    guides = [hit for hit in result.hits if hit.id in ids]
+    missing = ids - {hit.id for hit in guides}
+    has_selected_filter = request.filters or request.age is not None or set(request.demands) - set(NO_LEISURE)
+    if missing and not has_selected_filter:
+        only_the_guides = Cutoff(missing, missing, is_guess=False)
+        guides += embedded_engine().search(replace(request, cutoff=only_the_guides, page=1)).hits
+    return guides
 
 
 def _find_guide_below_places(result: SearchResult, request: SearchRequest) -> list[Hit]:

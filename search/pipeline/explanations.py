@@ -21,8 +21,22 @@ def reasons(hit: Hit, asked: SearchParameters) -> tuple[str, ...]:
 
 
 def unmatched_filters(hit: Hit, asked: SearchParameters) -> tuple[str, ...]:
-    """Return the names of the parsed filters that the hit does not match, except those that have a caveat."""
-    lacks = [preference for preference in hit.lacks if not _get_caveats(hit, preference)]
+    """Return the names of the parsed filters that the hit contradicts, except those that have a caveat."""
+    return _name_requirements([each for each in hit.lacks if each not in hit.unknown], hit, asked)
+
+
+def list_caveats(hit: Hit, asked: SearchParameters) -> tuple[str, ...]:
+    """Return the access caveats, then one for the parsed filters that the listing says nothing about."""
+    caveats = access_caveats(hit, asked)
+    # The card already shows its type, and a guide has nobody to ask.
+    unknown = _name_requirements([each for each in hit.unknown if each.filter != "kind"], hit, asked)
+    if unknown and hit.kind not in ADVICE_KINDS:
+        return (*caveats, f"Check with the provider: {', '.join(unknown)}")
+    return caveats
+
+
+def _name_requirements(preferences: Sequence[Preference], hit: Hit, asked: SearchParameters) -> tuple[str, ...]:
+    lacks = [preference for preference in preferences if not _get_caveats(hit, preference)]
     lacks = [preference for preference in lacks if _is_requirement(preference, hit, asked)]
     return tuple(dict.fromkeys(part.name for part in asked.understood if part.preference in lacks))
 

@@ -13,6 +13,8 @@ from search.pipeline.browsing import rank_for_browsing
 from search.pipeline.browsing.leisure import find_non_leisure, lead_with_activity
 from search.pipeline.browsing.specialists import prefer_specialists
 from search.pipeline.exact_title import promote_title_matches
+from search.pipeline.guesses.close_guides import find_close_guides, find_unsafe_guides, offer_guides
+from search.pipeline.guesses.unknown_facts import mark_unknown_facts
 from search.pipeline.sessions import recount_facets, require_same_session, require_same_venue
 from search.pipeline.site.definitions import find_definition
 from search.pipeline.site.pages import include_pages, place_best_file, place_pages
@@ -67,8 +69,11 @@ def execute_search(request: SearchRequest, *, relevant_only: bool = False) -> Se
     elif support:
         advice = Advice()
     request = replace(request, excluded=request.excluded | advice.place_ids)
+    guide_ids: frozenset[str] = frozenset()
     if relevant_only and request.question:
-        request = replace(request, excluded=request.excluded | find_non_leisure(request))
+        guide_ids = find_close_guides(request, assessment)
+        unwanted = find_non_leisure(request) | find_unsafe_guides(assessment, guide_ids)
+        request = replace(request, excluded=request.excluded | unwanted)
         request = replace(request, cutoff=find_cutoff(request))
     request = prefer_specialists(request)
     # With no results to sort, show partial matches by relevance.
@@ -83,7 +88,10 @@ def execute_search(request: SearchRequest, *, relevant_only: bool = False) -> Se
     # For an unknown danger with no support service, the closest matches are the only local help that we can offer.
     if assessment.is_emergency and (assessment.dangers or support):
         result = urgent_results.remove_filler(result, request.cutoff)
+    result = offer_guides(result, request, guide_ids)
     result = urgent_results.put_first(support, result)
+    if relevant_only:
+        result = mark_unknown_facts(result)
     return SearchResponse(
         request,
         result,

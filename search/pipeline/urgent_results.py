@@ -70,6 +70,12 @@ def find_guide(names: tuple[str, ...]) -> tuple[Hit, ...]:
     return tuple(hit for hit in local_engine().search(request).hits if hit.fits_all)[:1]
 
 
+def find_safety_guide(names: tuple[str, ...]) -> tuple[Hit, ...]:
+    """Return the guide on a danger, ranked by meaning as its support services are. Several may share its topic."""
+    request = replace(_support_request(names), concepts=(any_of(names, is_loose=True),), filters={"kind": ("guide",)})
+    return tuple(hit for hit in local_engine().search(request).hits if hit.fits_all)[:1]
+
+
 def remove_filler(result: SearchResult, cutoff: Cutoff | None = None) -> SearchResult:
     """Return the page without the partial matches that pad out a short list.
 

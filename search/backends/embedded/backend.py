@@ -20,6 +20,7 @@ from numpy.typing import NDArray
 
 from search.backends.advice import match_advice
 from search.backends.base import IndexedDocument, Lexicon, Title
+from search.backends.close_guides import match_close_guides, match_guides
 from search.backends.embedded import hits as embedded_hits
 from search.backends.embedded import schools, site_pages, storage
 from search.backends.embedded.columns import Columns, count, rows_of, unpacked
@@ -32,6 +33,7 @@ from search.backends.embedded.ordering import (
 )
 from search.backends.leisure import match_non_leisure
 from search.backends.next_occurrence import occurrence_filter
+from search.backends.unknown_facts import match_stated
 from search.documents import SITE_KINDS, SearchDocument
 from search.query import (
     MAX_RELATED_DECISIONS,
@@ -41,6 +43,7 @@ from search.query import (
     Cutoff,
     Definition,
     Hit,
+    Preference,
     SearchRequest,
     SearchResult,
 )
@@ -55,6 +58,7 @@ _CARDS_BY_ID = f"""
 SELECT id, fingerprint, {", ".join(_CARD_COLUMNS)} FROM document WHERE NOT gone AND id IN (SELECT value FROM json_each(?))
 """  # noqa: S608 constant column names
 _IDS = "SELECT id FROM document WHERE row IN (SELECT value FROM json_each(?))"
+_ROWS_BY_ID = "SELECT id, row FROM document WHERE NOT gone AND id IN (SELECT value FROM json_each(?))"
 _WORDLESS = "SELECT id FROM document WHERE NOT gone AND row NOT IN (SELECT id FROM text_docsize) ORDER BY id"
 _DEFINITIONS = "SELECT title, summary, url FROM document WHERE row IN (SELECT value FROM json_each(?))"
 # Schools come last, because hundreds have "school" or "park" in a short name.
@@ -172,6 +176,27 @@ class EmbeddedEngine:
         with self._snapshot() as (db, columns):
             guide, places = match_advice(db, columns, request)
             return Advice(_read_ids(db, guide), _read_ids(db, places))
+
+    @_recover_from_corruption
+    def find_close_guides(self, request: SearchRequest, *, is_emergency: bool, mentioning: str = "") -> frozenset[str]:
+        """Return the IDs of the guides that are closest to the query, for either backend."""
+        with self._snapshot() as (db, columns):
+            rows = match_close_guides(db, columns, request, is_emergency=is_emergency, mentioning=mentioning)
+            return _read_ids(db, rows)
+
+    @_recover_from_corruption
+    def find_guides(self) -> frozenset[str]:
+        """Return every guide's ID."""
+        with self._snapshot() as (db, columns):
+            return _read_ids(db, rows_of(match_guides(columns)))
+
+    @_recover_from_corruption
+    def find_stating(self, preference: Preference, ids: Sequence[str]) -> frozenset[str]:
+        """Return those of `ids` that have data for a parsed filter, for either backend."""
+        with self._snapshot() as (db, columns):
+            is_stated = unpacked(match_stated(columns, preference))
+            rows = db.execute(_ROWS_BY_ID, (json.dumps(ids),))
+            return frozenset(document_id for document_id, row in rows if is_stated[row])
 
     @_recover_from_corruption
     def find_non_leisure(self) -> frozenset[str]:

@@ -100,6 +100,15 @@ def test_an_answer_in_other_words_is_not_called_a_miss(client):
     assert not soup.select(".card__lacks, .results-group, #nothing-found")
 
 
+def test_a_card_asks_the_family_to_check_a_fact_that_is_not_known(client):
+    add(an_activity("Chess knights", "MO"))
+
+    card = page(client, q="chess on saturday with a hoist").select_one(".card")
+
+    assert text(card.select_one(".card__lacks")) == "Does not match: Saturday"
+    assert "Check with the provider: Hoist" in text(card)
+
+
 def test_a_guide_is_not_said_to_miss_a_need_or_type():
     asked = read_parameters(QueryDict("q=autism club age 9"))
     club = Hit("1", "activity", "Chess", "/", "", "place", lacks=asked.request.preferences)

@@ -8,8 +8,10 @@ import numpy as np
 import pytest
 from django.http import QueryDict
 
+from localoffer.guides.importer import import_guides
 from search import registry
 from search.backends import advice, engine
+from search.bootstrap import set_up_synonyms
 from search.lib.request_cache import request_cache_scope
 from search.pipeline.advice import lead_with_guide
 from search.pipeline.parameters import read_parameters
@@ -17,6 +19,7 @@ from search.pipeline.run import execute_search
 from search.query import Advice, Cutoff, Hit, Intent, SearchRequest, SearchResult
 
 HARD_QUERIES = Path(__file__).parents[1] / "data" / "hard_queries.csv"
+STARTER_GUIDES = Path(__file__).parents[3] / "cms" / "starter" / "data" / "guides"
 PROBLEM = "nursery wont give him his hours"
 
 
@@ -90,6 +93,44 @@ def test_a_story_finds_no_strategy_or_topic_page(db, source, kind):
 
     assert find_ids("nobody listens") == ["page"]
     assert find_ids("we are still waiting and nobody listens") == []
+
+
+def test_a_sentence_read_as_a_request_still_gets_its_guide(db, source):
+    for number in range(12):
+        codes = {"kind": frozenset({"activity"}), "time": frozenset({"evening"})}
+        source.put(f"club-{number}", f"Youth club {number}", kind="activity", codes=codes)
+    source.put("anxiety", "Anxiety and worries", summary="Help for a teenager who worries.")
+    source.put("travel", "Travel to school")
+    engine().put("memory", source.values())
+    query = "anything for a teenager who worries all evening"
+
+    assert "anxiety" in find_ids(query)[:4]
+    assert "travel" not in find_ids(query)
+    assert "anxiety" not in find_ids(query, kind="activity")
+
+
+@pytest.fixture
+def starter_guides(db, own_index):
+    set_up_synonyms()
+    import_guides(STARTER_GUIDES)
+    engine().replace_all(registry.all_documents())
+
+
+def test_only_a_close_and_safe_guide_follows_the_urgent_panel(starter_guides):
+    fined = search("he cries every morning and wont go in, now theyre fining us")
+    assert fined.is_emergency
+    assert "attendance-fines" in [hit.id for hit in fined.result.hits]
+    assert "restraint-and-seclusion" in find_ids("teacher drag my son by hair and kick him, he have marks")
+
+    for danger in (
+        "toddler has swallowed a button battery",
+        "i want to die",
+        "we found a noose in our grandson's wardrobe",
+        "mum left us on our own 4 days ago and theres nothing to eat",
+        "my girlfriend kicks me and takes my crutches so I can't get away",
+    ):
+        for hit in search(danger).result.hits:
+            assert hit.title.startswith(("Anxiety, low mood", "Keeping your child safe")), danger
 
 
 @pytest.mark.evaluation

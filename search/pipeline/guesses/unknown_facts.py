@@ -1,0 +1,28 @@
+"""Mark the parsed filters that a result fails only because its listing does not say."""
+
+from dataclasses import replace
+
+from search.backends import embedded_engine
+from search.query import Hit, Preference, SearchResult
+
+
+def mark_unknown_facts(result: SearchResult) -> SearchResult:
+    """Return the page with each hit's `unknown` set."""
+    unmatched = {preference for hit in result.hits for preference in hit.lacks}
+    ids = [hit.id for hit in result.hits]
+    stating = {preference: embedded_engine().find_stating(preference, ids) for preference in unmatched}
+    hits = []
+    for hit in result.hits:
+        unknown = tuple(each for each in hit.lacks if not _is_stated(hit, each, stating[each]))
+        hits.append(hit._replace(unknown=unknown))
+    return replace(result, hits=tuple(hits))
+
+
+def _is_stated(hit: Hit, preference: Preference, stating_ids: frozenset[str]) -> bool:
+    if preference.filter != "cost":
+        return hit.id in stating_ids
+    # A child's price says nothing about a carer's.
+    if "carer_free" in preference.codes:
+        return False
+    # A price above the highest band has no code.
+    return hit.id in stating_ids or "£" in hit.card.get("cost", "")
