@@ -61,6 +61,9 @@ def find_first_results(request: SearchRequest, assessment: Assessment) -> tuple[
     concept = any_of(support.names, is_loose=not support.is_general)
     search = replace(_support_request(support.names), concepts=(concept,), near=request.near, demands=NO_LEISURE)
     hits = [hit for hit in local_engine().search(search).hits if hit.fits_all and not hit.closed]
+    # Any guide after the best only shares its topic, as bereavement does with suicide.
+    guides = [hit for hit in hits if hit.kind == "guide"]
+    hits = [hit for hit in hits if hit not in guides[1:]]
     return tuple(hits[: support.count])
 
 
