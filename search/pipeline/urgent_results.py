@@ -61,12 +61,21 @@ def find_first_results(request: SearchRequest, assessment: Assessment) -> tuple[
     concept = any_of(support.names, is_loose=not support.is_general)
     search = replace(_support_request(support.names), concepts=(concept,), near=request.near, demands=NO_LEISURE)
     hits = [hit for hit in local_engine().search(search).hits if hit.fits_all and not hit.closed]
+    # Any guide after the best only shares its topic, as bereavement does with suicide.
+    guides = [hit for hit in hits if hit.kind == "guide"]
+    hits = [hit for hit in hits if hit not in guides[1:]]
     return tuple(hits[: support.count])
 
 
 def find_guide(names: tuple[str, ...]) -> tuple[Hit, ...]:
     """Return the best guide with one of `names` outside its body, if the site has one."""
     request = SearchRequest(concepts=(any_of(names, is_loose=True),), filters={"kind": ("guide",)})
+    return tuple(hit for hit in local_engine().search(request).hits if hit.fits_all)[:1]
+
+
+def find_safety_guide(names: tuple[str, ...]) -> tuple[Hit, ...]:
+    """Return the guide on a danger, ranked by meaning as its support services are. Several may share its topic."""
+    request = replace(_support_request(names), concepts=(any_of(names, is_loose=True),), filters={"kind": ("guide",)})
     return tuple(hit for hit in local_engine().search(request).hits if hit.fits_all)[:1]
 
 
