@@ -28,7 +28,7 @@ from search.lib import analysis, dates
 from search.lib.formatting import age_label
 from search.parser import Part
 from search.parser.intent import is_education_dispute
-from search.pipeline.explanations import access_caveats, unmatched_filters
+from search.pipeline.explanations import list_caveats, unmatched_filters
 from search.pipeline.parameters import MAX_QUERY_LENGTH, SearchParameters
 from search.pipeline.run import SearchResponse
 from search.query import Hit, Intent, SearchResult
@@ -88,7 +88,7 @@ class Card:
     is_public_holiday: bool = False  # the next session is on a public holiday
     has_begun: bool = False  # on the requested day, so show its times instead of its next date
     near_duplicates: tuple["Card", ...] = ()  # near-duplicates, grouped under this card
-    caveats: tuple[str, ...] = ()  # for the requested access needs that are met partly, or at only some venues
+    caveats: tuple[str, ...] = ()  # for the requested facts that are unknown, met partly or met at only some venues
 
     @property
     def misses_a_filter(self) -> bool:
@@ -312,7 +312,7 @@ def _build_card(
         lacks=unmatched_filters(hit, asked),
         is_public_holiday=hit.next is not None and calendar.is_public_holiday(timezone.localdate(hit.next)),
         has_begun=_has_begun(hit, today),
-        caveats=access_caveats(hit, asked),
+        caveats=list_caveats(hit, asked),
     )
 
 

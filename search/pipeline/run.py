@@ -11,13 +11,14 @@ from search.pipeline import urgent_results
 from search.pipeline.advice import find_advice, lead_with_guide
 from search.pipeline.browsing import rank_for_browsing
 from search.pipeline.browsing.leisure import find_non_leisure, lead_with_activity
-from search.pipeline.browsing.specialists import prefer_specialists
+from search.pipeline.browsing.specialists import lead_with_need, rank_for_need
 from search.pipeline.exact_title import promote_title_matches
 from search.pipeline.guesses.close_guides import find_close_guides, find_unsafe_guides, offer_guides
 from search.pipeline.guesses.unknown_facts import mark_unknown_facts
 from search.pipeline.sessions import recount_facets, require_same_session, require_same_venue
 from search.pipeline.site.definitions import find_definition
 from search.pipeline.site.pages import include_pages, place_best_file, place_pages
+from search.pipeline.site.promotions import add_promoted
 from search.pipeline.site.translations import lead_with_translations
 from search.query import Advice, Definition, Hit, SearchRequest, SearchResult
 
@@ -34,7 +35,7 @@ class SearchResponse:
     result: SearchResult
     urgent: Urgent | None = None
     is_incomplete: bool = False  # The index was lost and is being refilled.
-    support_ids: frozenset[str] = frozenset()  # the support services that lead the results
+    support_ids: frozenset[str] = frozenset()  # the support services and promoted result, which come first
     helpline: Contact | None = None  # one quiet line, for bullying or loneliness without danger
     definition: Definition | None = None
 
@@ -75,7 +76,7 @@ def execute_search(request: SearchRequest, *, relevant_only: bool = False) -> Se
         unwanted = find_non_leisure(request) | find_unsafe_guides(assessment, guide_ids)
         request = replace(request, excluded=request.excluded | unwanted)
         request = replace(request, cutoff=find_cutoff(request))
-    request = prefer_specialists(request)
+    request, need_leaders = rank_for_need(request)
     # With no results to sort, show partial matches by relevance.
     keeps_sort = request.sort == "best" or engine().totals([request])[0]
     result = engine().search(request if keeps_sort else replace(request, sort="best"))
@@ -83,12 +84,14 @@ def execute_search(request: SearchRequest, *, relevant_only: bool = False) -> Se
     result = lead_with_guide(result, request, advice)
     result = lead_with_activity(result, request)
     result = place_pages(promote_title_matches(result, request), request)
+    result = lead_with_need(result, need_leaders)
     result = place_best_file(result, request)
     result = lead_with_translations(result, request)
     # For an unknown danger with no support service, the closest matches are the only local help that we can offer.
     if assessment.is_emergency and (assessment.dangers or support):
         result = urgent_results.remove_filler(result, request.cutoff)
     result = offer_guides(result, request, guide_ids)
+    support = add_promoted(support, selected)
     result = urgent_results.put_first(support, result)
     if relevant_only:
         result = mark_unknown_facts(result)

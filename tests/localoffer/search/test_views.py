@@ -450,7 +450,7 @@ def test_card_says_what_does_not_match(client):
 
     cards = {text(card.select_one(".card__title")): text(card) for card in soup.select(".card")}
     assert "Does not match" not in cards["Saturday swimming"]
-    assert "Does not match: Saturday" in cards["Swimming teachers"]
+    assert "Check with the provider: Saturday" in cards["Swimming teachers"]
     group = soup.find("h2", string="More that may help")
     assert "Swimming teachers" in text(group.find_next("ul"))
 
