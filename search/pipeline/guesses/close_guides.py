@@ -53,7 +53,7 @@ def offer_guides(result: SearchResult, request: SearchRequest, guide_ids: frozen
 
 def _may_be_misled(assessment: Assessment) -> bool:
     # A violent partner is described in the same words as a child's meltdown.
-    if CrisisTheme.DOMESTIC_ABUSE in assessment.dangers:
+    if assessment.dangers == (CrisisTheme.DOMESTIC_ABUSE,):
         return True
     return bool(assessment.place_and_method_stems or _MISLEADING_DANGERS.intersection(assessment.dangers))
 
