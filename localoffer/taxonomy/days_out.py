@@ -37,7 +37,7 @@ def match_likely_places() -> Q:
         & ~Q(tier=Tier.SPECIALIST)
         & (_match_attractions() | _match_leisure_with_opening_hours())
         & ~Q(name__iregex=_whole_words(_NOT_A_DAY_OUT))
-        & Exists(public_venues)
+        & Q(Exists(public_venues))
     )
 
 
@@ -50,7 +50,7 @@ def _match_attractions() -> Q:
     is_named = Q(name__iregex=_whole_words(_ATTRACTION)) | Q(name__iregex=rf" ({_LAST_WORD})( ?[,:(]| (and|&|-) |$)")
     is_held_there = Q(name__iregex=" (at|in the) ")
     is_described = Q(description__iregex=rf"^((?!(at|in|to|the|with|and|for) )[a-z,-]+ ){{0,3}}({_ATTRACTION}|park)\W")
-    is_about_something_else = Exists(_get_topics()) & ~_match_leisure()
+    is_about_something_else = Q(Exists(_get_topics())) & ~_match_leisure()
     return (is_named | is_described) & ~is_held_there & ~is_about_something_else
 
 
@@ -60,7 +60,7 @@ def _get_topics() -> QuerySet[ServiceTerm]:
 
 def _match_leisure() -> Q:
     is_leisure_topic = Q(term__code=LEISURE_TOPIC) | Q(term__parent__code=LEISURE_TOPIC)
-    return Q(kind=Kind.ACTIVITY) | Exists(_get_topics().filter(is_leisure_topic))
+    return Q(kind=Kind.ACTIVITY) | Q(Exists(_get_topics().filter(is_leisure_topic)))
 
 
 def _match_leisure_with_opening_hours() -> Q:
