@@ -36,7 +36,7 @@ def present_key_facts(service: Service, places: Sequence[Place], wording: Wordin
     return KeyFacts(
         when=format_times(schedules, today),
         skips_weeks=any(map(_skips_weeks, schedules)),
-        where=_describe_venues(places),
+        where=_describe_venues(places, service.name),
         requirements=describe_requirements(service, with_referral=False),
         cost=_describe_cost(service, schedules, today),
         how_to_join=_describe_joining(service, wording),
@@ -48,11 +48,18 @@ def _skips_weeks(schedule: Schedule) -> bool:
     return schedule.freq == "MONTHLY" or (schedule.interval or 1) > 1
 
 
-def _describe_venues(places: Sequence[Place]) -> str:
+def _describe_venue(place: Place, listing_name: str) -> str:
+    """Give the address if the venue has no name, or only repeats the listing's."""
+    if place.name in listing_name and place.address and not place.is_masked:
+        return ", ".join(place.address)
+    return place.name_and_area
+
+
+def _describe_venues(places: Sequence[Place], listing_name: str) -> str:
     if not places:
         return ""
     if len(places) == 1:
-        return places[0].name_and_area
+        return _describe_venue(places[0], listing_name)
     areas = dict.fromkeys(place.area for place in places)
     if all(areas) and len(areas) <= _AREAS_SHOWN:
         return f"{len(places)} venues: {', '.join(areas)}"

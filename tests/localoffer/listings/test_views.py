@@ -747,6 +747,12 @@ def test_key_facts_are_short(client):
     }
 
 
+def test_key_facts_give_the_address_of_a_venue_named_like_its_listing(client):
+    facts = key_facts(client, service_at_locations=[at("CV1 5LP", 52.35, -1.5, "Sunbeams")])
+
+    assert facts["Where"] == "1 Hall Street, Coventry, CV1 5LP"
+
+
 def test_key_facts_say_what_a_family_needs_first(client):
     facts = key_facts(client, application_process="Ring us.", send={"referral": ["gp"], "plan": "needed"})
 
