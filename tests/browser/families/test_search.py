@@ -157,7 +157,11 @@ def test_first_result_is_on_the_first_screen(live_demonstration, open_page, quer
     page = open_page("phone", java_script_enabled=has_javascript)
     page.goto(f"{live_demonstration}/local-offer/search/?{query}")
 
-    title = page.locator(".card__title").first.bounding_box()
+    assert_on_first_screen(page, ".card__title")
+
+
+def assert_on_first_screen(page, selector):
+    title = page.locator(selector).first.bounding_box()
     demo_banner = page.locator(".site-phase").bounding_box()
 
     assert title["y"] + title["height"] - demo_banner["height"] <= page.viewport_size["height"]
@@ -272,8 +276,9 @@ def test_half_term_is_planned_for_two_children(live_demonstration, phone, settin
     checks.assert_usable(phone)
 
 
-def test_whats_on_starts_on_the_first_screen(live_demonstration, phone):
-    phone.set_viewport_size({"width": 360, "height": 740})
-    phone.goto(live_demonstration + "/local-offer/whats-on/")
+@pytest.mark.parametrize("has_javascript", [True, False])
+def test_whats_on_starts_on_the_first_screen(live_demonstration, open_page, has_javascript):
+    page = open_page("phone", java_script_enabled=has_javascript)
+    page.goto(live_demonstration + "/local-offer/whats-on/")
 
-    expect(phone.locator(".day > ul, .day > details").first).to_be_in_viewport()
+    assert_on_first_screen(page, ".day .session a:visible, .day summary")

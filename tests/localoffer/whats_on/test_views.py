@@ -417,6 +417,15 @@ def test_events_and_daily_clubs_are_listed_by_day_and_full_ones_folded(client: C
     assert sessions(saturday.select_one("details:not([open])")) == ["Saturday swimming"]
 
 
+def test_highlights_prefer_a_club_with_spaces() -> None:
+    import_services([club("Sunday drums", "SU")], source="clubs")
+    friday = datetime(2026, 11, 27, 9, tzinfo=LONDON)
+
+    [highlight] = get_week_highlights(friday, school_calendar(), limit=1)
+
+    assert highlight.title == "Sunday drums"
+
+
 def test_a_place_to_go_has_its_quiet_hour_but_not_its_opening_hours(client: Client) -> None:
     museum = club("Toy Museum", "MO,TU,WE,TH,FR")
     hours = museum["service_at_locations"][0]["schedules"]
