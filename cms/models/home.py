@@ -11,8 +11,6 @@ from wagtail.admin.panels import FieldPanel, PageChooserPanel
 from wagtail.models import Page
 from wagtail.url_routing import RouteResult
 
-from localoffer.listings.sessions import has_sessions
-from localoffer.places_to_go.selectors import has_places
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.topics.availability import get_search_hint
 from localoffer.whats_on.selectors import get_week_highlights
@@ -82,8 +80,6 @@ class HomePage(CachedPrivacyMixin, PageApprovalMixin, Page):
         return context | {
             "hint": get_search_hint() if self.example == DEFAULT_HINT else self.example,
             "start_url": self._get_start_url(),
-            "has_sessions": has_sessions(),
-            "has_places": has_places(),
             "max_topics": _MAX_TOPICS,
             "this_week": get_week_highlights(dates.now(), school_calendar(), limit=MAX_HIGHLIGHTS),
             "body": self._get_body_html(),

@@ -30,6 +30,7 @@ from localoffer.feedback.selectors import get_latest_change
 from localoffer.listings.related import get_listings_for_guide
 from localoffer.listings.sessions import has_sessions
 from localoffer.places_to_go.links import get_places_url
+from localoffer.places_to_go.selectors import has_places
 from localoffer.schools.selectors import has_schools
 from localoffer.search import browse
 from localoffer.search.fragments import render_card, render_choices
@@ -143,7 +144,6 @@ def environment(**options: Any) -> Environment:
         "has_listings": availability.has_listings,
         "has_annual_reports": availability.has_annual_reports,
         "search_hint": availability.get_search_hint,
-        "places_url": get_places_url,
         "independent_advice_url": availability.get_independent_advice_url,
         "governance_has": governance_sections.has_content,
         "governance_terms": glossary.find_terms,
@@ -154,6 +154,8 @@ def environment(**options: Any) -> Environment:
         "topic_content": topic_selectors.get_topic_content,
         "topic_pages": topic_selectors.get_topic_pages,
         "has_sessions": has_sessions,
+        "has_places": has_places,
+        "places_url": get_places_url,
         "has_schools": has_schools,
         "section_links": topic_selectors.get_filled_sections,
         "young_people_services": young_people.get_services,

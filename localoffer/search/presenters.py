@@ -150,6 +150,7 @@ class Results:
     is_dispute: bool = False  # with a school or the council, so SENDIASS is offered
     near_problem: str = ""  # the one of `problems` that is about the place
     offers_map: bool = False
+    wants_any_outing: bool = False  # as in "days out", so Places to go is offered
 
     @property
     def is_emergency(self) -> bool:
@@ -231,6 +232,7 @@ def build_results(asked: SearchParameters, answer: SearchResponse, *, today: dat
         could_not_find="" if answer.urgent else sign_summary(summarize_search(asked)),
         question=query_string,
         whats_on_url="" if answer.urgent else _build_whats_on_url(asked),
+        wants_any_outing=request.wants_leisure and not request.words and not answer.urgent,
         is_dispute=request.intent == Intent.ADVICE and is_education_dispute(request.corrected_question),
         near_problem=asked.near_problem,
         offers_map=_is_map_useful(answer),

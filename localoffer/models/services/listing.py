@@ -285,7 +285,8 @@ class Service(PreDeleteMixin, Tracked, ClusterableModel):
         blank=True,
         default=None,  # so that a form post without the field keeps the answer
         help_text="For somewhere that a family can visit, such as a park, soft play, pool or museum. "
-        "Imports never change your answer.",
+        "Imports never change your answer. "
+        "If it is not shown there, an activity’s opening hours appear in What’s on.",
     )
     url = models.URLField("website", max_length=500, blank=True)
     email = models.EmailField(blank=True)

@@ -61,6 +61,13 @@ def test_a_spreadsheet_fills_the_page_and_the_menu(client, sheet):
     assert get_menu_link(client)["href"] == PLACES
 
 
+@pytest.mark.parametrize(("query", "is_offered"), [("days out", True), ("wheelchair day out", True), ("lego", False)])
+def test_a_search_for_any_outing_offers_the_page(client, sheet, query, is_offered):
+    links = page(client, "/local-offer/search/", q=query).select(f"#results a[href='{PLACES}']")
+
+    assert bool(links) == is_offered
+
+
 @pytest.mark.parametrize(
     ("name", "fields", "is_place"),
     [
