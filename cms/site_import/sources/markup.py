@@ -28,6 +28,7 @@ class Markup:
     redirect: str
     heading: str
     fingerprint: str
+    titles: frozenset[str] = frozenset()
 
 
 def is_html(content: bytes) -> bool:
@@ -49,6 +50,7 @@ def read_markup(content: bytes, content_type: str = "") -> Markup:
 
     refresh = _REFRESH.match(select_first("//meta[translate(@http-equiv, 'REFSH', 'refsh')='refresh']/@content"))
     visible = " ".join(select("//text()") + select("//img/@src"))
+    titles = [element.xpath("normalize-space()") for element in root.xpath("//head/title | //h1")]
     return Markup(
         links=select("//a/@href | //area/@href | //frame/@src"),
         base=select_first("//base/@href"),
@@ -58,6 +60,7 @@ def read_markup(content: bytes, content_type: str = "") -> Markup:
         redirect=refresh[1] if refresh else "",
         heading=" ".join(select("//title/text() | //h1//text()")),
         fingerprint=hashlib.sha256(visible.encode()).hexdigest(),
+        titles=frozenset(filter(None, titles)),
     )
 
 

@@ -7,11 +7,12 @@ import re
 from collections import Counter, defaultdict
 from collections.abc import Iterator
 from contextlib import suppress
+from functools import cached_property
 from pathlib import Path
 from urllib.parse import unquote
 
 from cms.site_import.extraction import decode_html
-from cms.site_import.sources import addresses, base, markup
+from cms.site_import.sources import addresses, base, markup, non_pages
 from cms.site_import.sources.base import Failure, Resource, Source
 from cms.site_import.sources.saved_files import READ_ERRORS, SavedFiles
 from cms.site_import.sources.saved_urls import find_urls
@@ -21,6 +22,7 @@ from signpost.inputs.exceptions import UnreadableInputError
 
 _LINK_ATTRIBUTE = re.compile(r"""(\s(?:href|src)\s*=\s*)("[^"<>]*"|'[^'<>]*')""", re.IGNORECASE)
 _SITEMAP_NAME = re.compile(r"sitemap[^/]*\.xml(\.gz)?$", re.IGNORECASE)
+_HTML_SUFFIXES = (".html", ".htm")
 _WEB_ARCHIVES = (".mht", ".mhtml", ".webarchive")
 _SAVE_ADVICE = 'Save pages as "Webpage, Complete".'
 
@@ -71,7 +73,8 @@ class SavedSource(Source):
         content = self._read(name, url, limits.MAX_DOCUMENT_BYTES)
         if isinstance(content, Failure):
             return content
-        if name in self._markup or markup.is_html(content):
+        is_feed = name.lower().endswith(_HTML_SUFFIXES) and non_pages.is_data(content)
+        if name in self._markup or is_feed or markup.is_html(content):
             return base.report_not_a_file(url)
         filename = unquote(posixpath.basename(addresses.remove_query(self._urls[name])))
         return Resource(self._urls[name], content, mimetypes.guess_type(filename)[0] or "", filename)
@@ -85,15 +88,25 @@ class SavedSource(Source):
         if separator and (f"{owner}.html" in self._names or f"{owner}.htm" in self._names):
             return False
         start = self._peek(name, markup.SNIFFED_BYTES)
-        if start.startswith(b"%PDF") or b"Local index - HTTrack" in start:
+        if start.startswith(b"%PDF") or b"Local index - HTTrack" in start or non_pages.is_data(start):
             return False
-        return lowered.endswith((".html", ".htm")) or markup.is_html(start)
+        return lowered.endswith(_HTML_SUFFIXES) or markup.is_html(start)
 
     def _is_copy(self, name: str) -> bool:
-        """Return whether a page differs from another only by a query that changes nothing, such as "?print=1"."""
+        """Return whether a page is another's print copy, or differs from it only by a query that changes nothing."""
+        if non_pages.is_print_url(self._urls[name]) and self._markup[name].titles & self._original_titles:
+            return True
         key, _, query = addresses.get_key(self._urls[name]).partition("?")
         original = self._markup.get(self._names_by_key.get(key, ""))
         return bool(query and original and original.fingerprint == self._markup[name].fingerprint)
+
+    @cached_property
+    def _original_titles(self) -> set[str]:
+        titles: set[str] = set()
+        for name, found in self._markup.items():
+            if not non_pages.is_print_url(self._urls[name]):
+                titles |= found.titles
+        return titles
 
     def _read_sitemaps(self) -> Iterator[str]:
         names = list(filter(_SITEMAP_NAME.search, self._files.names))
