@@ -11,19 +11,25 @@ from django.utils import timezone
 from wagtail.models import Page
 
 from cms.models import OldFile, OldPage, SiteImport
-from cms.site_import import selectors, stored_copies, tasks
+from cms.site_import import linked_pages, selectors, stored_copies, tasks
+from cms.site_import.address_list import parse_addresses
 from cms.site_import.drafts import moving, placement, removal
 from cms.site_import.extraction import validate_selector
 from cms.site_import.old_urls import clean_address, clean_title
 
 
 def start_import(*, parent: Page, by: Any, address: str = "", upload: "File[bytes] | None" = None) -> SiteImport:
-    """Start reading a section, a sitemap or an uploaded ZIP file. With a file, `address` is its folder's old URL."""
+    """Start reading a section, a sitemap, a list of addresses or an uploaded ZIP file.
+
+    `address` has one URL on each line. With a file, it is the old URL of the file's folder.
+    """
     placement.validate_parent(parent, by)
     site_import = SiteImport(parent=parent, created_by=by, is_upload=upload is not None)
     try:
         if upload is None:
-            site_import.source = clean_address(address)
+            urls = parse_addresses(address)
+            site_import.source = urls[0]
+            site_import.listed_urls = urls[1:]
         else:
             site_import.source = clean_title(upload.name or "ZIP file")
             site_import.folder_url = clean_address(address) if address else ""
@@ -43,6 +49,15 @@ def resume(*, site_import: SiteImport, by: Any) -> None:
     if site_import.status == SiteImport.Status.IMPORTING:
         _check_has_copy(site_import)
     _start_step(site_import, site_import.status, by)
+
+
+def add_linked_pages(*, site_import: SiteImport, urls: list[str], by: Any) -> None:
+    """Read more of the pages that the content links to. Choices are kept."""
+    _check_can_change(site_import)
+    linked_pages.validate_additions(site_import, urls)
+    site_import.added_urls += urls
+    site_import.save(update_fields=["added_urls"])
+    _start_step(site_import, SiteImport.Status.READING, by)
 
 
 def set_content_area(*, site_import: SiteImport, area: str, remove: str, by: Any) -> None:

@@ -2,7 +2,8 @@
 
 import logging
 import re
-from collections.abc import Iterator
+import time
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from urllib.parse import unquote, urlsplit
 
@@ -10,16 +11,27 @@ from django.core.exceptions import ValidationError
 from django.db import Error as DatabaseError
 
 from cms.models import OldPage, SiteImport
-from cms.site_import import selectors, stored_copies
+from cms.site_import import linked_pages, selectors, stored_copies
 from cms.site_import.extraction import Content, decode_html, find_repeated
 from cms.site_import.old_urls import clean_title, has_origin, hash_key
 from cms.site_import.progress import Progress
 from cms.site_import.sources import Failure, Resource
 from cms.site_import.sources.short_links import ShortLinks
+from cms.site_import.sources.web import WebSource
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.transactions import delete_in_batches
 
 _INHERITED = ("title", "choice", "redirect_to_id", "page_id", "revision_id", "content_hash", "redirects")
+_SET_BY_READING = (
+    "repeated",
+    "has_copy",
+    "area",
+    "remove",
+    "added_urls",
+    "non_page_urls",
+    "bytes_read",
+    "seconds_reading",
+)
 _TITLE = re.compile(r"<title\b[^<>]*>([^<]*)", re.IGNORECASE)
 
 logger = logging.getLogger(__name__)
@@ -28,28 +40,83 @@ logger = logging.getLogger(__name__)
 def store_pages(site_import: SiteImport, progress: Progress) -> None:
     """Raises UnreadableInputError if no page can be read."""
     delete_in_batches(site_import.pages.all())  # left by an interrupted attempt
+    if site_import.is_from_web:
+        with _open_within_limits(site_import) as website:
+            _store_results(site_import, website.iter_pages(), progress)
+    else:
+        _store_results(site_import, stored_copies.open_source(site_import).iter_pages(), progress)
+
+    if not site_import.pages.filter(error="").exists():
+        reason = site_import.pages.values_list("error", flat=True).first() or ""
+        raise UnreadableInputError(f"No pages could be read. {reason}".strip(), code="no_pages")
+    earlier_imports = SiteImport.objects.filter(source=site_import.source, pk__lt=site_import.pk)
+    if earlier := earlier_imports.exclude(added_urls=[]).first():
+        site_import.added_urls = earlier.added_urls
+    _finish_storing(site_import)
+    store_added_pages(site_import, progress)
+
+
+def store_added_pages(site_import: SiteImport, progress: Progress) -> None:
+    """Store the linked pages that the editor has ticked, keeping the pages that are already stored."""
+    urls = linked_pages.get_unread_urls(site_import)
+    if not urls:
+        return
+    with _open_within_limits(site_import) as website:
+        _store_results(site_import, website.iter_added_pages(urls, _iter_stored(site_import)), progress)
+    _finish_storing(site_import)
+
+
+@contextmanager
+def _open_within_limits(site_import: SiteImport) -> Iterator[WebSource]:
+    """Give each round of reading only the time and size that the earlier rounds left."""
+    website = stored_copies.open_website(site_import)
+    website.add_earlier_use(size=site_import.bytes_read, seconds=site_import.seconds_reading)
+    started = time.monotonic()
+    yield website
+    site_import.seconds_reading += time.monotonic() - started
+    site_import.bytes_read = website.bytes_read
+    site_import.non_page_urls += website.non_page_urls
+
+
+def _finish_storing(site_import: SiteImport) -> None:
+    stored = site_import.pages.filter(error="")
+    site_import.repeated = sorted(find_repeated(page.html for page in stored))
+    site_import.has_copy = True
+    site_import.save(update_fields=_SET_BY_READING)
+
+
+def _iter_stored(site_import: SiteImport) -> Iterator[Resource | Failure]:
+    for old_page in site_import.pages.all():
+        if html := old_page.html:
+            yield Resource(old_page.url, html.encode(), "text/html; charset=utf-8", aliases=tuple(old_page.aliases))
+        else:
+            yield Failure(old_page.url, old_page.error, old_page.error_code)
+
+
+def _store_results(site_import: SiteImport, results: Iterable[Resource | Failure], progress: Progress) -> None:
     progress.start(0)
-    stored_ids: dict[str, int] = {}
     short_links = ShortLinks()
-    for result in stored_copies.open_source(site_import).iter_pages():
+    earlier_urls = set()
+    for earlier in _iter_stored(site_import):
+        if isinstance(earlier, Resource):
+            short_links.add_page(earlier)
+            earlier_urls.add(earlier.url)
+
+    stored_ids: dict[str, int] = {}
+    for result in results:
         if isinstance(result, Failure):
             site_import.pages.create(url=result.url, error=result.reason, error_code=result.code)
+        elif result.url in earlier_urls:
+            site_import.pages.filter(url=result.url).update(aliases=list(result.aliases))
         else:
             stored_ids[result.url] = _store_page(site_import, result, stored_ids.get(result.url))
             short_links.add_page(result)
         progress.advance()
     for url, short_link in short_links.iter_aliases():
-        old_page = OldPage.objects.only("aliases").get(pk=stored_ids[url])
-        old_page.aliases.append(short_link)
-        old_page.save(update_fields=["aliases"])
-
-    stored = site_import.pages.filter(error="")
-    if not stored.exists():
-        reason = site_import.pages.values_list("error", flat=True).first() or ""
-        raise UnreadableInputError(f"No pages could be read. {reason}".strip(), code="no_pages")
-    site_import.repeated = sorted(find_repeated(page.html for page in stored))
-    site_import.has_copy = True
-    site_import.save(update_fields=["repeated", "has_copy", "area", "remove"])
+        if url in stored_ids:
+            old_page = OldPage.objects.only("aliases").get(pk=stored_ids[url])
+            old_page.aliases.append(short_link)
+            old_page.save(update_fields=["aliases"])
 
 
 def _store_page(site_import: SiteImport, resource: Resource, pk: int | None) -> int:
@@ -89,15 +156,16 @@ def describe_pages(site_import: SiteImport, progress: Progress) -> None:
         with record_failure(old_page):
             read_content(old_page)
             old_page.suggestion_id = similar_pages.find(old_page.title)
-            old_page.save(update_fields=["title", "word_count", "suggestion", "error", "error_code"])
+            old_page.save(update_fields=["title", "word_count", "links", "suggestion", "error", "error_code"])
         progress.advance()
 
 
 def read_content(old_page: OldPage) -> Content:
-    """Extract the content, and set the page's title and length without saving them."""
+    """Extract the content, and set the page's title, length and links without saving them."""
     content = selectors.get_content(old_page)
     old_page.title = clean_title(content.title) or old_page.title
     old_page.word_count = len(content.body.get_text(" ").split())
+    old_page.links = linked_pages.collect_links(content, old_page.url)
     return content
 
 

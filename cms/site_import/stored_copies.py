@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from cms.models import SiteImport
 from cms.site_import import sources
+from cms.site_import.sources.web import WebSource
 from signpost.transactions import update_in_batches
 
 # In DATA_DIR. Web machines share `imports`, and backups include it.
@@ -34,9 +35,13 @@ def delete_upload(site_import: SiteImport) -> None:
 def open_source(site_import: SiteImport) -> sources.Source:
     """Raises UnreadableInputError."""
     if site_import.is_from_web:
-        return sources.open_source(site_import.source)
+        return open_website(site_import)
     path = _get_upload_path(site_import) if site_import.is_upload else Path(site_import.source)
     return sources.open_source(path, folder_url=site_import.folder_url)
+
+
+def open_website(site_import: SiteImport) -> WebSource:
+    return WebSource(site_import.source, listed_urls=site_import.listed_urls)
 
 
 def delete_expired() -> int:

@@ -47,7 +47,9 @@ def continue_import(*, site_import_id: int, status: str, user_id: int | None) ->
 def run_step(site_import: SiteImport, progress: Progress, by: Any) -> None:
     """Raises UnreadableInputError, ValidationError or CancelledError."""
     if site_import.status == SiteImport.Status.READING:
-        if not site_import.has_copy:
+        if site_import.has_copy:
+            reading.store_added_pages(site_import, progress)
+        else:
             reading.store_pages(site_import, progress)
         reading.describe_pages(site_import, progress)
         next_status = SiteImport.Status.REVIEW

@@ -1,4 +1,4 @@
-"""Filters that show the URL of an old page or file in the admin."""
+"""Filters and tags for the screens of a website import."""
 
 import re
 from urllib.parse import unquote
@@ -6,6 +6,8 @@ from urllib.parse import unquote
 from django import template
 from django.utils.html import format_html
 
+from cms.models import SiteImport
+from cms.site_import.linked_pages import find_linked_pages
 from cms.site_import.sources.addresses import UNKNOWN_ORIGIN
 
 register = template.Library()
@@ -29,3 +31,8 @@ def format_link(url: str) -> str:
         url,
         format_path(url),
     )
+
+
+@register.simple_tag
+def count_linked_pages(site_import: SiteImport) -> int:
+    return len(find_linked_pages(site_import))

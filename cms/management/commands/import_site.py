@@ -10,8 +10,10 @@ from django.core.management.base import CommandError, CommandParser
 from cms.management.commands.import_word import find_parent
 from cms.models import SiteImport
 from cms.site_import import reading, tasks
+from cms.site_import.address_list import parse_addresses
 from cms.site_import.drafts.moving import describe_pages_elsewhere
 from cms.site_import.extraction import validate_selector
+from cms.site_import.linked_pages import find_linked_pages
 from cms.site_import.old_urls import clean_address, format_url
 from cms.site_import.progress import CancelledError, Progress
 from signpost.cli.base import QuickStartCommand
@@ -24,7 +26,10 @@ class Command(QuickStartCommand):
     help = "Import an old website's pages and files as drafts. A page that someone has edited is never overwritten."
 
     def add_arguments(self, parser: CommandParser) -> None:
-        parser.add_argument("source", help="the URL of a section or a sitemap, or a folder or ZIP file of saved pages")
+        parser.add_argument(
+            "source",
+            help="the URL of a section or a sitemap, a .txt file of URLs, or a folder or ZIP file of saved pages",
+        )
         parser.add_argument("--parent", required=True, metavar="PATH", help="the parent page's path, such as /")
         parser.add_argument("--address", default="", metavar="URL", help="where the saved pages were on the old site")
         parser.add_argument("--publish", action="store_true", help="publish the unedited drafts and add redirects")
@@ -38,9 +43,11 @@ class Command(QuickStartCommand):
                 raise ValidationError(message, code="approval_required")
             validate_selector(options["area"])
             validate_selector(options["remove"])
+            locations = _locate(source)
             site_import = SiteImport.objects.create(
                 parent=find_parent(parent),
-                source=_locate(source),
+                source=locations[0],
+                listed_urls=locations[1:],
                 folder_url=clean_address(options["address"]) if options["address"] else "",
                 area=options["area"],
                 remove=options["remove"],
@@ -59,6 +66,12 @@ class Command(QuickStartCommand):
             for line in filter(None, (old_page.error, *old_page.notes, old_page.publish_note)):
                 self.stdout.write(f"{format_url(old_page.url)}: {line}")
 
+        linked_pages = find_linked_pages(site_import)
+        for linked in linked_pages:
+            self.stdout.write(f"{format_url(linked.url)}: Not imported, but “{linked.linked_from[0]}” links to it.")
+        if linked_pages:
+            self.stdout.write("To add linked pages, open this import in the admin and select Review linked pages.")
+
         if elsewhere := describe_pages_elsewhere(site_import):
             self.stdout.write(f"{elsewhere} To move them, open this import in the admin and select Change parent.")
 
@@ -72,6 +85,7 @@ class Command(QuickStartCommand):
             f"Pages: {imported.filter(is_new=True).count()} new, "
             f"{imported.filter(is_new=False).count()} already imported, "
             f"{pages.filter(page=None).count()} skipped or redirected, {failed_pages} failed. "
+            f"Linked pages not imported: {len(linked_pages)}. "
             f"Files and images: {site_import.files.filter(is_new=True).count()} new, {failed_files} left out. "
             f"Live pages: {imported.filter(page__live=True).count()}. "
             f"Drafts: {imported.filter(page__has_unpublished_changes=True).count()}."
@@ -80,12 +94,15 @@ class Command(QuickStartCommand):
             sys.exit(1)
 
 
-def _locate(source: str) -> str:
-    """Return an absolute path or a URL. A mistyped file name must not be fetched as if it were a host."""
+def _locate(source: str) -> list[str]:
+    """Return an absolute path, or one or more URLs. A mistyped file name must not be fetched as if it were a host."""
     if source.lower().startswith(("http://", "https://")):
-        return clean_address(source)
-    if source and Path(source).exists():
-        return str(Path(source).resolve())
+        return [clean_address(source)]
+    path = Path(source)
+    if path.suffix.lower() == ".txt" and path.is_file():
+        return parse_addresses(path.read_text(encoding="utf-8-sig", errors="replace"))
+    if source and path.exists():
+        return [str(path.resolve())]
     raise ValidationError("There is no such folder or file. For a website, start with https://.", code="not_found")
 
 

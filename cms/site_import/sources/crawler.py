@@ -1,4 +1,4 @@
-"""Visit each page of a section once."""
+"""Visit each page of a section or a list once."""
 
 import posixpath
 from collections import Counter, deque
@@ -6,22 +6,38 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from urllib.parse import urlsplit
 
-from cms.site_import.sources import addresses, markup
+from cms.site_import.sources import addresses, markup, non_pages
 from cms.site_import.sources.base import Failure, Resource, report_page_limit, report_too_large
 from cms.site_import.sources.downloader import Downloader
 from signpost.inputs import limits
 
 
 class Crawler:
-    """A queue of URLs. It stays within those that `is_allowed` accepts."""
+    """A queue of URLs. It stays within those that `is_allowed` accepts.
 
-    def __init__(self, downloader: Downloader, is_allowed: Callable[[str], bool], *, follow_links: bool) -> None:
+    `is_followed` narrows the links that are followed. URLs that give no new page are added to `non_page_urls`.
+    """
+
+    def __init__(
+        self,
+        downloader: Downloader,
+        is_allowed: Callable[[str], bool],
+        *,
+        follow_links: bool,
+        is_followed: Callable[[str], bool] | None = None,
+    ) -> None:
         self._downloader = downloader
         self._is_allowed = is_allowed
         self._follow_links = follow_links
+        self._is_followed = is_followed or is_allowed
+        self.non_page_urls: list[str] = []
+        self._chosen_urls: set[str] = set()
+        self._failure_count = 0
+        self._titles: set[str] = set()
         self._queue: deque[str] = deque()
         # URLs with a query go last, so that filters and calendars cannot use up the limits.
-        self._query_queue: deque[str] = deque()
+        # So do print copies, which are recognised by their original's title.
+        self._late_queue: deque[str] = deque()
         self._queued_keys: set[str] = set()
         # The URLs that lead to each page, by its key. The page's own is first.
         self._page_urls: dict[str, list[str]] = {}
@@ -31,20 +47,40 @@ class Crawler:
 
     def add_urls(self, urls: Iterable[str]) -> None:
         for url in filter(self._is_allowed, urls):
-            key = addresses.get_key(url)
-            if key in self._queued_keys or addresses.FILE_SUFFIX.search(addresses.get_path(url)):
-                continue
-            self._queued_keys.add(key)
-            queue = self._query_queue if "?" in key else self._queue
-            queue.append(url)
+            if not addresses.FILE_SUFFIX.search(addresses.get_path(url)):
+                self._enqueue(url)
+
+    def add_chosen_urls(self, urls: Iterable[str]) -> None:
+        """Queue URLs that an editor asked for. Each is requested, whatever it looks like."""
+        for url in urls:
+            self._chosen_urls.add(url)
+            self._enqueue(url)
+
+    def _enqueue(self, url: str) -> None:
+        key = addresses.get_key(url)
+        if key in self._queued_keys:
+            return
+        self._queued_keys.add(key)
+        if "?" in key or non_pages.is_print_url(url):
+            self._late_queue.append(url)
+        else:
+            self._queue.append(url)
+
+    def restore(self, earlier: Iterable[Resource | Failure]) -> None:
+        """Count an earlier crawl's results towards the limit, and recognise its pages under other URLs."""
+        for result in earlier:
+            if isinstance(result, Failure):
+                self._failure_count += 1
+            else:
+                found = markup.read_markup(result.content, result.content_type)
+                self._record(self._identify(result, found), result, found)
 
     def crawl(self) -> Iterator[Resource | Failure]:
-        failure_count = 0
-        while queue := self._queue or self._query_queue:
+        while queue := self._queue or self._late_queue:
             url = queue.popleft()
             if addresses.get_key(url) in self._page_urls or addresses.get_path(url) in self._endless_paths:
                 continue
-            if len(self._page_urls) + failure_count >= limits.MAX_SITE_PAGES:
+            if len(self._page_urls) + self._failure_count >= limits.MAX_SITE_PAGES:
                 yield report_page_limit(url)
                 return
             if failure := self._downloader.check_limits(url):
@@ -53,10 +89,15 @@ class Crawler:
             # The URL may turn out to be a document, which is read later if a page's content links to it.
             result = self._downloader.download(url, max_bytes=limits.MAX_DOCUMENT_BYTES, is_allowed=self._is_allowed)
             if isinstance(result, Failure):
-                failure_count += 1
+                self._failure_count += 1
                 yield result
-            elif is_page(result):
+            elif url in self._chosen_urls and _is_home_page(result.url) and not _is_home_page(url):
+                self._failure_count += 1
+                yield report_home_redirect(url)
+            elif is_page(result) and not non_pages.is_data(result.content):
                 yield from self.visit(result)
+            else:
+                self.non_page_urls.append(url)
 
     def visit(self, page: Resource) -> Iterator[Resource | Failure]:
         """Queue a page's links, and yield it unless it adds nothing to the pages already visited."""
@@ -65,15 +106,16 @@ class Crawler:
             return
         found = markup.read_markup(page.content, page.content_type)
         path = addresses.get_path(page.url)
-        canonical = addresses.resolve_url(page.url, found.canonical)
-        # Canonical links are often wrong, so two pages are merged only if their text is the same too.
-        fingerprint = (addresses.get_path(canonical), found.fingerprint)
-        key = self._keys_by_fingerprint.setdefault(fingerprint, addresses.get_key(page.url))
+        key = self._identify(page, found)
         if key in self._page_urls:
             yield from self._add_aliases(page, self._page_urls[key])
             return
+        if non_pages.is_print_url(page.url) and found.titles & self._titles:
+            self.non_page_urls += [page.url, *page.aliases]
+            return
 
-        self._variant_counts[path, found.heading] += 1
+        if page.url not in self._chosen_urls:
+            self._variant_counts[path, found.heading] += 1
         if self._follow_links and self._variant_counts[path, found.heading] > limits.MAX_SITE_PAGE_VARIANTS:
             self._endless_paths.add(path)
             reason = (
@@ -83,22 +125,45 @@ class Crawler:
             yield Failure(page.url, reason, "too_many_variants")
             return
 
+        self._record(key, page, found)
+        if self._follow_links:
+            self.add_urls(filter(self._is_followed, _get_links(page.url, found)))
+        yield page
+
+    def _identify(self, page: Resource, found: markup.Markup) -> str:
+        """Return the key of the first page with this content."""
+        canonical = addresses.resolve_url(page.url, found.canonical)
+        # Canonical links are often wrong, so two pages are merged only if their text is the same too.
+        fingerprint = (addresses.get_path(canonical), found.fingerprint)
+        return self._keys_by_fingerprint.setdefault(fingerprint, addresses.get_key(page.url))
+
+    def _record(self, key: str, page: Resource, found: markup.Markup) -> None:
         self._page_urls[key] = [page.url, *page.aliases]
         self._queued_keys.update(map(addresses.get_key, page.aliases))
-        if self._follow_links:
-            self.add_urls(_get_links(page.url, found))
-        yield page
+        self._titles |= found.titles
 
     def _add_aliases(self, page: Resource, urls: list[str]) -> Iterator[Resource]:
         known = set(map(addresses.get_key, urls))
         new = []
         for url in (page.url, *page.aliases):
             key = addresses.get_key(url)
-            if key not in known and addresses.remove_query(key) not in known:
+            if key in known:
+                continue
+            if addresses.remove_query(key) in known:
+                self.non_page_urls.append(url)
+            else:
                 new.append(url)
         if new:
             urls.extend(new)
             yield replace(page, url=urls[0], aliases=tuple(urls[1:]))
+
+
+def report_home_redirect(url: str) -> Failure:
+    return Failure(url, "It redirects to the site's home page. Check the address.", "outside_section")
+
+
+def _is_home_page(url: str) -> bool:
+    return addresses.get_key(url) == addresses.get_host(url)
 
 
 def is_page(resource: Resource) -> bool:

@@ -1,15 +1,15 @@
-"""Read a live website, starting from a section's first page or a sitemap."""
+"""Read a live website, starting from a section's first page, a sitemap or a list of addresses."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from urllib.parse import urlsplit
 
 from django.core.exceptions import ValidationError
 from django.core.validators import URLValidator
 
-from cms.site_import.sources import addresses
+from cms.site_import.sources import addresses, non_pages
 from cms.site_import.sources.base import Failure, Resource, Source, report_not_a_file
-from cms.site_import.sources.crawler import Crawler, find_section, is_page
+from cms.site_import.sources.crawler import Crawler, find_section, is_page, report_home_redirect
 from cms.site_import.sources.downloader import Downloader
 from cms.site_import.sources.sitemaps import Sitemap, read_sitemap
 from signpost.inputs import limits
@@ -22,18 +22,37 @@ _SLUG = re.compile(r"/[a-z][\w-]*$", re.IGNORECASE)
 class WebSource(Source):
     """Nothing is requested until a page or file is asked for."""
 
-    def __init__(self, address: str) -> None:
-        self._url = _clean_address(address)
+    def __init__(self, address: str, *, listed_urls: Sequence[str] = ()) -> None:
+        self._url = clean_url(address)
+        self._listed_urls = listed_urls
+        self.non_page_urls: list[str] = []
         self.host = addresses.get_host(self._url)
         self._downloader = Downloader()
 
+    @property
+    def bytes_read(self) -> int:
+        return self._downloader.total_bytes
+
+    def add_earlier_use(self, *, size: int, seconds: float) -> None:
+        self._downloader.add_earlier_use(size=size, seconds=seconds)
+
+    def iter_added_pages(self, urls: list[str], earlier: Iterable[Resource | Failure]) -> Iterator[Resource | Failure]:
+        """Yield only these pages. One that turns out to be an earlier page is yielded as that, with a new alias."""
+        crawler = Crawler(self._downloader, self.is_own, follow_links=False)
+        crawler.restore(earlier)
+        crawler.add_chosen_urls(urls)
+        yield from self._crawl(crawler)
+
     def iter_pages(self) -> Iterator[Resource | Failure]:
+        if self._listed_urls:
+            yield from self._crawl_list([self._url, *self._listed_urls])
+            return
         first = self._download(self._url, limits.MAX_SITEMAP_BYTES)
         if isinstance(first, Failure):
             yield first
         elif sitemap := read_sitemap(first.content):
             yield from self._crawl_sitemap(sitemap)
-        elif is_page(first):
+        elif is_page(first) and not non_pages.is_data(first.content):
             yield from self._crawl_section(first)
         else:
             yield Failure(self._url, "It is not a web page or a complete XML sitemap.", "not_a_page")
@@ -54,7 +73,7 @@ class WebSource(Source):
     def _crawl_section(self, first: Resource) -> Iterator[Resource | Failure]:
         given_path = addresses.get_path(self._url)
         if given_path and not addresses.get_path(first.url):
-            yield Failure(self._url, "It redirects to the site's home page. Check the address.", "outside_section")
+            yield report_home_redirect(self._url)
             return
         section = find_section(first)
         if addresses.is_within(section, given_path):
@@ -68,7 +87,26 @@ class WebSource(Source):
         # The site's sitemap, if it has one, lists pages that only a search box or a script leads to.
         usual = Sitemap([f"{addresses.get_origin(first.url)}/sitemap.xml"], is_index=True)
         crawler.add_urls(entry for entry in self._list_urls(usual, set()) if isinstance(entry, str))
+        yield from self._crawl(crawler)
+
+    def _crawl_list(self, urls: list[str]) -> Iterator[Resource | Failure]:
+        """Read each page and those under it. Listing the home page does not bring in the whole site."""
+        folders = tuple(f"{path}/" for path in map(addresses.get_path, urls) if path)
+
+        def is_under_listed_page(url: str) -> bool:
+            return addresses.get_path(url).startswith(folders)
+
+        crawler = Crawler(self._downloader, self.is_own, follow_links=True, is_followed=is_under_listed_page)
+        crawler.add_chosen_urls(urls)
+        yield from self._crawl(crawler)
+        for url in urls:
+            if url in crawler.non_page_urls:
+                reason = "It is a file, a feed or a copy of another page. Files come with the pages that link to them."
+                yield Failure(url, reason, "not_a_page")
+
+    def _crawl(self, crawler: Crawler) -> Iterator[Resource | Failure]:
         yield from crawler.crawl()
+        self.non_page_urls += crawler.non_page_urls
 
     def _crawl_sitemap(self, sitemap: Sitemap) -> Iterator[Resource | Failure]:
         crawler = Crawler(self._downloader, self.is_own, follow_links=False)
@@ -82,7 +120,7 @@ class WebSource(Source):
                 other_hosts.add(host)
                 reason = f"The sitemap lists pages on another site, {host}. They were not read."
                 yield Failure(entry, reason, "outside_section")
-        yield from crawler.crawl()
+        yield from self._crawl(crawler)
 
     def _list_urls(self, sitemap: Sitemap, visited: set[str]) -> Iterator[str | Failure]:
         """Yield the page URLs in a sitemap, or in each sitemap of an index."""
@@ -107,7 +145,8 @@ class WebSource(Source):
                 yield Failure(url, "It is not a complete XML sitemap.", "not_a_sitemap")
 
 
-def _clean_address(address: str) -> str:
+def clean_url(address: str) -> str:
+    """Return a typed address as a URL. Raises UnreadableInputError."""
     text = address.strip().strip("<>\"'“”\u200b")
     if "://" not in text:
         text = f"https://{text}"
