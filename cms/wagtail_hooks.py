@@ -40,12 +40,14 @@ from cms.redirects.missing import admin as missing_admin
 from cms.safety_advice import admin as safety_advice
 from cms.safety_advice.actions import register_log_actions as register_safety_advice_actions
 from cms.site_import.admin import hooks as site_import_hooks
+from cms.site_import.files.selectors import get_pages_replacing
 from cms.starter import admin as starter_admin
 from cms.templating.page_links import LINK_RULE, CachedPageLinkHandler
 from cms.translations import admin as translation_admin
 from cms.translations import document_versions, routing
 from cms.word import admin as word_admin
 from governance.data_protection import subject_access
+from governance.documents.attachments import DOCUMENT_PAGES_HOOK
 from localoffer.listings.link_checker import PAGE_URLS_HOOK
 from localoffer.shared_contacts.presenters import MAIN_CONTACT_HOOK
 
@@ -99,6 +101,7 @@ hooks.register("after_edit_page", page_approval.warn_if_no_approver)
 hooks.register(subject_access.SEARCH_HOOK, find_matches)
 hooks.register("register_admin_urls", personal_data_admin.admin_urls)
 hooks.register("register_log_actions", personal_data_actions.register_log_actions)
+hooks.register(DOCUMENT_PAGES_HOOK, get_pages_replacing)
 hooks.register(MAIN_CONTACT_HOOK, get_main_contact)
 hooks.register("before_serve_page", routing.redirect_untranslated)
 # Last, because a response from this hook skips the permission checks in any after it.

@@ -1,8 +1,10 @@
 """Redirect old addresses to the new pages and files, leaving editors' own redirects alone."""
 
 from pathlib import PurePosixPath
+from typing import Any
 from urllib.parse import parse_qs, urlsplit
 
+from django.core.exceptions import ValidationError
 from django.urls import is_valid_path
 from wagtail.contrib.redirects.models import Redirect
 from wagtail.documents.models import Document
@@ -11,7 +13,9 @@ from wagtail.models import Page
 
 from cms.models import OldFile, OldPage
 from cms.models.operations import MAX_PATH_LENGTH
-from cms.site_import.old_urls import get_query
+from cms.site_import.old_urls import get_query, hash_key
+from cms.site_import.sources.addresses import get_host, get_origin
+from signpost.pages.approval import has_publish_permission
 from signpost.reserved_urls import is_reserved
 
 # These choose how a file is cached or sent, not which file it is.
@@ -25,20 +29,61 @@ def get_old_path(url: str) -> str:
 
 
 def is_due(old_page: OldPage) -> bool:
-    """Return whether the old page's destination is live and its redirect has not been made."""
+    """Return whether the old page's destination is live and a redirect for it or its documents is not yet made."""
     page = old_page.destination
-    return page is not None and page.live and page.pk not in old_page.redirects.values()
+    if page is None or not page.live:
+        return False
+    if page.pk not in old_page.redirects.values():
+        return True
+    return any(document.url not in file.redirects.values() for file, document in _get_documents(old_page).items())
+
+
+def validate_file_permission(old_page: OldPage, page: Page, by: Any) -> None:
+    """Redirecting a page makes its documents public."""
+    if by and old_page.redirect_to_id and _get_documents(old_page) and not has_publish_permission(page, by):
+        raise ValidationError("You do not have permission to publish this page’s documents.", code="permission")
 
 
 def add_redirects(old_page: OldPage, page: Page) -> None:
     """Redirect the addresses of an old page and of the documents that it links to."""
     paths = {get_old_path(url) for url in (old_page.url, *old_page.aliases)}
-    path_below_home = page.url_path.split("/", 2)[2]  # much quicker than page.url
-    _set_redirects(old_page, paths, page.pk, new_path=Redirect.normalise_path(path_below_home))
-    for old_file in old_page.files.exclude(document=None).select_related("document"):
-        document: Document = old_file.document
+    _set_redirects(old_page, paths, page.pk, new_path=_get_new_path(page))
+    for old_file, document in _get_documents(old_page).items():
         file_paths = _get_file_paths(old_file, document.file_extension)
         _set_redirects(old_file, file_paths, document.url, new_path=document.url)
+    for download_page in old_page.files.exclude(file_links=[]):
+        _redirect_download_page(download_page, old_page, page)
+
+
+def _get_documents(old_page: OldPage) -> dict[OldFile, Document]:
+    """Leave out a file on another host if its path meant something else on the old site itself."""
+    files = old_page.files.exclude(document=None).select_related("document")
+    return {file: file.document for file in files if not _has_clashing_path(file, old_page)}
+
+
+def _has_clashing_path(old_file: OldFile, old_page: OldPage) -> bool:
+    if get_host(old_file.url) == get_host(old_page.url):
+        return False
+    key = hash_key(get_origin(old_page.url) + old_file.url.removeprefix(get_origin(old_file.url)))
+    return OldFile.objects.filter(key=key).exists() or OldPage.objects.filter(key=key).exists()
+
+
+def _redirect_download_page(download_page: OldFile, old_page: OldPage, page: Page) -> None:
+    """Lead to its only file, or else to a page that linked to it. An imported page is best, as it lists the files."""
+    if _has_clashing_path(download_page, old_page):
+        return
+    keys = [hash_key(url) for url, _ in download_page.file_links]
+    files = list(old_page.files.filter(key__in=keys, file_links=[]))
+    paths = {get_old_path(download_page.url)}
+    if len(files) == 1 and (document := files[0].document):
+        _set_redirects(download_page, paths, document.url, new_path=document.url)
+    elif old_page.is_to_import or not download_page.used_on.filter(page__live=True).exists():
+        _set_redirects(download_page, paths, page.pk, new_path=_get_new_path(page))
+
+
+def _get_new_path(page: Page) -> str:
+    path_below_home = page.url_path.split("/", 2)[2]  # much quicker than page.url
+    return str(Redirect.normalise_path(path_below_home))
 
 
 def _get_file_paths(old_file: OldFile, extension: str) -> set[str]:
@@ -78,11 +123,21 @@ def _set_redirects(old: OldPage | OldFile, paths: set[str], target: int | str, *
 
 
 def remove_redirects(old_page: OldPage) -> None:
-    for path, target in old_page.redirects.items():
-        for redirect in Redirect.objects.filter(old_path=path, redirect_page=target):
+    """Remove the redirects of a page with no destination, and of the files that no other page has."""
+    _delete_redirects(old_page)
+    for old_file in old_page.files.all():
+        if not OldPage.objects.filter(files__key=old_file.key).exclude(key=old_page.key).exists():
+            _delete_redirects(old_file)
+            OldFile.objects.filter(key=old_file.key).update(redirects={})
+    old_page.files.clear()
+
+
+def _delete_redirects(old: OldPage | OldFile) -> None:
+    for redirect in Redirect.objects.filter(old_path__in=old.redirects):
+        if _get_target(redirect) == old.redirects[redirect.old_path]:
             log(redirect, "wagtail.delete")
             redirect.delete()
-    old_page.redirects = {}
+    old.redirects = {}
 
 
 def check_old_address(old_page: OldPage, home: Page) -> list[str]:

@@ -10,7 +10,7 @@ from django.db.models import F
 from wagtail.models import Page
 
 from cms.models import StarterRecord
-from cms.starter import builder, permissions
+from cms.starter import builder, documents, permissions
 from cms.starter.files import LANGUAGE_HELP, StarterFile, read_age_guides
 from cms.starter.selectors import StarterPage, get_progress
 from localoffer.imports.term_mapping import Terms
@@ -92,7 +92,7 @@ def publish(starter: StarterPage, *, revision_id: str, by: Any) -> None:
     _check_unchanged(starter, revision_id, by)
     if not starter.page.has_unpublished_changes:
         return
-    _publish_or_submit(starter.page.specific, by)
+    publish_or_submit(starter.page.specific, by)
 
 
 def _check_unchanged(starter: StarterPage, revision_id: str, by: Any) -> None:
@@ -105,7 +105,7 @@ def _check_unchanged(starter: StarterPage, revision_id: str, by: Any) -> None:
         raise ValidationError("This page is locked or scheduled. Edit it to see the details.", code="locked")
 
 
-def _publish_or_submit(page: Page, by: Any) -> None:
+def publish_or_submit(page: Page, by: Any) -> None:
     # Wagtail lets an editor save a draft with required fields left empty.
     page.get_latest_revision_as_object().full_clean()
     if not permissions.needs_approval(page):
@@ -142,7 +142,7 @@ def apply_update(starter: StarterPage, *, revision_id: str, by: Any) -> None:
     is_draft = starter.page.has_unpublished_changes
     _save_update(starter, by)
     if not is_draft:
-        _publish_or_submit(Page.objects.get(pk=starter.page.pk).specific, by)
+        publish_or_submit(Page.objects.get(pk=starter.page.pk).specific, by)
 
 
 def _save_update(starter: StarterPage, by: Any) -> None:
@@ -150,9 +150,11 @@ def _save_update(starter: StarterPage, by: Any) -> None:
     was_edited = starter.is_edited
     changed = {builder.PAGE_FIELDS.get(name, name) for name in starter.get_changes()}
     draft = starter.page.get_latest_revision_as_object()
+    attachments = documents.get_imported_attachments(draft)
     for name, value in builder.read_values(starter.file, Terms()).items():
         if name in changed:
             setattr(draft, name, value)
+    documents.add_attachments(draft, attachments)
     revision = draft.save_revision(user=by, log_action=True)
     store_page_references(Page.objects.filter(pk=draft.pk).specific())
     if not was_edited:

@@ -2,7 +2,7 @@
 
 A Wagtail document is public only if a published ordinary page links to it and it is not withheld. For a governed
 page, the public gets the snapshot's copy instead. Files in exempt text or on private pages are restricted in the admin
-too.
+too. A page that replaced one on the old website counts as linking to that page's documents.
 """
 
 from collections.abc import Collection, Iterable, Iterator
@@ -12,6 +12,7 @@ from django.contrib.contenttypes.models import ContentType
 from django.db.models import CharField, IntegerField, Model, QuerySet
 from django.db.models.functions import Cast
 from django.http import Http404, HttpRequest
+from wagtail import hooks
 from wagtail.blocks import StreamValue
 from wagtail.documents import get_document_model, get_document_model_string
 from wagtail.documents.models import AbstractDocument
@@ -30,6 +31,9 @@ from governance.redaction import permissions as redaction_permissions
 from signpost.caching.lookups import cache_until_changed
 from signpost.caching.page_tree import get_restricted_page_ids, private_pages_q
 from signpost.pages.privacy import get_editable_pages, get_viewable_pages
+
+# Each hook takes a document, and returns live pages whose readers may open it although they do not link to it.
+DOCUMENT_PAGES_HOOK = "register_document_pages"
 
 
 def check_document_access(document: AbstractDocument, request: HttpRequest) -> None:
@@ -80,8 +84,15 @@ def is_shown(document: AbstractDocument | AbstractImage, request: HttpRequest | 
     """
     return any(
         all(request is not None and restriction.accept_request(request) for restriction in page.get_view_restrictions())
-        for page in ordinary_pages_linking_to(document).live()
+        for page in _iter_live_pages(document)
     )
+
+
+def _iter_live_pages(document: AbstractDocument | AbstractImage) -> Iterator[Page]:
+    yield from ordinary_pages_linking_to(document).live()
+    if isinstance(document, AbstractDocument):
+        for get_pages in hooks.get_hooks(DOCUMENT_PAGES_HOOK):
+            yield from get_pages(document)
 
 
 def ordinary_pages_linking_to(document: AbstractDocument | AbstractImage) -> PageQuerySet:

@@ -4,7 +4,7 @@ from django.http import HttpRequest
 from django.urls import URLResolver, include, path, reverse
 from wagtail.admin.menu import MenuItem
 
-from cms.site_import.admin import review, views
+from cms.site_import.admin import files, review, views
 from cms.site_import.admin.base import TITLE
 from cms.starter.permissions import can_manage
 
@@ -17,6 +17,8 @@ def get_admin_urls() -> list[URLResolver]:
         path("<int:pk>/pages/<int:old_page_pk>/", review.PreviewView.as_view(), name="preview"),
         path("<int:pk>/pages/<int:old_page_pk>/area/", review.AreaView.as_view(), name="area"),
         path("<int:pk>/files/<int:file_pk>/", views.FileView.as_view(), name="file"),
+        path("<int:pk>/files/hosts/", files.HostsView.as_view(), name="hosts"),
+        path("<int:pk>/files/attach/", files.AttachView.as_view(), name="attach"),
         path("<int:pk>/parent/", views.ParentView.as_view(), name="parent"),
         path("<int:pk>/publish/", views.PublishView.as_view(), name="publish"),
         path("<int:pk>/discard/", views.DiscardView.as_view(), name="discard"),

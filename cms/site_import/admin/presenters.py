@@ -11,6 +11,7 @@ from cms.models import OldPage, SiteImport
 from cms.site_import import redirects, selectors
 from cms.site_import.conversion import convert, render_preview
 from cms.site_import.drafts.moving import describe_pages_elsewhere
+from cms.site_import.files.selectors import get_files_by_host, get_unattached
 
 
 @dataclass(frozen=True)
@@ -47,6 +48,14 @@ def build_result(site_import: SiteImport, *, only_noted: bool = False) -> dict[s
         "failures": selectors.get_failures(site_import),
         "failed_files": files.exclude(error=""),
         "can_publish": bool(publishable),
+        **count_file_questions(site_import),
+    }
+
+
+def count_file_questions(site_import: SiteImport) -> dict[str, int]:
+    return {
+        "other_host_count": sum(map(len, get_files_by_host(site_import).values())),
+        "unattached_count": sum(map(len, get_unattached(site_import).values())),
     }
 
 

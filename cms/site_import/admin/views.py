@@ -133,6 +133,7 @@ class PublishView(ImportScreen):
             draft_count=len(drafts),
             redirect_count=len(publishable) - len(drafts),
             needs_approval=bool(drafts) and needs_approval(drafts[0]),
+            **presenters.count_file_questions(self.site_import),
             **kwargs,
         )
 

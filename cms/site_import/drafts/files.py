@@ -13,12 +13,16 @@ from wagtail.utils.file import hash_filelike
 
 from cms.media.uploads import ImageField
 from cms.models import OldFile, SiteImport
+from cms.site_import.drafts.download_pages import read_file_links
 from cms.site_import.drafts.file_names import choose_title, make_upload, needs_title
 from cms.site_import.drafts.file_titles import read_title
+from cms.site_import.files.selectors import get_allowed_hosts
 from cms.site_import.old_urls import get_query, has_origin, hash_key
 from cms.site_import.redirects import is_delivery_query
 from cms.site_import.sources import Failure, Resource, Source
-from cms.site_import.sources.addresses import FILE_SUFFIX, remove_query
+from cms.site_import.sources.addresses import FILE_SUFFIX, get_host, remove_query
+from cms.site_import.sources.downloader import Downloader
+from cms.site_import.sources.file_links import download_file, may_lead_to_files
 from governance.documents.attachments import get_ids_on_public_pages
 from signpost.hidden_content.check import check_file
 from signpost.inputs import limits
@@ -31,7 +35,9 @@ class FileImporter:
     def __init__(self, site_import: SiteImport, source: Source, by: Any) -> None:
         self.site_import = site_import
         self.source = source
+        self.source.file_hosts = get_allowed_hosts(site_import)
         self.by = by
+        self._downloader = Downloader()
         self._seen: dict[str, OldFile] = {}
 
     def get(self, url: str, texts: list[str], *, is_image: bool = False) -> OldFile:
@@ -50,12 +56,14 @@ class FileImporter:
     def _import(self, old_file: OldFile, texts: list[str]) -> None:
         old_file.error = ""
         old_file.error_code = ""
+        old_file.other_host = ""
         old_file.title = choose_title(texts, unquote(urlsplit(old_file.url).path))
         earlier = OldFile.objects.filter(key=old_file.key, error="").last() if has_origin(old_file.url) else None
         if earlier:
             old_file.redirects = earlier.redirects
+            old_file.file_links = earlier.file_links
 
-        result = self.source.get_file(old_file.url)
+        result = self._fetch(old_file.url)
         try:
             if not isinstance(result, Failure):
                 old_file.title = choose_title(texts, result.filename)
@@ -65,14 +73,27 @@ class FileImporter:
             else:
                 old_file.error = result.reason
                 old_file.error_code = result.code
+                old_file.other_host = result.other_host
+                if result.page and may_lead_to_files(old_file.url, texts):
+                    old_file.file_links = read_file_links(self.site_import, result.page)
         except ValidationError as error:
             old_file.error = " ".join(error.messages)
             old_file.error_code = getattr(error, "code", None) or "invalid"
 
+    def _fetch(self, url: str) -> Resource | Failure:
+        result = self.source.get_file(url)
+        is_saved_site = not self.site_import.is_from_web
+        if is_saved_site and isinstance(result, Failure) and result.code == "not_found" and not self.source.is_own(url):
+            return download_file(self._downloader, url, self.source.file_hosts)
+        return result
+
     def _store(self, old_file: OldFile, resource: Resource, texts: list[str]) -> None:
         if not resource.content:
             raise ValidationError("The file is empty.", code="empty")
-        old_file.aliases = [url for url in (resource.url, *resource.aliases) if url != old_file.url]
+        old_file.file_links = []
+        # A redirect to another host often has a signed URL, which is no use later.
+        urls = [url for url in (resource.url, *resource.aliases) if get_host(url) == get_host(old_file.url)]
+        old_file.aliases = [url for url in urls if url != old_file.url]
         old_file.sha256 = sha256(resource.content).hexdigest()
 
         copies = OldFile.objects.filter(sha256=old_file.sha256, is_image=old_file.is_image)

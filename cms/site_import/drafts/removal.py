@@ -14,6 +14,8 @@ from wagtail.models import Page, ReferenceIndex
 from cms.models import OldPage, SiteImport
 from cms.site_import import selectors, stored_copies
 from cms.site_import.drafts.placement import amend_page
+from cms.site_import.files.selectors import get_pages_replacing, is_attached
+from cms.site_import.old_urls import hash_key
 from cms.site_import.progress import Progress
 from signpost.transactions import batch_transaction
 
@@ -83,6 +85,15 @@ def remove_page(old_page: OldPage, by: Any) -> None:
         old_page.share_with_other_imports()
 
 
+def delete_stale_records(site_import: SiteImport) -> None:
+    """Forget files that no page links to now, and failed pages that turned out to be files."""
+    site_import.files.filter(used_on=None, is_new=False).delete()
+    documents = site_import.files.exclude(document=None)
+    for failure in site_import.pages.filter(error_code="outside_section"):
+        if documents.filter(key=hash_key(failure.url)).exists():
+            failure.delete()
+
+
 def plan_discard(site_import: SiteImport, by: Any) -> DiscardPlan:
     """Count what `discard_drafts` would do."""
     kept: Counter[str] = Counter()
@@ -106,9 +117,14 @@ def discard_drafts(site_import: SiteImport, progress: Progress, by: Any) -> None
             remove_page(old_page, by)
         progress.advance()
 
+    has_redirected_files = False
     # An edited draft's files are not all in the reference index, so keep any that a remaining page had.
     for old_file in site_import.files.exclude(used_on__page__isnull=False):
-        item = old_file.document or old_file.image
+        document = old_file.document
+        if document and (get_pages_replacing(document) or is_attached(document)):
+            has_redirected_files = True
+            continue
+        item = document or old_file.image
         with batch_transaction():
             if item and old_file.is_new:
                 if ReferenceIndex.get_references_to(item).exists():
@@ -118,7 +134,7 @@ def discard_drafts(site_import: SiteImport, progress: Progress, by: Any) -> None
                 item.delete()
             old_file.delete()
 
-    if not added.exists():
+    if not (added.exists() or has_redirected_files):
         stored_copies.delete_upload(site_import)
         SiteImport.objects.filter(pk=site_import.pk).delete()
 

@@ -1,7 +1,7 @@
 """The interface that every source of old pages has."""
 
 from abc import ABC, abstractmethod
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 
 from cms.site_import.sources import addresses
@@ -26,12 +26,17 @@ class Failure:
     url: str
     reason: str
     code: str
+    # For a file: the host that was not allowed, or the web page that came instead.
+    other_host: str = ""
+    page: Resource | None = None
 
 
 class Source(ABC):
     """An old website, live or saved."""
 
     host: str
+    # Other hosts that files may be downloaded from.
+    file_hosts: Collection[str] = ()
 
     @abstractmethod
     def iter_pages(self) -> Iterator[Resource | Failure]:
@@ -57,8 +62,8 @@ def report_page_limit(url: str) -> Failure:
     return Failure(url, reason, "too_many_pages")
 
 
-def report_not_a_file(url: str) -> Failure:
-    return Failure(url, "It is a web page, not a file.", "not_a_file")
+def report_not_a_file(url: str, page: Resource | None = None) -> Failure:
+    return Failure(url, "It is a web page, not a file.", "not_a_file", page=page)
 
 
 def report_too_large(url: str, max_bytes: int) -> Failure:
