@@ -19,6 +19,7 @@ from search.pipeline.sessions import recount_facets, require_same_session, requi
 from search.pipeline.site.definitions import find_definition
 from search.pipeline.site.pages import include_pages, place_best_file, place_pages
 from search.pipeline.site.promotions import add_promoted
+from search.pipeline.site.stubs import place_stubs
 from search.pipeline.site.translations import lead_with_translations
 from search.query import Advice, Definition, Hit, SearchRequest, SearchResult
 
@@ -91,6 +92,7 @@ def execute_search(request: SearchRequest, *, relevant_only: bool = False) -> Se
     if assessment.is_emergency and (assessment.dangers or support):
         result = urgent_results.remove_filler(result, request.cutoff)
     result = offer_guides(result, request, guide_ids)
+    result = place_stubs(result, request)
     support = add_promoted(support, selected)
     result = urgent_results.put_first(support, result)
     if relevant_only:
