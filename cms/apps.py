@@ -18,6 +18,7 @@ class CmsConfig(AppConfig):
             file_search,
             letterhead,
             page_search,
+            page_topics,
             plan_listings,
             report_approval,
         )
@@ -41,6 +42,7 @@ class CmsConfig(AppConfig):
         decision_search.register()
         document_search.register()
         page_search.register()
+        page_topics.register()
         file_search.register()
         kept_files.register()
         letterhead.register_site()

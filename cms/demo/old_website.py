@@ -4,10 +4,13 @@ from io import BytesIO
 from zipfile import ZipFile
 
 from django.core.files.base import ContentFile
+from django.db.models import F
 
-from cms.models import HomePage, SiteImport
+from cms.models import HomePage, OldPage, SiteImport
 from cms.site_import import stored_copies, tasks
 from cms.site_import.progress import Progress
+from localoffer.models import Term
+from localoffer.suggestions.kinds import FAMILIES
 from signpost.exports.formats import FORMATS
 from signpost.exports.letterhead import Letterhead
 from signpost.exports.outline import Outline, Paragraph
@@ -32,10 +35,19 @@ def load() -> None:
     home = HomePage.objects.get(alias_of=None)
     site_import = SiteImport(source="old-newsletters.zip", is_upload=True, parent=home)
     stored_copies.save_upload(site_import, ContentFile(_build_zip(), name=site_import.source))
-    for status in (SiteImport.Status.READING, SiteImport.Status.IMPORTING, SiteImport.Status.PUBLISHING):
-        site_import.status = status
-        site_import.save()
-        tasks.run_step(site_import, Progress(site_import), by=None)
+    _run_step(site_import, SiteImport.Status.READING)
+    similar = site_import.pages.exclude(suggestion=None)
+    similar.update(choice=OldPage.Choice.REDIRECT, redirect_to=F("suggestion"))
+    topic = Term.objects.of("topic").filter(code=FAMILIES).first()
+    site_import.pages.filter(title="Newsletter archive").update(topic=topic, is_topic_chosen=True)
+    _run_step(site_import, SiteImport.Status.IMPORTING)
+    _run_step(site_import, SiteImport.Status.PUBLISHING)
+
+
+def _run_step(site_import: SiteImport, status: str) -> None:
+    site_import.status = status
+    site_import.save()
+    tasks.run_step(site_import, Progress(site_import), by=None)
 
 
 def _build_zip() -> bytes:
@@ -44,6 +56,7 @@ def _build_zip() -> bytes:
     files: dict[str, str | bytes] = {
         "index.html": THEME.format(title="Newsletter archive", body=ARCHIVE),
         "issue-12.html": THEME.format(title="Anniversary issue", body=ISSUE.format(file_name=file_name)),
+        "forum.html": THEME.format(title="Parent carer forum", body="<p>The forum helps to write each issue.</p>"),
         file_name: FORMATS[extension].render(NEWSLETTER, Letterhead("")),
     }
     buffer = BytesIO()

@@ -15,11 +15,12 @@ from cms.models import HomePage, StandardPage, StrategiesPage
 from cms.translations.selectors import translation_language
 from governance.documents.pages import GovernedPage
 from localoffer.listings.presenters.text import opening_sentences
-from localoffer.models import GlossaryEntry, GlossaryPage, GuideKind, GuidePage, TopicPage, YoungPeopleTopicPage
+from localoffer.models import GlossaryEntry, GlossaryPage, GuideKind, GuidePage, Term, TopicPage, YoungPeopleTopicPage
 from localoffer.search.untagged_advice import infer_subjects
 from search import registry
 from search.documents import ALL_NEEDS, DEFINITION, PAGE, TOPIC, TRANSLATION, SearchDocument
 from search.indexing import outbox
+from search.pipeline.site.stubs import STUB, is_stub
 from signpost.caching.page_tree import private_pages_q, sharing_privacy_q
 
 
@@ -28,6 +29,7 @@ def register() -> None:
     registry.register_source(registry.build_row_source(DEFINITION, build_definition_documents))
     post_save.connect(_on_save)  # each page type is a different sender
     post_delete.connect(_on_page_delete, sender=Page)
+    post_save.connect(_on_term_change, sender=Term)
     for signal in (post_save, post_delete):
         signal.connect(_on_privacy_change, sender=PageViewRestriction)
         signal.connect(_on_entry_change, sender=GlossaryEntry)
@@ -53,16 +55,20 @@ def build_page_documents(pks: Collection[int] | None) -> Iterator[SearchDocument
                 card={"language": language.code, "direction": language.direction} if language else {},
             )
             is_advice = isinstance(page, StandardPage) and page.is_advice and not language
-            yield _as_guide(document) if is_advice else document
+            yield _as_guide(document, page.topic) if is_advice else document
 
 
-def _as_guide(document: SearchDocument) -> SearchDocument:
+def _as_guide(document: SearchDocument, topic: Term | None) -> SearchDocument:
     kind = GuideKind.GUIDE.value
+    codes = {"kind": frozenset({kind}), "focus": frozenset({ALL_NEEDS})}
+    if topic:
+        codes["topic"] = frozenset(topic.codes)
     return replace(
         document,
         kind=kind,
-        codes={"kind": frozenset({kind}), "focus": frozenset({ALL_NEEDS})},
+        codes=codes,
         told=infer_subjects(document.title, document.summary),
+        card={STUB: "yes"} if is_stub(document.body) else {},
     )
 
 
@@ -123,6 +129,12 @@ def _on_page_delete(instance: Page, **kwargs: Any) -> None:
 
 def _on_privacy_change(instance: PageViewRestriction, **kwargs: Any) -> None:
     _queue(Page.objects.filter(sharing_privacy_q(Page.objects.filter(pk=instance.page_id))))
+
+
+def _on_term_change(instance: Term, created: bool, **kwargs: Any) -> None:
+    """A page is indexed with its topic's ancestors, which change when a topic is moved or merged."""
+    if not created:
+        _queue(StandardPage.objects.exclude(topic=None))
 
 
 def _on_entry_change(instance: GlossaryEntry, **kwargs: Any) -> None:

@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from typing import Any
 
+from django import forms
 from django.db import models
 from django.http import HttpRequest
 from django.urls import Resolver404, resolve
@@ -84,6 +85,20 @@ class StandardPage(CachedPrivacyMixin, OrdinaryPageMixin, PageApprovalMixin, Ski
         default=False,
         help_text="Search lists this page as a guide. Leave unticked for news and legal pages.",
     )
+    topic = models.ForeignKey(
+        "localoffer.Term",
+        null=True,
+        blank=True,
+        on_delete=models.SET_NULL,
+        related_name="+",
+        limit_choices_to={"vocabulary__code": "topic", "merged_into": None},
+        help_text="The topic’s page and the Guides page will link to this page.",
+    )
+    is_listed = models.BooleanField(
+        "list even without a topic",
+        default=False,
+        help_text="The Guides page will link to this page, or to a parent page that lists it.",
+    )
     shows_contacts = models.BooleanField(
         "show contact details",
         default=False,
@@ -112,7 +127,10 @@ class StandardPage(CachedPrivacyMixin, OrdinaryPageMixin, PageApprovalMixin, Ski
         WordImportPanel(),
         FieldPanel("introduction"),
         FieldPanel("body"),
-        FieldPanel("is_advice"),
+        MultiFieldPanel(
+            [FieldPanel("topic", widget=forms.Select), FieldPanel("is_listed"), FieldPanel("is_advice")],
+            heading="How families find this page",
+        ),
         MultiFieldPanel([FieldPanel("shows_contacts"), FieldPanel("is_about_danger")], heading="Above the body"),
         MultiFieldPanel(
             [FieldPanel("version_of"), FieldPanel("is_easy_read")],
@@ -128,6 +146,13 @@ class StandardPage(CachedPrivacyMixin, OrdinaryPageMixin, PageApprovalMixin, Ski
     def localized(self) -> "StandardPage":
         """Keep a link in the language that the editor chose. Wagtail would swap a translation for the English page."""
         return self
+
+    def with_content_json(self, content: dict[str, Any]) -> "StandardPage":
+        """Load a revision, replacing a topic that has since been merged."""
+        page: StandardPage = super().with_content_json(content)
+        if page.topic:
+            page.topic = page.topic.current
+        return page
 
     def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         """Add the contacts shown above the body, and the child pages listed below it."""

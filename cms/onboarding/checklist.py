@@ -1,5 +1,6 @@
 """The set-up checklist on a superuser's dashboard, and the links to its second part, the launch checklist."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -19,6 +20,7 @@ from governance.rules import quorum, terms_of_reference
 from localoffer.models import SchoolTerm
 from search.crisis import local_contacts
 from search.models import CouncilArea, CrisisContact
+from signpost.caching.page_tree import PageNode
 from signpost.home.tasks import Group, TaskRow, add_tasks
 
 
@@ -30,6 +32,8 @@ class Step:
     url: str
     is_done: bool
     can_open: bool = True
+    # The pages to edit.
+    pages: Sequence[PageNode] = ()
 
 
 class ChecklistPanel(Component):

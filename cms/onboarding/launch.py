@@ -5,6 +5,7 @@ from typing import Any
 from django.urls import reverse
 
 from cms.legal.selectors import get_legal_page_statuses
+from cms.links.reachability import find_unreachable_pages
 from cms.models import SiteSettings, User
 from cms.models.approval import get_editors
 from cms.onboarding.checklist import Step, get_council_step, get_urgent_steps
@@ -33,6 +34,7 @@ def get_launch_steps(request: Any, questions: list[Question]) -> list[Step]:
         *get_urgent_steps(user),
         _get_contacts_step(user, SiteSettings.for_request(request)),
         starter_step,
+        _get_unreachable_step(request),
         *_get_legal_steps(user),
         *_get_directory_steps(user),
         *_get_whats_on_steps(user),
@@ -97,6 +99,19 @@ def _get_starter_step(user: User) -> Step:
         reverse("starter:index"),
         is_done=not outstanding,
         can_open=can_manage_pages(user),
+    )
+
+
+def _get_unreachable_step(request: Any) -> Step:
+    pages = find_unreachable_pages(request)
+    return Step(
+        "unreachable_pages",
+        "Link to every page",
+        "Families cannot browse to these pages from the home page. Give each a topic, link to it or unpublish it.",
+        reverse("wagtailadmin_explore_root"),
+        is_done=not pages,
+        can_open=can_manage_pages(request.user),
+        pages=pages,
     )
 
 

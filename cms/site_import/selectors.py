@@ -13,19 +13,20 @@ from wagtail.models import Page, ReferenceIndex, WorkflowState
 from cms.models import OldPage, SiteImport, StandardPage
 from cms.site_import import redirects
 from cms.site_import.extraction import Content, extract_content
-from cms.site_import.old_urls import walk_tree
-from localoffer.models import GuidePage
+from cms.site_import.old_urls import format_url, walk_tree
+from localoffer.models import GuidePage, GuideTerm
 
 PAGE_TYPES: dict[str, type[Page]] = {OldPage.Choice.PAGE: StandardPage, OldPage.Choice.GUIDE: GuidePage}
 # The command has no task in the queue, so only its progress shows that it is running.
 STOPPED_AFTER = timedelta(minutes=5)
 MIN_SHARE_OF_WORDS = 0.6
+_SAME_TOPIC_BOOST = 0.15
 _COMMON_WORDS = re.compile(r"\b(?:a|about|an|and|for|how|in|is|of|or|our|send|the|to|what|with|your)\b")
 
 
 def get_read_pages(site_import: SiteImport) -> list[OldPage]:
     pages = site_import.pages.exclude(title="").defer("compressed_html")
-    return list(pages.select_related("page", "redirect_to", "suggestion"))
+    return list(pages.select_related("page", "redirect_to", "suggestion", "topic"))
 
 
 def get_tree(site_import: SiteImport) -> list[tuple[OldPage, int]]:
@@ -112,6 +113,15 @@ def get_content(old_page: OldPage) -> Content:
     )
 
 
+def describe_similar_pages(site_import: SiteImport) -> list[str]:
+    """Return a line for each page that the import added beside a similar one."""
+    return [
+        f"{format_url(page.url)}: Similar to “{page.suggestion.draft_title}”. Compare them in the admin."
+        for page in get_read_pages(site_import)
+        if page.is_new and page.suggestion
+    ]
+
+
 class SimilarPages:
     """The names of the guides and standard pages that did not come from an import."""
 
@@ -122,11 +132,22 @@ class SimilarPages:
         for guide in GuidePage.objects.filter(pk__in=pages).defer("body"):
             names += [(guide.pk, name) for name in (guide.slug, *guide.also_called)]
         self._words = [(pk, _get_words(name)) for pk, name in names]
+        self._tags = set(GuideTerm.objects.values_list("page", "term"))
 
-    def find(self, title: str) -> int | None:
-        """Return the ID of the page whose name shares the most words with the title, if it shares enough."""
+    def find(self, title: str, topic_id: int | None = None) -> int | None:
+        """Return the ID of the page whose name shares the most words with the title, if it shares enough.
+
+        A guide on the same topic needs fewer.
+        """
         wanted = _get_words(title)
-        shares = [(len(wanted & words) / len(wanted | words), pk) for pk, words in self._words if words]
+        if not wanted:
+            return None
+        shares = []
+        for pk, words in self._words:
+            share = len(wanted & words) / len(wanted | words)
+            if (pk, topic_id) in self._tags:
+                share += _SAME_TOPIC_BOOST
+            shares.append((share, pk))
         share, pk = max(shares, key=lambda pair: pair[0], default=(0, None))
         return pk if share >= MIN_SHARE_OF_WORDS else None
 

@@ -36,6 +36,7 @@ from localoffer.search import browse
 from localoffer.search.fragments import render_card, render_choices
 from localoffer.shared_contacts.presenters import get_letter_recipient
 from localoffer.shortlist.cookie import MyList, my_list
+from localoffer.taxonomy.listed_pages import get_listed_pages
 from localoffer.topics import availability, young_people
 from localoffer.topics import selectors as topic_selectors
 from search.languages.interpreter import get_interpreter_line
@@ -151,6 +152,7 @@ def environment(**options: Any) -> Environment:
         "consultations_for_topics": open_consultations.list_for_topics,
         "latest_change": get_latest_change,
         "guides_by_topic": browse.group_guides_by_topic,
+        "listed_pages": get_listed_pages,
         "topic_content": topic_selectors.get_topic_content,
         "topic_pages": topic_selectors.get_topic_pages,
         "has_sessions": has_sessions,

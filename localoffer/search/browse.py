@@ -5,12 +5,16 @@ from dataclasses import dataclass
 
 from localoffer.models import AgePage, GuidePage
 from localoffer.search.query_string import QueryString
+from localoffer.taxonomy.listed_pages import ListedPage
 from search import registry
 from search.backends import engine
 from search.lib.request_cache import request_cache_scope
 from search.query import SearchRequest
 from signpost.caching.lookups import cache_until_changed
 from signpost.caching.page_tree import get_page_tree
+
+_OTHER_GUIDES = "Other guides"
+_OTHER_PAGES = "Other pages"
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,7 +33,7 @@ class GuideGroup:
     """The guides about one topic, by title."""
 
     topic: str
-    guides: tuple[GuidePage, ...]
+    guides: tuple[GuidePage | ListedPage, ...]
 
 
 @request_cache_scope()
@@ -53,16 +57,18 @@ def get_age_links() -> tuple[BrowseLink, ...]:
     )
 
 
-def group_guides_by_topic(guides: Iterable[GuidePage]) -> tuple[GuideGroup, ...]:
-    """Group guides under each of their topics, A to Z, with untagged guides last. Prefetch their terms first."""
-    by_topic: dict[str, list[GuidePage]] = {}
+def group_guides_by_topic(guides: Iterable[GuidePage], pages: Iterable[ListedPage] = ()) -> tuple[GuideGroup, ...]:
+    """Group guides and pages under their topics, A to Z, with untagged ones last. Prefetch the guides' terms first."""
+    by_topic: dict[str, list[GuidePage | ListedPage]] = {}
     for guide in guides:
-        for topic in [term.public_name for term in guide.topics()] or [""]:
+        for topic in [term.public_name for term in guide.topics()] or [_OTHER_GUIDES]:
             by_topic.setdefault(topic, []).append(guide)
-    ordered = sorted(by_topic.items(), key=lambda item: (not item[0], item[0].lower()))
+    for page in pages:
+        topic = page.topic.public_name if page.topic else _OTHER_PAGES
+        by_topic.setdefault(topic, []).append(page)
+    topics = sorted(by_topic, key=lambda topic: (topic in (_OTHER_GUIDES, _OTHER_PAGES), topic.lower()))
     return tuple(
-        GuideGroup(topic or "Other guides", tuple(sorted(members, key=lambda guide: guide.title.lower())))
-        for topic, members in ordered
+        GuideGroup(topic, tuple(sorted(by_topic[topic], key=lambda guide: guide.title.lower()))) for topic in topics
     )
 
 

@@ -9,6 +9,7 @@ from localoffer.lib.sendiass import is_sendiass
 from localoffer.models import AnnualReport, GuidePage, GuideTerm, Service, ServiceTerm, Term
 from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.search.query_string import QueryString
+from localoffer.taxonomy.listed_pages import get_listed_pages
 from search import registry
 from search.lib import dates
 from signpost.caching.lookups import cache_until_changed
@@ -32,7 +33,7 @@ def get_used_topics() -> frozenset[str]:
 
 
 def has_guides() -> bool:
-    return bool(_get_guides())
+    return bool(_get_guides() or get_listed_pages())
 
 
 @cache_until_changed
@@ -136,7 +137,10 @@ def _select_listed_topics(today: date) -> QuerySet[Term, Any]:
 def _add_guides_and_parents(listed: frozenset[str]) -> frozenset[str]:
     guide_ids = [page.pk for page in _get_guides()]
     has_guide = Exists(GuideTerm.objects.filter(term=OuterRef("pk"), page__in=guide_ids))
-    terms = Term.everything.of("topic").filter(Q(code__in=listed) | has_guide).select_related("parent__parent")
+    advised = {page.topic.code for page in get_listed_pages() if page.topic and page.is_advice}
+    terms = (
+        Term.everything.of("topic").filter(Q(code__in=listed | advised) | has_guide).select_related("parent__parent")
+    )
     used: set[str] = set()
     for term in terms:
         if term.code in listed or ACTIVITIES_TOPIC not in term.codes:

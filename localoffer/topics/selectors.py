@@ -25,6 +25,7 @@ from localoffer.models.browse.illustrations import TERM_ILLUSTRATIONS
 from localoffer.models.services.merge import get_current_listing_id
 from localoffer.privacy.masking import get_text_masker
 from localoffer.search.query_string import QueryString
+from localoffer.taxonomy.listed_pages import get_listed_pages
 from localoffer.topics.availability import ACTIVITIES_TOPIC, get_used_topics, has_guides, has_listings
 from search import registry
 from search.lib import dates
@@ -151,14 +152,24 @@ def get_topic_content(page: TopicPage) -> TopicContent:
     new = [entry for entry in recent if entry not in services]
     guide_hits = _search(filters, GUIDE_KINDS)
     service_hits = _search(filters, get_service_kinds())
+    pages = _list_pages(page)
+    other_guides = _list_full_matches(guide_hits, without=guides + pages)[:MAX_OTHER_GUIDES]
     return TopicContent(
         guides,
         services,
-        _list_full_matches(guide_hits, without=guides)[:MAX_OTHER_GUIDES],
+        other_guides + pages,
         _list_full_matches(service_hits, without=services + new)[:MAX_OTHER_SERVICES],
         new,
         QueryString(tuple(filters)).href if guide_hits or service_hits else "",
     )
+
+
+def _list_pages(page: TopicPage) -> list[Entry]:
+    """Return all the topic's listed pages, unless this page is about only part of the topic."""
+    match page.get_search_filters():
+        case [("topic", code)]:
+            return [Entry(each.title, each.address, "") for each in get_listed_pages() if code in each.topic_codes]
+    return []
 
 
 def get_key_guides(page: TopicPage) -> list[Entry]:

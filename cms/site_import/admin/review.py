@@ -41,6 +41,9 @@ class _ReviewScreen(ImportScreen):
     def save_choices(self, form: ChoicesForm) -> None:
         if form.changes:
             actions.set_choices(site_import=self.site_import, choices=form.changes, by=self.request.user)
+        if form.topic_changes:
+            actions.set_topics(site_import=self.site_import, topics=form.topic_changes)
+        if form.changes or form.topic_changes:
             messages.success(self.request, "Your choices have been saved.")
 
     def get_next_url(self) -> str:
@@ -51,9 +54,16 @@ class TreeView(_ReviewScreen):
     template_name = "wagtailadmin/site_import/tree.html"
     page_title = "Choose what to import"
 
+    def get_rows(self) -> list[tuple[OldPage, int]]:
+        return self.tree
+
+    @cached_property
+    def similar_pages(self) -> list[OldPage]:
+        return [old_page for old_page, _ in self.tree if old_page.suggestion_id]
+
     @cached_property
     def shown(self) -> "ListPage[tuple[OldPage, int]]":
-        return Paginator(self.tree, ROWS_PER_SCREEN).get_page(self.request.GET.get("p"))
+        return Paginator(self.get_rows(), ROWS_PER_SCREEN).get_page(self.request.GET.get("p"))
 
     @cached_property
     def example_page(self) -> OldPage:
@@ -121,6 +131,8 @@ class PreviewView(_PageScreen):
         if form.cleaned_data["include_descendants"]:
             for old_page in self.descendants:
                 form.changes[old_page.pk] = form.changes[self.old_page.pk]
+                if self.old_page.pk in form.topic_changes:
+                    form.topic_changes[old_page.pk] = form.topic_changes[self.old_page.pk]
         self.save_choices(form)
         return self.get_next_url()
 

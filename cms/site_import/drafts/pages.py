@@ -18,6 +18,7 @@ from cms.site_import.drafts.links import PageLinks, SiteLinks
 from cms.site_import.old_urls import format_url, walk_tree
 from cms.site_import.progress import Progress
 from cms.site_import.reading import record_failure
+from localoffer.models import GuideTerm, Term
 from signpost.pages.indexing import skip_wagtail_indexing
 from signpost.transactions import batch_transaction, batched
 
@@ -89,7 +90,7 @@ class DraftWriter:
         blocks = build_blocks(draft.parts, links.resolve_link, links.resolve_image)
         notes = [*draft.notes, *links.notes, *redirects.check_old_address(old_page, self.home)]
         old_page.notes = list(dict.fromkeys(notes))
-        content = [draft.fields, [(block["type"], block["value"]) for block in blocks]]
+        content = [draft.fields, old_page.topic_id, [(block["type"], block["value"]) for block in blocks]]
         content_hash = sha256(json.dumps(content).encode()).hexdigest()
 
         with batch_transaction():
@@ -119,6 +120,7 @@ class DraftWriter:
             # The reference index reads the page, not its revision.
             values = {name: getattr(page, name) for name in fields}
             type(page).objects.filter(pk=page.pk).update(**values)
+        _list_under_topic(page, old_page.topic)
         old_page.revision = page.save_revision(user=self.by, log_action=True, clean=False)
         old_page.share_with_other_imports()
 
@@ -129,6 +131,14 @@ def _prepare(old_page: OldPage) -> Draft | None:
         if old_page.is_to_import:
             return prepare_draft(old_page)
     return None
+
+
+def _list_under_topic(page: Page, topic: Term | None) -> None:
+    if isinstance(page, StandardPage):
+        page.topic = topic
+        page.is_listed = True
+    else:
+        page.terms = [GuideTerm(term=topic)] if topic else []
 
 
 def _build_note(old_page: OldPage) -> dict[str, str]:

@@ -33,7 +33,7 @@ def test_import_a_zip_of_saved_pages(committed, desktop, tmp_path):
         check_and_press("Read pages")
 
         row = page.get_by_role("row").filter(has_text="/send/feedback.html")
-        row.get_by_role("combobox").select_option("redirect")
+        row.get_by_role("combobox", name="What to do").select_option("redirect")
         row.get_by_role("button", name="Choose a page").click()
         page.locator(".modal #id_q").fill("Contact")
         page.locator(".modal a.choose-page", has_text="Contact").first.click()

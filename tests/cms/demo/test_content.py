@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from cms.demo.governance.plans import reform
+from cms.links.reachability import find_unreachable_pages
 from cms.models import User
 from governance.admin.dashboard.todo import get_tasks
 from governance.audit import integrity
@@ -151,3 +152,7 @@ def test_each_officer_has_a_few_recent_tasks(demonstration):
         assert [task.title for task in tasks if task.on < month_ago] == []
 
     assert "Confirm 3 decisions" in titles["chair"]
+
+
+def test_every_page_can_be_reached(demonstration, rf):
+    assert find_unreachable_pages(rf.get("/")) == []

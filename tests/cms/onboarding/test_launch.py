@@ -7,8 +7,10 @@ from django.contrib.auth.models import Group
 from django.core import mail
 from django.test import Client
 from django.urls import reverse
+from wagtail.models import PageViewRestriction
 
-from cms.models import User
+from cms.links.reachability import find_unreachable_pages
+from cms.models import StandardPage, User
 from cms.onboarding.actions.officers import appoint_officer, end_appointment
 from cms.onboarding.actions.people import NewPerson
 from cms.onboarding.questions import search_common_questions
@@ -109,3 +111,20 @@ def test_only_a_superuser_appoints_and_never_themselves(admin):
         appoint_officer(details=NewPerson(**OFFICER), user=administrator)
     with raises_code(ActionError, "not_superuser"):
         end_appointment(appointment=Appointment.objects.get(), user=administrator)
+
+
+def test_pages_that_link_only_to_each_other_are_named_until_one_is_listed(home, rf):
+    first = home.add_child(instance=StandardPage(title="First", body='<p><a href="/second/">Next</a></p>'))
+    back = f'<p><a linktype="page" id="{first.pk}">Back</a></p>'
+    second = home.add_child(instance=StandardPage(title="Second", body=back))
+    second.add_child(instance=StandardPage(title="Child", show_in_menus=True))
+    home.add_child(instance=StandardPage(title="Draft", body=back, is_listed=True, live=False))
+    private = home.add_child(instance=StandardPage(title="Staff", body=back, is_listed=True))
+    PageViewRestriction.objects.create(page=private, restriction_type="login")
+
+    assert [page.title for page in find_unreachable_pages(rf.get("/"))] == ["First", "Second", "Child"]
+    assert f'/pages/{second.pk}/edit/">Second</a>' in sign_in("Editor").get(URL).text
+
+    first.is_listed = True
+    first.save_revision().publish()
+    assert find_unreachable_pages(rf.get("/")) == []

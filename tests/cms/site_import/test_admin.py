@@ -165,7 +165,7 @@ def test_the_demo_has_a_finished_import(client, home):
 
     result = client.get(url_of("status", SiteImport.objects.get())).context
 
-    assert result["totals"] == [("Published", 2)]
+    assert result["totals"] == [("Published", 3)]
     assert result["document_count"] == 1
     assert "Anniversary newsletter" in client.get("/newsletters/issue-12.html", follow=True).text
 
