@@ -36,7 +36,8 @@ def test_publishing_a_page_costs_the_next_request_the_page_tree_and_root_paths(c
     client.get("/travel/buses/")
     Page.objects.filter(slug="travel").update(title="Getting about")
 
-    assert count_queries(client, "/travel/buses/") == 5
+    # With no guides, the footer also checks for listed pages before it links to the Guides page.
+    assert count_queries(client, "/travel/buses/") == 6
     assert "Getting about" in client.get("/travel/buses/").text
 
 
