@@ -4,7 +4,7 @@ import re
 
 from bs4 import Tag
 
-from cms.site_import.conversion.elements import get_attribute, get_class_words, get_text
+from cms.site_import.conversion.elements import get_attribute, get_class_words, get_text, is_inside
 from signpost.word.notices import Notices
 
 MAX_ICON_SIZE = 48
@@ -22,7 +22,7 @@ _ORNAMENTS = set("!+−›»>▼▶→")
 def remove_icons(body: Tag, notices: Notices) -> None:
     """Where an icon is all that a cell or a link holds, such as a tick, put its meaning in its place."""
     for icon in body.find_all(["img", "svg", "i", "span"]):
-        if not _is_icon(icon):
+        if not _is_icon(icon) or not is_inside(icon, body):
             continue
         meaning = _get_meaning(icon)
         holder = icon.find_parent(["td", "th", "a"])
@@ -51,8 +51,11 @@ def _is_icon(tag: Tag) -> bool:
 
 
 def _get_meaning(icon: Tag) -> str:
-    symbols = "".join(_SYMBOLS.get(word, "") for word in get_class_words(icon))
-    return get_attribute(icon, "alt", "aria-label", "title") or get_text(icon) or symbols
+    for layer in [icon, *icon.find_all(True)]:
+        symbols = "".join(_SYMBOLS.get(word, "") for word in get_class_words(layer))
+        if meaning := get_attribute(layer, "alt", "aria-label", "title") or get_text(layer) or symbols:
+            return meaning
+    return ""
 
 
 def normalise_images(body: Tag, notices: Notices) -> None:

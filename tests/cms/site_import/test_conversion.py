@@ -55,6 +55,8 @@ def save_in_editor(html, features=PARAGRAPH_FEATURES):
         (f"{LINK}Bus<span> (opens in new tab)</span></a>", f"<p>{LINK}Bus</a></p>"),
         (f'{LINK}<img src="{PHOTO}" width="16" alt="Form"></a>', f"<p>{LINK}Form</a></p>"),
         (f'{LINK}<img src="{PHOTO}" alt=""></a>{LINK}Bus</a>', f"<p>{LINK}Bus</a></p>"),
+        ('<span class="fa-stack"><i class="fa fa-circle"></i><i class="fa fa-info"></i></span> Free', "<p>Free</p>"),
+        (f'{LINK}<span class="icon"><i class="fa" title="Form"></i></span></a>', f"<p>{LINK}Form</a></p>"),
         ('<i class="material-icons">call</i><span class="icon-phone">01</span>', "<p>01</p>"),
         (
             f'<a href="{URL}/cdn-cgi/l/email-protection" data-cfemail="016041632f62">[email protected]</a>',
