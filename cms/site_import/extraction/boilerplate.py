@@ -5,7 +5,7 @@ A class name is only a hint, since "feedback" or "social" may be a page's subjec
 
 import re
 
-from lxml.html import HtmlElement
+from lxml.html import Element, HtmlElement
 
 from cms.site_import.extraction.elements import (
     CONTAINERS,
@@ -14,10 +14,12 @@ from cms.site_import.extraction.elements import (
     count_files,
     get_lineage,
     get_names,
+    get_own_text,
     get_text,
     has_contact,
     measure_prose,
 )
+from cms.site_import.extraction.labels import MEDIA, find_label, is_for_screen_readers, is_tool_label
 from cms.site_import.extraction.layout import Layout
 from cms.site_import.extraction.menus import is_menu, is_page_specific
 from cms.site_import.extraction.repetition import is_repeated
@@ -56,6 +58,7 @@ def remove_boilerplate(layout: Layout) -> list[HtmlElement]:
     """Prune the page, and return the removed elements that an editor may miss."""
     doubtful = []
     boilerplate = []
+    menus = set()
     pending = list(reversed(layout.body))
     while pending:
         element = pending.pop()
@@ -70,15 +73,35 @@ def remove_boilerplate(layout: Layout) -> list[HtmlElement]:
                 doubtful.append(element)
         elif is_menu(element, names, layout):
             boilerplate.append(element)
+            menus.add(element)
             if is_page_specific(element, layout):
                 doubtful.append(element)
         # Words inside a sentence are never boilerplate.
         elif element.tag not in ("p", "select", *HEADINGS) or contains(element, *CONTAINERS):
             pending.extend(reversed(element))
 
+    return doubtful + _remove_with_labels(boilerplate, menus, layout)
+
+
+def _remove_with_labels(boilerplate: list[HtmlElement], menus: set[HtmlElement], layout: Layout) -> list[HtmlElement]:
+    """Return the labels that were written for this page."""
+    gaps = {}
     for element in boilerplate:
+        gaps[element] = Element("span")
+        element.addprevious(gaps[element])
+        element.drop_tree()
+    found = [find_label(gap, layout, was_menu=element in menus) for element, gap in gaps.items()]
+    labels = [label for label in dict.fromkeys(found) if label is not None]
+    doubtful = [label for label in labels if _may_be_own_heading(label, layout)]
+    for element in [*gaps.values(), *labels]:
         element.drop_tree()
     return doubtful
+
+
+def _may_be_own_heading(label: HtmlElement, layout: Layout) -> bool:
+    if label in layout.above_title or is_for_screen_readers(label):
+        return False
+    return not is_tool_label(get_text(label)) and not is_repeated(label, layout.repeated)
 
 
 def _may_hold_advice(element: HtmlElement, names: str, layout: Layout) -> bool:
@@ -150,8 +173,25 @@ def _is_tool(element: HtmlElement, names: str, text: str) -> bool:
         return measure_prose(element) < 200
     if _TOOLS.search(names):
         return measure_prose(element) < 50 and contains(element, "a", "button", "select")
+    if _is_page_control(element, text):
+        return True
     is_one_line = element.find(".//p") is None
     return is_one_line and bool(_TOOL_TEXT.fullmatch(text)) and contains(element, "a", "button")
+
+
+def _is_page_control(element: HtmlElement, text: str) -> bool:
+    """Say whether the element is just a skip link, or a control that prints the page."""
+    control = next(element.iter("a", "button"), None)
+    if control is None or get_text(control).lower() != text:
+        return False
+    if set(element.iter(*MEDIA)) != set(control.iter(*MEDIA)):
+        return False
+    href = control.get("href", "")
+    is_skip_link = "#" in href and text.startswith(("skip ", "jump "))
+    if is_skip_link:
+        return is_for_screen_readers(element) or "skip" in get_names(element)
+    is_in_sentence = element.tag not in ("p", *CONTAINERS) and get_own_text(element.getparent())
+    return not is_in_sentence and "print()" in href + control.get("onclick", "")
 
 
 def _is_feedback_box(element: HtmlElement, names: str, text: str, layout: Layout) -> bool:

@@ -9,8 +9,9 @@ from cms.site_import.extraction.areas import divide_page
 from cms.site_import.extraction.boilerplate import remove_boilerplate
 from cms.site_import.extraction.elements import TRUNCATED, contains, get_line, get_sample, get_text
 from cms.site_import.extraction.hidden import find_withdrawn, remove_withdrawn
-from cms.site_import.extraction.layout import read_layout
+from cms.site_import.extraction.layout import Layout, read_layout
 from cms.site_import.extraction.links import make_absolute
+from cms.site_import.extraction.repeats.candidates import Candidate, drop_repeats, list_candidates
 from cms.site_import.extraction.titles import find_summary, guess_title, read_heading
 
 _TABLE_PARTS = ("thead", "tbody", "tfoot", "tr", "td", "th")
@@ -27,30 +28,25 @@ class Content:
 
 
 def extract_content(
-    html: str, url: str, *, area: str = "", remove: str = "", repeated: frozenset[str] = frozenset()
+    html: str,
+    url: str,
+    *,
+    area: str = "",
+    remove: str = "",
+    repeated: frozenset[str] = frozenset(),
+    dropped: frozenset[str] = frozenset(),
 ) -> Content:
     """Return the page's content, with absolute addresses except for links within the page. It is not yet sanitised.
 
     `area` and `remove` are the editor's CSS selectors, and raise ValidationError if malformed. Boilerplate inside
     the area is still removed, unless `area` matches it too. `repeated` comes from `find_repeated()`.
+    `dropped` has the keys of the text to leave out, from `list_repeats()`.
     """
     area = area.strip()
     layout = read_layout(html, url, area=area, remove=remove.strip(), repeated=repeated)
-    withdrawn = find_withdrawn(layout, html)
-    pruned = remove_boilerplate(layout)
-    title = ""
-    if layout.heading is not None:
-        title = read_heading(layout.heading)
-        # The empty element still marks where the content starts.
-        layout.heading.clear(keep_tail=True)
-        layout.heading.tag = "span"
-    parts, outside = divide_page(layout)
-    content = _join_parts(parts)
-    make_absolute(content, layout.base, url)
-
-    notes = remove_withdrawn(content, withdrawn)
-    notes += [f"Left out as part of the old site’s layout: “{get_sample(part)}”" for part in pruned if get_text(part)]
-    notes += [f"Left out because it is outside the content area: “{get_sample(part)}”" for part in outside]
+    title, content, notes = _remove_theme(layout, html)
+    if dropped:
+        drop_repeats(content, layout, dropped)
     if area and not layout.chosen:
         notes.append("This page does not have the content area that you chose, so its content was found automatically.")
     if TRUNCATED in layout.root.attrib:
@@ -64,6 +60,35 @@ def extract_content(
 
     soup = BeautifulSoup(tostring(content, encoding="unicode"), "lxml")
     return Content(title, find_summary(layout.root, content, repeated), soup.body or soup, notes)
+
+
+def read_candidates(
+    html: str, url: str, *, area: str = "", remove: str = "", repeated: frozenset[str] = frozenset()
+) -> list[Candidate]:
+    """Return the blocks that `extract_content()` could drop, for `list_repeats()` to compare."""
+    layout = read_layout(html, url, area=area.strip(), remove=remove.strip(), repeated=repeated)
+    _, content, _ = _remove_theme(layout, html)
+    return list_candidates(content, layout)
+
+
+def _remove_theme(layout: Layout, html: str) -> tuple[str, HtmlElement, list[str]]:
+    """Return the title, the content and notes on what was left out."""
+    withdrawn = find_withdrawn(layout, html)
+    pruned = remove_boilerplate(layout)
+    title = ""
+    if layout.heading is not None:
+        title = read_heading(layout.heading)
+        # The empty element still marks where the content starts.
+        layout.heading.clear(keep_tail=True)
+        layout.heading.tag = "span"
+    parts, outside = divide_page(layout)
+    content = _join_parts(parts)
+    make_absolute(content, layout.base, layout.url)
+
+    notes = remove_withdrawn(content, withdrawn)
+    notes += [f"Left out as part of the old site’s layout: “{get_sample(part)}”" for part in pruned if get_text(part)]
+    notes += [f"Left out because it is outside the content area: “{get_sample(part)}”" for part in outside]
+    return title, content, notes
 
 
 def _join_parts(parts: list[HtmlElement]) -> HtmlElement:

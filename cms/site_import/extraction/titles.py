@@ -18,7 +18,7 @@ _CAPTION = re.compile(r"\b(?:caption|badge|icons?)\b")
 _NOT_INTRODUCTION = re.compile(
     r"^a,|\b(?:aside|details|form|figure|li|contact|alert|card|accordion|tabpanel|meta\w*)\b"
 )
-_DATE_LINE = re.compile(r"(?:page )?(?:last )?(?:updated|reviewed|published|posted)\b", re.IGNORECASE)
+DATE_LINE = re.compile(r"(?:page )?(?:last )?(?:updated|reviewed|published|posted)\b", re.IGNORECASE)
 _SENTENCES = re.compile(r".+[.?!](?=\s[A-Z])")
 
 
@@ -124,7 +124,7 @@ def _find_first_paragraph(content: HtmlElement) -> HtmlElement | None:
         if any(contains(child, "p", "div", "li", "table", "form", *HEADINGS) for child in element):
             continue
         text = get_line(element)
-        if measure_prose(element) < 20 or text.endswith(":") or _DATE_LINE.match(text):
+        if measure_prose(element) < 20 or text.endswith(":") or DATE_LINE.match(text):
             continue
         if not any(_NOT_INTRODUCTION.search(get_names(each)) for each in get_lineage(element)):
             return element

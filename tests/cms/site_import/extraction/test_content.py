@@ -3,7 +3,7 @@
 import pytest
 from django.core.exceptions import ValidationError
 
-from cms.site_import.extraction import Area, decode_html, extract_content, find_repeated, suggest_removals
+from cms.site_import.extraction import decode_html, extract_content, find_repeated
 
 URL = "https://example.org/send/"
 
@@ -103,12 +103,6 @@ def test_malformed_selector_is_refused(selector):
     with pytest.raises(ValidationError) as raised:
         extract_content(make_page(""), URL, remove=selector)
     assert raised.value.code == "invalid_selector"
-
-
-def test_suggested_removal_matches_only_the_text_it_shows():
-    boxes = '<div class="box">{}</div><div class="box foster"><p class="big">Could you foster?</p></div>'
-    pages = [make_page(boxes.format(title), title=title) for title in "ABC"]
-    assert suggest_removals(pages) == [Area("div.foster", "Could you foster?")]
 
 
 @pytest.mark.parametrize(

@@ -1,0 +1,65 @@
+"""An import's list of repeated text, and the editor's answers about it."""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import asdict
+
+from django.db import transaction
+from django.db.models import QuerySet
+
+from cms.models import OldPage, SiteImport
+from cms.site_import import reading, selectors
+from cms.site_import.extraction import Candidate, Repeat, list_repeats, read_candidates
+from cms.site_import.progress import Progress
+
+
+def update_list(site_import: SiteImport, progress: Progress) -> None:
+    """Compare the stored pages, and take over the answers from other imports of them."""
+    answers: dict[str, bool] = {}
+    for each in _get_imports_of_same_pages(site_import):
+        answers |= each.drop_answers
+    repeats = list_repeats(_read_pages(site_import, progress), answered=answers)
+    site_import.repeated_text = [asdict(repeat) for repeat in repeats]
+    site_import.drop_answers = answers
+    site_import.save(update_fields=["repeated_text", "drop_answers"])
+
+
+@transaction.atomic
+def save_answers(site_import: SiteImport, answers: Mapping[str, bool]) -> None:
+    """Save them on every import of these pages, since any of those can update the drafts."""
+    for each in _get_imports_of_same_pages(site_import):
+        each.drop_answers.update(answers)
+        each.save(update_fields=["drop_answers"])
+    site_import.refresh_from_db(fields=["drop_answers"])
+
+
+def get_repeats(site_import: SiteImport) -> list[Repeat]:
+    return [Repeat(**stored) for stored in site_import.repeated_text]
+
+
+def describe_dropped(site_import: SiteImport) -> list[str]:
+    dropped = site_import.dropped_keys
+    lines = []
+    for repeat in get_repeats(site_import):
+        if repeat.key in dropped:
+            lines.append(f"Repeated text left out: “{repeat}”")
+    if lines:
+        lines.append("To keep any of it, open this import in the admin and select Change choices.")
+    return lines
+
+
+def _get_imports_of_same_pages(site_import: SiteImport) -> QuerySet[SiteImport]:
+    """Return them oldest first, including this one."""
+    same_pages = OldPage.objects.filter(key__in=site_import.pages.exclude(key="").values("key"))
+    return SiteImport.objects.filter(pk__in=same_pages.values("site_import")).order_by("pk")
+
+
+def _read_pages(site_import: SiteImport, progress: Progress) -> Iterator[list[Candidate]]:
+    old_pages = selectors.get_read_pages(site_import)
+    repeated = frozenset(site_import.repeated)
+    progress.start(len(old_pages))
+    for old_page in old_pages:
+        with reading.record_failure(old_page):
+            yield read_candidates(
+                old_page.html, old_page.url, area=site_import.area, remove=site_import.remove, repeated=repeated
+            )
+        progress.advance()
