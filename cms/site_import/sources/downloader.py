@@ -9,6 +9,8 @@ from urllib.parse import unquote, urlsplit
 from cms.site_import.extraction import decode_html
 from cms.site_import.sources import addresses, markup
 from cms.site_import.sources.base import Failure, Resource, report_too_large
+from cms.site_import.sources.retries import Retrier, Wait
+from cms.site_import.sources.sitemaps import Sitemap
 from localoffer.lib import safe_http
 from localoffer.lib.safe_http.robots import PoliteClient, RobotsDisallowedError, RobotsUnavailableError
 from localoffer.lib.text import strip_control_characters
@@ -17,7 +19,6 @@ from signpost.inputs import limits
 AGENT = "SignpostImporter"
 PAUSE = 0.25
 RETRY_PAUSE = 5
-_BUSY_STATUSES = frozenset({429, 502, 503, 504})
 _USE_ZIP = "upload a ZIP file of saved pages"
 
 
@@ -26,8 +27,9 @@ class _OutsideError(Exception):
 
 
 class Downloader:
-    def __init__(self) -> None:
-        self._client = PoliteClient(AGENT, pause=PAUSE)
+    def __init__(self, wait: Wait = time.sleep) -> None:
+        retrier = Retrier(wait, RETRY_PAUSE)
+        self._client = PoliteClient(AGENT, pause=PAUSE, send=retrier.send_request)
         self._deadline = time.monotonic() + limits.MAX_SITE_MINUTES * 60
         self._total_bytes = 0
 
@@ -74,11 +76,13 @@ class Downloader:
         content_type = strip_control_characters(response.headers.get("content-type", ""))[:100]
         return Resource(final_url, response.body, content_type, _get_filename(final_url, response), tuple(aliases))
 
+    def find_sitemaps(self, page: Resource) -> Sitemap:
+        """Return an index of the sitemaps that a downloaded page's site may have."""
+        usual = f"{addresses.get_origin(page.url)}/sitemap.xml"
+        return Sitemap([*self._client.get_sitemaps(page.url), usual], is_index=True)
+
     def _request(self, url: str, max_bytes: int) -> safe_http.Response:
         response = self._client.send_request("GET", url, max_bytes=max_bytes + 1)
-        if response.status in _BUSY_STATUSES:
-            time.sleep(RETRY_PAUSE)
-            response = self._client.send_request("GET", url, max_bytes=max_bytes + 1)
         self._total_bytes += len(response.body)
         if response.status == 200 and (target := _find_meta_redirect(url, response.body)):
             return safe_http.Response(302, {"location": target})

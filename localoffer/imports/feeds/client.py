@@ -4,10 +4,10 @@ import math
 import time
 from collections.abc import Callable
 from datetime import UTC, datetime
-from email.utils import parsedate_to_datetime
 
 from localoffer.imports.exceptions import describe_error
 from localoffer.lib import safe_http
+from localoffer.lib.safe_http.retry_after import parse_retry_after
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import format_size
@@ -96,16 +96,3 @@ class FeedClient:
                 "ask your administrator to run the import_services command.",
                 code="too_slow",
             )
-
-
-def parse_retry_after(value: str, *, now: datetime) -> int | None:
-    """Return the seconds to wait for a Retry-After header (seconds or a date), or None if it is not valid."""
-    try:
-        try:
-            seconds = float(value)
-        except ValueError:
-            date = parsedate_to_datetime(value)
-            seconds = (date.replace(tzinfo=date.tzinfo or UTC) - now).total_seconds()
-        return max(math.ceil(seconds), 0)
-    except (ValueError, OverflowError):
-        return None

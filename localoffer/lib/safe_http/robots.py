@@ -15,6 +15,8 @@ MAX_PAUSE = 10.0
 # RFC 9309, 2.5.
 MAX_ROBOTS_BYTES = 500 * 1024
 
+_Send = Callable[..., safe_http.Response]
+
 
 class RobotsDisallowedError(Exception):
     """robots.txt disallows the URL."""
@@ -34,12 +36,23 @@ class _Host:
 
 
 class PoliteClient:
-    """Send requests as `agent`. `pause` is the gap in seconds for a host that sets no crawl delay."""
+    """Send requests as `agent`. `pause` is the gap in seconds for a host that sets no crawl delay.
 
-    def __init__(self, agent: str, *, pause: float = PAUSE, sleep: Callable[[float], None] = time.sleep) -> None:
+    `send` replaces `safe_http.send_request`, for robots.txt too.
+    """
+
+    def __init__(
+        self,
+        agent: str,
+        *,
+        pause: float = PAUSE,
+        sleep: Callable[[float], None] = time.sleep,
+        send: _Send | None = None,
+    ) -> None:
         self._agent = agent
         self._pause = pause
         self._sleep = sleep
+        self._send = send or safe_http.send_request
         self._hosts: dict[str, _Host] = {}
 
     def send_request(
@@ -57,21 +70,26 @@ class PoliteClient:
         all_headers = {"User-Agent": f"{self._agent} (+{settings.SITE_URL}/contact/)", "Accept": "*/*"}
         all_headers.update(headers or {})
         try:
-            return safe_http.send_request(method, url, headers=all_headers, most=max_bytes)
+            return self._send(method, url, headers=all_headers, most=max_bytes)
         finally:
             host.asked_at = time.monotonic()
+
+    def get_sitemaps(self, url: str) -> list[str]:
+        """Return the sitemaps that the robots.txt of a URL's host names. Raises RequestError."""
+        robots = self._get_host(url).robots
+        return list(robots.sitemaps) if robots else []
 
     def _get_host(self, url: str) -> _Host:
         parts = urlsplit(url)
         origin = f"{parts.scheme}://{parts.netloc}"
         if origin not in self._hosts:
-            robots = _fetch_robots(f"{origin}/robots.txt", self._agent)
+            robots = _fetch_robots(f"{origin}/robots.txt", self._agent, self._send)
             delay = robots.crawl_delay(self._agent) if robots else None
             self._hosts[origin] = _Host(robots, min(delay or self._pause, MAX_PAUSE), time.monotonic())
         return self._hosts[origin]
 
 
-def _fetch_robots(url: str, agent: str) -> Protego | None:
+def _fetch_robots(url: str, agent: str, send: _Send) -> Protego | None:
     """Return a host's rules, or None if they are unavailable. Raises RequestError if the host itself does not respond.
 
     A 4xx status or a redirect loop allows everything (RFC 9309, 2.3.1.2 and 2.3.1.3).
@@ -80,7 +98,7 @@ def _fetch_robots(url: str, agent: str) -> Protego | None:
 
     def fetch(address: str) -> safe_http.Response:
         requested.append(address)
-        return safe_http.send_request("GET", address, headers={"User-Agent": agent}, most=MAX_ROBOTS_BYTES)
+        return send("GET", address, headers={"User-Agent": agent}, most=MAX_ROBOTS_BYTES)
 
     try:
         _, response = safe_http.follow_redirects(url, fetch)

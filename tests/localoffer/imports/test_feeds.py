@@ -12,8 +12,9 @@ from django.urls import reverse
 from localoffer.imports import sources
 from localoffer.imports.exceptions import BrokenRow, SourceWarning
 from localoffer.imports.feeds import client, download
-from localoffer.imports.feeds.client import FeedClient, parse_retry_after
+from localoffer.imports.feeds.client import FeedClient
 from localoffer.lib import safe_http
+from localoffer.lib.safe_http.retry_after import parse_retry_after
 from localoffer.models import Service, Source, SourceRecord
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
