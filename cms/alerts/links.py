@@ -5,10 +5,9 @@ from urllib.parse import unquote, urlsplit
 from django.conf import settings
 from django.http import Http404, HttpRequest
 from django.urls import is_valid_path
-from wagtail.contrib.redirects.models import Redirect
 from wagtail.models import Site
 
-from cms.redirects.matching import score_match
+from cms.redirects.matching import find_redirect
 from localoffer.models import Service
 
 
@@ -19,8 +18,7 @@ def is_dead_link(url: str) -> bool:
         return False
     if _is_served(unquote(parts.path)):
         return False
-    old_urls = Redirect.objects.values_list("old_path", flat=True)
-    return not any(score_match(old_url, url) for old_url in old_urls)
+    return find_redirect(f"{parts.path}?{parts.query}", site=None) is None
 
 
 def _is_served(path: str) -> bool:

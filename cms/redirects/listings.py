@@ -2,10 +2,11 @@
 
 from uuid import UUID
 
-from localoffer.lib.old_urls import OldUrl, parse_old_url
+from localoffer.lib.old_urls import parse_old_url
 from localoffer.models import Choice, PlanRow, PlanState, Service
 from localoffer.models.services.merge import get_current_listing_id
 from signpost.caching.lookups import cache_until_changed
+from signpost.pages.old_urls import OldUrl, find_closest
 
 
 def find_listing_url(url: str) -> str | None:
@@ -17,11 +18,7 @@ def find_listing_url(url: str) -> str | None:
     if wanted.parameters and any(old.parameters for old, _ in candidates):
         # The query string chooses the page here, so a bare path must not answer for every unknown ID.
         candidates = [(old, pk) for old, pk in candidates if old.parameters]
-    matches = [(len(old.parameters), pk) for old, pk in candidates if old.parameters <= wanted.parameters]
-    if not matches:
-        return None
-    most_shared = max(matches)[0]
-    closest = [get_current_listing_id(pk) for shared, pk in matches if shared == most_shared]
+    closest = [get_current_listing_id(pk) for _, pk in find_closest(wanted, candidates)]
     listings = list(Service.objects.published().filter(pk__in=closest)[:2])
     return listings[0].get_absolute_url() if len(listings) == 1 else None
 

@@ -3,10 +3,10 @@
 from django.urls import Resolver404, resolve
 from wagtail.models import Site
 
-from cms.redirects.matching import get_path_key
 from localoffer.models import Service
 from signpost.caching.lookups import cache_until_changed
 from signpost.caching.page_tree import get_page_tree
+from signpost.pages.old_urls import get_path_key
 
 
 def find_page_path(url: str, site: Site | None) -> str | None:

@@ -1,21 +1,20 @@
 """Choose the redirect for a URL, and follow redirects to see where they end."""
 
-import re
 from collections import defaultdict
 from collections.abc import Iterable
 from urllib.parse import parse_qsl, unquote
 
 from django.conf import settings
 from wagtail.contrib.redirects.models import Redirect
+from wagtail.models import Site
+
+from signpost.caching.lookups import cache_until_changed
+from signpost.pages.old_urls import OldUrl, find_closest, get_path_key
 
 # Browsers give up after this many redirects.
 MAX_HOPS = 20
-# Web servers show this file for the folder that holds it.
-INDEX_FILE = re.compile(r"/(?:index|default)\.(?:html?|php|aspx?|jsp|cfm)$", re.IGNORECASE)
-# One of these can also show any other page, chosen by the query string.
-INDEX_SCRIPT = re.compile(r"/(?:index|default)\.(?:php|aspx?|jsp|cfm)$", re.IGNORECASE)
-# Java servers add this to the path, so it ends up in bookmarks.
-SESSION_ID = re.compile(r";jsessionid=.*", re.IGNORECASE)
+
+_Entry = tuple[OldUrl, Redirect]
 
 
 def decode_path(url: str) -> str:
@@ -23,61 +22,99 @@ def decode_path(url: str) -> str:
     return unquote(url.partition("?")[0]).removesuffix("/") or "/"
 
 
-def get_path_key(url: str) -> str:
-    """Return the form that every spelling of a relative URL's path shares. It is empty for the home page."""
-    path = SESSION_ID.sub("", decode_path(url)).rstrip("/ ")
-    return INDEX_FILE.sub("", path).lower()
-
-
-def score_match(old_url: str, url: str) -> tuple[int, bool, bool] | None:
-    """Return the number of shared parameters and whether the path and case are the same, or None if there is no match."""
-    path = decode_path(url)
-    # Django leaves a character encoded if it is not UTF-8, as in an old site's "caf%E9".
-    is_same_path = path.lower() in (decode_path(old_url).lower(), old_url.partition("?")[0].lower())
-    if not is_same_path and get_path_key(old_url) != get_path_key(url):
-        return None
-    wanted = _parameters(old_url.lower())
-    if not wanted <= _parameters(url.lower()):
-        return None
-    is_same_case = decode_path(old_url) == path and _parameters(old_url) <= _parameters(url)
-    return len(wanted), is_same_path, is_same_case
+def find_redirect(url: str, site: Site | None, *, needs_query: bool = False) -> Redirect | None:
+    """Return the redirect for a relative URL. With `needs_query`, a match on the path alone is not enough."""
+    match = _load_redirects(site).find(url, needs_query=needs_query)
+    # The cached instance is shared, so it must not load its page.
+    return Redirect.objects.filter(pk=match.pk).first() if match else None
 
 
 class RedirectMap:
-    """Old URLs and their destinations, held in memory so that an import can check rows that are not saved yet."""
+    """Redirects held in memory, so that any spelling finds them and an import can check rows that are not saved yet."""
 
     def __init__(self, redirects: Iterable[Redirect]) -> None:
-        self._by_path: dict[str, dict[str, str]] = defaultdict(dict)
+        self._by_path: dict[str, list[_Entry]] = defaultdict(list)
         for redirect in redirects:
-            self.add(redirect.old_path, redirect.redirect_link)
+            self._add(redirect)
 
     def add(self, old_url: str, link: str) -> None:
-        self._by_path[get_path_key(old_url)][old_url] = link
+        self._add(Redirect(old_path=old_url, redirect_link=link))
+
+    def _add(self, redirect: Redirect) -> None:
+        old = OldUrl.parse(redirect.old_path)
+        self._by_path[old.path].append((old, redirect))
+
+    def _get_entries(self, url: str) -> list[_Entry]:
+        return self._by_path.get(get_path_key(url), [])
+
+    def find(self, url: str, *, needs_query: bool = False) -> Redirect | None:
+        entries = self._get_entries(url)
+        if needs_query:
+            if not OldUrl.parse(url).has_query:
+                return None
+            entries = [(old, redirect) for old, redirect in entries if old.has_query]
+        return _choose(url, entries)
 
     def has_match(self, url: str) -> bool:
-        candidates = self._by_path.get(get_path_key(url), {})
-        return any(score_match(old_url, url) for old_url in candidates)
+        return self.find(url) is not None
+
+    def covers_path(self, path: str) -> bool:
+        """Return whether a path is redirected whatever its query string."""
+        return any(not old.has_query for old, _ in self._get_entries(path))
 
     def find_loop(self, old_url: str, link: str) -> list[str]:
         """Return the URLs that a new redirect would send a visitor round, or [] if they would arrive somewhere."""
+        new = (OldUrl.parse(old_url), Redirect(old_path=old_url, redirect_link=link))
         visited: list[str] = []
         while link not in visited and len(visited) < MAX_HOPS:
             visited.append(link)
-            following = self._follow(link, {old_url: visited[0]})
+            following = self._follow(link, new)
             # The middleware does not redirect a URL to itself.
             if following in ("", link):
                 return []
             link = following
         return [*visited, link]
 
-    def _follow(self, link: str, new: dict[str, str]) -> str:
+    def _follow(self, link: str, new: _Entry) -> str:
         url = link.removeprefix(settings.SITE_URL).partition("#")[0]
-        candidates = self._by_path.get(get_path_key(url), {}) | new
-        matches = []
-        for old_url, destination in candidates.items():
-            if score := score_match(old_url, url):
-                matches.append((score, destination))
-        return max(matches)[1] if matches else ""
+        redirect = _choose(url, [new, *self._get_entries(url)])
+        return str(redirect.redirect_link) if redirect else ""
+
+
+@cache_until_changed
+def _load_redirects(site: Site | None) -> RedirectMap:
+    return RedirectMap(Redirect.get_for_site(site).order_by("-pk"))
+
+
+def _choose(url: str, entries: list[_Entry]) -> Redirect | None:
+    """Among equally close redirects, prefer the same spelling, then one for this site only, then the first."""
+    wanted = _allow_for_lost_capitals(OldUrl.parse(url), entries)
+    destinations = [(old, redirect.redirect_page_id or redirect.redirect_link) for old, redirect in entries]
+    closest = {old for old, _ in find_closest(wanted, destinations)}
+    redirects = [redirect for old, redirect in entries if old in closest]
+    return max(redirects, key=lambda each: (_compare_spelling(each.old_path, url), bool(each.site_id)), default=None)
+
+
+def _allow_for_lost_capitals(wanted: OldUrl, entries: list[_Entry]) -> OldUrl:
+    """Lower the case of each value that is stored only in lower case, as release 4's imports stored them all."""
+    spellings = defaultdict(set)
+    for old, _ in entries:
+        for name, value in old.parameters:
+            spellings[name, value.lower()].add(value)
+    parameters = set(wanted.parameters)
+    for name, value in wanted.parameters:
+        lowered = value.lower()
+        if spellings[name, lowered] == {lowered}:
+            parameters.add((name, lowered))
+    return wanted._replace(parameters=frozenset(parameters))
+
+
+def _compare_spelling(old_url: str, url: str) -> tuple[int, bool, bool]:
+    old_path = decode_path(old_url)
+    path = decode_path(url)
+    shared = _parameters(old_url.lower()) & _parameters(url.lower())
+    is_exact = old_path == path and _parameters(old_url) <= _parameters(url)
+    return len(shared), old_path.lower() == path.lower(), is_exact
 
 
 def _parameters(url: str) -> set[tuple[str, str]]:

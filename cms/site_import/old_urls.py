@@ -28,7 +28,12 @@ def has_origin(url: str) -> bool:
 
 
 def hash_key(url: str, extra: str = "") -> str:
-    return sha256(f"{get_key(url)}{extra}".encode()).hexdigest()
+    """Capitals in the query are hashed in a second step, so that a stored key can gain them without its `extra`."""
+    key = sha256(f"{get_key(url.lower())}{extra}".encode()).hexdigest()
+    query = get_query(url)
+    if query == get_query(url.lower()):
+        return key
+    return sha256(f"{key}{query}".encode()).hexdigest()
 
 
 def clean_title(text: str) -> str:

@@ -1,33 +1,69 @@
 """Compare and tidy the URLs of an old website."""
 
 import re
-import unicodedata
-from urllib.parse import parse_qsl, quote, unquote, urlencode, urljoin, urlsplit
+from collections import defaultdict
+from collections.abc import Hashable, Iterable
+from typing import Generic, TypeVar
+from urllib.parse import quote, unquote, urlencode, urljoin, urlsplit
+
+from signpost.pages import old_urls
+from signpost.pages.old_urls import OldUrl
 
 # The origin given to saved pages that do not say where they came from (RFC 2606 reserves the domain).
 UNKNOWN_ORIGIN = "https://old-site.invalid"
 
-PAGE_SUFFIX = re.compile(r"\.([sx]?html?|php|aspx?|cfm|jsp|page)$", re.IGNORECASE)
+PAGE_SUFFIX = old_urls.PAGE_SUFFIX
 FILE_SUFFIX = re.compile(
     r"\.(pdf|(doc|dot|xls|ppt|pps)[xm]?|od[tsp]|rtf|txt|csv|zip|ics|xml|rss|json|css|js"
     r"|jpe?g|png|gif|webp|avif|svg|ico|bmp|tiff?|mp[34]|m4a|mov|wav|wmv|webm|woff2?|ttf|eot)$",
     re.IGNORECASE,
 )
-_INDEX_PAGE = re.compile(rf"/(index|default){PAGE_SUFFIX.pattern}", re.IGNORECASE)
-_PATH_SESSION = re.compile(r";jsessionid=[^/]*", re.IGNORECASE)
-_TRACKING_PARAMETER = re.compile(r"utm_\w+|fbclid|gclid|msclkid|mc_[ce]id|_g[al]|phpsessid|jsessionid|cfid|cftoken")
 _URL_PUNCTUATION = "/%:;=&?@!$'()*+,[]"
+
+T = TypeVar("T", bound=Hashable)
+
+
+class UrlMap(Generic[T]):
+    """Finds the page or file that a link leads to, with or without a channel.
+
+    Unlike a redirect, it allows no other extra parameter, which could make the link a download or another page.
+    """
+
+    def __init__(self, items: Iterable[tuple[str, T]] = ()) -> None:
+        self._groups: dict[str, dict[OldUrl, T]] = defaultdict(dict)
+        for url, value in items:
+            self[url] = value
+
+    def __setitem__(self, url: str, value: T) -> None:
+        self._groups[get_key_without_channels(url)][_parse(url)] = value
+
+    def get(self, url: str) -> T | None:
+        group = self._groups.get(get_key_without_channels(url), {})
+        closest = old_urls.find_closest(_parse(url), group.items())
+        return closest[-1][1] if closest else None
 
 
 def get_key(url: str) -> str:
-    """Return the form that all spellings of a URL share, such as "example.org/send/page?id=12"."""
+    """Return the form that all spellings of a URL share, such as "example.org/send/page?id=12".
+
+    It keeps any channel, because only their content shows whether two channels have the same page.
+    """
     try:
-        parameters = parse_qsl(urlsplit(url.strip()).query.lower(), keep_blank_values=True)
+        query = urlencode(old_urls.read_query(urlsplit(url.strip()).query))
     except ValueError:
         return url
-    query = urlencode(sorted(pair for pair in parameters if not _TRACKING_PARAMETER.fullmatch(pair[0])))
     key = get_host(url) + get_path(url)
     return f"{key}?{query}" if query else key
+
+
+def get_key_without_channels(url: str) -> str:
+    key = get_key(url)
+    parameters = sorted(OldUrl.parse(key).parameters)
+    return f"{remove_query(key)}?{urlencode(parameters)}"
+
+
+def _parse(url: str) -> OldUrl:
+    return OldUrl.parse(get_key(url))
 
 
 def get_host(url: str) -> str:
@@ -46,9 +82,7 @@ def get_host(url: str) -> str:
 def get_path(url: str) -> str:
     """Return the path in lower case, with standard escapes and no index page or trailing slash."""
     path = unquote(urlsplit(url.strip()).path)
-    path = unicodedata.normalize("NFC", path).lower()
-    path = re.sub(r"[/\\]+", "/", _PATH_SESSION.sub("", path))
-    return quote(remove_index_page(path).rstrip("/"), errors="replace")
+    return quote(old_urls.normalise_path(path), errors="replace")
 
 
 def get_origin(url: str) -> str:
@@ -65,7 +99,7 @@ def remove_query(url: str) -> str:
 
 
 def remove_index_page(path: str) -> str:
-    return _INDEX_PAGE.sub("/", path)
+    return old_urls.INDEX_FILE.sub("/", path)
 
 
 def resolve_url(base: str, link: str) -> str:
@@ -77,7 +111,7 @@ def resolve_url(base: str, link: str) -> str:
     if not get_host(url):
         return ""
     parts = urlsplit(url)
-    target = _PATH_SESSION.sub("", parts.path) or "/"
+    target = old_urls.SESSION_ID.sub("", parts.path) or "/"
     if parts.query:
         target += f"?{parts.query}"
     return get_origin(url) + quote(target, safe=_URL_PUNCTUATION, errors="replace")

@@ -87,6 +87,13 @@ def test_each_failed_visit_counts_once_without_its_query(home, client):
     assert get_counts() == {"/Old/": 3}
 
 
+def test_spellings_of_a_path_share_a_row(db):
+    for path in ("/École/", "/école/index.html", "/école/index.php"):
+        actions.count_request(path)
+
+    assert get_counts() == {"/École/": 2, "/école/index.php": 1}
+
+
 def test_a_full_list_keeps_popular_paths_and_admits_new_ones(db, monkeypatch):
     monkeypatch.setattr(actions, "MAX_POPULAR", 2)
     monkeypatch.setattr(actions, "MAX_NEWEST", 3)
@@ -145,6 +152,7 @@ def test_a_path_stays_listed_until_all_of_it_works(home):
     home.add_child(instance=StandardPage(title="Published"))
     draft = home.add_child(instance=StandardPage(title="Draft", live=False))
     Redirect.add_redirect("/view.aspx?id=1", "/")
+    Redirect.add_redirect("/view.aspx?familychannel=1", "/")
     Redirect.add_redirect("/draft/index.html", draft)
 
     actions.delete_fixed_paths(home.get_site())

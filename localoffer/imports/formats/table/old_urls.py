@@ -4,7 +4,8 @@ import re
 
 from localoffer.imports.formats.table.entry import Entry
 from localoffer.imports.values.contacts import PLACEHOLDERS
-from localoffer.lib.old_urls import OldUrl, parse_old_url
+from localoffer.lib.old_urls import parse_old_url
+from signpost.pages.old_urls import OldUrl
 
 DIRECTORY_PAGE = re.compile(r"/(?:service|event|organisation)\.page\?(?:\S*&)?id=", re.IGNORECASE)
 SEPARATOR = re.compile(r"\s*\n\s*|[\s;|,]+(?=https?://|www\.|/)")
