@@ -17,15 +17,18 @@ from signpost.exports.outline import Outline, Paragraph
 
 THEME = """<!doctype html><meta charset="utf-8"><title>{title} | Old website</title>
 <nav><a href="/newsletters/">Newsletters</a></nav>
-<main><h1>{title}</h1>{body}</main>
+<main><p class="alert">Bin collections are a day late this week.</p>
+<h1>{title}</h1>{body}<p>Back issues are free of charge.</p></main>
 <footer>Invented for the demonstration</footer>"""
 ARCHIVE = """<p>These invented newsletters were imported from the previous website.</p>
 <table><tr><th>Issue</th><th>Theme</th></tr>
 <tr><td><a href="issue-12.html">Issue 12</a></td><td>Our tenth anniversary</td></tr></table>
+<p>Earlier issues are in the <a href="/libraries/local-history">local history collection</a>.</p>
 <form action="/subscribe"><label>Name <input name="name"></label><button>Subscribe</button></form>"""
 ISSUE = """<p>This invented issue marked the newsletter’s tenth anniversary.</p>
 <details><summary>Who wrote it?</summary><p>Our readers chose every story.</p></details>
-<p><a href="{file_name}">Anniversary newsletter</a></p>"""
+<p><a href="{file_name}">Anniversary newsletter</a></p>
+<p><a href="https://files.example.org/poster.pdf">Anniversary poster</a></p>"""
 NEWSLETTER = Outline(
     "Anniversary newsletter", "Invented for the demonstration", (Paragraph("Our readers buried a time capsule."),)
 )

@@ -43,8 +43,8 @@ def _iter_entry_points(request: HttpRequest, tree: PageTree) -> Iterator[int | N
     yield from HomePage.objects.values_list("start_page", flat=True)
     yield from StandardPage.objects.filter(version_of__in=public_documents()).values_list("pk", flat=True)
     if tree.get_public(GuideIndexPage):
-        for page in (*tree.get_public(GuidePage), *get_listed_pages()):
-            yield page.pk
+        yield from (guide.pk for guide in tree.get_public(GuidePage))
+        yield from (page.pk for page in get_listed_pages())
 
 
 def _read_links(tree: PageTree) -> dict[int, list[int | None]]:

@@ -53,6 +53,6 @@ def restore_capitals(apps, schema_editor):
 
 
 class Migration(migrations.Migration):
-    dependencies = [("cms", "0023_kept_file_text"), ("wagtailredirects", "0008_add_verbose_name_plural")]
+    dependencies = [("cms", "0024_site_import_questions"), ("wagtailredirects", "0008_add_verbose_name_plural")]
 
     operations = [migrations.RunPython(restore_capitals, migrations.RunPython.noop)]

@@ -19,9 +19,20 @@ class SiteImport(models.Model):
 
     # A URL, an uploaded file's name, or a path that was given to the command.
     source = models.TextField()
+    # The addresses after the first, when a list was given.
+    listed_urls = models.JSONField(default=list)
+    # The linked pages that an editor has ticked.
+    added_urls = models.JSONField(default=list)
+    # URLs that turned out to be files, feeds or copies.
+    non_page_urls = models.JSONField(default=list)
+    # How much of the limits has been spent on reading pages.
+    bytes_read = models.PositiveBigIntegerField(default=0)
+    seconds_reading = models.FloatField(default=0)
     # Where saved pages were on the old site, if that was given.
     folder_url = models.TextField(blank=True)
     is_upload = models.BooleanField(default=False)
+    # Other hosts that the editor has allowed files to be copied from.
+    file_hosts = models.JSONField(default=list)
     # Names the uploaded file on disk.
     uuid = models.UUIDField(default=uuid4, editable=False)
     parent = models.ForeignKey(Page, null=True, on_delete=models.SET_NULL, related_name="+")
@@ -29,6 +40,9 @@ class SiteImport(models.Model):
     area = models.TextField(blank=True)
     remove = models.TextField(blank=True)
     repeated = models.JSONField(default=list)
+    # The fields of each `extraction.Repeat`, and by its key, whether an editor chose to drop it.
+    repeated_text = models.JSONField(default=list)
+    drop_answers = models.JSONField(default=dict)
 
     status = models.CharField(max_length=20, choices=Status, default=Status.READING)
     # Set when the step that `status` names has failed.
@@ -36,6 +50,8 @@ class SiteImport(models.Model):
     done = models.PositiveIntegerField(default=0)
     # 0 while the number of pages is unknown.
     total = models.PositiveIntegerField(default=0)
+    # Counts down while the old site is busy.
+    wait_seconds = models.PositiveIntegerField(default=0)
     # True from when every page is stored until the copies expire.
     has_copy = models.BooleanField(default=False)
 
@@ -53,6 +69,16 @@ class SiteImport(models.Model):
     @property
     def is_from_web(self) -> bool:
         return not self.is_upload and self.source.startswith(("http://", "https://"))
+
+    @property
+    def dropped_keys(self) -> frozenset[str]:
+        """The keys of the repeated text to leave out. A suggestion applies until an editor answers."""
+        keys = set()
+        for repeat in self.repeated_text:
+            is_suggested = bool(repeat["reason_to_drop"])
+            if self.drop_answers.get(repeat["key"], is_suggested):
+                keys.add(repeat["key"])
+        return frozenset(keys)
 
     @property
     def is_working(self) -> bool:
@@ -93,11 +119,16 @@ class OldPage(OldAddress):
 
     site_import = models.ForeignKey(SiteImport, on_delete=models.CASCADE, related_name="pages")
     compressed_html = models.BinaryField(default=bytes)
+    # The URL and text of the content's links to pages on the same site.
+    links = models.JSONField(default=list)
     word_count = models.PositiveIntegerField(default=0)
     choice = models.CharField(max_length=10, choices=Choice, default=Choice.PAGE)
     redirect_to = models.ForeignKey(Page, null=True, blank=True, on_delete=models.SET_NULL, related_name="+")
     # An existing page with a similar title.
     suggestion = models.ForeignKey(Page, null=True, on_delete=models.SET_NULL, related_name="+")
+    topic = models.ForeignKey("localoffer.Term", null=True, on_delete=models.SET_NULL, related_name="+")
+    # False while the topic is only a suggestion.
+    is_topic_chosen = models.BooleanField(default=False)
 
     page = models.ForeignKey(Page, null=True, on_delete=models.SET_NULL, related_name="+")
     # The latest revision that an import saved, and a hash of its content. The hash outlives a deleted page.
@@ -141,7 +172,7 @@ class OldPage(OldAddress):
 
     def share_with_other_imports(self) -> None:
         """Save what became of this address on every import that has it, including this one."""
-        names = ("choice", "redirect_to_id", "page_id", "revision_id", "content_hash")
+        names = ("choice", "redirect_to_id", "page_id", "revision_id", "content_hash", "topic_id", "is_topic_chosen")
         OldPage.objects.filter(key=self.key).update(**{name: getattr(self, name) for name in names})
 
 
@@ -158,6 +189,10 @@ class OldFile(OldAddress):
     # Of the file as it was last read, and as it was when an editor accepted its hidden content.
     sha256 = models.CharField(max_length=64, blank=True)
     accepted_sha256 = models.CharField(max_length=64, blank=True)
+    # The host that must be allowed before it can be requested.
+    other_host = models.TextField(blank=True)
+    # For a download page, the URL and link texts of each file that it may offer.
+    file_links = models.JSONField(default=list)
 
     @property
     def is_imported(self) -> bool:

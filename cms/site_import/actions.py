@@ -11,11 +11,13 @@ from django.utils import timezone
 from wagtail.models import Page
 
 from cms.models import OldFile, OldPage, SiteImport
-from cms.site_import import linked_pages, selectors, stored_copies, tasks
+from cms.site_import import selectors, stored_copies, tasks
 from cms.site_import.address_list import parse_addresses
 from cms.site_import.drafts import moving, placement, removal
 from cms.site_import.extraction import validate_selector
 from cms.site_import.old_urls import clean_address, clean_title
+from cms.site_import.review import linked_pages, repeated_text
+from localoffer.models import Term
 
 
 def start_import(*, parent: Page, by: Any, address: str = "", upload: "File[bytes] | None" = None) -> SiteImport:
@@ -53,7 +55,7 @@ def resume(*, site_import: SiteImport, by: Any) -> None:
 
 def add_linked_pages(*, site_import: SiteImport, urls: list[str], by: Any) -> None:
     """Read more of the pages that the content links to. Choices are kept."""
-    _check_can_change(site_import)
+    check_can_change(site_import)
     linked_pages.validate_additions(site_import, urls)
     site_import.added_urls += urls
     site_import.save(update_fields=["added_urls"])
@@ -62,7 +64,7 @@ def add_linked_pages(*, site_import: SiteImport, urls: list[str], by: Any) -> No
 
 def set_content_area(*, site_import: SiteImport, area: str, remove: str, by: Any) -> None:
     """Read the stored pages again with these CSS selectors. Choices are kept."""
-    _check_can_change(site_import)
+    check_can_change(site_import)
     validate_selector(area)
     validate_selector(remove)
     site_import.area = area.strip()
@@ -74,7 +76,7 @@ def set_content_area(*, site_import: SiteImport, area: str, remove: str, by: Any
 @transaction.atomic
 def set_choices(*, site_import: SiteImport, choices: Mapping[int, tuple[str, Page | None]], by: Any) -> None:
     """Save a choice and a page to redirect to, by OldPage ID. `create_drafts` applies them."""
-    _check_can_change(site_import)
+    check_can_change(site_import)
     for old_page in selectors.get_read_pages(site_import):
         if old_page.pk not in choices:
             continue
@@ -94,6 +96,26 @@ def set_choices(*, site_import: SiteImport, choices: Mapping[int, tuple[str, Pag
     site_import.save(update_fields=["status", "error", "updated_at"])
 
 
+@transaction.atomic
+def set_topics(*, site_import: SiteImport, topics: Mapping[int, Term | None]) -> None:
+    """Save the editor's topics, by OldPage ID. `create_drafts` applies them."""
+    check_can_change(site_import)
+    for pk, topic in topics.items():
+        site_import.pages.filter(pk=pk).update(topic=topic, is_topic_chosen=True)
+    site_import.status = SiteImport.Status.REVIEW
+    site_import.error = ""
+    site_import.save(update_fields=["status", "error", "updated_at"])
+
+
+def answer_repeats(*, site_import: SiteImport, answers: Mapping[str, bool], by: Any) -> None:
+    """Save whether to drop each piece of repeated text, by its key. `create_drafts` applies the answers."""
+    check_can_change(site_import)
+    dropped_before = site_import.dropped_keys
+    repeated_text.save_answers(site_import, answers)
+    if site_import.dropped_keys != dropped_before:
+        _start_step(site_import, SiteImport.Status.READING, by)
+
+
 def validate_choice(old_page: OldPage, choice: str, redirect_to: Page | None, by: Any) -> None:
     """Raise ValidationError if `set_choices` would refuse this."""
     if choice not in OldPage.Choice.values:
@@ -111,7 +133,7 @@ def validate_choice(old_page: OldPage, choice: str, redirect_to: Page | None, by
 
 def create_drafts(*, site_import: SiteImport, by: Any) -> None:
     """Apply the choices. Running it again updates the pages that nobody has edited."""
-    _check_can_change(site_import)
+    check_can_change(site_import)
     placement.validate_parent(site_import.parent, by)
     _start_step(site_import, SiteImport.Status.IMPORTING, by)
 
@@ -129,14 +151,14 @@ def change_parent(*, site_import: SiteImport, parent: Page, page_ids: Collection
 
 def accept_files(*, site_import: SiteImport, files: Iterable[OldFile], by: Any) -> None:
     """Import files that were held back for hidden content, and link to them."""
-    _check_can_change(site_import)
+    check_can_change(site_import)
     site_import.files.filter(pk__in=[file.pk for file in files]).update(accepted_sha256=F("sha256"))
     create_drafts(site_import=site_import, by=by)
 
 
 def replace_file(*, old_file: OldFile, document: Any, by: Any) -> None:
     """Link to a document from the library, such as a clean copy, in place of a file that was not imported."""
-    _check_can_change(old_file.site_import)
+    check_can_change(old_file.site_import)
     if old_file.is_image:
         raise ValidationError("Add the image in the page editor.", code="is_image")
     OldFile.objects.filter(pk=old_file.pk).update(document=document, is_new=False, error="", error_code="")
@@ -156,7 +178,7 @@ def discard(*, site_import: SiteImport, by: Any) -> None:
     _start_step(site_import, SiteImport.Status.DISCARDING, by)
 
 
-def _check_can_change(site_import: SiteImport) -> None:
+def check_can_change(site_import: SiteImport) -> None:
     _check_idle(site_import)
     _check_has_copy(site_import)
 

@@ -44,6 +44,7 @@ def _publish(old_page: OldPage, by: Any) -> None:
             raise ValidationError(f"{reason} Open it in the page editor.", code="protected")
         _publish_or_submit(page, by)
     elif page.live:
+        redirects.validate_file_permission(old_page, page, by)
         redirects.add_redirects(old_page, page)
     else:
         raise ValidationError(f"The redirect will start when “{page.title}” is published.", code="not_live")

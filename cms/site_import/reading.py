@@ -11,17 +11,19 @@ from django.core.exceptions import ValidationError
 from django.db import Error as DatabaseError
 
 from cms.models import OldPage, SiteImport
-from cms.site_import import linked_pages, selectors, stored_copies
+from cms.site_import import selectors, stored_copies
+from cms.site_import.channel_copies import merge_channel_copies
 from cms.site_import.extraction import Content, decode_html, find_repeated
 from cms.site_import.old_urls import clean_title, has_origin, hash_key
-from cms.site_import.progress import Progress
+from cms.site_import.progress import CancelledError, Progress
+from cms.site_import.review import linked_pages
+from cms.site_import.review.topics import PageSuggester
 from cms.site_import.sources import Failure, Resource
 from cms.site_import.sources.short_links import ShortLinks
 from cms.site_import.sources.web import WebSource
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.transactions import delete_in_batches
 
-_INHERITED = ("title", "choice", "redirect_to_id", "page_id", "revision_id", "content_hash", "redirects")
 _SET_BY_READING = (
     "repeated",
     "has_copy",
@@ -32,6 +34,17 @@ _SET_BY_READING = (
     "bytes_read",
     "seconds_reading",
 )
+_INHERITED = (
+    "title",
+    "choice",
+    "redirect_to_id",
+    "page_id",
+    "revision_id",
+    "content_hash",
+    "redirects",
+    "topic_id",
+    "is_topic_chosen",
+)
 _TITLE = re.compile(r"<title\b[^<>]*>([^<]*)", re.IGNORECASE)
 
 logger = logging.getLogger(__name__)
@@ -41,7 +54,7 @@ def store_pages(site_import: SiteImport, progress: Progress) -> None:
     """Raises UnreadableInputError if no page can be read."""
     delete_in_batches(site_import.pages.all())  # left by an interrupted attempt
     if site_import.is_from_web:
-        with _open_within_limits(site_import) as website:
+        with _open_within_limits(site_import, progress) as website:
             _store_results(site_import, website.iter_pages(), progress)
     else:
         _store_results(site_import, stored_copies.open_source(site_import).iter_pages(), progress)
@@ -61,15 +74,15 @@ def store_added_pages(site_import: SiteImport, progress: Progress) -> None:
     urls = linked_pages.get_unread_urls(site_import)
     if not urls:
         return
-    with _open_within_limits(site_import) as website:
+    with _open_within_limits(site_import, progress) as website:
         _store_results(site_import, website.iter_added_pages(urls, _iter_stored(site_import)), progress)
     _finish_storing(site_import)
 
 
 @contextmanager
-def _open_within_limits(site_import: SiteImport) -> Iterator[WebSource]:
+def _open_within_limits(site_import: SiteImport, progress: Progress) -> Iterator[WebSource]:
     """Give each round of reading only the time and size that the earlier rounds left."""
-    website = stored_copies.open_website(site_import)
+    website = stored_copies.open_website(site_import, progress.wait)
     website.add_earlier_use(size=site_import.bytes_read, seconds=site_import.seconds_reading)
     started = time.monotonic()
     yield website
@@ -79,6 +92,7 @@ def _open_within_limits(site_import: SiteImport) -> Iterator[WebSource]:
 
 
 def _finish_storing(site_import: SiteImport) -> None:
+    merge_channel_copies(site_import)
     stored = site_import.pages.filter(error="")
     site_import.repeated = sorted(find_repeated(page.html for page in stored))
     site_import.has_copy = True
@@ -148,15 +162,15 @@ def _identify(url: str, html: str) -> str:
 
 
 def describe_pages(site_import: SiteImport, progress: Progress) -> None:
-    """Give each page its title, its length and any similar page that this site already has."""
+    """Give each page its title, its length, its topic and any similar page that this site already has."""
     old_pages = selectors.get_read_pages(site_import)
-    similar_pages = selectors.SimilarPages()
+    suggester = PageSuggester()
     progress.start(len(old_pages))
     for old_page in old_pages:
         with record_failure(old_page):
-            read_content(old_page)
-            old_page.suggestion_id = similar_pages.find(old_page.title)
-            old_page.save(update_fields=["title", "word_count", "links", "suggestion", "error", "error_code"])
+            content = read_content(old_page)
+            suggester.suggest(old_page, content)
+            old_page.save(update_fields=["title", "word_count", "links", "topic", "suggestion", "error", "error_code"])
         progress.advance()
 
 
@@ -176,7 +190,7 @@ def record_failure(old_page: OldPage) -> Iterator[None]:
     old_page.error_code = ""
     try:
         yield
-    except (DatabaseError, OSError):
+    except (CancelledError, DatabaseError, OSError):
         raise  # not this page's fault
     except ValidationError as error:
         _save_failure(old_page, " ".join(error.messages), getattr(error, "code", None) or "invalid")

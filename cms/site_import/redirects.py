@@ -16,6 +16,7 @@ from cms.models.operations import MAX_PATH_LENGTH
 from cms.site_import.old_urls import get_query, hash_key
 from cms.site_import.sources.addresses import get_host, get_origin
 from signpost.pages.approval import has_publish_permission
+from signpost.pages.old_urls import OldUrl
 from signpost.reserved_urls import is_reserved
 
 # These choose how a file is cached or sent, not which file it is.
@@ -166,7 +167,10 @@ def _is_unusable(path: str) -> bool:
 
 
 def _find_redirect(path: str) -> Redirect | None:
-    return Redirect.objects.filter(old_path__iexact=path).first()
+    for redirect in Redirect.objects.filter(old_path__iexact=path).order_by("pk"):
+        if OldUrl.parse(redirect.old_path) == OldUrl.parse(path):
+            return redirect
+    return None
 
 
 def _get_target(redirect: Redirect) -> int | str:

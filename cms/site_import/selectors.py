@@ -109,7 +109,12 @@ def get_content(old_page: OldPage) -> Content:
     site_import = old_page.site_import
     repeated = frozenset(site_import.repeated)
     return extract_content(
-        old_page.html, old_page.url, area=site_import.area, remove=site_import.remove, repeated=repeated
+        old_page.html,
+        old_page.url,
+        area=site_import.area,
+        remove=site_import.remove,
+        repeated=repeated,
+        dropped=site_import.dropped_keys,
     )
 
 

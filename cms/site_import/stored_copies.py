@@ -1,5 +1,6 @@
 """The copy of the old site that an import works from, and its expiry."""
 
+import time
 from datetime import timedelta
 from pathlib import Path
 
@@ -9,6 +10,7 @@ from django.utils import timezone
 
 from cms.models import SiteImport
 from cms.site_import import sources
+from cms.site_import.sources.retries import Wait
 from cms.site_import.sources.web import WebSource
 from signpost.transactions import update_in_batches
 
@@ -32,16 +34,16 @@ def delete_upload(site_import: SiteImport) -> None:
     _get_upload_path(site_import).unlink(missing_ok=True)
 
 
-def open_source(site_import: SiteImport) -> sources.Source:
+def open_source(site_import: SiteImport, wait: Wait = time.sleep) -> sources.Source:
     """Raises UnreadableInputError."""
     if site_import.is_from_web:
-        return open_website(site_import)
+        return open_website(site_import, wait)
     path = _get_upload_path(site_import) if site_import.is_upload else Path(site_import.source)
     return sources.open_source(path, folder_url=site_import.folder_url)
 
 
-def open_website(site_import: SiteImport) -> WebSource:
-    return WebSource(site_import.source, listed_urls=site_import.listed_urls)
+def open_website(site_import: SiteImport, wait: Wait) -> WebSource:
+    return WebSource(site_import.source, listed_urls=site_import.listed_urls, wait=wait)
 
 
 def delete_expired() -> int:
@@ -51,7 +53,8 @@ def delete_expired() -> int:
         if site_import.has_copy:
             deleted += 1
             site_import.has_copy = False
-            site_import.save(update_fields=["has_copy"])
+            site_import.repeated_text = []
+            site_import.save(update_fields=["has_copy", "repeated_text"])
         delete_upload(site_import)
         update_in_batches(site_import.pages.exclude(compressed_html=b""), compressed_html=b"")
     return deleted

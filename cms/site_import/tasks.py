@@ -13,6 +13,7 @@ from cms.site_import import publishing, reading
 from cms.site_import.drafts.pages import DraftWriter
 from cms.site_import.drafts.removal import discard_drafts
 from cms.site_import.progress import CancelledError, Progress
+from cms.site_import.review import repeated_text
 from search.indexing import outbox
 from signpost.background.locks import distributed_lock
 from signpost.background.tasks import BACKEND, IMPORT_QUEUE
@@ -51,6 +52,7 @@ def run_step(site_import: SiteImport, progress: Progress, by: Any) -> None:
             reading.store_added_pages(site_import, progress)
         else:
             reading.store_pages(site_import, progress)
+        repeated_text.update_list(site_import, progress)
         reading.describe_pages(site_import, progress)
         next_status = SiteImport.Status.REVIEW
     else:
@@ -68,7 +70,7 @@ def _change_pages(site_import: SiteImport, progress: Progress, by: Any) -> None:
         with outbox.defer_indexing(), LogContext(user=by, generate_uuid=False):
             match site_import.status:
                 case SiteImport.Status.IMPORTING:
-                    DraftWriter(site_import, by).run(progress)
+                    DraftWriter(site_import, by, progress.wait).run(progress)
                 case SiteImport.Status.PUBLISHING:
                     publishing.publish_pages(site_import, progress, by)
                 case SiteImport.Status.DISCARDING:

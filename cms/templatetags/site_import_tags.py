@@ -7,7 +7,7 @@ from django import template
 from django.utils.html import format_html
 
 from cms.models import SiteImport
-from cms.site_import.linked_pages import find_linked_pages
+from cms.site_import.review.linked_pages import find_linked_pages
 from cms.site_import.sources.addresses import UNKNOWN_ORIGIN
 
 register = template.Library()

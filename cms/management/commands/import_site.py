@@ -11,11 +11,11 @@ from cms.management.commands.import_word import find_parent
 from cms.models import SiteImport
 from cms.site_import import reading, tasks
 from cms.site_import.address_list import parse_addresses
-from cms.site_import.drafts.moving import describe_pages_elsewhere
 from cms.site_import.extraction import validate_selector
-from cms.site_import.linked_pages import find_linked_pages
-from cms.site_import.old_urls import clean_address, format_url
+from cms.site_import.old_urls import clean_address
 from cms.site_import.progress import CancelledError, Progress
+from cms.site_import.report import iter_report
+from cms.site_import.sources.addresses import get_host
 from signpost.cli.base import QuickStartCommand
 from signpost.cli.progress import show_steps
 from signpost.inputs.exceptions import UnreadableInputError
@@ -32,6 +32,7 @@ class Command(QuickStartCommand):
         )
         parser.add_argument("--parent", required=True, metavar="PATH", help="the parent page's path, such as /")
         parser.add_argument("--address", default="", metavar="URL", help="where the saved pages were on the old site")
+        parser.add_argument("--file-host", action="append", default=[], metavar="HOST", help="copy files from here too")
         parser.add_argument("--publish", action="store_true", help="publish the unedited drafts and add redirects")
         parser.add_argument("--area", default="", metavar="CSS", help="a selector for the content of each page")
         parser.add_argument("--remove", default="", metavar="CSS", help="a selector for parts to leave out")
@@ -49,6 +50,7 @@ class Command(QuickStartCommand):
                 source=locations[0],
                 listed_urls=locations[1:],
                 folder_url=clean_address(options["address"]) if options["address"] else "",
+                file_hosts=[get_host(clean_address(host)) for host in options["file_host"]],
                 area=options["area"],
                 remove=options["remove"],
             )
@@ -59,38 +61,9 @@ class Command(QuickStartCommand):
         except (OSError, UnreadableInputError, ValidationError) as error:
             reason = " ".join(error.messages) if isinstance(error, ValidationError) else error
             raise CommandError(f"Could not import {source}. {reason}", returncode=2) from error
-        self._report(site_import)
-
-    def _report(self, site_import: SiteImport) -> None:
-        for old_page in site_import.pages.defer("compressed_html"):
-            for line in filter(None, (old_page.error, *old_page.notes, old_page.publish_note)):
-                self.stdout.write(f"{format_url(old_page.url)}: {line}")
-
-        linked_pages = find_linked_pages(site_import)
-        for linked in linked_pages:
-            self.stdout.write(f"{format_url(linked.url)}: Not imported, but “{linked.linked_from[0]}” links to it.")
-        if linked_pages:
-            self.stdout.write("To add linked pages, open this import in the admin and select Review linked pages.")
-
-        if elsewhere := describe_pages_elsewhere(site_import):
-            self.stdout.write(f"{elsewhere} To move them, open this import in the admin and select Change parent.")
-
-        pages = site_import.pages.filter(error="")
-        imported = pages.exclude(page=None)
-        failed_pages = site_import.pages.exclude(error="").count()
-        failed_files = site_import.files.exclude(error="").count()
-        if failed_files:
-            self.stdout.write("To accept or replace a file that was left out, open this import in the admin.")
-        self.stdout.write(
-            f"Pages: {imported.filter(is_new=True).count()} new, "
-            f"{imported.filter(is_new=False).count()} already imported, "
-            f"{pages.filter(page=None).count()} skipped or redirected, {failed_pages} failed. "
-            f"Linked pages not imported: {len(linked_pages)}. "
-            f"Files and images: {site_import.files.filter(is_new=True).count()} new, {failed_files} left out. "
-            f"Live pages: {imported.filter(page__live=True).count()}. "
-            f"Drafts: {imported.filter(page__has_unpublished_changes=True).count()}."
-        )
-        if failed_pages or failed_files:
+        for line in iter_report(site_import):
+            self.stdout.write(line)
+        if site_import.pages.exclude(error="").exists() or site_import.files.exclude(error="").exists():
             sys.exit(1)
 
 
@@ -112,7 +85,7 @@ def _run(site_import: SiteImport, progress: Progress, *, publish: bool) -> None:
     except BaseException:
         site_import.delete()
         raise
-    steps = [SiteImport.Status.IMPORTING]
+    steps = [SiteImport.Status.READING, SiteImport.Status.IMPORTING]
     if publish:
         steps.append(SiteImport.Status.PUBLISHING)
     for status in steps:

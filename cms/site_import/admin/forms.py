@@ -14,6 +14,7 @@ from wagtail.permissions import policy_registry
 
 from cms.models import HomePage, OldPage, SiteImport, StandardPage
 from cms.site_import import actions
+from cms.site_import.address_list import parse_addresses
 from cms.site_import.drafts.moving import find_top_pages
 from cms.site_import.extraction import Area, validate_selector
 from localoffer.models import Term
@@ -27,10 +28,13 @@ _SELECTOR_SEPARATOR = ",\n"
 
 class StartForm(forms.Form):
     address = forms.CharField(
-        label="Address of the old section or its sitemap",
-        help_text="For example, www.example.org/send/. Only pages under that address are read.",
+        label="Addresses of the old pages",
+        help_text=(
+            "Enter a section, such as www.example.org/send/, or a sitemap. Or paste a list of pages, one on each line. "
+            "The pages under each address are read too. You can add other linked pages next."
+        ),
         required=False,
-        max_length=_MAX_TEXT_LENGTH,
+        widget=forms.Textarea({"rows": 4, "spellcheck": "false"}),
     )
     upload = forms.FileField(
         label="ZIP file of saved pages (optional)",
@@ -49,6 +53,15 @@ class StartForm(forms.Form):
         help_text="Pages that you import as guides go with the other guides instead.",
         widget=AdminPageChooser(target_models=[HomePage, StandardPage], show_edit_link=False),
     )
+
+    def clean_address(self) -> str:
+        address: str = self.cleaned_data["address"]
+        if not address:
+            return ""
+        urls = parse_addresses(address)
+        if len(urls) > 1 and self.files.get("upload"):
+            raise ValidationError("With a ZIP file, enter only the address of its folder.", code="list_with_upload")
+        return "\n".join(urls)
 
     def clean(self) -> None:
         address = self.cleaned_data.get("address")
@@ -163,7 +176,7 @@ class AreaForm(forms.Form):
         validators=[validate_selector],
     )
 
-    def __init__(self, *, site_import: SiteImport, areas: list[Area], removals: list[Area], **kwargs: Any) -> None:
+    def __init__(self, *, site_import: SiteImport, areas: list[Area], **kwargs: Any) -> None:
         super().__init__(**kwargs)
         removed = site_import.remove.split(_SELECTOR_SEPARATOR)
         self.fields["area"] = forms.ChoiceField(
@@ -174,8 +187,8 @@ class AreaForm(forms.Form):
             widget=forms.RadioSelect,
         )
         self.fields["remove"] = forms.MultipleChoiceField(
-            label="Which repeated parts should be left out?",
-            choices=_list_choices(removals, removed),
+            label="Which parts should still be left out?",
+            choices=_list_choices([], removed),
             initial=removed,
             required=False,
             widget=forms.CheckboxSelectMultiple,

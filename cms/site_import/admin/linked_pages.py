@@ -7,7 +7,7 @@ from django import forms
 
 from cms.site_import import actions
 from cms.site_import.admin.base import ImportScreen
-from cms.site_import.linked_pages import LinkedPage, find_linked_pages
+from cms.site_import.review.linked_pages import LinkedPage, find_linked_pages
 
 
 class LinkedPagesForm(forms.Form):

@@ -7,9 +7,10 @@ from django.template.defaultfilters import pluralize
 from wagtail.admin import messages
 
 from cms.models import SiteImport
-from cms.site_import import actions, repeated_text
+from cms.site_import import actions
 from cms.site_import.admin.review import ReviewScreen
 from cms.site_import.extraction import Repeat
+from cms.site_import.review import repeated_text
 
 _KEEP = "keep"
 _DROP = "drop"

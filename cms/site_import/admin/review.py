@@ -19,13 +19,12 @@ from cms.site_import.admin import presenters
 from cms.site_import.admin.base import ImportScreen
 from cms.site_import.admin.forms import AreaForm, ChoicesForm
 from cms.site_import.drafts.moving import describe_pages_elsewhere
-from cms.site_import.extraction import suggest_areas, suggest_removals
+from cms.site_import.extraction import suggest_areas
 
 ROWS_PER_SCREEN = 100
-_SAMPLE_PAGES = 15
 
 
-class _ReviewScreen(ImportScreen):
+class ReviewScreen(ImportScreen):
     """A screen that needs the stored pages. Its links to the others are submit buttons, so no choice is lost."""
 
     def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
@@ -50,7 +49,7 @@ class _ReviewScreen(ImportScreen):
         return get_valid_next_url_from_request(self.request) or self.request.get_full_path()
 
 
-class TreeView(_ReviewScreen):
+class TreeView(ReviewScreen):
     template_name = "wagtailadmin/site_import/tree.html"
     page_title = "Choose what to import"
 
@@ -90,7 +89,7 @@ class TreeView(_ReviewScreen):
         return self.get_next_url()
 
 
-class _PageScreen(_ReviewScreen):
+class _PageScreen(ReviewScreen):
     @cached_property
     def position(self) -> int:
         for position, (old_page, _) in enumerate(self.tree):
@@ -142,13 +141,9 @@ class AreaView(_PageScreen):
     page_title = "Correct the content area"
 
     def get_form(self, form_class: Any = None) -> AreaForm:
-        others = [old_page for old_page, _ in self.tree if old_page != self.old_page]
-        step = len(others) // _SAMPLE_PAGES + 1
-        sample = [old_page.html for old_page in (self.old_page, *others[::step])]
         return AreaForm(
             site_import=self.site_import,
             areas=suggest_areas(self.old_page.html),
-            removals=suggest_removals(sample, area=self.site_import.area),
             **self.get_form_kwargs(),
         )
 

@@ -1,6 +1,5 @@
 """The text of one draft."""
 
-import re
 from dataclasses import dataclass
 from html import escape, unescape
 from itertools import takewhile
@@ -10,14 +9,9 @@ from django.utils.html import strip_tags
 
 from cms.models import OldPage
 from cms.site_import.conversion import convert
-from cms.site_import.old_urls import get_segments
 from cms.site_import.reading import read_content
+from cms.site_import.review.topics import is_advice
 from cms.word.parts import Part
-
-_NOT_ADVICE = re.compile(
-    r"(?:latest )?news(?:letters?| and events)?|blog|privacy|cookies|accessibility|disclaimer|copyright|site ?map"
-    r"|terms (?:and conditions|of use)|.*\b(?:(?:privacy|cookies?) (?:notices?|policy)|accessibility statement)\b.*"
-)
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,12 +40,6 @@ def prepare_draft(old_page: OldPage) -> Draft:
         fields["summary"] = f"A guide to “{old_page.title}”."
         notes.append("The old page had no separate summary. Write one for this guide.")
     return Draft(fields, parts, notes, conversion.anchors)
-
-
-def is_advice(old_page: OldPage) -> bool:
-    """Return False for news and legal pages, which would crowd search results."""
-    names = (old_page.title.lower(), *get_segments(old_page.url))
-    return not any(_NOT_ADVICE.fullmatch(re.sub(r"[-_]", " ", name)) for name in names)
 
 
 def _split_opening(summary: str, parts: list[Part]) -> tuple[str, list[Part]]:

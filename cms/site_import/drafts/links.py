@@ -15,7 +15,7 @@ from cms.site_import.drafts.content import Draft
 from cms.site_import.drafts.file_names import needs_title
 from cms.site_import.drafts.files import FileImporter
 from cms.site_import.old_urls import format_url, get_segments, has_origin
-from cms.site_import.sources.addresses import get_host, get_key
+from cms.site_import.sources.addresses import UrlMap, get_host, get_key
 from cms.site_import.sources.file_links import has_file_extension, looks_like_download, may_lead_to_files
 from cms.word.parts import Part
 
@@ -30,10 +30,10 @@ class SiteLinks:
 
         others = OldPage.objects.exclude(site_import=files.site_import).exclude(page=None, redirect_to=None)
         earlier = [page for page in others.defer("compressed_html") if has_origin(page.url)]
-        self.pages: dict[str, OldPage] = {}
+        self.pages: UrlMap[OldPage] = UrlMap()
         for page in (*earlier, *old_pages):
             for url in (page.url, *page.aliases):
-                self.pages[get_key(url)] = page
+                self.pages[url] = page
 
         dead = files.site_import.pages.filter(error_code="not_found")
         self.dead_reasons = {get_key(page.url): page.error for page in dead}
@@ -46,15 +46,12 @@ class SiteLinks:
     def is_in_section(self, url: str) -> bool:
         return get_segments(url)[: len(self._section)] == self._section
 
-    def find_page(self, url: str) -> OldPage | None:
-        return self.pages.get(get_key(url))
-
     def find_file(self, url: str) -> OldFile | None:
         """Try to import what a link leads to. Return None if it is not worth trying."""
         key = get_key(url)
         texts = self.texts[key]
         source = self.files.source
-        if self.find_page(url):
+        if self.pages.get(url):
             return None
         if key in self.dead_reasons and not looks_like_download(url, texts):
             return None
@@ -112,7 +109,7 @@ class PageLinks:
         return _is_file(target, texts) or may_lead_to_files(target.url, texts)
 
     def resolve_link(self, url: str) -> dict[str, Any] | None:
-        if old_page := self._site.find_page(url):
+        if old_page := self._site.pages.get(url):
             return self._link_to_page(old_page, unquote(urldefrag(url).fragment))
         if target := self._site.find_file(url):
             if downloads := self._site.find_downloads(target):

@@ -1,6 +1,7 @@
 """Create and update the drafts. Every page is added before any gets its body, because they link to each other."""
 
 import json
+import time
 from collections.abc import Sequence
 from hashlib import sha256
 from typing import Any
@@ -18,6 +19,7 @@ from cms.site_import.drafts.links import PageLinks, SiteLinks
 from cms.site_import.old_urls import format_url, walk_tree
 from cms.site_import.progress import Progress
 from cms.site_import.reading import record_failure
+from cms.site_import.sources.retries import Wait
 from localoffer.models import GuideTerm, Term
 from signpost.pages.indexing import skip_wagtail_indexing
 from signpost.transactions import batch_transaction, batched
@@ -27,12 +29,12 @@ PAGES_PER_BATCH = 8
 
 
 class DraftWriter:
-    def __init__(self, site_import: SiteImport, by: Any) -> None:
+    def __init__(self, site_import: SiteImport, by: Any, wait: Wait = time.sleep) -> None:
         placement.validate_parent(site_import.parent, by)
         self.site_import = site_import
         self.by = by
         self.old_pages = selectors.get_read_pages(site_import)
-        self.files = FileImporter(site_import, stored_copies.open_source(site_import), by)
+        self.files = FileImporter(site_import, stored_copies.open_source(site_import, wait), by)
         self.slugs = placement.Slugs(self.old_pages)
         self.home = Site.objects.get(is_default_site=True).root_page
         self.drafts: dict[OldPage, Draft] = {}
@@ -51,15 +53,18 @@ class DraftWriter:
         progress.start(len(self.drafts))
         for old_page, draft in self.drafts.items():
             with record_failure(old_page):
-                self._write(old_page, draft, PageLinks(site_links))
+                if old_page.is_to_import:
+                    self._write(old_page, draft, PageLinks(site_links))
+                else:
+                    _keep_files(old_page, draft, PageLinks(site_links))
             progress.advance()
-        self.site_import.files.filter(used_on=None, is_new=False).delete()
+        removal.delete_stale_records(self.site_import)
 
     def _apply_choice(self, old_page: OldPage, draft: Draft | None, ancestors: Sequence[OldPage]) -> None:
         if removal.is_replaced_by(old_page, old_page.choice):
             removal.remove_page(old_page, self.by)
         with batch_transaction():
-            if draft and old_page.page is None:
+            if draft and old_page.is_to_import and old_page.page is None:
                 self._add_page(old_page, draft, placement.find_parent(old_page, ancestors, self.by))
             elif old_page.destination is None:
                 redirects.remove_redirects(old_page)
@@ -87,7 +92,7 @@ class DraftWriter:
         old_page.share_with_other_imports()
 
     def _write(self, old_page: OldPage, draft: Draft, links: PageLinks) -> None:
-        blocks = build_blocks(draft.parts, links.resolve_link, links.resolve_image)
+        blocks = build_blocks(links.list_downloads(draft.parts), links.resolve_link, links.resolve_image)
         notes = [*draft.notes, *links.notes, *redirects.check_old_address(old_page, self.home)]
         old_page.notes = list(dict.fromkeys(notes))
         content = [draft.fields, old_page.topic_id, [(block["type"], block["value"]) for block in blocks]]
@@ -128,7 +133,7 @@ class DraftWriter:
 def _prepare(old_page: OldPage) -> Draft | None:
     old_page.skip_if_deleted()
     with record_failure(old_page):
-        if old_page.is_to_import:
+        if old_page.is_to_import or old_page.redirect_to_id:
             return prepare_draft(old_page)
     return None
 
@@ -139,6 +144,13 @@ def _list_under_topic(page: Page, topic: Term | None) -> None:
         page.is_listed = True
     else:
         page.terms = [GuideTerm(term=topic)] if topic else []
+
+
+def _keep_files(old_page: OldPage, draft: Draft, links: PageLinks) -> None:
+    links.keep_files(draft.parts)
+    old_page.notes = list(dict.fromkeys([*old_page.notes, *links.notes]))
+    old_page.save(update_fields=["notes"])
+    old_page.files.set(links.files)
 
 
 def _build_note(old_page: OldPage) -> dict[str, str]:

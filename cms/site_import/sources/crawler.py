@@ -7,8 +7,9 @@ from dataclasses import replace
 from urllib.parse import urlsplit
 
 from cms.site_import.sources import addresses, markup, non_pages
-from cms.site_import.sources.base import Failure, Resource, report_page_limit, report_too_large
+from cms.site_import.sources.base import Failure, Resource, report_page_limit
 from cms.site_import.sources.downloader import Downloader
+from cms.site_import.sources.page_size import check_page_size
 from signpost.inputs import limits
 
 
@@ -101,8 +102,8 @@ class Crawler:
 
     def visit(self, page: Resource) -> Iterator[Resource | Failure]:
         """Queue a page's links, and yield it unless it adds nothing to the pages already visited."""
-        if len(page.content) > limits.MAX_SITE_PAGE_BYTES:
-            yield report_too_large(page.url, limits.MAX_SITE_PAGE_BYTES)
+        if failure := check_page_size(page.url, page.content):
+            yield failure
             return
         found = markup.read_markup(page.content, page.content_type)
         path = addresses.get_path(page.url)

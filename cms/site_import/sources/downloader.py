@@ -31,7 +31,12 @@ class Downloader:
         retrier = Retrier(wait, RETRY_PAUSE)
         self._client = PoliteClient(AGENT, pause=PAUSE, send=retrier.send_request)
         self._deadline = time.monotonic() + limits.MAX_SITE_MINUTES * 60
-        self._total_bytes = 0
+        self.total_bytes = 0
+
+    def add_earlier_use(self, *, size: int, seconds: float) -> None:
+        """Count an import's earlier downloads towards the limits."""
+        self.total_bytes += size
+        self._deadline -= seconds
 
     def check_limits(self, url: str) -> Failure | None:
         """Return a failure if the import has used up its time or size."""
@@ -40,7 +45,7 @@ class Downloader:
             return Failure(
                 url, f"An import reads for at most {limits.MAX_SITE_MINUTES} minutes, {advice}", "out_of_time"
             )
-        if self._total_bytes >= limits.MAX_SITE_BYTES:
+        if self.total_bytes >= limits.MAX_SITE_BYTES:
             size = limits.format_size(limits.MAX_SITE_BYTES)
             return Failure(url, f"An import reads at most {size}, {advice}", "site_too_large")
         return None
@@ -83,7 +88,7 @@ class Downloader:
 
     def _request(self, url: str, max_bytes: int) -> safe_http.Response:
         response = self._client.send_request("GET", url, max_bytes=max_bytes + 1)
-        self._total_bytes += len(response.body)
+        self.total_bytes += len(response.body)
         if response.status == 200 and (target := _find_meta_redirect(url, response.body)):
             return safe_http.Response(302, {"location": target})
         return response

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from lxml import etree
 
 from cms.site_import.extraction import decode_html
+from cms.site_import.sources.page_size import cut_at_element_limit
 
 SNIFFED_BYTES = 4096
 _HTML_START = re.compile(r"\s*(?=<).*?(?<=<)(!doctype html|html|head|body|title|main|div|h1|p)[\s>]", re.I | re.S)
@@ -36,7 +37,7 @@ def is_html(content: bytes) -> bool:
 
 
 def read_markup(content: bytes, content_type: str = "") -> Markup:
-    html = decode_html(content, content_type)
+    html = cut_at_element_limit(decode_html(content, content_type))
     root = etree.fromstring(html.encode(errors="replace"), etree.HTMLParser(encoding="utf-8", huge_tree=True))
     if root is None:
         root = etree.Element("html")

@@ -14,6 +14,7 @@ from urllib.parse import unquote
 from cms.site_import.extraction import decode_html
 from cms.site_import.sources import addresses, base, markup, non_pages
 from cms.site_import.sources.base import Failure, Resource, Source
+from cms.site_import.sources.page_size import check_page_size
 from cms.site_import.sources.saved_files import READ_ERRORS, SavedFiles
 from cms.site_import.sources.saved_urls import find_urls
 from cms.site_import.sources.sitemaps import read_sitemap
@@ -46,6 +47,7 @@ class SavedSource(Source):
         self._names_by_key = {
             addresses.get_key(url): name for name, url in (*self._urls.items(), *self._aliases.items())
         }
+        self._names_by_url = addresses.UrlMap((url, name) for name, url in self._urls.items())
 
     def iter_pages(self) -> Iterator[Resource | Failure]:
         redirects = self._find_redirects()
@@ -146,6 +148,8 @@ class SavedSource(Source):
         content = self._read(name, url, limits.MAX_SITE_PAGE_BYTES)
         if isinstance(content, Failure):
             return content
+        if failure := check_page_size(url, content):
+            return failure
 
         def restore_link(match: re.Match[str]) -> str:
             link, mark, fragment = html.unescape(match[2][1:-1]).partition("#")
@@ -162,7 +166,8 @@ class SavedSource(Source):
 
     def _find_by_url(self, url: str) -> str | None:
         key = addresses.get_key(url)
-        return self._names_by_key.get(key) or self._names_by_key.get(addresses.remove_query(key))
+        name = self._names_by_key.get(key) or self._names_by_url.get(url)
+        return name or self._names_by_key.get(addresses.remove_query(key))
 
     def _find_by_link(self, page_name: str, link: str) -> str | None:
         """Return the file that a link opens when the page is viewed from disk."""
@@ -173,7 +178,7 @@ class SavedSource(Source):
         # The query may choose between pages that were saved separately.
         if "?" in link and self._find_by_url(addresses.resolve_url(self._urls[page_name], link)):
             return None
-        return self._names.get(name.lower())
+        return name if name in self._urls else self._names.get(name.lower())
 
     def _read(self, name: str, url: str, max_bytes: int) -> bytes | Failure:
         try:

@@ -1,6 +1,7 @@
 """Read a live website, starting from a section's first page, a sitemap or a list of addresses."""
 
 import re
+import time
 from collections.abc import Iterable, Iterator, Sequence
 from urllib.parse import urlsplit
 
@@ -11,6 +12,8 @@ from cms.site_import.sources import addresses, non_pages
 from cms.site_import.sources.base import Failure, Resource, Source, report_not_a_file
 from cms.site_import.sources.crawler import Crawler, find_section, is_page, report_home_redirect
 from cms.site_import.sources.downloader import Downloader
+from cms.site_import.sources.file_links import download_file
+from cms.site_import.sources.retries import Wait
 from cms.site_import.sources.sitemaps import Sitemap, read_sitemap
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
@@ -22,12 +25,12 @@ _SLUG = re.compile(r"/[a-z][\w-]*$", re.IGNORECASE)
 class WebSource(Source):
     """Nothing is requested until a page or file is asked for."""
 
-    def __init__(self, address: str, *, listed_urls: Sequence[str] = ()) -> None:
+    def __init__(self, address: str, *, listed_urls: Sequence[str] = (), wait: Wait = time.sleep) -> None:
         self._url = clean_url(address)
         self._listed_urls = listed_urls
         self.non_page_urls: list[str] = []
         self.host = addresses.get_host(self._url)
-        self._downloader = Downloader()
+        self._downloader = Downloader(wait)
 
     @property
     def bytes_read(self) -> int:
@@ -60,12 +63,7 @@ class WebSource(Source):
     def get_file(self, url: str) -> Resource | Failure:
         if self.is_own(url) and _is_evidently_page(url, addresses.get_path(self._url)):
             return report_not_a_file(url)
-        result = self._download(url, limits.MAX_DOCUMENT_BYTES)
-        if isinstance(result, Failure) or not is_page(result):
-            return result
-        if addresses.FILE_SUFFIX.search(addresses.get_path(url)):
-            return Failure(url, "The old site shows a web page instead of this file.", "not_found")
-        return report_not_a_file(url)
+        return download_file(self._downloader, url, {self.host, *self.file_hosts})
 
     def _download(self, url: str, max_bytes: int) -> Resource | Failure:
         return self._downloader.download(url, max_bytes=max_bytes, is_allowed=self.is_own)
@@ -85,8 +83,8 @@ class WebSource(Source):
         crawler = Crawler(self._downloader, is_in_section, follow_links=True)
         yield from crawler.visit(first)
         # The site's sitemap, if it has one, lists pages that only a search box or a script leads to.
-        usual = Sitemap([f"{addresses.get_origin(first.url)}/sitemap.xml"], is_index=True)
-        crawler.add_urls(entry for entry in self._list_urls(usual, set()) if isinstance(entry, str))
+        sitemaps = self._downloader.find_sitemaps(first)
+        crawler.add_urls(entry for entry in self._list_urls(sitemaps, set()) if isinstance(entry, str))
         yield from self._crawl(crawler)
 
     def _crawl_list(self, urls: list[str]) -> Iterator[Resource | Failure]:

@@ -211,7 +211,7 @@ def test_crawl_keeps_later_aliases_and_lists_failures(editor, client, monkeypatc
         Resource("https://old.example.org/send/", html, aliases=("https://old.example.org/sen",)),
     ]
     source = SimpleNamespace(iter_pages=lambda: results, is_own=lambda url: True)
-    monkeypatch.setattr(stored_copies, "open_source", lambda site_import: source)
+    monkeypatch.setattr(stored_copies, "open_source", lambda site_import, wait=None: source)
     site_import = read(editor)
     actions.create_drafts(site_import=site_import, by=editor)
     publish(site_import)

@@ -116,11 +116,11 @@ def test_trying_a_content_area_saves_nothing(client, site_import, ids):
 
 def test_each_saved_selector_can_be_unticked():
     first = AreaForm(
-        site_import=SiteImport(remove=".a"), areas=[], removals=[], data={"remove": [".a"], "other_remove": ":is(b, i)"}
+        site_import=SiteImport(remove=".a"), areas=[], data={"remove": [".a"], "other_remove": ":is(b, i)"}
     )
     assert first.is_valid()
 
-    second = AreaForm(site_import=SiteImport(remove=first.get_remove()), areas=[], removals=[])
+    second = AreaForm(site_import=SiteImport(remove=first.get_remove()), areas=[])
 
     assert [value for value, _ in second.fields["remove"].choices] == [".a", ":is(b, i)"]
 

@@ -18,7 +18,6 @@ from cms.models.approval import turn_on_approval
 from cms.site_import import actions, selectors
 from cms.site_import.files.actions import allow_host, attach_documents
 from cms.site_import.files.selectors import get_files_by_host, get_unattached
-from cms.site_import.sources import downloader
 from cms.site_import.sources.addresses import get_host
 from cms.starter import actions as starter_actions
 from cms.starter import files as starter_files
@@ -43,9 +42,7 @@ def editor(db, client):
 
 
 @pytest.fixture
-def old(monkeypatch):
-    monkeypatch.setattr(safe_http, "is_public", lambda address: address == "127.0.0.1")
-    monkeypatch.setattr(downloader, "PAUSE", 0)
+def old(local_downloads):
     with serving() as server:
         add_file(server, FORM, "Form")
         add_file(server, NOTES, "Notes")

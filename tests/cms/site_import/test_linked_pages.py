@@ -11,10 +11,9 @@ from cms.models import SiteImport, User
 from cms.site_import import actions, selectors
 from cms.site_import.address_list import parse_addresses
 from cms.site_import.admin.forms import StartForm
-from cms.site_import.linked_pages import find_linked_pages
-from cms.site_import.sources import downloader, open_source
+from cms.site_import.review.linked_pages import find_linked_pages
+from cms.site_import.sources import open_source
 from cms.site_import.sources.addresses import UNKNOWN_ORIGIN
-from localoffer.lib import safe_http
 from signpost.inputs import limits
 from tests.cms.site_import.sources.support import make_page, read_outcomes
 from tests.errors import raises_code
@@ -34,9 +33,7 @@ def make_article(title, *links):
 
 
 @pytest.fixture
-def server(monkeypatch):
-    monkeypatch.setattr(safe_http, "is_public", lambda address: address == "127.0.0.1")
-    monkeypatch.setattr(downloader, "PAUSE", 0)
+def server(local_downloads):
     with serving() as created:
         created.bodies = {
             OFFER: make_article("Offer", TRAVEL, MONEY),

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from copy import deepcopy
 from dataclasses import dataclass, field
 from functools import cached_property
-from urllib.parse import urlsplit
+from urllib.parse import parse_qsl, urlsplit
 
 from lxml.html import Element, HtmlElement
 
@@ -84,7 +84,7 @@ class Block:
             # So may the query of a link that shares the page.
             if parts.scheme == "mailto" or is_external(url, self.layout.url):
                 text += f" {parts.netloc}{parts.path}"
-            else:
+            elif not _is_view_of(url, self.layout.url):
                 text += f" {parts.path}?{parts.query}"
         return make_key("above" if self.holder in self.layout.above_title else "below", text)
 
@@ -109,6 +109,13 @@ class Block:
             self.previous.tail = None
         for child in self.children:
             self.holder.remove(child)
+
+
+def _is_view_of(url: str, page_url: str) -> bool:
+    """Return whether a link only adds parameters to the page's own URL, as a link to its print copy does."""
+    link = urlsplit(url)
+    page = urlsplit(page_url)
+    return link.path == page.path and set(parse_qsl(link.query)) > set(parse_qsl(page.query))
 
 
 def split_blocks(content: HtmlElement, layout: Layout) -> list[Block]:

@@ -57,7 +57,7 @@ def publish_starter_pages(page):
 
 def import_old_website(council, page):
     menu(page, "Settings > Local Offer settings > Import old website")
-    fill(page, {"Address of the old section or its sitemap": old_website.ADDRESS})
+    fill(page, {"Addresses of the old pages": old_website.ADDRESS})
     fill(page, {"ZIP file of saved pages": old_website.write(council.files / "send.zip")})
     select(page, "Read pages")
     row = page.get_by_role("row").filter(has_text="/families/send/parking.html")

@@ -126,3 +126,9 @@ def test_date_lines_are_one_question():
     pages = [f"<main><h1>A</h1><p>Last updated {day} May 2024</p></main>" for day in (1, 2, 3)]
     [repeat] = list_repeats(read_candidates(html, URL) for html in pages)
     assert repeat.page_count == 3
+
+
+def test_links_to_another_view_of_each_page_are_one_question():
+    template = OWN + '<p>Prefer paper? <a href="/send/{0}?view=plain">Plain version</a></p>'
+    [repeat] = list_repeats(read_candidates(make_page(template, name), URL + name) for name in "ABC")
+    assert repeat.text == "Prefer paper? Plain version"

@@ -11,9 +11,8 @@ from wagtail.documents.models import Document
 
 from cms.models import HomePage, SiteImport, User
 from cms.site_import import progress, selectors, tasks
-from cms.site_import.sources import downloader, markup, open_source, retries
+from cms.site_import.sources import markup, open_source, retries
 from cms.site_import.sources.web import WebSource
-from localoffer.lib import safe_http
 from signpost.inputs import limits
 from tests.cms.site_import.sources.support import make_page, make_sitemap, read_outcomes
 from tests.localoffer.support.local_server import serving
@@ -29,9 +28,7 @@ def slowdowns(monkeypatch):
 
 
 @pytest.fixture
-def old_site(monkeypatch):
-    monkeypatch.setattr(safe_http, "is_public", lambda address: address == "127.0.0.1")
-    monkeypatch.setattr(downloader, "PAUSE", 0)
+def old_site(local_downloads):
     with serving() as server:
         server.bodies = {
             "/": make_page("SEND", "a", "b"),

@@ -5,7 +5,6 @@ import gzip
 import pytest
 
 from cms.site_import.sources import downloader, open_source
-from localoffer.lib import safe_http
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
 from tests.cms.site_import.sources.support import make_canonical, make_page, make_sitemap, read_outcomes
@@ -13,9 +12,7 @@ from tests.localoffer.support.local_server import serving
 
 
 @pytest.fixture
-def server(monkeypatch):
-    monkeypatch.setattr(safe_http, "is_public", lambda address: address == "127.0.0.1")
-    monkeypatch.setattr(downloader, "PAUSE", 0)
+def server(local_downloads, monkeypatch):
     monkeypatch.setattr(downloader, "RETRY_PAUSE", 0)
     with serving() as created:
         yield created

@@ -7,7 +7,8 @@ from django.core.exceptions import ValidationError
 from cms.models import OldPage, SiteImport
 from cms.site_import.extraction import Content
 from cms.site_import.old_urls import clean_title, has_origin
-from cms.site_import.sources.addresses import get_host, get_key, resolve_url
+from cms.site_import.sources.addresses import UrlMap, get_host, get_key, resolve_url
+from cms.site_import.sources.file_links import looks_like_download
 from cms.site_import.sources.non_pages import may_be_page
 from signpost.inputs import limits
 
@@ -34,20 +35,23 @@ def collect_links(content: Content, page_url: str) -> list[tuple[str, str]]:
 
 
 def find_linked_pages(site_import: SiteImport) -> list[LinkedPage]:
-    known_keys = _get_tried_keys(site_import) | _get_imported_keys(site_import)
+    known_urls = [*_get_tried_urls(site_import), *_get_imported_urls(site_import)]
+    known = UrlMap((url, True) for url in known_urls)
+    # Creating the drafts shows whether a link is to a download or to a page.
+    awaits_draft = site_import.status == SiteImport.Status.REVIEW
     found: dict[str, LinkedPage] = {}
     for old_page in site_import.pages.exclude(choice=OldPage.Choice.SKIP).defer("compressed_html"):
         for url, text in old_page.links:
-            key = get_key(url)
-            if key not in known_keys:
-                linked_page = found.setdefault(key, LinkedPage(url, text))
-                linked_page.linked_from.append(old_page)
+            if known.get(url) or (awaits_draft and looks_like_download(url, [text])):
+                continue
+            linked_page = found.setdefault(get_key(url), LinkedPage(url, text))
+            linked_page.linked_from.append(old_page)
     return list(found.values())
 
 
 def get_unread_urls(site_import: SiteImport) -> list[str]:
     """Return the linked pages that the editor has ticked and that are still to be requested."""
-    tried_keys = _get_tried_keys(site_import)
+    tried_keys = set(map(get_key, _get_tried_urls(site_import)))
     return [url for url in site_import.added_urls if get_key(url) not in tried_keys]
 
 
@@ -67,20 +71,20 @@ def validate_additions(site_import: SiteImport, urls: list[str]) -> None:
         raise ValidationError(message, code="too_many_pages")
 
 
-def _get_tried_keys(site_import: SiteImport) -> set[str]:
+def _get_tried_urls(site_import: SiteImport) -> list[str]:
     """Include the pages that failed, which have a list of their own."""
     urls = list(site_import.non_page_urls)
     for url, aliases in site_import.pages.values_list("url", "aliases"):
         urls += [url, *aliases]
-    return set(map(get_key, urls))
+    return urls
 
 
-def _get_imported_keys(site_import: SiteImport) -> set[str]:
-    """Return the keys of this import's files, and of the pages that any import has given a destination."""
+def _get_imported_urls(site_import: SiteImport) -> list[str]:
+    """Return the URLs of this import's files, and of the pages that any import has given a destination."""
     urls = []
     for url, aliases in site_import.files.values_list("url", "aliases"):
         urls += [url, *aliases]
     for url, aliases in OldPage.objects.exclude(page=None, redirect_to=None).values_list("url", "aliases"):
         if has_origin(url):
             urls += [url, *aliases]
-    return set(map(get_key, urls))
+    return urls

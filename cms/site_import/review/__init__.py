@@ -1,0 +1,1 @@
+"""The questions that an import asks the editor, and their suggested answers."""
