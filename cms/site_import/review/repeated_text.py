@@ -4,19 +4,20 @@ from collections.abc import Iterator, Mapping
 from dataclasses import asdict
 
 from django.db import transaction
-from django.db.models import QuerySet
 
-from cms.models import OldPage, SiteImport
+from cms.models import SiteImport
 from cms.site_import import reading, selectors
 from cms.site_import.extraction import Candidate, Repeat, list_repeats, read_candidates
 from cms.site_import.progress import Progress
 
 
 def update_list(site_import: SiteImport, progress: Progress) -> None:
-    """Compare the stored pages, and take over the answers from other imports of them."""
+    """Compare the stored pages, and follow other imports, because a page imported alone has nothing to compare."""
     answers: dict[str, bool] = {}
-    for each in _get_imports_of_same_pages(site_import):
+    for each in SiteImport.objects.exclude(pk=site_import.pk).order_by("pk"):
+        answers |= dict.fromkeys(each.dropped_keys, True)
         answers |= each.drop_answers
+    answers |= site_import.drop_answers
     repeats = list_repeats(_read_pages(site_import, progress), answered=answers)
     site_import.repeated_text = [asdict(repeat) for repeat in repeats]
     site_import.drop_answers = answers
@@ -25,8 +26,8 @@ def update_list(site_import: SiteImport, progress: Progress) -> None:
 
 @transaction.atomic
 def save_answers(site_import: SiteImport, answers: Mapping[str, bool]) -> None:
-    """Save them on every import of these pages, since any of those can update the drafts."""
-    for each in _get_imports_of_same_pages(site_import):
+    """Save them on every import, since any of them can update the drafts."""
+    for each in SiteImport.objects.all():
         each.drop_answers.update(answers)
         each.save(update_fields=["drop_answers"])
     site_import.refresh_from_db(fields=["drop_answers"])
@@ -45,12 +46,6 @@ def describe_dropped(site_import: SiteImport) -> list[str]:
     if lines:
         lines.append("To keep any of it, open this import in the admin and select Change choices.")
     return lines
-
-
-def _get_imports_of_same_pages(site_import: SiteImport) -> QuerySet[SiteImport]:
-    """Return them oldest first, including this one."""
-    same_pages = OldPage.objects.filter(key__in=site_import.pages.exclude(key="").values("key"))
-    return SiteImport.objects.filter(pk__in=same_pages.values("site_import")).order_by("pk")
 
 
 def _read_pages(site_import: SiteImport, progress: Progress) -> Iterator[list[Candidate]]:

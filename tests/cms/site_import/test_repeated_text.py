@@ -72,6 +72,13 @@ def test_answers_survive_another_import_and_can_be_changed_there(output, admin_c
     assert read_draft("buses") == [ALERT, HELPLINE]
 
 
+def test_a_forgotten_page_imported_alone_loses_the_same_text(output, tmp_path):
+    second_output = import_pages(tmp_path / "second", "trams")
+
+    assert read_draft("trams") == [HELPLINE]
+    assert find_repeats(second_output) == [ALERT]
+
+
 def test_unknown_answer_saves_nothing(output, admin_client):
     response = answer(admin_client, {ALERT: "keep", HELPLINE: "perhaps"})
 
