@@ -11,7 +11,7 @@ from wagtail.models import PageViewRestriction
 from cms.demo.images import image_block
 from cms.models import FooterSettings, StandardPage
 from cms.models.footer import validate_link
-from localoffer.models import GuideIndexPage, GuidePage, YoungPeoplePage
+from localoffer.models import GuideIndexPage, GuidePage, Service, YoungPeoplePage
 from tests.errors import raises_code
 from tests.localoffer.support.content import add_guide, add_saturday_club
 
@@ -22,6 +22,7 @@ SECTIONS = ["Local Offer", "What’s on", "Places to go", "For young people", "S
 def filled_sections(home, monkeypatch):
     add_guide()
     add_saturday_club()
+    Service.objects.update(is_place_to_go=True)
     monkeypatch.setattr("governance.public.sections._check", lambda section, today: True)
 
 

@@ -396,6 +396,7 @@ def dated(name: str, first: str, last: str) -> dict:
 
 
 def test_home_page_prefers_events_then_sessions_to_daily_places(client: Client) -> None:
+    Service.objects.update(waiting_open=True, waiting_weeks=None)
     clubs = [club(f"Club {number}", "SU") for number in range(4)]
     import_services([*clubs, club("Park", "MO,TU,WE,TH,FR"), dated("Fair", "2026-11-30", "2026-11-30")], source="clubs")
 
