@@ -76,7 +76,7 @@ def test_the_menu_follows_show_in_menus(client, home, filled_sections):
     PageViewRestriction.objects.create(page=add_page(home, "Staff", show_in_menus=True), restriction_type="login")
     home.get_children().filter(slug="strategies").update(show_in_menus=False)
 
-    assert menu(client) == [*SECTIONS[:3], "News", "My list", "Get urgent help"]
+    assert menu(client) == [*SECTIONS[:-1], "News", "My list", "Get urgent help"]
 
 
 @pytest.mark.parametrize(
