@@ -15,16 +15,23 @@ def render_diagrams() -> dict[str, str]:
     """Return the state diagrams, keyed by heading."""
     return {
         "An edition": render_diagram(
-            states.EDITION_TRANSITIONS, state_events.EDITION_OWNERS, may_end={states.EditionState.SUPERSEDED}
+            states.EDITION_TRANSITIONS,
+            state_events.EDITION_OWNERS,
+            may_end={states.EditionState.SUPERSEDED, states.EditionState.WITHDRAWN, states.EditionState.REJECTED},
+            arrows=state_events.EDITION_ARROWS,
         ),
         "A submission": render_diagram(
-            states.SUBMISSION_TRANSITIONS, state_events.SUBMISSION_OWNERS, may_end={states.SubmissionState.DECIDED}
+            states.SUBMISSION_TRANSITIONS,
+            state_events.SUBMISSION_OWNERS,
+            may_end={states.SubmissionState.DECIDED},
+            arrows=state_events.SUBMISSION_ARROWS,
         ),
         "A meeting": render_diagram(
             states.MEETING_TRANSITIONS,
             state_events.MEETING_OWNERS,
             begins=states.MEETING_BEGINNINGS,
             may_end={states.MeetingState.HELD, states.MeetingState.REPORTED},
+            arrows=state_events.MEETING_ARROWS,
         ),
         "An agenda item": render_diagram(states.ITEM_TRANSITIONS, state_events.ITEM_OWNERS),
         "A condition": render_diagram(
@@ -50,17 +57,21 @@ def render_diagram(
     *,
     begins: Sequence[State] = (),
     may_end: Set[State] = frozenset(),
+    arrows: Mapping[tuple[State, State], str] | None = None,
 ) -> str:
     """Return one diagram, with each arrow labelled by the owner of its target state.
 
-    It starts at `begins` (by default the first state) and ends at the final states and those in `may_end`.
+    `arrows` gives a (from, to) pair its own label, and adds it if `transitions` lacks it.
+    The diagram starts at `begins` (by default the first state) and ends at the final states and those in `may_end`.
     """
+    labels = {(state, target): owners[target] for state, following in transitions.items() for target in following}
+    labels.update(arrows or {})
     order = list(transitions)
     lines = ["stateDiagram-v2", *(f"    [*] --> {state.value}" for state in begins or order[:1])]
     for state, following in transitions.items():
-        lines.extend(
-            f"    {state.value} --> {each.value}: {owners[each]}" for each in sorted(following, key=order.index)
-        )
+        for target in order:
+            if (state, target) in labels:
+                lines.append(f"    {state.value} --> {target.value}: {labels[state, target]}")
         if not following or state in may_end:
             lines.append(f"    {state.value} --> [*]")
     return "\n".join(lines)

@@ -4,12 +4,12 @@ from dataclasses import dataclass
 
 from governance.states import CallInState, ConditionState, EditionState, ItemState, MeetingState, SubmissionState
 
-# The actor or event that leads to each state.
+# `*_OWNERS` gives the usual cause of each state. `*_ARROWS` labels the (from, to) changes that have another cause.
 EDITION_OWNERS: dict[EditionState, str] = {
     EditionState.DRAFTING: ("the lead officer returns it to draft, or a body refers it back or rescinds its decision"),
-    EditionState.IN_GOVERNANCE: "the lead officer submits it, a call-in refers it back, or minutes are corrected",
-    EditionState.ADOPTED: "the last body's approval is confirmed, a timely call-in is recorded late, or an approval is corrected",
-    EditionState.IN_FORCE: "its effective date arrives, or its successor is called in or has its approval corrected",
+    EditionState.IN_GOVERNANCE: "the lead officer submits it",
+    EditionState.ADOPTED: "the last body's approval is confirmed, and any condition that must come first is met",
+    EditionState.IN_FORCE: "its effective date arrives",
     EditionState.SUPERSEDED: "a later edition comes into force",
     EditionState.LAPSED: "the body rescinds its decision with no successor",
     EditionState.WITHDRAWN: "the lead officer withdraws it, or the body or its chair does once it is on an agenda",
@@ -17,12 +17,31 @@ EDITION_OWNERS: dict[EditionState, str] = {
     EditionState.DISCARDED: "the lead officer discards a draft that was never submitted or shared",
 }
 
+EDITION_ARROWS: dict[tuple[EditionState, EditionState], str] = {
+    (EditionState.DRAFTING, EditionState.IN_GOVERNANCE): "the lead officer submits it, or a referral back is corrected",
+    (EditionState.DRAFTING, EditionState.WITHDRAWN): "the lead officer withdraws it",
+    (EditionState.ADOPTED, EditionState.DRAFTING): "a body rescinds its approval",
+    (EditionState.ADOPTED, EditionState.IN_GOVERNANCE): "a call-in refers it back, or an approval is corrected",
+    (EditionState.IN_FORCE, EditionState.ADOPTED): "a timely call-in is recorded late, or an approval is corrected",
+    # Not in `EDITION_TRANSITIONS`, where it would let `withdraw_edition()` withdraw any edition in force.
+    (EditionState.IN_FORCE, EditionState.WITHDRAWN): "the lead officer withdraws a document added as already in force",
+    (EditionState.SUPERSEDED, EditionState.IN_FORCE): "its successor is called in or has its approval corrected",
+    (EditionState.WITHDRAWN, EditionState.DRAFTING): "only if the body withdrew it, and rescinds that decision",
+    (EditionState.WITHDRAWN, EditionState.IN_GOVERNANCE): "only if the body's decision is corrected to another outcome",
+    (EditionState.REJECTED, EditionState.DRAFTING): "only if the body rescinds its rejection",
+    (EditionState.REJECTED, EditionState.IN_GOVERNANCE): "only if the body's decision is corrected to another outcome",
+}
+
 SUBMISSION_OWNERS: dict[SubmissionState, str] = {
-    SubmissionState.PROPOSED: "it is submitted, removed from an agenda, or left undecided by a meeting",
+    SubmissionState.PROPOSED: "it leaves the agenda without a decision",
     SubmissionState.SCHEDULED: "the clerk adds it to an agenda",
     SubmissionState.PUBLISHED: "the clerk publishes the papers",
     SubmissionState.DECIDED: "the clerk records the decision",
-    SubmissionState.WITHDRAWN: "the lead officer withdraws it",
+    SubmissionState.WITHDRAWN: "its edition is withdrawn, or returns to draft or to an earlier body",
+}
+
+SUBMISSION_ARROWS: dict[tuple[SubmissionState, SubmissionState], str] = {
+    (SubmissionState.DECIDED, SubmissionState.PROPOSED): "the outcome, such as a deferral, needs another meeting",
 }
 
 MEETING_OWNERS: dict[MeetingState, str] = {
@@ -37,15 +56,20 @@ MEETING_OWNERS: dict[MeetingState, str] = {
     MeetingState.REPORTED: "it is taken from a historical source or the body's own record",
 }
 
+MEETING_ARROWS: dict[tuple[MeetingState, MeetingState], str] = {
+    (MeetingState.HELD, MeetingState.SCHEDULED): "the clerk undoes marking it as held, with no papers published",
+    (MeetingState.HELD, MeetingState.PUBLISHED): "the clerk undoes marking it as held, with its papers published",
+}
+
 ITEM_OWNERS: dict[ItemState, str] = {
     ItemState.LISTED: "the clerk adds it to an agenda",
     ItemState.TAKEN_OFF: "the clerk removes it before the papers are published",
 }
 
 CONDITION_OWNERS: dict[ConditionState, str] = {
-    ConditionState.OPEN: "the clerk records the decision, or its discharge is reversed",
+    ConditionState.OPEN: "its sign-off is rescinded, or corrected to not met",
     ConditionState.MET: "the discharging authority (never its owner) signs it off",
-    ConditionState.LAPSED: "its decision is rescinded",
+    ConditionState.LAPSED: "its decision is rescinded, or replaced by a corrected record",
 }
 
 CALL_IN_OWNERS: dict[CallInState, str] = {
@@ -265,6 +289,14 @@ TRANSITIONS = (
         "approvals.actions.submit.withdraw_edition",
         "approvals.actions.submit.validate_withdrawal",
         "the reason",
+    ),
+    Event(
+        "Withdrawal",
+        "a document added as already in force is withdrawn",
+        "lead officer",
+        "prior_approvals.actions.withdraw_document",
+        "prior_approvals.actions.validate_withdraw",
+        "the reason; it leaves the public site",
     ),
     Event(
         "Withdrawal",

@@ -1,20 +1,26 @@
 """The state transition tables are consistent, and the documentation matches them."""
 
 import inspect
+import re
 from importlib import import_module
 from itertools import pairwise
 
 import pytest
 
 from governance import states
+from governance.approvals.actions import submit
 from governance.decisions.actions import confirm
+from governance.exceptions import ActionError
 from governance.management import state_diagrams, state_events
 from governance.meetings.actions import status
 from governance.models import Edition, Submission
+from governance.prior_approvals.actions import withdraw_document
 from governance.rules import approval_routes
 from tests import databases
 from tests.databases import ROOT
+from tests.errors import raises_code
 from tests.factories import governance as making
+from tests.governance.support import prior_approvals
 
 TABLES = [
     (states.EditionState, states.EDITION_TRANSITIONS, state_events.EDITION_OWNERS),
@@ -76,6 +82,39 @@ def transitions_in(rows):
     for number, state in rows.order_by("history_id").values_list("id", "state"):
         states_of.setdefault(number, []).append(state)
     return {pair for each in states_of.values() for pair in pairwise(each) if pair[0] != pair[1]}
+
+
+def read_edition_arrows():
+    diagram = state_diagrams.render_diagrams()["An edition"]
+    return {(source, target): label for source, target, label in re.findall(r"(\w+) --> (\w+): (.+)", diagram)}
+
+
+@pytest.mark.parametrize("outcome", [states.Outcome.WITHDRAWN, states.Outcome.REJECTED])
+def test_the_diagram_does_not_let_the_lead_officer_reopen_an_ended_edition(send_board, outcome):
+    edition = making.draft(send_board)
+    submission = making.submit(edition, making.route(send_board), send_board)
+    decision = making.record(send_board, making.item(send_board, submission), outcome)
+    confirm.confirm_decision(decision=decision, by=send_board.chair)
+    edition.refresh_from_db()
+
+    with raises_code(ActionError, "edition_not_awaiting_approval"):
+        submit.return_to_draft(edition=edition, reason="Try again.", by=send_board.lead)
+
+    arrows = read_edition_arrows()
+    assert "lead officer" not in arrows[edition.state, "drafting"]
+    assert "lead officer" not in arrows[edition.state, "in_governance"]
+    assert f"{edition.state} --> [*]" in state_diagrams.render_diagrams()["An edition"]
+
+
+def test_the_diagram_shows_withdrawing_a_document_added_as_already_in_force(send_board):
+    approval = prior_approvals.publish(send_board)
+    with raises_code(ActionError, "edition_not_withdrawable"):
+        submit.withdraw_edition(edition=approval.edition, reason="Wrong file.", by=send_board.lead)
+
+    withdraw_document(approval=approval, reason="Wrong file.", by=send_board.lead)
+
+    assert transitions_in(Edition.history) == {("in_force", "withdrawn")}
+    assert ("in_force", "withdrawn") in read_edition_arrows()
 
 
 @pytest.mark.slow
