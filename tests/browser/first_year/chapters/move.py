@@ -61,7 +61,7 @@ def import_old_website(council, page):
     fill(page, {"ZIP file of saved pages": old_website.write(council.files / "send.zip")})
     select(page, "Read pages")
     row = page.get_by_role("row").filter(has_text="/families/send/parking.html")
-    row.get_by_role("combobox").select_option("redirect")
+    row.get_by_label("What to do with").select_option("redirect")
     assert PARKING_GUIDE in row.inner_text()
     select(page, "Create drafts")
     select(page, "Publish pages")
