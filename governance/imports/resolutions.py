@@ -4,6 +4,7 @@ A wrong outcome would be published, so only a plain resolution is read. Anything
 """
 
 import re
+from itertools import dropwhile
 
 from governance.states import Outcome
 
@@ -114,7 +115,12 @@ def _list_clauses(resolution: str) -> list[str]:
         return []
     text = _MARKER.sub("", text)
     clauses = (_CLAUSE_START.sub("", clause.casefold()).strip() for clause in _CLAUSE_BREAK.split(text))
-    return [clause for clause in clauses if not _LEAD_IN.fullmatch(clause)]
+    return list(dropwhile(_is_lead_in, filter(None, clauses)))
+
+
+def _is_lead_in(clause: str) -> bool:
+    """Match an opening such as "the Schools Forum:", but not a condition that happens to end with a body's name."""
+    return bool(_LEAD_IN.fullmatch(clause)) and not _QUALIFIED.search(clause)
 
 
 def _read_clause(clause: str) -> Outcome | None:

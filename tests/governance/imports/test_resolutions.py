@@ -88,3 +88,15 @@ def test_narrative_is_not_a_resolution(minute):
 )
 def test_a_plain_approval_mentions_only_the_draft_and_the_body(resolution, is_plain):
     assert mentions_only(f"RESOLVED {resolution}", "SEND Strategy 2027–30", "Schools Forum") == is_plain
+
+
+@pytest.mark.parametrize(
+    "resolution",
+    [
+        "the strategy be approved; the approval be subject to Cabinet",
+        "the strategy be approved; the final say rests with Council",
+        "the strategy be recommended to Cabinet; and that it be endorsed",
+    ],
+)
+def test_a_clause_that_ends_with_a_bodys_name_is_left_for_the_clerk(resolution):
+    assert outcome_of(f"RESOLVED that {resolution}") is None
