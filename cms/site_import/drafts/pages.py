@@ -121,11 +121,11 @@ class DraftWriter:
         page: Page = old_page.page
         for name, value in fields.items():
             setattr(page, name, value)
+        _list_under_topic(page, old_page.topic)
         if not page.live:
             # The reference index reads the page, not its revision.
-            values = {name: getattr(page, name) for name in fields}
-            type(page).objects.filter(pk=page.pk).update(**values)
-        _list_under_topic(page, old_page.topic)
+            with skip_wagtail_indexing():  # saving the revision indexes it
+                page.save(clean=False)
         old_page.revision = page.save_revision(user=self.by, log_action=True, clean=False)
         old_page.share_with_other_imports()
 

@@ -5,7 +5,7 @@ from bs4 import BeautifulSoup
 from django.contrib.auth.models import Group
 from django.core.management import call_command
 from django.urls import reverse
-from wagtail.models import PageViewRestriction
+from wagtail.models import PageViewRestriction, ReferenceIndex
 
 from cms.models import OldPage, SiteImport, StandardPage, User
 from cms.site_import.progress import Progress
@@ -122,6 +122,16 @@ def test_topic_chosen_in_the_import_outlasts_another_import(import_site, editor,
 
     heading = Term.objects.get(code=code).public_name if code else "Other pages"
     assert read_shelves(editor)["School transport"] == heading
+
+
+@pytest.mark.parametrize("choice", ["page", "guide"])
+def test_imported_page_counts_as_a_use_of_its_topic(import_site, choice, django_capture_on_commit_callbacks):
+    with django_capture_on_commit_callbacks(execute=True):
+        import_site(publish=False).pages.update(choice=choice)
+        page = import_site(publish=False).pages.get(title="School transport").page
+
+    references = ReferenceIndex.get_references_to(Term.objects.get(code=TRAVEL))
+    assert references.filter(content_type=page.content_type, object_id=page.pk).exists()
 
 
 def test_topic_chosen_in_the_page_editor_lists_the_page(import_site, starter_guide, editor):
