@@ -93,7 +93,7 @@ class TestImports:
         page = client.get(Service.objects.get().get_absolute_url()).text
         published = str(serialize_schedule(Schedule.objects.get()))
         for text in (page, published):
-            assert "Tuesday, 10am to 11am. Check the dates before you go." in text
+            assert "Tuesday, 10am to 11am. Check the dates before you go" in text
             assert "every tuesday" not in text.lower()
             assert "WEEKLY" not in text
         assert import_services([FORMATS[name]], source="feed").unchanged == 1
