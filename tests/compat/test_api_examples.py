@@ -5,12 +5,15 @@ import re
 from django.contrib.auth import get_user_model
 
 from governance.indicators.charts import build_panels
+from localoffer.models import Schedule
 from tests.databases import ROOT
 from tests.factories import governance as making
 from tests.governance.indicators.tables import row, table
 
 
 def test_the_examples_run(council, tmp_path, monkeypatch):
+    # A Saturday club alone has no session left this week on a Saturday afternoon.
+    Schedule.objects.filter(byday="SA").update(byday="SA,SU")
     board = making.board("SEND Board")
     get_user_model().objects.filter(pk=board.clerk.user_id).update(email="clerk@example.gov.uk")
     making.adopted(board)
