@@ -124,13 +124,19 @@ def find_slots(
     calendar: SchoolCalendar,
     narrowed: SessionFilters = NO_FILTERS,
     with_cancelled: bool = False,
+    with_places: bool = True,
 ) -> list[Slot]:
-    """Return the sessions from `first` to `last` inclusive that have not ended. Show them with `present_slots()`."""
+    """Return the sessions from `first` to `last` inclusive that have not ended. Show them with `present_slots()`.
+
+    `with_places` includes the daily opening hours of places to go.
+    """
     if period := _find_common_period(first, last, now.date()):
-        slots = _get_local_slots(*period, calendar, area(), with_groups=narrowed.with_groups)
+        slots = _get_local_slots(*period, calendar, area(), with_groups=narrowed.with_groups, with_places=with_places)
         slots = [slot for slot in slots if first <= slot.starts.date() <= last]
     else:
-        slots = _load_local_slots(first, last, calendar, area(), with_groups=narrowed.with_groups)
+        slots = _load_local_slots(
+            first, last, calendar, area(), with_groups=narrowed.with_groups, with_places=with_places
+        )
     if narrowed.ages:
         slots = list(_limit_to_ages(slots, narrowed.ages))
     if needs := narrowed.filters.get("need"):
@@ -280,11 +286,13 @@ def _find_common_period(first: date, last: date, today: date) -> tuple[date, dat
 
 
 def _load_local_slots(
-    first: date, last: date, calendar: SchoolCalendar, local: Area, *, with_groups: bool
+    first: date, last: date, calendar: SchoolCalendar, local: Area, *, with_groups: bool, with_places: bool
 ) -> list[Slot]:
     """Return the sessions of open activities, unless all their known venues are beyond the area's neighbours."""
     slots = load_slots(_get_open_activities(with_groups=with_groups), first, last, calendar)
-    slots = drop_opening_hours([slot for slot in slots if slot.kind in LISTED_KINDS or slot.is_holiday_only])
+    slots = [slot for slot in slots if slot.kind in LISTED_KINDS or slot.is_holiday_only]
+    if not with_places:
+        slots = drop_opening_hours(slots)
     return [slot for slot in slots if is_local(slot.locations, local)] if local.codes else slots
 
 

@@ -55,7 +55,9 @@ def whats_on_map(request: HttpRequest) -> JsonResponse:
     parsed = parse_selection(request.GET, today=dates.today(), breaks=school_breaks())
     span, filters = parsed.span, parsed.narrowed
     venues: defaultdict[UUID, set[UUID]] = defaultdict(set)
-    for slot in find_slots(span.first, span.last, now=dates.now(), calendar=school_calendar(), narrowed=filters):
+    for slot in find_slots(
+        span.first, span.last, now=dates.now(), calendar=school_calendar(), with_places=False, narrowed=filters
+    ):
         venues[slot.service_id].update(location.pk for location in slot.locations)
     services = load_services(islice(venues, MAX_LISTINGS))
     markers = build_markers(services, near=filters.near, miles=filters.miles, venues=venues)

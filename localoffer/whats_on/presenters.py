@@ -102,7 +102,9 @@ class WhatsOnPage:
 def build_whats_on_page(
     parsed: ParsedSelection, *, now: datetime, calendar: SchoolCalendar, breaks: tuple[SchoolBreak, ...]
 ) -> WhatsOnPage:
-    slots = find_slots(parsed.span.first, parsed.span.last, now=now, calendar=calendar, narrowed=parsed.narrowed)
+    slots = find_slots(
+        parsed.span.first, parsed.span.last, now=now, calendar=calendar, with_places=False, narrowed=parsed.narrowed
+    )
     nearby, further, nearby_miles = split_by_distance(slots)
     nearby_pages = dict(enumerate(paginate_slots(nearby) or [[]], start=1))
     further_pages = dict(enumerate(paginate_slots(further), start=len(nearby_pages) + 1))
@@ -224,11 +226,13 @@ def _relaxed_links(
     """Yield links to broader selections that have results, with counts."""
     span = parsed.span
     for text, selection, narrowed in islice(_active_filters(parsed, terms), MAX_RELAXATIONS):
-        count = len(find_slots(span.first, span.last, now=now, calendar=calendar, narrowed=narrowed))
+        count = len(find_slots(span.first, span.last, now=now, calendar=calendar, with_places=False, narrowed=narrowed))
         if count:
             yield SearchLink(f"Without “{text}”: {count}", selection.href)
     for other in _get_later_ranges(span):
-        slots = find_slots(other.first, other.last, now=now, calendar=calendar, narrowed=parsed.narrowed)
+        slots = find_slots(
+            other.first, other.last, now=now, calendar=calendar, with_places=False, narrowed=parsed.narrowed
+        )
         if count := len(slots):
             days = parsed.selection.without("when").changed("from", other.first.isoformat())
             yield SearchLink(f"{other.name}: {count}", days.changed("to", other.last.isoformat()).href)

@@ -30,7 +30,15 @@ def whats_on_calendar(request: HttpRequest) -> HttpResponse:
     parsed = parse_selection(request.GET, today=dates.today(), breaks=school_breaks())
     first, last = parsed.span.first, parsed.span.last
     calendar = school_calendar()
-    slots = find_slots(first, last, now=dates.now(), calendar=calendar, narrowed=parsed.narrowed, with_cancelled=True)
+    slots = find_slots(
+        first,
+        last,
+        now=dates.now(),
+        calendar=calendar,
+        with_places=False,
+        narrowed=parsed.narrowed,
+        with_cancelled=True,
+    )
     sessions = add_contacts(present_slots(slots[:MAX_EVENTS], calendar))
     name = f"What's on: {parsed.span.name}" if parsed.span.name else "What's on"
     notice = describe_missing_terms(calendar.find_unknown_day(first, last))

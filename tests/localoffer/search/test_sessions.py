@@ -49,7 +49,9 @@ def add_club(*sessions, **fields):
 
 def is_in_whats_on(club, age, filters):
     narrowed = SessionFilters(age=age, filters=filters)
-    slots = find_slots(TODAY, TODAY + timedelta(14), now=dates.now(), calendar=school_calendar(), narrowed=narrowed)
+    slots = find_slots(
+        TODAY, TODAY + timedelta(14), now=dates.now(), calendar=school_calendar(), with_places=False, narrowed=narrowed
+    )
     if "day" in filters:
         slots = [slot for slot in slots if slot.day_code in filters["day"]]
     if "time" in filters:

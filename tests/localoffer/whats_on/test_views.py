@@ -11,6 +11,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from localoffer.imports.actions.run import import_services
+from localoffer.listings.sessions import find_slots
 from localoffer.models import AccessFact, Answer, Flag, Location, Schedule, Service
 from localoffer.reviews.actions.flag import flag
 from localoffer.schedules.school_calendar import school_breaks, school_calendar
@@ -437,6 +438,9 @@ def test_a_place_to_go_has_its_quiet_hour_but_not_its_opening_hours(client: Clie
 
     assert sessions(soup) == ["Saturday swimming", "Toy Museum"]
     assert soup.main.find("a", string="Places to go")
+    # Programs that call the Python API still get the opening hours.
+    monday = datetime(2026, 11, 30, tzinfo=LONDON)
+    assert len(find_slots(monday.date(), monday.date(), now=monday, calendar=school_calendar())) == 1
 
 
 def test_day_links_reach_later_pages(client: Client) -> None:

@@ -25,7 +25,9 @@ def add_club(listing, session):
 
 def assert_visibility(club, expected):
     today = dates.today()
-    find = partial(find_slots, today, today + timedelta(days=366), now=dates.now(), calendar=school_calendar())
+    find = partial(
+        find_slots, today, today + timedelta(days=366), now=dates.now(), calendar=school_calendar(), with_places=False
+    )
     assert get_visibility(club) == expected
     assert bool(find()) == (expected == Visibility.SHOWN)
     with_groups = find(narrowed=SessionFilters(with_groups=True))
