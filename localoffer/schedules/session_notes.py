@@ -79,7 +79,7 @@ def get_full_description(schedule: Any) -> str:
 
 
 def get_unsure_words(schedule: Any) -> str:
-    """Return the source's words, if they stand in for a session's days, hours and period until an editor checks it."""
+    """Return the source's text, if it replaces a session's days, hours and period until an editor checks it."""
     if not schedule.is_unsure or schedule.freq:
         return ""
     words: str = (schedule.time_check or {}).get("words", "")

@@ -56,9 +56,9 @@ def split_by_distance(slots: list[Slot]) -> tuple[list[Slot], list[Slot], int]:
 
 def get_week_highlights(now: datetime, calendar: SchoolCalendar, *, limit: int) -> list[ListingSession]:
     """Return a session of up to `limit` activities this week, in time order. Full ones are the last to be chosen."""
-    slots = find_slots(
-        now.date(), now.date() + timedelta(days=DAYS_IN_WEEK - 1), now=now, calendar=calendar, with_places=False
-    )
+    today = now.date()
+    week_ends = today + timedelta(days=DAYS_IN_WEEK - 1)
+    slots = find_slots(today, week_ends, now=now, calendar=calendar, with_places=False)
     activities = [slot for slot in slots if slot.kind in ACTIVITY_KINDS]
     available_first = sorted(arrange_slots(activities), key=lambda slot: slot.must_wait)
     chosen = _keep_first(available_first, key=lambda slot: slot.service_id)[:limit]
