@@ -2,10 +2,8 @@
 
 from collections import Counter
 
+from tests.architecture.packages import APPS, PACKAGES
 from tests.databases import ROOT
-
-APPS = ("cms", "governance", "localoffer", "search")
-PACKAGES = (*APPS, "signpost")
 
 
 def test_no_source_folder_has_too_many_modules():

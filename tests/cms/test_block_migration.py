@@ -9,7 +9,7 @@ from django.db.migrations.executor import MigrationExecutor
 from django.utils import timezone
 
 from tests import databases
-from tests.compat.test_upgrade import restore
+from tests.compat.releases import restore_release
 
 MIGRATION = ("cms", "0007_page_blocks_and_footer_links")
 LIVE = '<p>First</p><h2 data-block-key="a">Q &amp; A</h2><ul><li><a linktype="document" id="1">Form</a></li></ul>'
@@ -20,7 +20,7 @@ DRAFT = "<h2>Draft</h2><p>Not yet <b>published</b></p>"
 def release_1(django_db_setup, django_db_blocker, tmp_path):
     usual = connection.settings_dict["NAME"]
     with django_db_blocker.unblock():
-        name = restore(tmp_path)
+        name = restore_release(tmp_path)
         try:
             yield
         finally:

@@ -8,7 +8,7 @@ from pkgutil import resolve_name
 
 import pytest
 
-from tests.compat.test_interfaces import listed
+from tests.compat.releases import read_released_list
 
 pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")
 
@@ -65,7 +65,7 @@ def check_calls(function, old_parameters):
 
 
 def test_every_name_imports():
-    names = listed("importable.txt") + LOST_IN_RELEASE_3
+    names = read_released_list("importable.txt") + LOST_IN_RELEASE_3
     missing = [name for name in names if name not in DELETED and not resolves(name)]
 
     assert not missing, "Add these to signpost/renamed.csv:\n" + "\n".join(missing)
@@ -95,7 +95,7 @@ def test_the_upgrade_guide_names_what_release_2_scripts_must_change():
 
 
 def test_a_deleted_name_is_gone_and_on_no_other_list():
-    permanent = {line.partition("(")[0] for line in listed("python-api.txt")}
+    permanent = {line.partition("(")[0] for line in read_released_list("python-api.txt")}
 
     assert not DELETED & permanent
     assert not [name for name in DELETED if resolves(name)]

@@ -5,21 +5,14 @@ import inspect
 from collections import defaultdict
 from functools import reduce
 from importlib import import_module
-from pathlib import Path
 
 import pytest
 from django.core.management import get_commands, load_command_class
 from django.db.models import Manager
 from django.urls import URLResolver, get_resolver
 
-from tests.compat.test_renamed_urls import example_url, is_served
-
-
-def listed(name):
-    """Return the lines of that list in every release that has it."""
-    paths = list(Path(__file__).parent.glob(f"release_*/{name}"))
-    assert paths
-    return sorted({line for path in paths for line in path.read_text().splitlines()})
+from tests.compat.releases import read_released_list
+from tests.compat.routes import example_url, is_served
 
 
 def url_patterns(resolver, prefix="/"):
@@ -32,7 +25,7 @@ def url_patterns(resolver, prefix="/"):
 
 @pytest.mark.django_db
 def test_every_route_still_exists_or_redirects_to_a_view(client):
-    for route in set(listed("routes.txt")) - set(url_patterns(get_resolver())):
+    for route in set(read_released_list("routes.txt")) - set(url_patterns(get_resolver())):
         url = example_url(route)
         if not is_served(url):  # it may only have renamed a parameter
             response = client.get(url)
@@ -40,7 +33,7 @@ def test_every_route_still_exists_or_redirects_to_a_view(client):
             assert is_served(response.url), route
 
 
-@pytest.mark.parametrize("line", listed("commands.txt"))
+@pytest.mark.parametrize("line", read_released_list("commands.txt"))
 def test_command_accepts_its_flags(line):
     name, *subcommands = [word for word in line.split() if not word.startswith("-")]
     flags = {word for word in line.split() if word.startswith("-")}
@@ -56,7 +49,7 @@ def test_command_accepts_its_flags(line):
 def python_api():
     """Return {module: [(a dotted name, its parameters or None if it is not a function)]}."""
     modules = defaultdict(list)
-    for line in listed("python-api.txt"):
+    for line in read_released_list("python-api.txt"):
         module, _, declaration = line.partition(":")
         name, is_function, parameters = declaration.rstrip(")").partition("(")
         modules[module].append((name, parameters.replace(",", " ").split() if is_function else None))

@@ -14,7 +14,7 @@ from localoffer.search.presenters import build_results
 from search.lib import dates
 from search.pipeline.parameters import read_parameters
 from search.pipeline.run import execute_search
-from tests.localoffer.search.test_counts import A_MILE_AND_A_HALF, add, venue
+from tests.localoffer.search.support import A_MILE_AND_A_HALF, add_listings, venue
 from tests.localoffer.support.feeds import a_service
 
 pytestmark = [pytest.mark.filterwarnings("ignore::DeprecationWarning"), pytest.mark.usefixtures("council")]
@@ -88,7 +88,7 @@ def test_results():
 
 def test_a_wider_radius():
     counts = old("localoffer.search.counts")
-    add(a_service("Chess club", service_at_locations=[venue("Hall", A_MILE_AND_A_HALF)]))
+    add_listings(a_service("Chess club", service_at_locations=[venue("Hall", A_MILE_AND_A_HALF)]))
     answer, results = search("q=chess&near=CV6+1AA&miles=1")
     wider = counts.find_wider_radius(answer, counts.count_matches(answer), (1, 2, 3, 5, 10, 20))
 

@@ -1,28 +1,14 @@
 """The URLs of earlier releases redirect to their new names."""
 
-import re
-from uuid import UUID
-
 import pytest
 from django.test import Client
 from django.urls import resolve
 
 from cms.renamed_urls import RENAMED_URLS
 from governance.admin.action_views.registry import ACTIONS
+from tests.compat.routes import example_url, is_served
 
 pytestmark = pytest.mark.django_db
-
-
-def example_url(route):
-    """Return a URL that matches the route."""
-    route = re.sub(r"<sha256:\w+>", "0" * 64, route)
-    return re.sub(r"<[^>]+>", "1", re.sub(r"<uuid:\w+>", str(UUID(int=1)), route))
-
-
-def is_served(url):
-    """Return whether a URL has a view, other than Wagtail's two catch-alls and the redirect."""
-    match = resolve(url)
-    return match.url_name not in (None, "wagtail_serve")
 
 
 def test_every_old_url_redirects_to_a_view(client):

@@ -1,14 +1,8 @@
 """A site stored by an earlier release is intact after `signpost set_up`, on SQLite and on PostgreSQL."""
 
 import io
-import os
-import shutil
-import subprocess
-import tarfile
-import zipfile
 from collections import Counter
 from dataclasses import replace
-from pathlib import Path
 
 import pytest
 from django.apps import apps
@@ -21,7 +15,6 @@ from django.urls import resolve
 from wagtail.models import Page, PageLogEntry
 
 from cms.models import SiteSettings
-from cms.operations.backup import postgresql
 from cms.safety_advice.actions import CHECK_REQUESTED_ACTION
 from cms.starter.selectors import get_progress
 from governance.models import ReportingLink
@@ -33,6 +26,7 @@ from search.synonyms.defaults import read_default_groups
 from search.synonyms.preview import changes, draft_groups, published_groups
 from tests import databases
 from tests.answers import download_status
+from tests.compat.releases import get_release_file, restore_release
 from tests.crawler import crawl
 
 pytestmark = pytest.mark.slow
@@ -103,32 +97,6 @@ CHANGED_SINCE_RELEASE_4 = {
     "wagtailcore_page": {f"id IN ({LATER_ADVICE_PAGES})": REVISION_COLUMNS},
 }
 NEEDS_A_PROVIDER = "/account/sso/"  # tested with single sign-on
-
-
-def get_file(release, name):
-    return Path(__file__).parent / f"release_{release}" / name
-
-
-def restore(folder, release=1):
-    """Unpack the release's site into `folder`, switch to its database and return the database's name."""
-    if connection.vendor == "postgresql" and release > 1:
-        with zipfile.ZipFile(get_file(release, "postgresql-backup.zip")) as archive:
-            archive.extractall(folder)
-        shutil.copytree(folder / "data", folder, dirs_exist_ok=True)
-        name = databases.create(f"signpost_release_{release}_{os.getpid()}")
-        postgresql.load(folder / "database")
-        return name
-    with tarfile.open(get_file(release, f"{connection.vendor}-site.tar.xz")) as archive:
-        archive.extractall(folder)
-    if connection.vendor == "sqlite":
-        databases.use(name := str(folder / "signpost.sqlite3"))
-        return name
-    name = databases.create(f"signpost_release_{release}_{os.getpid()}")
-    parameters = connection.get_connection_params()
-    environment = {f"PG{key.upper()}": str(parameters.get(key, "")) for key in ("user", "password", "host", "port")}
-    command = ["psql", "--quiet", "--set=ON_ERROR_STOP=1", f"--file={folder / 'signpost.sql'}", name]
-    subprocess.run(command, env=os.environ | environment, check=True, stdout=subprocess.DEVNULL)
-    return name
 
 
 def columns_by_table(release):
@@ -204,7 +172,7 @@ def upgraded(release, sent_links, django_db_setup, django_db_blocker, tmp_path_f
         django_db_blocker.unblock(),
         override_settings(DATA_DIR=folder, MEDIA_ROOT=folder / "media", STATIC_ROOT=folder / "static"),
     ):
-        name = restore(folder, release)
+        name = restore_release(folder, release)
         try:
             # set_up withdraws these on purpose: whoever can edit a group can give themselves any permission.
             Group.permissions.through.objects.filter(
@@ -382,7 +350,9 @@ def test_every_public_page_opens(upgraded, client):
 
 @pytest.mark.sweep
 def test_every_route_without_parameters_answers(upgraded, release, client):
-    paths = [route for route in get_file(release, "routes.txt").read_text().split() if not {"<", "^"} & set(route)]
+    paths = [
+        route for route in get_release_file(release, "routes.txt").read_text().split() if not {"<", "^"} & set(route)
+    ]
     with databases.rolled_back():
         client.force_login(get_user_model().objects.create_superuser("upgrade@example.org"))
         statuses = {path: download_status(client, path) for path in paths if path != NEEDS_A_PROVIDER}

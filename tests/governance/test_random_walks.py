@@ -1,12 +1,10 @@
 """Stateful tests: invalid actions change nothing and valid ones reach the ledger. `make prove` runs more steps."""
 
 import pytest
-from hypothesis import HealthCheck, settings
+from hypothesis import settings
 from hypothesis.stateful import run_state_machine_as_test
 
-from tests.governance.support.random_walks import ExecutiveWalk, RandomWalk
-
-SUPPRESSED_CHECKS = [HealthCheck.too_slow, HealthCheck.data_too_large, HealthCheck.filter_too_much]
+from tests.governance.support.random_walks import SUPPRESSED_CHECKS, ExecutiveWalk, RandomWalk
 
 
 @pytest.mark.slow

@@ -15,6 +15,7 @@ from hypothesis import strategies as st
 from governance import verify
 from governance.ledger.canonical_json import canonical, digest
 from governance.ledger.serializers import GENESIS_HASH, HASHED_FIELDS
+from tests.governance.ledger.support import checkpoint_line, entry_line
 
 ACTIONS = ["meeting.held", "decision.recorded", "decision.confirmed", "edition.adopted"]
 
@@ -36,20 +37,8 @@ def export(count=4, withheld=()):
         }
         previous = digest(entry)
         beside = {"withheld": "names of children"} if seq in withheld else {"payload": payload}
-        lines.append(line_of(entry | {"hash": previous} | beside))
+        lines.append(entry_line(entry | {"hash": previous} | beside))
     return b"".join(lines) + checkpoint_line(lines, count, previous)
-
-
-def line_of(entry):
-    return canonical(entry) + b"\n"
-
-
-def checkpoint_line(lines, count, head):
-    last = {
-        "checkpoint": {"at": "2026-11-24T11:00:00.000000Z", "count": count, "head": head},
-        "file_sha256": hashlib.sha256(b"".join(lines)).hexdigest(),
-    }
-    return canonical(last | {"hash": digest(last)}) + b"\n"
 
 
 EXPORT = export()
@@ -267,7 +256,7 @@ def test_out_of_sequence_entry_is_caught_after_rehashing(key, value, sentence):
         if entry is not entries[149] or key != "previous":
             entry["previous"] = before["hash"]
         entry["hash"] = digest({each: entry[each] for each in HASHED_FIELDS})
-    lines = [line_of(entry) for entry in entries]
+    lines = [entry_line(entry) for entry in entries]
 
     messages = findings(b"".join(lines) + checkpoint_line(lines, 200, entries[-1]["hash"]))
 
@@ -298,7 +287,7 @@ def rewritten(change):
         entry["previous"] = previous
         entry["payload_digest"] = digest(entry["payload"])
         entry["hash"] = previous = digest({key: entry[key] for key in HASHED_FIELDS})
-        lines.append(line_of(entry))
+        lines.append(entry_line(entry))
     return b"".join(lines) + checkpoint_line(lines, len(lines), previous)
 
 

@@ -15,7 +15,7 @@ from governance import verify
 from governance.ledger import merkle
 from governance.ledger.canonical_json import digest
 from governance.ledger.serializers import GENESIS_HASH
-from tests.governance.test_verify import checkpoint_line, line_of
+from tests.governance.ledger.support import checkpoint_line, entry_line
 
 ORIGIN = "council.example/ledger"
 DECIDED = 4  # The decision is the fourth of seven entries.
@@ -65,7 +65,7 @@ def tree_of(entries):
 
 
 def export_of(entries):
-    lines = [line_of(entry) for entry in entries]
+    lines = [entry_line(entry) for entry in entries]
     return b"".join(lines) + checkpoint_line(lines, len(entries), entries[-1]["hash"])
 
 

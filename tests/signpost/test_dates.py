@@ -5,7 +5,7 @@ import pytest
 from django.template import engines
 
 from signpost.dates import format_time
-from tests.architecture.test_folder_sizes import PACKAGES
+from tests.architecture.packages import PACKAGES
 from tests.databases import ROOT
 
 # Windows rejects a padding flag, such as a hyphen between the % and the d, and these four letters.

@@ -5,8 +5,6 @@ import re
 import shutil
 import signal
 import subprocess
-import uuid
-from contextlib import contextmanager
 from http.client import HTTPSConnection
 from ssl import create_default_context
 from urllib.parse import urlsplit
@@ -14,7 +12,6 @@ from urllib.parse import urlsplit
 import pytest
 from django.conf import settings
 from django.core.management import call_command
-from django.db import connection
 from django.test import override_settings
 from django.urls import reverse
 from django_tasks_db.models import DBTaskResult
@@ -27,6 +24,7 @@ from benchmarks.support.traffic import run_traffic
 from signpost.inputs.limits import MAX_REQUEST_BYTES
 from tests.cms.support.file_paths import list_file_paths
 from tests.conftest import fresh_copy
+from tests.stress.database_roles import site_role
 
 pytestmark = [
     pytest.mark.slow,
@@ -69,22 +67,6 @@ def site(django_db_setup, demonstration_template, django_db_blocker, data_dir):
 def visitor(site):
     with site.open_session() as session:
         yield session
-
-
-@contextmanager
-def site_role():
-    """Yield a database URL for a role that owns nothing and has only the privileges that postgresql.sql grants."""
-    role = f"signpost_site_{uuid.uuid4().hex[:12]}"
-    grants = re.findall(r"GRANT (.+) ON (\w+) TO signpost;", (DEPLOY / "postgresql.sql").read_text())
-    with connection.cursor() as cursor:
-        cursor.execute(f"CREATE ROLE {role} LOGIN PASSWORD 'test'")
-        for privileges, objects in grants:
-            cursor.execute(f"GRANT {privileges} ON ALL {objects} IN SCHEMA public TO {role}")
-    url = urlsplit(os.environ["DATABASE_URL"])
-    host = url.netloc.rpartition("@")[2]
-    yield url._replace(netloc=f"{role}:test@{host}", path=f"/{connection.settings_dict['NAME']}").geturl()
-    with connection.cursor() as cursor:
-        cursor.execute(f"DROP OWNED BY {role}; DROP ROLE {role}")
 
 
 def collect_uncompressed(folder):

@@ -28,9 +28,9 @@ from localoffer.models import (
 )
 from localoffer.search.documents import SERVICE, service_document
 from search.backends import engine
-from tests.cms.accounts.test_groups import SKIPPED_URLS, client_for
+from tests.cms.support.admin_sweep import SKIPPED_URLS, create_sweep_client
 from tests.cms.support.admin_urls import get_admin_urls
-from tests.cms.test_hostile_urls import PARAMETERS_BY_URL
+from tests.cms.support.query_parameters import PARAMETERS_BY_URL
 from tests.conftest import fresh_copy
 
 pytestmark = pytest.mark.slow
@@ -150,7 +150,7 @@ def test_every_public_page_answers(large_directory):
 
 def test_every_admin_page_answers(large_directory):
     prepare_database()
-    client = client_for(get_user_model().objects.create_superuser("large@example.org", "unused"))
+    client = create_sweep_client(get_user_model().objects.create_superuser("large@example.org", "unused"))
     page = Edition.objects.exclude(page=None).latest("pk").page.specific
     urls = [url for name, url in get_admin_urls(page).items() if not name.startswith(SKIPPED_URLS)]
 

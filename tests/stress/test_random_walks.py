@@ -4,8 +4,7 @@ import pytest
 from hypothesis import seed, settings
 from hypothesis.stateful import run_state_machine_as_test
 
-from tests.governance.support.random_walks import ExecutiveWalk, RandomWalk
-from tests.governance.test_random_walks import SUPPRESSED_CHECKS
+from tests.governance.support.random_walks import SUPPRESSED_CHECKS, ExecutiveWalk, RandomWalk
 
 pytestmark = pytest.mark.slow
 

@@ -23,7 +23,7 @@ from cms.models import HomePage, StandardPage, User
 from localoffer.models import Service
 from search.backends.elasticsearch.client import connect
 from tests import databases
-from tests.stress.test_deployment import site_role
+from tests.stress.database_roles import site_role
 
 pytestmark = [
     pytest.mark.slow,

@@ -6,8 +6,7 @@ from collections.abc import Iterator
 import pytest
 from bs4 import BeautifulSoup
 from django.apps import apps
-from django.contrib.auth import SESSION_KEY, get_user_model
-from django.contrib.auth.base_user import AbstractBaseUser
+from django.contrib.auth import get_user_model
 from django.contrib.auth.models import Group
 from django.db import connection, models
 from django.test import Client
@@ -23,9 +22,10 @@ from governance.packs.volumes import list_volumes
 from governance.states import EditionState
 from tests import databases
 from tests.admin_titles import repeats_title
+from tests.cms.support.admin_sweep import SKIPPED_URLS, create_sweep_client
 from tests.cms.support.admin_urls import get_admin_urls
-from tests.cms.support.rendering import discard_messages, skip_rendering
-from tests.governance.support import approval_rounds, governed_page, officers
+from tests.cms.support.rendering import skip_rendering
+from tests.governance.support import approval_rounds, governed_page
 
 ROLES = ("Editor", "Governance officer", "Lead officer", "Chair", "Auditor", "Administrator")
 # The (role, edition state) pairs that can edit a governed page's draft. A role that can view governance data may
@@ -39,20 +39,6 @@ WRITES = ("post", "put", "patch", "delete")
 # Views treat the other methods the same for every role and state, so they are tried only once, by a writer.
 METHODS_BY_CASE = {("Editor", EditionState.DRAFTING): ("get", *WRITES)}
 METHODS = ("get", "head", "options", *WRITES)
-# The first records a ledger check, the second always raises an error, and the third signs the user out even on a GET.
-SKIPPED_URLS = ("governance_admin:ledger-verify", "wagtailadmin_error_test", "wagtailadmin_logout")
-
-
-class SignedInClient(Client):
-    """Fails the test if a request signs the user out, because every later URL would only redirect to sign-in."""
-
-    def request(self, **request):
-        if request["REQUEST_METHOD"] != "GET":  # a sweep that reads pages must also see their messages
-            discard_messages(self)
-        response = super().request(**request)
-        session = response.wsgi_request.session
-        assert SESSION_KEY in session, f"Signed out by {request['REQUEST_METHOD']} {request['PATH_INFO']}"
-        return response
 
 
 def edition_in(state: EditionState) -> Edition:
@@ -72,13 +58,7 @@ def client_with_role(role: str) -> Client:
     """Return a client signed in as a user with this role and no appointment."""
     user = get_user_model().objects.create_user(f"somebody.{role.lower().replace(' ', '.')}@example.org")
     user.groups.add(Group.objects.get(name=role))
-    return client_for(user)
-
-
-def client_for(user: AbstractBaseUser) -> Client:
-    client = SignedInClient(raise_request_exception=False)  # some Wagtail views crash on incomplete forms
-    client.force_login(user, backend=officers.BACKEND)
-    return client
+    return create_sweep_client(user)
 
 
 def latest_draft(page: Page) -> tuple[int, dict[str, object]]:
@@ -212,7 +192,7 @@ def test_lead_officer_can_view_workflow_reports(demonstration):
 
 def signed_in(name: str) -> Client:
     """Return a client signed in as one of the demo accounts."""
-    return client_for(get_user_model().objects.get(email=f"{name}@example.org"))
+    return create_sweep_client(get_user_model().objects.get(email=f"{name}@example.org"))
 
 
 # The auditor

@@ -25,17 +25,13 @@ from signpost.errors import error_codes
 from signpost.exports.outline import Paragraph
 from tests.errors import raises_code
 from tests.factories import governance as making
+from tests.governance.approvals.support import HELD_ON, WORKSHOP_DETAILS
 from tests.governance.support import approval_rounds
-
-HELD_ON = date(2025, 3, 11)
-DETAILS = {"held_on": HELD_ON, "organisations": "NHS\n\n Parent carer forum \nNHS", "shared_priorities": "Early help"}
 
 
 @pytest.fixture(scope="module")
-def module_data(module_db):
-    cast = approval_rounds.boards()
-    route = default_route.create_default_route(partnership_board=cast.board, health_board=cast.wellbeing, by=cast.clerk)
-    return {"cast": cast, "default": route, "draft": approval_rounds.draft(cast, "First draft.")}
+def module_data(default_route_data):
+    return default_route_data
 
 
 @pytest.fixture
@@ -49,7 +45,7 @@ def default(initial_data):
 
 
 def complete(draft, cast, **changes):
-    return workshops.complete_workshop(edition=draft, by=cast.lead, **(DETAILS | changes))
+    return workshops.complete_workshop(edition=draft, by=cast.lead, **(WORKSHOP_DETAILS | changes))
 
 
 def states(edition):
@@ -109,7 +105,7 @@ def test_bad_details_are_refused(cast, draft, changes, error):
 
 def test_only_the_lead_officer_records_it_and_only_on_a_workshop_route(cast, draft):
     with raises_code(ActionError, "not_lead_officer"):
-        workshops.complete_workshop(edition=draft, by=cast.chair, **DETAILS)
+        workshops.complete_workshop(edition=draft, by=cast.chair, **WORKSHOP_DETAILS)
     with raises_code(ActionError, "no_workshop_route"):
         complete(draft, cast, route=cast.route)
 

@@ -4,6 +4,7 @@ import pytest
 from django.utils import timezone
 
 from governance.consultations.actions import consultations
+from tests.governance.consultations.support import DRAFT_TEXT, circulate
 from tests.governance.support import approval_rounds
 
 
@@ -39,3 +40,11 @@ def days_later(monkeypatch):
     """Return a function that moves the clock forward."""
     real_now = timezone.now
     return lambda days: monkeypatch.setattr(timezone, "now", lambda: real_now() + timedelta(days=days))
+
+
+@pytest.fixture(scope="module")
+def circulated_draft_data(module_db):
+    """Module data with a draft circulated to two reviewers."""
+    cast = approval_rounds.boards()
+    edition = approval_rounds.draft(cast, DRAFT_TEXT)
+    return {"cast": cast, "edition": edition, "consultation": circulate(cast, edition)}

@@ -1,7 +1,6 @@
 """Circulating a draft privately. All text is model-written."""
 
 import io
-from datetime import timedelta
 
 import pytest
 from django.contrib.auth import get_user_model
@@ -18,7 +17,6 @@ from governance.approvals.actions.submit import submit_edition
 from governance.audit import integrity
 from governance.bodies.actions import registers
 from governance.consultations.actions import circulations, comments, consultations
-from governance.consultations.actions.circulations import Invitee
 from governance.consultations.permissions import can_review
 from governance.consultations.sections import split_sections
 from governance.coproduction.selectors import public_editions
@@ -32,26 +30,22 @@ from governance.reports import pack_pages
 from governance.rules.types import Privacy
 from tests.errors import raises_code
 from tests.form_messages import ALARM, TO_READ_TODAY
-from tests.governance.consultations.test_comments import DANGER, ORIGIN, TEXT, select
+from tests.governance.consultations.support import (
+    CIRCULATION_MESSAGE,
+    CLINICIAN,
+    COMMENT_TEXT,
+    CRISIS_TEXT,
+    DRAFT_TEXT,
+    SAME_ORIGIN,
+    circulate,
+    select_element,
+)
 from tests.governance.support import approval_rounds, officers
-
-DRAFT_TEXT = "Every child is heard."
-MESSAGE = "Please check the therapy section."
-CLINICIAN = Invitee("Asha Okafor", "asha@example.org")
-
-
-def circulate(cast, edition):
-    closes_on, reviewers = timezone.localdate() + timedelta(days=7), [CLINICIAN, Invitee("Forum")]
-    return circulations.circulate_draft(
-        edition=edition, introduction=MESSAGE, closes_on=closes_on, reviewers=reviewers, by=cast.lead
-    )
 
 
 @pytest.fixture(scope="module")
-def module_data(module_db):
-    cast = approval_rounds.boards()
-    edition = approval_rounds.draft(cast, DRAFT_TEXT)
-    return {"cast": cast, "edition": edition, "consultation": circulate(cast, edition)}
+def module_data(circulated_draft_data):
+    return circulated_draft_data
 
 
 @pytest.fixture
@@ -61,12 +55,12 @@ def reviewer(consultation):
 
 @pytest.fixture
 def comment(reviewer):
-    return comments.submit_review(reviewer=reviewer, texts={1: TEXT}, form_id="")[0]
+    return comments.submit_review(reviewer=reviewer, texts={1: COMMENT_TEXT}, form_id="")[0]
 
 
-def send(client, reviewer, text=TEXT, overall=""):
+def send(client, reviewer, text=COMMENT_TEXT, overall=""):
     data = {"comment-0": overall, "comment-1": text, "form_id": "f"}
-    return client.post(reviewer.get_private_url(), data, headers=ORIGIN, follow=True)
+    return client.post(reviewer.get_private_url(), data, headers=SAME_ORIGIN, follow=True)
 
 
 def test_reviewers_can_be_typed_or_pasted_from_outlook():
@@ -102,11 +96,11 @@ def test_every_box_is_saved_once_and_shown_only_to_its_writer(client, consultati
     send(client, reviewer, overall="A good draft.")
     response = send(client, reviewer, overall="A good draft.")
 
-    assert list(reviewer.comments.values_list("section", "text")) == [(0, "A good draft."), (1, TEXT)]
-    assert TEXT in response.text
+    assert list(reviewer.comments.values_list("section", "text")) == [(0, "A good draft."), (1, COMMENT_TEXT)]
+    assert COMMENT_TEXT in response.text
     assert "no-store" in response["Cache-Control"]
-    assert TEXT not in Client().get(reviewer.get_private_url()).text
-    assert TEXT not in client.get(consultation.reviewers.last().get_private_url()).text
+    assert COMMENT_TEXT not in Client().get(reviewer.get_private_url()).text
+    assert COMMENT_TEXT not in client.get(consultation.reviewers.last().get_private_url()).text
 
 
 @pytest.mark.parametrize("overall", ["x " * 2600, "One too many."], ids=["too long", "too many"])
@@ -115,14 +109,14 @@ def test_refused_comments_are_returned(client, reviewer, monkeypatch, overall):
 
     response = send(client, reviewer, overall=overall)
 
-    assert select(response, ".govuk-error-summary")
-    assert select(response, "details[open] #comment-1").text.strip() == TEXT
+    assert select_element(response, ".govuk-error-summary")
+    assert select_element(response, "details[open] #comment-1").text.strip() == COMMENT_TEXT
     assert not reviewer.comments.exists()
 
 
 def test_danger_is_held_for_safeguarding(client, lead, consultation, reviewer):
-    assert select(send(client, reviewer, DANGER), ".urgent")
-    assert DANGER not in lead.get(f"/admin/circulations/{consultation.pk}/").text
+    assert select_element(send(client, reviewer, CRISIS_TEXT), ".urgent")
+    assert CRISIS_TEXT not in lead.get(f"/admin/circulations/{consultation.pk}/").text
     assert [each.kind for each in subject_access.search_by_name(CLINICIAN.name)] == ["reviewer"]
 
 
@@ -130,8 +124,8 @@ def test_danger_is_held_for_safeguarding(client, lead, consultation, reviewer):
 def test_a_flagged_comment_gets_calm_help_and_is_not_held(client, reviewer, text, help_selector):
     response = send(client, reviewer, text)
 
-    assert select(response, help_selector)
-    assert not select(response, ALARM)
+    assert select_element(response, help_selector)
+    assert not select_element(response, ALARM)
     assert reviewer.comments.get().status == "pending"
 
 
@@ -139,12 +133,13 @@ def test_expired_link_returns_late_comments_and_can_be_extended(client, lead, ca
     days_later(8)
 
     assert client.get(reviewer.get_private_url()).status_code == 410
-    assert select(send(client, reviewer), "textarea").text.strip() == TEXT
+    assert select_element(send(client, reviewer), "textarea").text.strip() == COMMENT_TEXT
     assert not reviewer.comments.exists()
 
     lead.force_login(cast.lead.user)
     lead.post(
-        f"/admin/circulations/{consultation.pk}/edit/", {"introduction": MESSAGE, "closes_on": timezone.localdate()}
+        f"/admin/circulations/{consultation.pk}/edit/",
+        {"introduction": CIRCULATION_MESSAGE, "closes_on": timezone.localdate()},
     )
     assert client.get(reviewer.get_private_url()).status_code == 200
 
@@ -155,7 +150,7 @@ def test_pictures_open_only_through_a_link_that_is_not_revoked(client, cast, edi
     page.save_revision(user=cast.lead.user)
     circulation = circulate(cast, edition)
     (first, second), file = circulation.reviewers.all(), circulation.pin.files.get()
-    source = select(client.get(first.get_private_url()), "img[alt='A map']")["src"]
+    source = select_element(client.get(first.get_private_url()), "img[alt='A map']")["src"]
 
     assert Image.open(io.BytesIO(client.get(source).getvalue())).width
     for public in (circulation, edition):
@@ -205,7 +200,7 @@ def test_lead_can_edit_consult_and_submit_during_a_round(client, cast, edition, 
 def test_circulation_is_not_public(client, consultation, reviewer, tmp_path):
     chain.export(tmp_path / "ledger.jsonl")
 
-    assert MESSAGE not in (tmp_path / "ledger.jsonl").read_text()
+    assert CIRCULATION_MESSAGE not in (tmp_path / "ledger.jsonl").read_text()
     assert consultation.title not in client.get("/have-your-say/").text
     assert consultation.title not in str(pack_pages.coproduction(timezone.localdate()))
     assert not public_editions().exists()
@@ -217,7 +212,7 @@ def test_circulation_is_not_public(client, consultation, reviewer, tmp_path):
 
 def test_comments_cannot_be_published(cast, consultation, comment):
     with raises_code(ActionError, "consultation_private"):
-        comments.approve_comment(comment=comment, public_text=TEXT, by=cast.lead)
+        comments.approve_comment(comment=comment, public_text=COMMENT_TEXT, by=cast.lead)
     with raises_code(ActionError, "consultation_private"):
         consultations.publish_results(consultation=consultation, results="Summary", by=cast.lead)
 

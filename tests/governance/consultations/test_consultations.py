@@ -3,7 +3,6 @@
 from datetime import timedelta
 
 import pytest
-from django.utils import timezone
 
 from governance.approvals.actions import submit as submit_actions
 from governance.audit import integrity, timeline
@@ -17,24 +16,11 @@ from governance.models import Access, Consultation, Edition, LedgerPayload, Pin,
 from governance.rules.types import Privacy
 from governance.states import EditionState
 from tests.errors import raises_code
+from tests.governance.consultations.support import add_comment, consultation_details
 from tests.governance.support import approval_rounds, officers
 from tests.governance.support.public_pages import text_at
 
 DRAFT_TEXT = "Every child is heard."
-
-
-def add_comment(consultation, text="More clubs, please.", **fields):
-    return consultation.comments.create(token=f"t{consultation.comments.count()}", section=1, text=text, **fields)
-
-
-def details(opens_in=0, closes_in=7):
-    today = timezone.localdate()
-    return {
-        "title": "Second round",
-        "introduction": "Tell us more.",
-        "opens_on": today + timedelta(days=opens_in),
-        "closes_on": today + timedelta(days=closes_in),
-    }
 
 
 def test_fixed_version_is_labelled_and_ignores_later_edits(client, cast, edition, consultation):
@@ -68,7 +54,7 @@ def test_sections_follow_the_headings():
 
 
 def test_scheduled_and_cancelled_consultations_are_not_public(cast, edition, consultation):
-    consultations.create_consultation(edition=edition, by=cast.lead, **details(8, 9))
+    consultations.create_consultation(edition=edition, by=cast.lead, **consultation_details(8, 9))
     consultations.cancel_consultation(consultation=consultation, reason="Wrong draft", by=cast.lead)
 
     assert not Consultation.objects.public().exists()
@@ -85,13 +71,13 @@ def test_exempt_draft_is_removed_from_public_view(client, cast, edition, consult
         == 404
     )
     with raises_code(ActionError, "edition_exempt"):
-        consultations.create_consultation(edition=edition, by=cast.lead, **details(8, 9))
+        consultations.create_consultation(edition=edition, by=cast.lead, **consultation_details(8, 9))
 
 
 @pytest.mark.slow
 def test_attachments_are_public_only_through_the_consultation(client, cast):
     edition = approval_rounds.draft(cast, slug="2027", attachment=approval_rounds.document())
-    consultation = consultations.create_consultation(edition=edition, by=cast.lead, **details())
+    consultation = consultations.create_consultation(edition=edition, by=cast.lead, **consultation_details())
     file = consultation.pin.files.get()
     path = f"files/{file.sha256}/{file.name}"
 
@@ -103,7 +89,7 @@ def test_attachments_are_public_only_through_the_consultation(client, cast):
 def test_boards_can_approve_a_draft_that_was_consulted_on_between_meetings(client, cast, edition, consultation):
     approval_rounds.submit(cast, edition)
     approval_rounds.decide(cast, edition)
-    consultations.create_consultation(edition=edition, by=cast.lead, **details(8, 9))
+    consultations.create_consultation(edition=edition, by=cast.lead, **consultation_details(8, 9))
     approval_rounds.decide(cast, edition)
 
     assert DRAFT_TEXT in text_at(client, edition.get_absolute_url())
@@ -114,22 +100,22 @@ def test_boards_can_approve_a_draft_that_was_consulted_on_between_meetings(clien
     ("opens_in", "closes_in", "field"), [(-9, 0, "opens_on"), (9, 8, "closes_on"), (7, 9, "closes_on")]
 )
 def test_dates_cannot_be_past_reversed_or_overlapping(edition, opens_in, closes_in, field):
-    dates = {name: value for name, value in details(opens_in, closes_in).items() if name.endswith("_on")}
+    dates = {name: value for name, value in consultation_details(opens_in, closes_in).items() if name.endswith("_on")}
 
     assert field in consultations.validate_dates(edition=edition, **dates)
 
 
 def test_closing_date_can_be_extended_but_opening_date_is_fixed(cast, consultation):
-    updated = consultations.update_consultation(consultation=consultation, by=cast.lead, **details(0, 14))
+    updated = consultations.update_consultation(consultation=consultation, by=cast.lead, **consultation_details(0, 14))
 
     assert updated.closes_on == consultation.closes_on + timedelta(days=7)
     with raises_code(ActionError, "already_opened"):
-        consultations.update_consultation(consultation=consultation, by=cast.lead, **details(1, 14))
+        consultations.update_consultation(consultation=consultation, by=cast.lead, **consultation_details(1, 14))
 
 
 def test_only_the_lead_runs_it_and_only_officers_moderate(cast, edition, consultation):
     with raises_code(ActionError, "not_lead_officer"):
-        consultations.create_consultation(edition=edition, by=cast.clerk, **details(8, 9))
+        consultations.create_consultation(edition=edition, by=cast.clerk, **consultation_details(8, 9))
     with raises_code(ActionError, "not_partnership_officer"):
         comments.approve_comment(comment=add_comment(consultation), public_text="Clubs", by=cast.chair)
 

@@ -8,7 +8,7 @@ from governance.public.open_consultations import list_for_topics
 from governance.redaction.actions import withhold
 from localoffer.models import GuideIndexPage, GuidePage, GuideTerm, Term
 from tests.factories.governance import council_officer
-from tests.governance.consultations.test_consultations import details
+from tests.governance.consultations.support import consultation_details
 from tests.governance.support.approval_rounds import submit
 
 pytestmark = pytest.mark.django_db
@@ -21,7 +21,7 @@ def is_invited(client, url, consultation):
 
 
 def test_the_home_page_invites_from_the_first_day_to_the_last(client, cast, edition, days_later):
-    later = consultations.create_consultation(edition=edition, by=cast.lead, **details(8, 9))
+    later = consultations.create_consultation(edition=edition, by=cast.lead, **consultation_details(8, 9))
 
     for day, is_open in ((7, False), (8, True), (9, True), (10, False)):
         days_later(day)
@@ -55,7 +55,7 @@ def test_the_lead_officer_chooses_the_topics_whose_guides_invite(client, lead, c
     assert not is_invited(client, guide.address, consultation)
     edit_url = f"/admin/consultations/{consultation.pk}/edit/"
 
-    lead.post(edit_url, details() | {"topic_codes": [TRAVEL]})
+    lead.post(edit_url, consultation_details() | {"topic_codes": [TRAVEL]})
 
     assert lead.get(edit_url).context["form"]["topic_codes"].value() == [TRAVEL]
     assert is_invited(client, guide.address, consultation)
@@ -63,7 +63,9 @@ def test_the_lead_officer_chooses_the_topics_whose_guides_invite(client, lead, c
 
 
 def test_a_consultation_follows_its_topic_when_that_is_merged(cast, consultation):
-    consultations.update_consultation(consultation=consultation, by=cast.lead, topic_codes=[TRAVEL], **details())
+    consultations.update_consultation(
+        consultation=consultation, by=cast.lead, topic_codes=[TRAVEL], **consultation_details()
+    )
 
     Term.objects.filter(code=TRAVEL).update(merged_into=Term.objects.of("topic").get(code="things-to-do"))
 

@@ -7,16 +7,16 @@ import pytest
 
 from governance.consultations import results, sections
 from governance.consultations.actions import consultations
-from tests.governance.consultations.test_comments import ORIGIN, post, select, spam_token
+from tests.governance.consultations.support import SAME_ORIGIN, post_comment, select_element, spam_token
 
 
 def answer(client, consultation, **fields):
     data = {"respondent": "parent", "answer-1": "agree", "seal": spam_token()} | fields
-    return client.post(f"{consultation.get_absolute_url()}agree-or-disagree/", data, headers=ORIGIN)
+    return client.post(f"{consultation.get_absolute_url()}agree-or-disagree/", data, headers=SAME_ORIGIN)
 
 
 def test_comment_records_who_is_answering(client, consultation):
-    post(client, consultation, respondent="young_person")
+    post_comment(client, consultation, respondent="young_person")
 
     assert consultation.comments.get().respondent == "young_person"
 
@@ -42,8 +42,8 @@ def test_answers_count_once_and_only_while_open(client, consultation, days_later
 def test_incomplete_answers_are_returned(client, consultation, fields):
     response = answer(client, consultation, **fields)
 
-    assert select(response, ".govuk-error-summary")
-    assert select(response, "[checked]")
+    assert select_element(response, ".govuk-error-summary")
+    assert select_element(response, "[checked]")
     assert not consultation.responses.exists()
 
 
@@ -54,7 +54,7 @@ def test_results_are_counted_by_group(client, cast, consultation, days_later):
     days_later(8)
     consultations.publish_results(consultation=consultation, results="Summary", by=cast.lead)
 
-    tables = select(client.get(f"{consultation.get_absolute_url()}results/"), "main").select("tbody")
+    tables = select_element(client.get(f"{consultation.get_absolute_url()}results/"), "main").select("tbody")
 
     agreed, commented = ([row.td.text for row in table.select("tr")] for table in tables)
     assert agreed == ["10", "Under 5", "5", "Under 5", "20"]

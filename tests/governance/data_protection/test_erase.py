@@ -32,7 +32,6 @@ from governance.models import (
     Post,
     Seat,
     Terms,
-    Withholding,
 )
 from governance.models.redaction.columns import ERASED
 from governance.models.redaction.matching import normalize_text
@@ -42,6 +41,7 @@ from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.factories.files import pdf
 from tests.factories.governance import BY, LONG_AGO
+from tests.governance.data_protection.support import ERASURE_DETAILS, erase_row, withhold
 from tests.governance.support import approval_rounds
 from tests.governance.support.database_dump import dump_rows, rows_containing
 
@@ -50,7 +50,6 @@ pytestmark = pytest.mark.django_db
 SECRET = "Sam Jones of Elm Street"
 OTHER = "Ada Brown of Oak Road"
 Basis = ErasureRequest.Basis
-REQUEST_DETAILS = {"basis": Basis.PERSON, "reason": "The family asked in writing."}
 
 
 @pytest.fixture(scope="module")
@@ -74,15 +73,6 @@ def minutes(decision):
     return chain.save_with_entry(written, action="minutes.written", by=BY)
 
 
-def withhold(row, by, part=""):
-    return redaction_actions.withhold(subject=row, part=part, ground=Withholding.Ground.PERSONAL, by=by)
-
-
-def erase_row(row, monitoring, protection, **overrides):
-    request = erase.request_erasure(subject=row, by=protection, **REQUEST_DETAILS | overrides)
-    return erase.approve_erasure(request=request, by=monitoring)
-
-
 def test_a_chairs_query_can_be_erased(monitoring, protection, send_board):
     queried = making.record(send_board, making.item(send_board, days_ago=2))
     queries.query_decisions(texts={queried: "Leave out Kit Marlowe of Deptford."}, by=send_board.chair)
@@ -95,7 +85,7 @@ def test_a_chairs_query_can_be_erased(monitoring, protection, send_board):
 def test_erasure_needs_second_officer(monitoring, protection, decision):
     withhold(decision, monitoring)
 
-    request = erase.request_erasure(subject=decision, by=protection, **REQUEST_DETAILS)
+    request = erase.request_erasure(subject=decision, by=protection, **ERASURE_DETAILS)
 
     assert SECRET in Decision.objects.get().wording
     with raises_code(ActionError, "own_request"):
@@ -122,7 +112,7 @@ def test_replaced_decision_can_be_erased(monitoring, protection, send_board):
     first = making.record(send_board, item, wording=f"That {OTHER} be placed.")
     withhold(first, monitoring)
     with raises_code(ActionError, "decision_unconfirmed"):
-        erase.request_erasure(subject=first, by=protection, **REQUEST_DETAILS)
+        erase.request_erasure(subject=first, by=protection, **ERASURE_DETAILS)
     making.settle(send_board, making.record(send_board, item, wording="That a child be placed.", replaces=first))
 
     erase_row(first, monitoring, protection)
@@ -285,7 +275,7 @@ def test_withdrawn_snapshot_is_erased_with_drafts_and_revisions(monitoring, prot
 class TestValidation:
     def test_public_text_is_rejected(self, protection, decision):
         with raises_code(ActionError, "still_public"):
-            erase.request_erasure(subject=decision, by=protection, **REQUEST_DETAILS)
+            erase.request_erasure(subject=decision, by=protection, **ERASURE_DETAILS)
 
     def test_only_published_minutes_must_be_withheld_first(self, protection, send_board):
         minutes = minutes_actions.write_minutes(
@@ -303,11 +293,11 @@ class TestValidation:
         withhold(decision, monitoring)
         placed = dispose.place_hold(subject=decision.agenda_item.meeting, reason="An inquiry sits.", by=protection)
         with raises_code(ActionError, "legal_hold"):
-            erase.request_erasure(subject=decision, by=protection, **REQUEST_DETAILS)
+            erase.request_erasure(subject=decision, by=protection, **ERASURE_DETAILS)
 
         dispose.lift_hold(placed=placed, why="It is over.", by=protection)
 
-        assert erase.request_erasure(subject=decision, by=protection, **REQUEST_DETAILS)
+        assert erase.request_erasure(subject=decision, by=protection, **ERASURE_DETAILS)
 
     @pytest.mark.slow
     def test_hold_continues_after_review_date(self, protection, decision):
@@ -318,7 +308,7 @@ class TestValidation:
 
         with making.clock(timezone.now() + timedelta(days=10)):
             with raises_code(ActionError, "legal_hold"):
-                erase.request_erasure(subject=decision, by=protection, **REQUEST_DETAILS)
+                erase.request_erasure(subject=decision, by=protection, **ERASURE_DETAILS)
             (due,) = todo.get_tasks(protection)
             assert due.subject == placed
             assert due.sentence == f"Review a legal hold: {meeting} (An inquiry sits.)"
@@ -332,7 +322,7 @@ class TestValidation:
 
     def test_hold_placed_after_request_blocks_approval(self, monitoring, protection, decision):
         withhold(decision, monitoring)
-        request = erase.request_erasure(subject=decision, by=protection, **REQUEST_DETAILS)
+        request = erase.request_erasure(subject=decision, by=protection, **ERASURE_DETAILS)
         dispose.place_hold(subject=decision, reason="A claim came in.", by=monitoring)
 
         with raises_code(ActionError, "legal_hold"):
@@ -345,10 +335,10 @@ class TestValidation:
         )
         placed = dispose.place_hold(subject=minutes, reason="An inquiry sits.", by=protection)
         with pytest.raises(ActionError, match=rf"minutes:{minutes.pk}, .*An inquiry sits"):
-            erase.request_erasure(subject=person, by=protection, **REQUEST_DETAILS)
+            erase.request_erasure(subject=person, by=protection, **ERASURE_DETAILS)
 
         dispose.lift_hold(placed=placed, why="It is over.", by=protection)
-        request = erase.request_erasure(subject=person, by=protection, **REQUEST_DETAILS)
+        request = erase.request_erasure(subject=person, by=protection, **ERASURE_DETAILS)
         dispose.place_hold(subject=minutes, reason="A claim came in.", by=protection)
 
         with raises_code(ActionError, "related_record_needed"):
@@ -365,10 +355,10 @@ class TestValidation:
         withhold(paper, monitoring)
         placed = dispose.place_hold(subject=other, reason="An inquiry sits.", by=protection)
         with pytest.raises(ActionError, match=rf"paper:{other.pk}, .*An inquiry sits"):
-            erase.request_erasure(subject=paper, by=protection, **REQUEST_DETAILS)
+            erase.request_erasure(subject=paper, by=protection, **ERASURE_DETAILS)
 
         dispose.lift_hold(placed=placed, why="It is over.", by=protection)
-        request = erase.request_erasure(subject=paper, by=protection, **REQUEST_DETAILS)
+        request = erase.request_erasure(subject=paper, by=protection, **ERASURE_DETAILS)
         dispose.place_hold(subject=other.meeting, reason="A claim came in.", by=protection)
 
         with raises_code(ActionError, "related_record_needed"):
@@ -384,20 +374,20 @@ class TestValidation:
         dispose.place_hold(subject=decision, reason="An inquiry sits.", by=protection)
 
         with pytest.raises(ActionError, match="An inquiry sits"):
-            erase.request_erasure(subject=sheet, by=protection, **REQUEST_DETAILS)
+            erase.request_erasure(subject=sheet, by=protection, **ERASURE_DETAILS)
 
     def test_text_in_force_is_rejected(self, monitoring, protection, send_board):
         pin = making.adopted(send_board).pins.get()
         withhold(pin, monitoring)
 
         with raises_code(ActionError, "text_needed"):
-            erase.request_erasure(subject=pin, by=protection, **REQUEST_DETAILS)
+            erase.request_erasure(subject=pin, by=protection, **ERASURE_DETAILS)
 
     def test_current_member_is_rejected(self, protection, send_board):
         seat = making.member(send_board.body, Seat.NHS, "Nia Nurse")
 
         with raises_code(ActionError, "holds_seat"):
-            erase.request_erasure(subject=seat.person, by=protection, **REQUEST_DETAILS)
+            erase.request_erasure(subject=seat.person, by=protection, **ERASURE_DETAILS)
 
     def test_reason_repeating_text_is_rejected(self, monitoring, protection, decision):
         withhold(decision, monitoring)
@@ -409,14 +399,14 @@ class TestValidation:
 
     def test_clerk_cannot_request_erasure(self, send_board, decision):
         with raises_code(ActionError, "not_data_protection_officer"):
-            erase.request_erasure(subject=decision, by=send_board.clerk, **REQUEST_DETAILS)
+            erase.request_erasure(subject=decision, by=send_board.clerk, **ERASURE_DETAILS)
 
     def test_second_erasure_is_rejected(self, monitoring, protection, decision):
         withhold(decision, monitoring)
         erase_row(decision, monitoring, protection)
 
         with raises_code(ActionError, "already_erased"):
-            erase.request_erasure(subject=decision, by=protection, **REQUEST_DETAILS)
+            erase.request_erasure(subject=decision, by=protection, **ERASURE_DETAILS)
 
     def test_erased_text_cannot_be_restored(self, monitoring, protection, decision):
         standing = withhold(decision, monitoring)
@@ -427,7 +417,7 @@ class TestValidation:
 
     def test_refused_request_erases_nothing(self, monitoring, protection, decision):
         withhold(decision, monitoring)
-        request = erase.request_erasure(subject=decision, by=protection, **REQUEST_DETAILS)
+        request = erase.request_erasure(subject=decision, by=protection, **ERASURE_DETAILS)
 
         erase.refuse_erasure(request=request, why="The law keeps it.", by=monitoring)
 

@@ -32,7 +32,7 @@ from governance.states import EditionState
 from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.factories.governance import BY, LONG_AGO
-from tests.governance.data_protection.test_erase import REQUEST_DETAILS, erase_row
+from tests.governance.data_protection.support import ERASURE_DETAILS, erase_row
 from tests.governance.support import approval_rounds
 from tests.governance.support.database_dump import rows_containing
 
@@ -100,7 +100,7 @@ def test_mentions_of_shared_name_must_be_reviewed(monitoring, protection, send_b
 
     first, then = (enter_a_namesake, write) if since == "a text" else (write, enter_a_namesake)
     first()
-    request = erase.request_erasure(subject=gone, by=protection, **REQUEST_DETAILS)
+    request = erase.request_erasure(subject=gone, by=protection, **ERASURE_DETAILS)
     then()
     minutes = Minutes.objects.get()
     with raises_code(ActionError, "namesakes_unreviewed") as raised:

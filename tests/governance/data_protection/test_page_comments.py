@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 from django.urls import reverse
-from wagtail.models import Comment, CommentReply, PageSubscription
+from wagtail.models import Comment, PageSubscription
 
 from cms.models import StandardPage
 from governance.approvals.actions import submit
@@ -13,27 +13,20 @@ from governance.bodies.actions import registers
 from governance.data_protection import page_comments, subject_access
 from governance.data_protection.actions import dispose, erase_comments
 from governance.exceptions import ActionError
-from governance.models import Access, Person, PinAuthor, Post
+from governance.models import Access, Person, PinAuthor
 from governance.rules.types import Privacy
 from tests.errors import raises_code
 from tests.factories import governance as making
-from tests.governance.data_protection.test_erase import erase_row
+from tests.governance.data_protection.support import COMMENT_TEXT, add_comment_thread, erase_row
 from tests.governance.support import approval_rounds, governed_page
 from tests.governance.support.database_dump import rows_containing
 
 pytestmark = pytest.mark.django_db
-TEXT = "Ask Nia Nurse about this."
 
 
 @pytest.fixture(scope="module")
-def module_data(module_db):
-    cast = approval_rounds.boards()
-    return {
-        "cast": cast,
-        "edition": approval_rounds.draft(cast),
-        "monitoring": making.council_officer(Post.MONITORING_OFFICER),
-        "protection": making.council_officer(Post.DATA_PROTECTION_OFFICER),
-    }
+def module_data(draft_and_officers_data):
+    return draft_and_officers_data
 
 
 @pytest.fixture
@@ -51,23 +44,12 @@ def standard_page(page):
     return page.get_parent().get_parent().add_child(instance=StandardPage(title="About us"))
 
 
-def add_thread(page, person, text=TEXT):
-    """Save a comment and a reply with their revision and log entries, as the editor does."""
-    reply = CommentReply(user=person.user, text=f"Yes. {text}")
-    comment = Comment(user=person.user, text=text, contentpath="title", position="[1]", replies=[reply])
-    page.wagtail_admin_comments.add(comment)
-    revision = page.save_revision(user=person.user)
-    for each in (comment, reply):
-        each.log_create(page_revision=revision, user=person.user)
-    return comment
-
-
 def test_editor_saves_a_comment_and_emails_only_a_link(cast, lead, page, mailoutbox):
     PageSubscription.objects.create(page=page, user=cast.chair.user, comment_notifications=True)
     url = reverse("wagtailadmin_pages:edit", args=[page.pk])
     fields = {
         "TOTAL_FORMS": "1",
-        "0-text": TEXT,
+        "0-text": COMMENT_TEXT,
         "0-contentpath": "title",
         "0-replies-TOTAL_FORMS": "0",
         "0-replies-INITIAL_FORMS": "0",
@@ -76,16 +58,16 @@ def test_editor_saves_a_comment_and_emails_only_a_link(cast, lead, page, mailout
     lead.post(url, governed_page.editor_form(page, **{f"comments-{name}": value for name, value in fields.items()}))
 
     (mail,) = mailoutbox
-    assert TEXT in lead.get(url).text
+    assert COMMENT_TEXT in lead.get(url).text
     assert url in mail.body
-    assert not [private for private in (TEXT, page.title) if private in mail.subject + mail.body]
+    assert not [private for private in (COMMENT_TEXT, page.title) if private in mail.subject + mail.body]
 
 
 @pytest.mark.parametrize("edits", [False, True])
 def test_commenter_is_an_author_only_if_they_change_the_text(cast, edition, page, edits):
     if edits:
         page.summary = "A new summary."
-    add_thread(page, cast.clerk)
+    add_comment_thread(page, cast.clerk)
 
     pin = approval_rounds.submit(cast, edition).pin
 
@@ -94,19 +76,19 @@ def test_commenter_is_an_author_only_if_they_change_the_text(cast, edition, page
 
 
 def test_site_history_hides_comments_once_the_draft_is_exempt(cast, edition, page):
-    add_thread(page, cast.lead)
+    add_comment_thread(page, cast.lead)
     administrator, url = governed_page.superuser(), reverse("wagtailadmin_reports:site_history")
-    assert TEXT in administrator.get(url).text
+    assert COMMENT_TEXT in administrator.get(url).text
 
     privacy = Privacy(access=Access.NOT_FOR_PUBLICATION, closed_reason="It names a child.")
     submit.submit_edition(edition=edition, route=cast.route, privacy=privacy, public_title="A plan", by=cast.lead)
 
-    assert TEXT not in administrator.get(url).text
+    assert COMMENT_TEXT not in administrator.get(url).text
 
 
 def test_subject_access_finds_comments_by_text_and_author(cast, page, standard_page):
-    add_thread(page, cast.clerk)
-    add_thread(standard_page, cast.lead).delete()
+    add_comment_thread(page, cast.clerk)
+    add_comment_thread(standard_page, cast.lead).delete()
 
     def search(name, **filters):
         return [each.pk for each in subject_access.search_by_name(name, **filters) if each.model_name == "page"]
@@ -121,10 +103,10 @@ def test_erasing_a_name_reaches_every_copy_and_keeps_the_comments(
 ):
     person = registers.save_record(row=Person(name="Nia Nurse", email="nn@example.org"), by=making.BY)
     page.summary = "Written with Nia Nurse."
-    add_thread(page, cast.lead)
+    add_comment_thread(page, cast.lead)
     approval_rounds.submit(cast, edition)
-    add_thread(approval_rounds.page_of(edition).get_latest_revision_as_object(), cast.lead, "Too long.")
-    add_thread(standard_page, cast.lead)
+    add_comment_thread(approval_rounds.page_of(edition).get_latest_revision_as_object(), cast.lead, "Too long.")
+    add_comment_thread(standard_page, cast.lead)
     standard_page.copy(update_attrs={"slug": "copy"})
 
     erase_row(person, monitoring, protection)
@@ -135,7 +117,7 @@ def test_erasing_a_name_reaches_every_copy_and_keeps_the_comments(
 
 
 def test_legal_hold_protects_comments(cast, edition, page, monitoring, protection):
-    add_thread(page, cast.lead)
+    add_comment_thread(page, cast.lead)
     dispose.place_hold(subject=edition, reason="A claim.", by=monitoring)
 
     with raises_code(ActionError, "legal_hold"):

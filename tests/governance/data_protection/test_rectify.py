@@ -10,24 +10,22 @@ from governance.audit import integrity
 from governance.data_protection.actions import rectify
 from governance.exceptions import ActionError
 from governance.ledger import chain, visibility
-from governance.models import Access, Decision, Post
+from governance.models import Access, Decision
 from signpost.dates import format_date
 from tests.errors import raises_code
-from tests.factories.governance import board, council_officer, item, record, settle
+from tests.governance.data_protection.support import RECTIFICATION_NOTE
 from tests.governance.support import officers
-
-NOTE = "Sam Jones was not there. It was Sam Johnson."
 
 
 @pytest.fixture(scope="module")
-def module_data(module_db):
-    """A confirmed decision and the data protection officer."""
-    send, protection = board("SEND Board"), council_officer(Post.DATA_PROTECTION_OFFICER)
-    return {"send_board": send, "protection": protection, "decision": settle(send, record(send, item(send)))}
+def module_data(confirmed_decision_data):
+    return confirmed_decision_data
 
 
 def add(about, by, **overrides):
-    return rectify.add_note(**{"about": about, "note": NOTE, "asked_on": timezone.localdate(), "by": by} | overrides)
+    return rectify.add_note(
+        **{"about": about, "note": RECTIFICATION_NOTE, "asked_on": timezone.localdate(), "by": by} | overrides
+    )
 
 
 def test_note_is_shown_with_unchanged_decision(client, protection, decision):
@@ -35,9 +33,12 @@ def test_note_is_shown_with_unchanged_decision(client, protection, decision):
     add(decision, protection)
 
     shown = officers.text(client.get(decision.get_absolute_url()))
-    assert f"Note added on {format_date(timezone.localdate())}: {NOTE}" in shown
+    assert f"Note added on {format_date(timezone.localdate())}: {RECTIFICATION_NOTE}" in shown
     assert decision.wording in shown
-    assert NOTE in client.get(reverse("governance:decision-json", args=[decision.pk])).json()["rectifications"][0]
+    assert (
+        RECTIFICATION_NOTE
+        in client.get(reverse("governance:decision-json", args=[decision.pk])).json()["rectifications"][0]
+    )
     assert Decision.objects.filter(pk=decision.pk).values().get() == before
     assert not integrity.verify().problems
 
@@ -45,7 +46,9 @@ def test_note_is_shown_with_unchanged_decision(client, protection, decision):
 def test_note_is_shown_with_meeting(client, protection, decision):
     add(decision.agenda_item.meeting, protection)
 
-    assert NOTE in officers.text(client.get(reverse("governance:meeting", args=[decision.agenda_item.meeting_id])))
+    assert RECTIFICATION_NOTE in officers.text(
+        client.get(reverse("governance:meeting", args=[decision.agenda_item.meeting_id]))
+    )
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,6 @@ from django.core import mail
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.admin.meetings.agenda.decision_forms import ItemForms
 from governance.audit import integrity
 from governance.data_protection.actions import erase
 from governance.decisions import shortfalls
@@ -17,17 +16,14 @@ from governance.documents.actions import implications
 from governance.exports.decision_notice import notice
 from governance.exports.minutes import minutes
 from governance.meetings.actions import agenda, papers, private_session, schedule, status
-from governance.models import Access, Decision, ErasureRequest, LegalKind, Membership, Terms, Withholding
+from governance.models import Access, Decision, ErasureRequest, LegalKind, Terms, Withholding
 from governance.public import decision_records
 from governance.redaction import actions as redaction_actions
-from governance.states import Outcome
 from tests.factories import governance as making
+from tests.governance.decisions.support import NO_PAPERS_SHORTFALL, URGENCY_REASON, decision_form
 from tests.governance.support import officers
 
 pytestmark = pytest.mark.django_db
-
-NO_PAPERS = "The agenda and papers were not published on this website before the meeting."
-REASON = "The funding offer ends on Friday."
 
 
 @pytest.fixture(scope="module")
@@ -54,10 +50,6 @@ def set_out(board, edition, kind):
     implications.record_implication(edition=edition, kind=kind, text="Within budget.", by=board.lead, **signed_off)
 
 
-def decision_form(item, data=None):
-    return ItemForms(item, outcomes=Outcome, members=Membership.objects.none(), data=data).decision
-
-
 def test_papers_published_in_time_need_no_reason(send_board, edition, submission, client):
     kind = implications.add_implication_type(body=send_board.body, name="Finance", by=send_board.clerk)
     with making.clock(days_before_meeting(9)):
@@ -73,18 +65,20 @@ def test_papers_published_in_time_need_no_reason(send_board, edition, submission
 
 
 def test_late_papers_are_a_shortfall_and_the_form_suggests_the_reason_already_given(send_board, submission):
-    form = decision_form(publish_agenda(send_board, submission, days_before=7, reason=REASON))
+    form = decision_form(publish_agenda(send_board, submission, days_before=7, reason=URGENCY_REASON))
 
     assert form.shortfalls == [
         "The agenda and papers were published 4 clear days before the meeting, instead of the 5 required."
     ]
-    assert form["shortfall_reason"].value() == REASON
+    assert form["shortfall_reason"].value() == URGENCY_REASON
 
 
 def test_a_late_item_or_missing_paper_affects_only_its_own_item(send_board, submission):
     in_time = publish_agenda(send_board, submission, days_before=14)
     with making.clock(days_before_meeting(2)):
-        urgent = agenda.list_item(meeting=in_time.meeting, title="Funding", urgent_reason=REASON, by=send_board.clerk)
+        urgent = agenda.list_item(
+            meeting=in_time.meeting, title="Funding", urgent_reason=URGENCY_REASON, by=send_board.clerk
+        )
         papers.attach_paper(agenda_item=urgent, title="Report to follow", by=send_board.clerk)
 
     assert shortfalls.find_for_item(in_time) == []
@@ -104,28 +98,28 @@ def test_a_required_implication_added_after_the_meeting_is_still_a_shortfall(sen
     )
 
     assert shortfalls.find_for_item(item) == [
-        NO_PAPERS,
+        NO_PAPERS_SHORTFALL,
         "Required implications were not recorded before the meeting: Equality, Finance.",
     ]
 
 
 def test_the_confirmation_link_shows_the_shortfall(client, django_capture_on_commit_callbacks):
     board = making.board("Link Board", confirming=Terms.Confirming.LINK)
-    decision = making.record(board, making.item(board), shortfall_reason=REASON)
+    decision = making.record(board, making.item(board), shortfall_reason=URGENCY_REASON)
     with django_capture_on_commit_callbacks(execute=True):
         link = confirm.send_link(decision=decision, person=board.chair, by=board.clerk)
     code = re.search(r"(\w{4}-){3}\w{4}", mail.outbox[-1].body).group()
 
     response = client.post(reverse("governance:decision-confirm", args=[link.pk]), {"code": code})
 
-    assert f"{NO_PAPERS} Reason given: {REASON}" in officers.words(response)
+    assert f"{NO_PAPERS_SHORTFALL} Reason given: {URGENCY_REASON}" in officers.words(response)
 
 
 @pytest.mark.slow
 def test_a_program_that_gives_no_reason_still_records_the_decision(send_board, item, client):
     decision = making.settle(send_board, making.record(send_board, item))
 
-    assert f"{NO_PAPERS} {shortfalls.NO_REASON}" in officers.words(client.get(decision.get_absolute_url()))
+    assert f"{NO_PAPERS_SHORTFALL} {shortfalls.NO_REASON}" in officers.words(client.get(decision.get_absolute_url()))
 
 
 def test_an_exempt_decision_states_the_shortfall_but_not_the_reason(client):
@@ -141,7 +135,7 @@ def test_an_exempt_decision_states_the_shortfall_but_not_the_reason(client):
     )
     status.hold_meeting(meeting=item.meeting, by=board.clerk)
     item.refresh_from_db()
-    decision = making.settle(board, making.record(board, item, shortfall_reason=REASON))
+    decision = making.settle(board, making.record(board, item, shortfall_reason=URGENCY_REASON))
 
     for output in (
         officers.words(client.get(decision.get_absolute_url())),
@@ -149,22 +143,22 @@ def test_an_exempt_decision_states_the_shortfall_but_not_the_reason(client):
         str(notice(item.meeting)),
         str(minutes(item.meeting)),
     ):
-        assert NO_PAPERS in output
-        assert REASON not in output
+        assert NO_PAPERS_SHORTFALL in output
+        assert URGENCY_REASON not in output
 
 
 @pytest.mark.slow
 def test_the_reason_can_be_withheld_and_erased(send_board, item, monitoring, protection, client):
-    decision = making.settle(send_board, making.record(send_board, item, shortfall_reason=REASON))
+    decision = making.settle(send_board, making.record(send_board, item, shortfall_reason=URGENCY_REASON))
     target = {"subject": decision, "part": "shortfall_reason"}
 
     redaction_actions.withhold(**target, ground=Withholding.Ground.PERSONAL, by=monitoring)
     page = officers.words(client.get(decision.get_absolute_url()))
-    assert NO_PAPERS in page
-    assert REASON not in page
-    assert REASON not in officers.text(client.get(reverse("governance:decision-json", args=[decision.pk])))
+    assert NO_PAPERS_SHORTFALL in page
+    assert URGENCY_REASON not in page
+    assert URGENCY_REASON not in officers.text(client.get(reverse("governance:decision-json", args=[decision.pk])))
 
     request = erase.request_erasure(**target, basis=ErasureRequest.Basis.PERSON, reason="Names a child.", by=protection)
     erase.approve_erasure(request=request, by=monitoring)
-    assert decision_records.public_record(Decision.objects.get())["shortfall_reason"] != REASON
+    assert decision_records.public_record(Decision.objects.get())["shortfall_reason"] != URGENCY_REASON
     assert integrity.verify().is_whole

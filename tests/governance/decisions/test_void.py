@@ -35,7 +35,6 @@ from tests.factories.governance import (
     clock,
     condition,
     decide,
-    decide_between_meetings,
     draft,
     item,
     pending_submission,
@@ -47,12 +46,12 @@ from tests.factories.governance import (
     submit,
     write,
 )
+from tests.governance.decisions.support import VOID_REASON, record_chairs_action
 from tests.governance.support import officers
 from tests.governance.support.public_pages import crawl, text_at, urls_containing
 from tests.governance.support.rejections import assert_rejected
 
 MISTAKE = Outcome.ENTERED_BY_MISTAKE
-WHY = "The chair decided on the accessibility plan."
 
 
 @pytest.fixture(scope="module")
@@ -60,35 +59,19 @@ def module_data(submitted_edition_data):
     return submitted_edition_data
 
 
-def decided(deciding_board, **changed):
-    defaults = {
-        "body": deciding_board.body,
-        "basis": Basis.CHAIRS_ACTION,
-        "outcome": Outcome.APPROVED,
-        "wording": "Approved.",
-        "title": "Lease of the centre",
-        "reasons": "It ends on Friday.",
-        "decided_on": timezone.localdate(),
-        "decided_by": deciding_board.chair,
-        "clause": "Constitution, part 3",
-        "by": deciding_board.clerk,
-    }
-    return decide_between_meetings(**defaults | changed)
-
-
 def void(for_board, decision):
-    return delegated.void_decision(replaces=decision, reason=WHY, by=for_board.clerk)
+    return delegated.void_decision(replaces=decision, reason=VOID_REASON, by=for_board.clerk)
 
 
 def void_by_correction(deciding_board, decision):
     """Correct a confirmed decision, at a meeting, to "entered by mistake"."""
-    kwargs = {"kind": Decision.Kind.CORRECTION, "concerns": decision, "reasons": WHY, "alternatives": "None."}
+    kwargs = {"kind": Decision.Kind.CORRECTION, "concerns": decision, "reasons": VOID_REASON, "alternatives": "None."}
     return settle(deciding_board, record(deciding_board, item(deciding_board), MISTAKE, **kwargs))
 
 
 @pytest.mark.slow
 def test_voided_decision_names_no_decision_maker(client, send_board):
-    first = settle(send_board, decided(send_board))
+    first = settle(send_board, record_chairs_action(send_board))
     assert "The chair decided this." in client.get(first.get_absolute_url()).content.decode()
 
     correction = void_by_correction(send_board, first)
@@ -100,7 +83,7 @@ def test_voided_decision_names_no_decision_maker(client, send_board):
 @pytest.mark.slow
 @pytest.mark.parametrize("outcome", [Outcome.APPROVED, Outcome.REJECTED])
 def test_submission_reopens_when_void_is_confirmed(send_board, wellbeing, edition, submission, outcome):
-    mistake = void(send_board, decided(send_board, submission=submission, outcome=outcome))
+    mistake = void(send_board, record_chairs_action(send_board, submission=submission, outcome=outcome))
 
     submission.refresh_from_db()
     assert submission.state == SubmissionState.DECIDED
@@ -114,17 +97,19 @@ def test_submission_reopens_when_void_is_confirmed(send_board, wellbeing, editio
 
 
 def test_recorder_voids_and_decision_maker_confirms(send_board, submission):
-    decision = decided(send_board, submission=submission)
+    decision = record_chairs_action(send_board, submission=submission)
 
-    assert_rejected("not_clerk", delegated.void_decision, replaces=decision, reason=WHY, by=send_board.lead)
+    assert_rejected("not_clerk", delegated.void_decision, replaces=decision, reason=VOID_REASON, by=send_board.lead)
     assert_rejected("reason_required", delegated.void_decision, replaces=decision, reason=" ", by=send_board.clerk)
     mistake = void(send_board, decision)
 
     assert_rejected("confirmer_is_recorder", confirm.confirm_decision, decision=mistake, by=send_board.clerk)
     assert_rejected("decision_re_recorded", confirm.confirm_decision, decision=decision, by=send_board.chair)
-    assert_rejected("already_void", delegated.void_decision, replaces=mistake, reason=WHY, by=send_board.clerk)
+    assert_rejected("already_void", delegated.void_decision, replaces=mistake, reason=VOID_REASON, by=send_board.clerk)
     settle(send_board, mistake)
-    assert_rejected("decision_confirmed", delegated.void_decision, replaces=mistake, reason=WHY, by=send_board.clerk)
+    assert_rejected(
+        "decision_confirmed", delegated.void_decision, replaces=mistake, reason=VOID_REASON, by=send_board.clerk
+    )
 
 
 def test_author_cannot_confirm_void(send_board, wellbeing, route):
@@ -132,7 +117,9 @@ def test_author_cannot_confirm_void(send_board, wellbeing, route):
 
     mistake = void(
         send_board,
-        decided(send_board, submission=submit(text, route, send_board), basis=Basis.WRITTEN_PROCEDURE, decided_by=None),
+        record_chairs_action(
+            send_board, submission=submit(text, route, send_board), basis=Basis.WRITTEN_PROCEDURE, decided_by=None
+        ),
     )
 
     assert "author_conflict" in error_codes(confirm.validate_confirmation(decision=mistake, by=send_board.chair))
@@ -143,20 +130,20 @@ def test_meeting_or_confirmed_decision_cannot_be_voided(send_board):
         "decided_at_meeting",
         delegated.void_decision,
         replaces=record(send_board, item(send_board)),
-        reason=WHY,
+        reason=VOID_REASON,
         by=send_board.clerk,
     )
     assert_rejected(
         "decision_confirmed",
         delegated.void_decision,
-        replaces=settle(send_board, decided(send_board)),
-        reason=WHY,
+        replaces=settle(send_board, record_chairs_action(send_board)),
+        reason=VOID_REASON,
         by=send_board.clerk,
     )
 
 
 def test_public_outputs_show_decision_as_void(client, send_board, submission):
-    decision = decided(send_board, submission=submission)
+    decision = record_chairs_action(send_board, submission=submission)
     assert list(decision_search.documents_of([f"decision:{decision.pk}"]))
 
     mistake = settle(send_board, void(send_board, decision))
@@ -164,7 +151,7 @@ def test_public_outputs_show_decision_as_void(client, send_board, submission):
     page = officers.text(client.get(decision.get_absolute_url(), follow=True))
     assert "SEND Board did not decide this: Strategy 2026" in page
     assert delegated.VOID_WORDING in page
-    assert WHY in page
+    assert VOID_REASON in page
     assert "Chair’s action" not in page
     register = officers.text(client.get(f"/decisions/?year={timezone.localdate().year}"))
     assert "entered by mistake" in register
@@ -183,7 +170,7 @@ def test_public_outputs_show_decision_as_void(client, send_board, submission):
 
 
 def test_snapshot_is_no_longer_public(client, send_board, submission):
-    decision = decided(send_board, submission=submission)
+    decision = record_chairs_action(send_board, submission=submission)
     url = f"/decisions/{decision.pk}/text/"
     assert "Every child is heard." in officers.text(client.get(url))
     assert approval_status.is_readable(submission.pin)
@@ -205,7 +192,7 @@ class TestVoidingPrivateDecision:
     def decided(self, deciding_board, submission, **changed):
         safe = {"public_title": "A placement", "public_wording": "A placement was agreed."}
         title = f"Placement of {self.NAME}"
-        return decided(
+        return record_chairs_action(
             deciding_board,
             submission=submission,
             title=title,
@@ -283,7 +270,7 @@ class TestVoidingPrivateDecision:
         assert submission.access == Access.OPEN
 
     def test_text_made_private_separately_stays_private(self, send_board, submission, edition):
-        deferred = settle(send_board, decided(send_board, submission=submission, outcome=Outcome.DEFERRED))
+        deferred = settle(send_board, record_chairs_action(send_board, submission=submission, outcome=Outcome.DEFERRED))
         private_session.make_item_private(
             agenda_item=item(send_board, pending_submission(edition), held=False),
             access=Access.NOT_FOR_PUBLICATION,
@@ -336,7 +323,7 @@ class TestVoidingPrivateDecision:
 
 @pytest.mark.slow
 def test_voided_decision_is_not_marked_adopted_later(client, send_board, wellbeing, submission, edition):
-    mistake = settle(send_board, void(send_board, decided(send_board, submission=submission)))
+    mistake = settle(send_board, void(send_board, record_chairs_action(send_board, submission=submission)))
 
     decide(send_board, edition)
     decide(wellbeing, edition)
@@ -346,16 +333,16 @@ def test_voided_decision_is_not_marked_adopted_later(client, send_board, wellbei
 
 
 def test_noting_item_is_dropped_until_rerecorded(send_board):
-    mistake = void(send_board, decided(send_board))
+    mistake = void(send_board, record_chairs_action(send_board))
     assert WorkItem.objects.get().state == WorkItem.State.DROPPED
 
-    replacement = decided(send_board, replaces=mistake)
+    replacement = record_chairs_action(send_board, replaces=mistake)
 
     assert (WorkItem.objects.get().state, WorkItem.objects.get().decision) == (WorkItem.State.PLANNED, replacement)
 
 
 def test_noting_item_removed_from_agenda_is_dropped(send_board):
-    decision = decided(send_board)
+    decision = record_chairs_action(send_board)
     meeting = schedule.schedule_meeting(
         body=send_board.body, starts_at=timezone.now() + timedelta(30), by=send_board.clerk
     )
@@ -369,7 +356,7 @@ def test_noting_item_removed_from_agenda_is_dropped(send_board):
 
 @pytest.mark.slow
 def test_noting_item_on_published_agenda_shows_withdrawn(client, send_board):
-    decision = decided(send_board)
+    decision = record_chairs_action(send_board)
     meeting = schedule.schedule_meeting(
         body=send_board.body, starts_at=timezone.now() + timedelta(30), by=send_board.clerk
     )
@@ -384,13 +371,13 @@ def test_noting_item_on_published_agenda_shows_withdrawn(client, send_board):
     status.cancel_meeting(meeting=meeting, reason="Snow.", by=send_board.clerk)
     assert unfinished_business.outstanding_items(meeting) == []
 
-    decided(send_board, replaces=mistake)
+    record_chairs_action(send_board, replaces=mistake)
 
     assert unfinished_business.outstanding_items(meeting)
 
 
 def test_conditions_lapse(send_board):
-    decision = decided(send_board, outcome=Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition()])
+    decision = record_chairs_action(send_board, outcome=Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition()])
 
     void(send_board, decision)
 
@@ -412,19 +399,19 @@ def test_forward_plan_entry_is_reopened(db, strike):
         entry = forward_plan_actions.give_notice(planned=entry, by=executive.clerk)
     formal = Formalities(is_key=True, planned=entry)
     officer = {"basis": Basis.DELEGATED, "decided_by": executive.lead, "alternatives": "None."}
-    decision = decided(executive, formalities=formal, **officer)
+    decision = record_chairs_action(executive, formalities=formal, **officer)
 
     strike(executive, decision)
 
     entry = PlannedDecision.objects.get()
     assert entry.state == PlannedDecision.State.PLANNED
     formal = Formalities(is_key=True, planned=entry)
-    assert decided(executive, formalities=formal, title="The lease itself", **officer)
+    assert record_chairs_action(executive, formalities=formal, title="The lease itself", **officer)
 
 
 class TestAfterConfirmation:
     def test_correction_returns_text_to_body(self, client, send_board, edition, submission):
-        decision = settle(send_board, decided(send_board, submission=submission))
+        decision = settle(send_board, record_chairs_action(send_board, submission=submission))
 
         correction = void_by_correction(send_board, decision)
 
@@ -435,7 +422,7 @@ class TestAfterConfirmation:
 
     @pytest.mark.slow
     def test_later_decision_is_unaffected(self, send_board, wellbeing, edition, submission):
-        deferred = settle(send_board, decided(send_board, submission=submission, outcome=Outcome.DEFERRED))
+        deferred = settle(send_board, record_chairs_action(send_board, submission=submission, outcome=Outcome.DEFERRED))
         decide(send_board, edition)
 
         void_by_correction(send_board, deferred)
@@ -444,7 +431,9 @@ class TestAfterConfirmation:
 
     @pytest.mark.slow
     def test_voided_decision_is_not_a_diff_baseline(self, send_board, route, edition, submission):
-        decision = settle(send_board, decided(send_board, submission=submission, outcome=Outcome.REFERRED_BACK))
+        decision = settle(
+            send_board, record_chairs_action(send_board, submission=submission, outcome=Outcome.REFERRED_BACK)
+        )
         write(edition, "Every child is heard now.", author=send_board.lead)
         edition.refresh_from_db()
         pin = submit(edition, route, send_board).pin
@@ -458,7 +447,9 @@ class TestAfterConfirmation:
     def test_no_notice_or_effective_date_is_pending(self, client, db):
         executive = cabinet()
         officer = {"basis": Basis.DELEGATED, "decided_by": executive.lead, "alternatives": "None."}
-        decision = settle(executive, decided(executive, decided_on=timezone.localdate() - timedelta(days=3), **officer))
+        decision = settle(
+            executive, record_chairs_action(executive, decided_on=timezone.localdate() - timedelta(days=3), **officer)
+        )
         assert effective_dates.unpublished_decisions([executive.body]) == [decision]
 
         correction = void_by_correction(executive, decision)
@@ -469,7 +460,8 @@ class TestAfterConfirmation:
     def test_voiding_discharge_keeps_original_decision(self, send_board):
         new_conditions = [condition(discharging=Condition.Discharging.CHAIR)]
         approval = settle(
-            send_board, decided(send_board, outcome=Outcome.APPROVED_WITH_CONDITIONS, conditions=new_conditions)
+            send_board,
+            record_chairs_action(send_board, outcome=Outcome.APPROVED_WITH_CONDITIONS, conditions=new_conditions),
         )
         discharge = record_discharge(send_board, approval.conditions.get())
 
@@ -480,10 +472,12 @@ class TestAfterConfirmation:
     @pytest.mark.slow
     @pytest.mark.parametrize("kind", [Decision.Kind.CORRECTION, Decision.Kind.RESCISSION])
     def test_void_cannot_be_corrected_or_rescinded(self, send_board, kind):
-        mistake = settle(send_board, void(send_board, decided(send_board)))
+        mistake = settle(send_board, void(send_board, record_chairs_action(send_board)))
         listed = item(send_board)
 
-        errors = recording_errors(agenda_item=listed, by=send_board.clerk, kind=kind, concerns=mistake, reasons=WHY)
+        errors = recording_errors(
+            agenda_item=listed, by=send_board.clerk, kind=kind, concerns=mistake, reasons=VOID_REASON
+        )
 
         assert "already_void" in error_codes(errors)
         clerk = officers.signed_in(send_board.clerk, role="Governance officer")
@@ -492,7 +486,7 @@ class TestAfterConfirmation:
 
     def test_meeting_decision_cannot_be_voided(self, send_board):
         first = settle(send_board, record(send_board, item(send_board)))
-        kwargs = {"outcome": MISTAKE, "reasons": WHY}
+        kwargs = {"outcome": MISTAKE, "reasons": VOID_REASON}
         listed = item(send_board)
 
         for about in ({}, {"kind": Decision.Kind.CORRECTION, "concerns": first}):

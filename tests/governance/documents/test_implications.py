@@ -10,11 +10,11 @@ from governance.audit import integrity, timeline
 from governance.documents import implications as document_implications
 from governance.documents.actions import implications
 from governance.exceptions import ActionError
-from governance.meetings.actions import agenda, papers, schedule
+from governance.meetings.actions import papers
 from governance.models import Document, Implication, ImplicationType, LedgerEntry
 from tests.errors import raises_code
 from tests.factories import governance as making
-from tests.governance.support import approval_rounds, officers
+from tests.governance.support import officers
 
 pytestmark = pytest.mark.django_db
 
@@ -22,12 +22,8 @@ TODAY = timezone.localdate
 
 
 @pytest.fixture(scope="module")
-def module_data(module_db):
-    """A draft whose board requires equality implications."""
-    cast = approval_rounds.boards()
-    edition = approval_rounds.draft(cast)
-    implications.add_implication_type(body=cast.board, name="Equality", by=cast.clerk)
-    return {"cast": cast, "edition": edition}
+def module_data(required_implications_data):
+    return required_implications_data
 
 
 @pytest.fixture
@@ -40,35 +36,26 @@ def equality(edition) -> ImplicationType:
     return ImplicationType.objects.get(name="Equality")
 
 
-@pytest.fixture
-def meeting(cast, edition):
-    """A meeting in three weeks with the edition on its agenda."""
-    submission = approval_rounds.submit(cast, edition)
-    found = schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(days=21), by=cast.clerk)
-    agenda.list_item(meeting=found, submission=submission, by=cast.clerk)
-    return found
-
-
 def record_implication(cast, edition, kind, **said):
     usual = {"text": "Girls wait longer.", "signed_off_by_post": "Head of Equality", "signed_off_on": TODAY()}
     return implications.record_implication(edition=edition, kind=kind, by=cast.lead, **usual | said)
 
 
-def test_missing_implications_block_publishing_papers(cast, edition, equality, meeting):
+def test_missing_implications_block_publishing_papers(cast, edition, equality, upcoming_meeting):
     with raises_code(ActionError, "implications_missing") as raised:
-        papers.publish_papers(meeting=meeting, by=cast.clerk)
+        papers.publish_papers(meeting=upcoming_meeting, by=cast.clerk)
     assert "Equality" in str(raised.value)
 
     record_implication(cast, edition, equality)
 
-    papers.publish_papers(meeting=meeting, by=cast.clerk)
+    papers.publish_papers(meeting=upcoming_meeting, by=cast.clerk)
 
 
-def test_optional_implications_do_not_block(cast, edition, equality, meeting):
+def test_optional_implications_do_not_block(cast, edition, equality, upcoming_meeting):
     record_implication(cast, edition, equality)
     implications.add_implication_type(body=cast.board, name="Risk", required=False, by=cast.clerk)
 
-    assert document_implications.validate_meeting_implications(meeting) == []
+    assert document_implications.validate_meeting_implications(upcoming_meeting) == []
 
 
 def test_none_needed_reason_is_shown(cast, edition, equality):
@@ -111,15 +98,18 @@ def test_only_clerk_adds_implication_types_and_names_are_unique(cast, edition):
         implications.add_implication_type(body=cast.board, name="equality", by=cast.clerk)
 
 
-def test_implications_in_papers_are_frozen_once_meeting_starts(client, cast, edition, equality, meeting):
+def test_implications_in_papers_are_frozen_once_meeting_starts(client, cast, edition, equality, upcoming_meeting):
     record_implication(cast, edition, equality)
-    papers.publish_papers(meeting=meeting, by=cast.clerk)
+    papers.publish_papers(meeting=upcoming_meeting, by=cast.clerk)
 
-    with making.clock(meeting.starts_at + timedelta(hours=1)):
+    with making.clock(upcoming_meeting.starts_at + timedelta(hours=1)):
         record_implication(cast, edition, equality, text="Nobody waits longer.")
         implications.add_implication_type(body=cast.board, name="Climate", by=cast.clerk)
 
-        for url in ("governance:paper", [meeting.pk, 1]), ("governance:printed", [meeting.pk, "agenda"]):
+        for url in (
+            ("governance:paper", [upcoming_meeting.pk, 1]),
+            ("governance:printed", [upcoming_meeting.pk, "agenda"]),
+        ):
             text = officers.text(client.get(reverse(url[0], args=url[1])))
             assert "Girls wait longer." in text
             assert "Nobody waits longer." not in text

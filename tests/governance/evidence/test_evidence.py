@@ -5,58 +5,16 @@ import pytest
 from governance.documents.actions import editions
 from governance.evidence import actions, selectors
 from governance.exceptions import ActionError
-from governance.imports.actions import historic
-from governance.models import Document, InspectionCriterion, Withholding
-from governance.plan.actions import content, years
+from governance.models import InspectionCriterion, Withholding
+from governance.plan.actions import years
 from governance.redaction import actions as redaction_actions
-from governance.states import EditionState
 from tests.errors import raises_code
-from tests.factories import governance as making
-
-BY = making.BY
-
-
-def create_document(board, kind):
-    return editions.create_document(title=kind.label, slug=kind.value, kind=kind, overseen_by=board.body, by=BY)
-
-
-def import_edition(document, slug, state=EditionState.IN_FORCE, **details):
-    return historic.import_edition(
-        document=document, slug=slug, title=f"{document.slug} {slug}", state=state, source="A paper", by=BY, **details
-    )
+from tests.factories.governance import BY
 
 
 @pytest.fixture(scope="module")
-def module_data(module_db):
-    send = making.board()
-    needs = create_document(send, Document.Kind.JSNA)
-    plan = import_edition(create_document(send, Document.Kind.ACTION_PLAN), "2024-25")
-    year = years.create_year(edition=plan, start_year=2024, by=BY)
-    return {
-        "send_board": send,
-        "old_jsna": import_edition(needs, "2022", EditionState.SUPERSEDED, effective_on=date(2022, 6, 1)),
-        "jsna": import_edition(needs, "2024", effective_on=date(2024, 6, 1)),
-        "sef": import_edition(create_document(send, Document.Kind.SEF), "2024"),
-        "priority": content.add_priority(year=year, title="Workforce", by=BY),
-        "criterion": actions.save_criterion(number=99, title="Help arrives on time", by=BY),
-    }
-
-
-@pytest.fixture
-def jsna(initial_data):
-    return initial_data["jsna"]
-
-
-@pytest.fixture
-def priority(initial_data):
-    return initial_data["priority"]
-
-
-@pytest.fixture
-def finding(jsna, priority):
-    saved = actions.save_finding(edition=jsna, title="Demand is rising", by=BY)
-    actions.set_citations(priority=priority, evidence=[saved], by=BY)
-    return saved
+def module_data(evidence_data):
+    return evidence_data
 
 
 def test_default_criteria_do_not_overwrite_a_sites_list(initial_data):

@@ -21,31 +21,10 @@ from governance.states import MeetingState, Outcome
 from signpost.inputs.exceptions import UnreadableInputError
 from tests.errors import raises_code
 from tests.factories.governance import BY, member
+from tests.governance.imports.support import MEETING_XML
 
 # Model-written responses.
 FILES = Path(__file__).parent / "moderngov"
-GET_MEETING = b"""<?xml version="1.0" encoding="utf-8"?>
-<getmeeting><meeting>
-  <meetingid>345</meetingid><committeeid>12</committeeid>
-  <meetingdate>18/06/2024</meetingdate><meetingtime>2.00 pm</meetingtime>
-  <meetingstatus>Confirmed</meetingstatus><meetinglocation>Diamond Room 2</meetinglocation>
-  <attendees>
-    <attendee memberid="7" name="Councillor Ann Lee" attendance="Present" />
-    <attendee memberid="8" name="Councillor B Nobody" attendance="Apologies" />
-  </attendees>
-  <agendaitems>
-    <agendaitem><agendaitemid>1001</agendaitemid><agendaitemtitle>Self-evaluation &amp; next steps</agendaitemtitle>
-      <agendaitemnumber>1.</agendaitemnumber><minutesitemnumber>14.</minutesitemnumber>
-      <minutesnonemptyhtmlbody>&lt;div class="mgWordPara"&gt;&lt;p&gt;RESOLVED: that the report&amp;nbsp;be noted.&lt;br&gt;&lt;p&gt;&lt;/div&gt;</minutesnonemptyhtmlbody>
-    </agendaitem>
-    <agendaitem><agendaitemid>1002</agendaitemid><agendaitemtitle>Budget</agendaitemtitle>
-      <agendaitemnumber>2.</agendaitemnumber>
-      <decisionnonemptyhtmlbody>&lt;p&gt;That the budget be approved subject to the Secretary of State.&lt;/p&gt;</decisionnonemptyhtmlbody>
-    </agendaitem>
-    <agendaitem><agendaitemid>1003</agendaitemid><agendaitemtitle>Any other business</agendaitemtitle></agendaitem>
-  </agendaitems>
-</meeting></getmeeting>
-"""
 
 
 @pytest.fixture
@@ -62,7 +41,7 @@ def elsewhere(db):
     )
 
 
-def run_import(body, text=GET_MEETING, **how):
+def run_import(body, text=MEETING_XML, **how):
     return import_meeting(published=moderngov.read(text), body=body, by=BY, **how)
 
 
@@ -130,13 +109,13 @@ def test_a_body_whose_record_is_here_imports_no_meetings(send_board):
 
 def test_another_committees_meeting_is_refused(elsewhere):
     with raises_code(ActionError, "wrong_committee"):
-        run_import(elsewhere, GET_MEETING.replace(b"<committeeid>12<", b"<committeeid>99<"))
+        run_import(elsewhere, MEETING_XML.replace(b"<committeeid>12<", b"<committeeid>99<"))
 
 
 def test_only_the_clerk_or_a_command_imports(elsewhere):
     with raises_code(ActionError, "not_clerk"):
         import_meeting(
-            published=moderngov.read(GET_MEETING),
+            published=moderngov.read(MEETING_XML),
             body=elsewhere,
             by=registers.save_record(row=Person(name="Passer-by"), by=BY),
         )
@@ -199,7 +178,7 @@ def test_cancelled_meeting_is_imported_as_cancelled(elsewhere, client):
     [(b"Confirmed", b"POSTPONED", MeetingState.POSTPONED), (b"/2024", b"/2099", MeetingState.SCHEDULED)],
 )
 def test_meeting_that_was_not_held_has_no_decisions(elsewhere, client, old, new, state):
-    result = run_import(elsewhere, GET_MEETING.replace(old, new))
+    result = run_import(elsewhere, MEETING_XML.replace(old, new))
 
     assert (result.meeting.state, result.decisions) == (state, 0)
     assert state.label in public_page(client, result.meeting)
@@ -300,10 +279,10 @@ def test_restricted_item_is_not_stored(elsewhere, client):
         (b"not xml", "invalid_xml"),
         ((FILES / "meeting-list.xml").read_bytes(), "meeting_list"),
         (b"<meetings>" + with_items() + b"</meetings>", "meeting_list"),
-        (GET_MEETING.replace(b"Confirmed", b"Abandoned"), "unknown_status"),
+        (MEETING_XML.replace(b"Confirmed", b"Abandoned"), "unknown_status"),
         (b"<html><body>404</body></html>", "no_meeting"),
-        (GET_MEETING.replace(b"18/06/2024", b"31/02/2024"), "invalid_date"),
-        (GET_MEETING.replace(b"2.00 pm", b"27.00"), "invalid_time"),
+        (MEETING_XML.replace(b"18/06/2024", b"31/02/2024"), "invalid_date"),
+        (MEETING_XML.replace(b"2.00 pm", b"27.00"), "invalid_time"),
     ],
 )
 def test_invalid_xml_is_rejected(text, code):
@@ -326,14 +305,14 @@ def test_xml_error_gives_the_details(text, because):
 
 @given(st.binary(max_size=200))
 def test_arbitrary_bytes_do_not_crash_parser(noise):
-    for text in (noise, GET_MEETING[:700] + noise, GET_MEETING.replace(b"2.00 pm", noise)):
+    for text in (noise, MEETING_XML[:700] + noise, MEETING_XML.replace(b"2.00 pm", noise)):
         with contextlib.suppress(UnreadableInputError):
             moderngov.read(text)
 
 
 def test_command_prints_summary(elsewhere, tmp_path, capsys):
     file = tmp_path / "meeting.xml"
-    file.write_bytes(GET_MEETING)
+    file.write_bytes(MEETING_XML)
 
     call_command("import_meeting", str(file), body="health and wellbeing board")
 
@@ -353,14 +332,14 @@ def test_the_command_ends_with_a_status_when_there_is_nothing_to_read(elsewhere,
 @pytest.mark.parametrize("year", ["0001", "9999"])
 def test_implausible_year_is_rejected(year):
     with raises_code(UnreadableInputError, "implausible_year"):
-        moderngov.read(GET_MEETING.replace(b"18/06/2024", f"18/06/{year}".encode()))
+        moderngov.read(MEETING_XML.replace(b"18/06/2024", f"18/06/{year}".encode()))
 
 
 def test_overlong_meeting_id_is_rejected():
-    number = str(moderngov.read(GET_MEETING).id).encode()
+    number = str(moderngov.read(MEETING_XML).id).encode()
 
     with raises_code(UnreadableInputError, "no_meeting"):
-        moderngov.read(GET_MEETING.replace(number, b"9" * 30))
+        moderngov.read(MEETING_XML.replace(number, b"9" * 30))
 
 
 @pytest.mark.parametrize("part", [b"<agendaitem/>", b'<attendee name="Ann Lee"/>'])
@@ -376,7 +355,7 @@ def test_oversized_meeting_is_rejected(elsewhere, part):
 
 @pytest.mark.parametrize("reference", [b"&#0;", b"&#xD800;", b"&#57343;"])
 def test_invalid_character_reference_is_replaced(elsewhere, reference):
-    run_import(elsewhere, GET_MEETING.replace(b"the report&amp;nbsp;be", b"the report " + reference + b"be"))
+    run_import(elsewhere, MEETING_XML.replace(b"the report&amp;nbsp;be", b"the report " + reference + b"be"))
 
     assert "the report" in Decision.objects.get().wording
     assert "\N{REPLACEMENT CHARACTER}" in Decision.objects.get().wording

@@ -23,6 +23,7 @@ from governance.models import Appointment, LedgerEntry, Person, Pin, PinnedFile
 from tests import databases
 from tests.factories import governance as making
 from tests.factories.governance import BY, decide, record
+from tests.governance.ledger.support import execute_without_triggers, export_ledger
 
 
 @pytest.fixture(scope="module")
@@ -35,29 +36,6 @@ def in_force(send_board, wellbeing, edition):
     decide(send_board, edition)
     decide(wellbeing, edition)
     return edition
-
-
-def execute_without_triggers(table, statement, *parameters):
-    """Run a statement with a table's triggers disabled, as the database owner could."""
-    with transaction.atomic(), connection.cursor() as cursor:
-        if connection.vendor == "postgresql":
-            cursor.execute("SET CONSTRAINTS ALL IMMEDIATE")
-            cursor.execute(f'ALTER TABLE "{table}" DISABLE TRIGGER USER')
-            cursor.execute(statement, parameters)
-            cursor.execute(f'ALTER TABLE "{table}" ENABLE TRIGGER USER')
-        else:
-            cursor.execute("SELECT name FROM sqlite_master WHERE type = 'trigger' AND tbl_name = %s", [table])
-            for (name,) in cursor.fetchall():
-                cursor.execute(f'DROP TRIGGER "{name}"')
-            cursor.execute("PRAGMA defer_foreign_keys = ON")
-            cursor.execute(statement, parameters)
-    triggers.install()
-
-
-def export_ledger(tmp_path):
-    file = tmp_path / "ledger.ndjson"
-    chain.export(file)
-    return file.read_bytes()
 
 
 def test_entries_are_chained_from_genesis(send_board, item):

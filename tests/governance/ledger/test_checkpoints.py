@@ -23,7 +23,7 @@ from governance.ledger import chain, checkpoints, merkle, signing_keys
 from governance.models import Access, AgendaItem, Body, Decision, LedgerEntry, Withholding
 from signpost.exports.outline import as_text
 from tests.factories.governance import BY, decide, item, record, settle
-from tests.governance.ledger.test_chain import execute_without_triggers, export_ledger
+from tests.governance.ledger.support import execute_without_triggers, export_ledger
 
 
 @pytest.fixture(scope="module")

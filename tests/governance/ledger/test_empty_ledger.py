@@ -5,7 +5,7 @@ from governance.audit import integrity
 from governance.ledger import checkpoints
 from governance.ledger.serializers import GENESIS_HASH
 from governance.models import LedgerPayload
-from tests.governance.ledger.test_chain import export_ledger
+from tests.governance.ledger.support import export_ledger
 
 
 def test_empty_ledger_verifies(db, tmp_path):

@@ -7,10 +7,8 @@ from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
 from icalendar import Calendar
 
-from governance.bodies.actions import registers
 from governance.decisions.actions.meeting_dates import correct_meeting
 from governance.exceptions import ActionError
-from governance.files.actions import store_file
 from governance.meetings.actions import agenda, apologies, papers, schedule, status, work_programme
 from governance.models import AgendaItem, LedgerPayload, LegalKind, Seat
 from governance.rules.agenda import is_standing_title
@@ -18,19 +16,14 @@ from governance.rules.attendance import members_with_apologies
 from signpost.background.mail import send_email
 from tests.errors import raises_code
 from tests.factories import governance as making
+from tests.governance.meetings.support import attach_appendix
 
 pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture(scope="module")
-def module_data(quorate_board_data):
-    cast, asha = quorate_board_data["cast"], quorate_board_data["members"][0].person
-    asha.email = "asha@example.org"
-    registers.save_record(row=asha, by=making.BY)
-    starts_at = timezone.now().replace(microsecond=0) + timedelta(days=21)
-    meeting = schedule.schedule_meeting(body=cast.board, starts_at=starts_at, place="Café; Room 1", by=cast.clerk)
-    agenda.list_item(meeting=meeting, submission=quorate_board_data["submission"], by=cast.clerk)
-    return quorate_board_data | {"meeting": meeting}
+def module_data(upcoming_meeting_data):
+    return upcoming_meeting_data
 
 
 @pytest.fixture
@@ -57,11 +50,6 @@ def read_event(mail, method):
     calendar = Calendar.from_ical(part.get_payload(decode=True))
     assert part.get_param("method") == calendar["method"] == method
     return calendar.events[0]
-
-
-def attach_appendix(meeting, by):
-    file = store_file(name="appendix.txt", data=b"The figures", by=by)
-    return papers.attach_paper(agenda_item=meeting.agenda.get(), file=file, by=by)
 
 
 def test_member_without_account_gets_pack_link_and_calendar_entry(meeting, email_from):

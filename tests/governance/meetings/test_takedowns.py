@@ -1,18 +1,14 @@
 """Removing, taking down and restoring a wrong paper."""
 
 from datetime import timedelta
-from io import BytesIO
 
-import docx
 import pytest
 from django.urls import resolve, reverse
-from django.utils import timezone
 
 from cms.operations.logs.redaction import redact_path
 from governance.admin.meetings.papers.forms import describe_oversight
 from governance.data_protection.actions import erase
 from governance.exceptions import ActionError
-from governance.files import storage
 from governance.files.actions import store_file
 from governance.meetings.actions import agenda, papers, schedule, status, takedowns
 from governance.meetings.papers import current_papers, is_taken_down, status_label
@@ -21,53 +17,14 @@ from governance.packs.content import load_content
 from governance.redaction.actions import withhold
 from tests.errors import raises_code
 from tests.factories import governance as making
+from tests.governance.meetings.support import PAPER_TITLE, paper_file_url, replace_paper, upload_again
 from tests.governance.support import officers
 from tests.governance.support.public_pages import text_at
-
-TITLE = "Transport budget outturn"
 
 
 @pytest.fixture(scope="module")
 def module_data(submitted_edition_data):
     return submitted_edition_data
-
-
-@pytest.fixture
-def by(send_board):
-    return send_board.clerk
-
-
-@pytest.fixture
-def meeting(send_board, by, settings, tmp_path):
-    settings.DATA_DIR = tmp_path
-    return schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now() + timedelta(days=21), by=by)
-
-
-@pytest.fixture
-def unpublished(meeting, by):
-    document = docx.Document()
-    document.add_paragraph("Kit Fallow was excluded.")
-    output = BytesIO()
-    document.save(output)
-    file = store_file(name="Fallow.docx", data=output.getvalue(), by=by)
-    item = agenda.list_item(meeting=meeting, title=TITLE, by=by)
-    return papers.attach_paper(agenda_item=item, title=TITLE, file=file, by=by)
-
-
-@pytest.fixture
-def paper(unpublished, meeting, by):
-    papers.publish_papers(meeting=meeting, by=by)
-    unpublished.refresh_from_db()
-    return unpublished
-
-
-def replace(paper, by, name="right.txt", **options):
-    file = store_file(name=name, data=name.encode(), by=by)
-    return papers.correct_paper(paper=paper, file=file, why="Wrong file.", by=by, **options)
-
-
-def file_url(paper):
-    return reverse("governance:paper-file", args=[paper.meeting_id, paper.number, paper.file.name])
 
 
 def test_clerk_is_told_when_nobody_will_be_emailed(by, settings):
@@ -82,14 +39,14 @@ def test_wrong_supplement_is_emptied_and_its_file_name_is_not_inherited(meeting,
     late = papers.attach_paper(agenda_item=paper.agenda_item, file=file, by=by)
     papers.publish_papers(meeting=meeting, by=by)
 
-    assert replace(late, by, take_down=True).title == "right.txt"
+    assert replace_paper(late, by, take_down=True).title == "right.txt"
     assert file.sha256 not in repr(load_content(meeting.pk, "supplement-1"))
 
 
 def test_takedown_follows_a_paper_to_another_agenda(meeting, paper, by):
     takedowns.take_down_paper(paper=paper, reason="Private.", by=by)
     later = schedule.schedule_meeting(body=meeting.body, starts_at=meeting.starts_at + timedelta(days=7), by=by)
-    item = agenda.list_item(meeting=later, title=TITLE, by=by)
+    item = agenda.list_item(meeting=later, title=PAPER_TITLE, by=by)
 
     (copy,) = papers.carry_papers(item=paper.agenda_item, onto=item, by=by)
 
@@ -99,7 +56,7 @@ def test_takedown_follows_a_paper_to_another_agenda(meeting, paper, by):
 def test_private_title_is_hidden_where_it_is_repeated(client, meeting, paper, by):
     takedowns.take_down_paper(paper=paper, reason="Private.", is_title_private=True, by=by)
 
-    assert TITLE not in text_at(client, f"/meetings/{meeting.pk}/")
+    assert PAPER_TITLE not in text_at(client, f"/meetings/{meeting.pk}/")
 
 
 def test_submitted_draft_can_be_taken_down_but_not_removed(client, meeting, submission, by):
@@ -124,25 +81,25 @@ def test_only_the_clerk_takes_down_a_published_paper_once(send_board, paper, by)
 
 
 def test_removing_a_correction_goes_back_to_the_published_version(meeting, paper, by):
-    second = replace(paper, by)
-    third = replace(second, by, "third.txt")
+    second = replace_paper(paper, by)
+    third = replace_paper(second, by, "third.txt")
 
     takedowns.remove_paper(paper=third, by=by)
 
     assert list(current_papers(meeting)) == [paper]
     assert not papers.has_unpublished(meeting)
     with raises_code(ActionError, "paper_removed"):
-        replace(third, by)
+        replace_paper(third, by)
 
 
-def test_removed_paper_is_in_no_pack(client, meeting, unpublished, by):
-    takedowns.remove_paper(paper=unpublished, by=by)
+def test_removed_paper_is_in_no_pack(client, meeting, unpublished_paper, by):
+    takedowns.remove_paper(paper=unpublished_paper, by=by)
     assert load_content(meeting.pk, "pack").sections == ()
 
     papers.publish_papers(meeting=meeting, by=by)
 
     assert load_content(meeting.pk, "supplement-1") is None
-    assert client.get(file_url(unpublished)).status_code == 404
+    assert client.get(paper_file_url(unpublished_paper)).status_code == 404
 
 
 def test_taken_down_paper_can_be_erased(meeting, paper, by):
@@ -181,21 +138,11 @@ def test_file_name_leaves_the_audit_trail_and_its_exports(paper, by, by_clerk):
         assert b"Fallow" not in outsider.get(url).getvalue(), url
 
 
-def upload_again(paper, by):
-    return store_file(name=paper.file.name, data=storage.path(paper.file.sha256).read_bytes(), by=by)
-
-
-@pytest.fixture
-def later_item(meeting, by):
-    later = schedule.schedule_meeting(body=meeting.body, starts_at=meeting.starts_at + timedelta(days=7), by=by)
-    return agenda.list_item(meeting=later, title="Exclusions", by=by)
-
-
 def test_taken_down_file_cannot_be_attached_again(paper, later_item, by):
     takedowns.take_down_paper(paper=paper, reason="Private.", by=by)
     file = upload_again(paper, by)
     to_follow = papers.attach_paper(agenda_item=later_item, title="Report", by=by)
-    corrected = replace(paper, by)
+    corrected = replace_paper(paper, by)
 
     with raises_code(ActionError, "file_withheld"):
         papers.attach_paper(agenda_item=later_item, file=file, by=by)
@@ -208,7 +155,7 @@ def test_taken_down_file_cannot_be_attached_again(paper, later_item, by):
 def test_audit_trail_names_a_wrong_file_to_nobody(paper, later_item, by):
     officer = making.council_officer(Post.MONITORING_OFFICER)
     papers.attach_paper(agenda_item=later_item, file=upload_again(paper, by), by=by)
-    takedowns.remove_paper(paper=replace(paper, by, "Quill.txt"), by=by)
+    takedowns.remove_paper(paper=replace_paper(paper, by, "Quill.txt"), by=by)
     takedowns.take_down_paper(paper=paper, reason="Fallow.docx is private.", by=by)
 
     for person, role in [(by, "Governance officer"), (officer, "Monitoring officer")]:

@@ -2,21 +2,18 @@
 
 import hashlib
 from contextlib import closing
-from datetime import timedelta
 from io import BytesIO
 from unittest.mock import Mock
 
-import docx
 import pytest
 from django.db import connection
 from django.urls import reverse
-from django.utils import timezone
 from pypdf import PdfReader, PdfWriter
 from pypdf.generic import RectangleObject
 
 from governance.data_protection.actions import erase
 from governance.files.actions import store_file
-from governance.meetings.actions import agenda, papers, private_session, schedule
+from governance.meetings.actions import agenda, papers, private_session
 from governance.models import Access, ErasureRequest, Post, Withholding
 from governance.packs import storage
 from governance.redaction.actions import withhold
@@ -26,7 +23,10 @@ from signpost.exports.outline import Outline, PinnedText
 from tests.background import run_tasks
 from tests.factories import files
 from tests.factories import governance as making
+from tests.governance.packs.support import admin_pack_url, build_word_file, download_pack, read_pages
 from tests.governance.support import officers
+
+pytestmark = pytest.mark.usefixtures("pack_folder")
 
 
 @pytest.fixture(scope="module")
@@ -34,58 +34,9 @@ def module_data(submitted_edition_data):
     return submitted_edition_data
 
 
-@pytest.fixture(autouse=True)
-def folder(settings, tmp_path):
-    settings.DATA_DIR = tmp_path
-    return tmp_path / "packs"
-
-
-@pytest.fixture
-def by(send_board):
-    return send_board.clerk
-
-
-@pytest.fixture
-def meeting(send_board, by):
-    return schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now() + timedelta(days=21), by=by)
-
-
-@pytest.fixture
-def attach(meeting, by):
-    def attach(name, data):
-        item = agenda.list_item(meeting=meeting, title=f"Business {meeting.items.count() + 1}", by=by)
-        return papers.attach_paper(agenda_item=item, file=store_file(name=name, data=data, by=by), by=by)
-
-    return attach
-
-
 def pdf(*pages):
     html = "".join(f'<p style="break-after: page">{text}</p>' for text in pages)
     return FORMATS["pdf"].render(Outline("Report", "", (PinnedText(html),)), Letterhead(""))
-
-
-def word():
-    document, output = docx.Document(), BytesIO()
-    paragraph = document.add_paragraph("Waiting times fell.")
-    paragraph.add_run("Secret aside").font.hidden = True
-    document.add_comment(paragraph.runs[0], "Secret comment")
-    document.add_picture(BytesIO(files.located_photo()))
-    document.save(output)
-    return output.getvalue()
-
-
-def download(client, meeting, slug="pack"):
-    return client.get(f"/meetings/{meeting.pk}/{slug}.pdf", headers={"Accept": "text/html"})
-
-
-def admin_url(meeting, slug):
-    return reverse("governance_admin:pack-file", args=[meeting.pk, slug])
-
-
-def read(response):
-    """Map each page number to the page's text."""
-    reader = PdfReader(BytesIO(response.getvalue()))
-    return dict(zip(reader.page_labels, (" ".join(page.extract_text().split()) for page in reader.pages), strict=True))
 
 
 def make_exempt(paper, by):
@@ -115,11 +66,11 @@ def erase_paper(paper, by):
 def test_pack_holds_every_paper_with_contents_bookmarks_and_page_numbers(client, meeting, by, attach, submission):
     agenda.list_item(meeting=meeting, submission=submission, by=by)
     sha256 = attach("<b>costs.pdf", pdf("Income", "Spending")).file.sha256
-    attach("waits.docx", word())
+    attach("waits.docx", build_word_file())
     attach("data.csv", b"a,b")
     papers.publish_papers(meeting=meeting, by=by)
 
-    pages, data = read(download(client, meeting)), download(client, meeting).getvalue()
+    pages, data = read_pages(download_pack(client, meeting)), download_pack(client, meeting).getvalue()
 
     expected = ["Every child is heard.", "Income", "Spending", "Waiting times fell.", "/papers/4/", sha256]
     assert all(text in page for text, page in zip(expected, list(pages.values())[-6:], strict=True))
@@ -136,48 +87,48 @@ def test_pack_holds_every_paper_with_contents_bookmarks_and_page_numbers(client,
 def test_corrected_paper_makes_a_supplement_once_published_and_moves_no_page(client, meeting, by, attach):
     paper = attach("costs.pdf", pdf("Wrong sum"))
     papers.publish_papers(meeting=meeting, by=by)
-    before = read(download(client, meeting))
+    before = read_pages(download_pack(client, meeting))
     file = store_file(name="new.pdf", data=pdf("Right sum", "Workings"), by=by)
     papers.correct_paper(paper=paper, file=file, why="A slip.", by=by)
 
-    assert read(download(client, meeting)) == before
-    assert download(client, meeting, "supplement-1").status_code == 404
+    assert read_pages(download_pack(client, meeting)) == before
+    assert download_pack(client, meeting, "supplement-1").status_code == 404
 
     papers.publish_papers(meeting=meeting, by=by)
-    after = read(download(client, meeting))
+    after = read_pages(download_pack(client, meeting))
 
     assert list(after) == list(before)
     assert "replaced by paper 2 in supplement 1" in after["2"]
-    assert "Right sum" in read(download(client, meeting, "supplement-1"))["2"]
+    assert "Right sum" in read_pages(download_pack(client, meeting, "supplement-1"))["2"]
     assert b"supplement-1.pdf" in client.get(f"/meetings/{meeting.pk}/").content
 
 
-def test_longer_agenda_gets_lettered_pages(client, meeting, by, attach, folder):
+def test_longer_agenda_gets_lettered_pages(client, meeting, by, attach, pack_folder):
     attach("costs.pdf", files.pdf())
     papers.publish_papers(meeting=meeting, by=by)
-    read(download(client, meeting))
+    read_pages(download_pack(client, meeting))
     agenda.list_item(meeting=meeting, title="Flood", recommendation="Act.\n" * 25, urgent_reason="Rain.", by=by)
 
-    assert list(read(download(client, meeting))) == ["1", "1a", "2", "3"]
-    assert len(list(folder.glob("*.pdf"))) == 1
+    assert list(read_pages(download_pack(client, meeting))) == ["1", "1a", "2", "3"]
+    assert len(list(pack_folder.glob("*.pdf"))) == 1
 
 
 @pytest.mark.parametrize("remove", [redact, erase_paper, make_exempt])
 def test_removal_deletes_and_rebuilds_the_pack_without_renumbering(
-    client, meeting, by, attach, folder, queued, django_capture_on_commit_callbacks, remove
+    client, meeting, by, attach, pack_folder, queued, django_capture_on_commit_callbacks, remove
 ):
     paper = attach("case.pdf", pdf("Sam Jones", "More"))
     attach("costs.pdf", pdf("Income"))
     papers.publish_papers(meeting=meeting, by=by)
     run_tasks()
-    assert "Sam Jones" in read(download(client, meeting))["2"]
+    assert "Sam Jones" in read_pages(download_pack(client, meeting))["2"]
 
     with django_capture_on_commit_callbacks(execute=True):
         remove(paper, by)
 
-    assert list(folder.iterdir()) == []
+    assert list(pack_folder.iterdir()) == []
     run_tasks()
-    pages = read(download(client, meeting))
+    pages = read_pages(download_pack(client, meeting))
     assert "Sam Jones" not in str(pages)
     assert "The next page is 4" in pages["2"]
     assert "Income" in pages["4"]
@@ -188,19 +139,19 @@ def test_exempt_paper_is_only_in_a_marked_pack_for_the_board(client, send_board,
     make_exempt(paper, by)
     member = officers.signed_in(send_board.chair, role="Board member")
     urls = (
-        admin_url(meeting, "exempt-pack"),
+        admin_pack_url(meeting, "exempt-pack"),
         reverse("governance_admin:pack-original", args=[meeting.pk, paper.file.sha256]),
     )
     assert not any(member.get(url).streaming for url in urls)
     papers.publish_papers(meeting=meeting, by=by)
 
-    pages = read(member.get(urls[0]))
+    pages = read_pages(member.get(urls[0]))
 
     assert "Sam Jones" in pages["2"]
     assert all("NOT FOR PUBLICATION" in page for page in pages.values())
     assert member.get(urls[1]).getvalue().startswith(b"%PDF")
-    assert list(read(download(client, meeting))) == ["1"]
-    assert download(client, meeting, "exempt-pack").status_code == 404
+    assert list(read_pages(download_pack(client, meeting))) == ["1"]
+    assert download_pack(client, meeting, "exempt-pack").status_code == 404
     for outsider in (client, officers.of_role("Board member"), officers.of_role(officers.GROUPS["clerk"])):
         assert not any(outsider.get(url).streaming for url in urls)
 
@@ -209,7 +160,7 @@ def test_link_leads_to_the_papers_until_the_pack_is_built(client, meeting, by, a
     attach("costs.pdf", files.pdf())
     papers.publish_papers(meeting=meeting, by=by)
 
-    response = download(client, meeting)
+    response = download_pack(client, meeting)
 
     assert response.status_code == 202
     assert f"/meetings/{meeting.pk}/papers/1/" in response.text
@@ -227,7 +178,7 @@ def test_other_requests_get_503_while_one_waits(client, meeting, by, attach, que
     papers.publish_papers(meeting=meeting, by=by)
     url = f"/meetings/{meeting.pk}/pack.pdf"
     others = []
-    build = Mock(side_effect=lambda *_: others.extend([client.get(url), download(client, meeting)]))
+    build = Mock(side_effect=lambda *_: others.extend([client.get(url), download_pack(client, meeting)]))
     monkeypatch.setattr(storage, "build", build)
 
     client.get(url)
@@ -237,28 +188,28 @@ def test_other_requests_get_503_while_one_waits(client, meeting, by, attach, que
         assert (response.status_code, response["Retry-After"]) == (503, "30")
         assert f"/meetings/{meeting.pk}/papers/1/" in response.text
     assert "ERROR" not in caplog.text
-    assert download(client, meeting).status_code == 202
+    assert download_pack(client, meeting).status_code == 202
 
 
-def test_pack_stored_by_release_3_is_replaced(client, meeting, by, attach, folder):
+def test_pack_stored_by_release_3_is_replaced(client, meeting, by, attach, pack_folder):
     attach("costs.pdf", files.pdf())
     papers.publish_papers(meeting=meeting, by=by)
     digest = hashlib.sha256(repr(storage.find(meeting.pk, "pack").content).encode()).hexdigest()
-    folder.mkdir()
-    old = folder / f"{meeting.pk}.pack.{digest}.pdf"
+    pack_folder.mkdir()
+    old = pack_folder / f"{meeting.pk}.pack.{digest}.pdf"
     old.write_text("Sam Jones")
 
-    assert download(client, meeting).getvalue().startswith(b"%PDF")
+    assert download_pack(client, meeting).getvalue().startswith(b"%PDF")
     assert not old.exists()
 
 
-def test_link_leads_to_the_papers_if_the_build_fails(client, meeting, by, attach, monkeypatch, folder):
+def test_link_leads_to_the_papers_if_the_build_fails(client, meeting, by, attach, monkeypatch, pack_folder):
     attach("costs.pdf", files.pdf())
     papers.publish_papers(meeting=meeting, by=by)
     monkeypatch.setattr("governance.packs.pdf.builder.write", Mock(side_effect=OSError("The disk is full.")))
 
-    assert f"/meetings/{meeting.pk}/papers/1/" in download(client, meeting).text
-    assert list(folder.iterdir()) == []
+    assert f"/meetings/{meeting.pk}/papers/1/" in download_pack(client, meeting).text
+    assert list(pack_folder.iterdir()) == []
 
 
 def test_redacting_a_submitted_paper_hides_its_text(client, meeting, by, submission):
@@ -267,11 +218,11 @@ def test_redacting_a_submitted_paper_hides_its_text(client, meeting, by, submiss
 
     redact(item.papers.get(), by)
 
-    assert "Every child is heard." not in str(read(download(client, meeting)))
+    assert "Every child is heard." not in str(read_pages(download_pack(client, meeting)))
     assert "Every child is heard." not in client.get(f"/meetings/{meeting.pk}/papers/1/").text
 
 
-def test_redaction_during_a_build_discards_it(meeting, monkeypatch, folder):
+def test_redaction_during_a_build_discards_it(meeting, monkeypatch, pack_folder):
     def write(*arguments):
         storage.delete_all()
         return {}, {}
@@ -279,7 +230,7 @@ def test_redaction_during_a_build_discards_it(meeting, monkeypatch, folder):
     monkeypatch.setattr("governance.packs.pdf.builder.write", write)
     storage.build(meeting.pk, "pack")
 
-    assert list(folder.iterdir()) == []
+    assert list(pack_folder.iterdir()) == []
 
 
 def test_pdf_that_cannot_be_merged_becomes_a_link(client, meeting, by, attach):
@@ -289,7 +240,7 @@ def test_pdf_that_cannot_be_merged_becomes_a_link(client, meeting, by, attach):
     attach("odd.pdf", output.getvalue())
     papers.publish_papers(meeting=meeting, by=by)
 
-    assert "/papers/1/" in read(download(client, meeting))["2"]
+    assert "/papers/1/" in read_pages(download_pack(client, meeting))["2"]
     assert "could not be added" in storage.find(meeting.pk, "pack").read_notices()["paper-1"][0]
 
 

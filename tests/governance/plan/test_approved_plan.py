@@ -20,17 +20,12 @@ from governance.redaction.actions import withhold
 from governance.reports import sections
 from tests.errors import raises_code
 from tests.factories import governance as making
-from tests.governance.support import approval_rounds, officers, plans
+from tests.governance.support import approval_rounds, officers
 
 
 @pytest.fixture(scope="module")
-def module_data(module_db):
-    cast = approval_rounds.boards()
-    plan = plans.draft_plan(cast)
-    second = content.add_action(priority=plan.priority, title="Travel training", due_on=plan.year.ends_on, by=cast.lead)
-    years.edit_year(year=plan.year, summary="", update_interval_days=60, by=cast.lead)
-    approval_rounds.adopt(cast, plan.year.edition)
-    return {"cast": cast, "plan": plan, "second": second}
+def module_data(two_action_plan_data):
+    return two_action_plan_data
 
 
 @pytest.fixture

@@ -26,15 +26,12 @@ from governance.rules.types import Privacy
 from signpost.dates import format_date
 from tests.errors import raises_code
 from tests.factories.governance import council_officer
-from tests.governance.support import approval_rounds, plans
+from tests.governance.support import approval_rounds
 
 
 @pytest.fixture(scope="module")
-def module_data(module_db):
-    cast = approval_rounds.boards()
-    plan = plans.draft_plan(cast)
-    approval_rounds.adopt(cast, plan.year.edition)
-    return {"cast": cast, "plan": plan}
+def module_data(approved_plan_data):
+    return approved_plan_data
 
 
 @pytest.fixture

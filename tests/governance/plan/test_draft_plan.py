@@ -14,19 +14,18 @@ from governance.indicators import actions as indicator_actions
 from governance.indicators.areas import Area
 from governance.indicators.periods import parse_period
 from governance.ledger import visibility
-from governance.models import Access, Document, Indicator
+from governance.models import Access, Indicator
 from governance.plan import measures, selectors
 from governance.plan.actions import content, progress, years
 from governance.rules.types import Privacy
 from signpost.errors import error_codes
 from tests.errors import raises_code
-from tests.governance.support import approval_rounds, officers, plans
+from tests.governance.support import approval_rounds, officers
 
 
 @pytest.fixture(scope="module")
-def module_data(module_db):
-    cast = approval_rounds.boards()
-    return {"cast": cast, "plan": plans.draft_plan(cast)}
+def module_data(draft_plan_data):
+    return draft_plan_data
 
 
 @pytest.fixture
@@ -34,22 +33,16 @@ def plan(initial_data):
     return initial_data["plan"]
 
 
-@pytest.fixture
-def rate(db):
-    indicator = Indicator(slug="rate", title="Plans on time", unit=Indicator.Unit.PERCENT)
-    return indicator_actions.save_indicator(indicator=indicator, by=approval_rounds.BY)
-
-
 def test_only_the_lead_officer_can_change_a_draft(cast, plan):
     with raises_code(ActionError, "not_lead_officer"):
         content.add_priority(year=plan.year, title="Transport", by=cast.clerk)
 
 
-def test_invalid_values_are_refused(cast, plan, rate):
+def test_invalid_values_are_refused(cast, plan, rate_indicator):
     with raises_code(ActionError, "due_date_outside_year"):
         content.add_milestone(action=plan.action, title="Late", due_on=plan.year.ends_on + timedelta(1), by=cast.lead)
     with raises_code(ActionError, "invalid_percentage"):
-        content.add_measure(priority=plan.priority, indicator=rate, baseline=50, target=140, by=cast.lead)
+        content.add_measure(priority=plan.priority, indicator=rate_indicator, baseline=50, target=140, by=cast.lead)
     with raises_code(ActionError, "number_taken"):
         content.add_priority(year=plan.year, number=1, title="Transport", by=cast.lead)
     with raises_code(ActionError, "invalid_field"):
@@ -71,8 +64,8 @@ def test_progress_cannot_be_recorded_before_approval(plan):
         progress.add_update(action=plan.action, status="green", text="Started.", by=plan.owner)
 
 
-def test_submitting_snapshots_the_plan_and_locks_it(cast, plan, rate):
-    content.add_measure(priority=plan.priority, indicator=rate, baseline=35.7, target=60, by=cast.lead)
+def test_submitting_snapshots_the_plan_and_locks_it(cast, plan, rate_indicator):
+    content.add_measure(priority=plan.priority, indicator=rate_indicator, baseline=35.7, target=60, by=cast.lead)
     content.add_ambition(year=plan.year, text="<script>x</script>", by=cast.lead)
 
     pin = approval_rounds.submit(cast, plan.year.edition).pin
@@ -146,17 +139,6 @@ def test_a_draft_is_not_public(client, plan):
     assert "Adulthood" not in officers.text(client.get("/plan/"))
     assert client.get(plan.year.get_absolute_url()).status_code == 404
     assert client.get(plan.priority.get_absolute_url()).status_code == 404
-
-
-@pytest.fixture
-def travel_plan(cast):
-    return editions.create_document(
-        title="Travel plan",
-        slug="travel",
-        kind=Document.Kind.ACTION_PLAN,
-        overseen_by=cast.board,
-        by=approval_rounds.BY,
-    )
 
 
 def test_a_new_year_does_not_copy_another_documents_plan(cast, plan, travel_plan):

@@ -11,20 +11,12 @@ from governance.plan import selectors
 from governance.plan.actions import content, years
 from tests.errors import raises_code
 from tests.governance.support import approval_rounds
+from tests.governance.support.plans import start_three_year_plan
 
 
 @pytest.fixture(scope="module")
 def module_data(module_db):
     return {"cast": approval_rounds.boards()}
-
-
-def start(cast, **values):
-    approval_rounds.strategies_page()
-    today = timezone.localdate()
-    values = {"title": "SEND reform plan", "starts_on": today, "ends_on": today + timedelta(days=1095)} | values
-    year = years.start_plan(overseen_by=cast.board, by=cast.lead, **values)
-    content.add_priority(year=year, title="Inclusion", by=cast.lead)
-    return year
 
 
 @pytest.mark.parametrize(
@@ -38,11 +30,11 @@ def start(cast, **values):
 )
 def test_a_plan_needs_a_free_slug_and_dates_in_order(cast, title, days, code):
     with raises_code(ActionError, code):
-        start(cast, title=title, ends_on=timezone.localdate() + timedelta(days=days))
+        start_three_year_plan(cast, title=title, ends_on=timezone.localdate() + timedelta(days=days))
 
 
 def test_a_drafts_title_and_dates_can_be_corrected(cast):
-    year = start(cast)
+    year = start_three_year_plan(cast)
     action = {"priority": year.priorities.get(), "due_on": year.ends_on, "by": cast.lead}
     ongoing = content.add_action(title="Listen", due_period="ongoing", **action)
     content.add_action(title="Open a hub", **action)
@@ -59,7 +51,7 @@ def test_a_drafts_title_and_dates_can_be_corrected(cast):
 
 
 def test_a_withdrawn_plan_continues_in_a_new_edition(cast):
-    year = start(cast)
+    year = start_three_year_plan(cast)
     with raises_code(ActionError, "plan_not_abandoned"):
         years.restart_plan(year=year, by=cast.lead)
     approval_rounds.submit(cast, year.edition)

@@ -21,25 +21,12 @@ from governance.redaction.actions import withhold
 from tests.errors import raises_code
 from tests.factories.governance import council_officer
 from tests.governance.indicators.tables import BY, load, row
-from tests.governance.support import approval_rounds, plans
+from tests.governance.support import approval_rounds
 
 
 @pytest.fixture(scope="module")
-def module_data(module_db):
-    cast = approval_rounds.boards()
-    plan = plans.draft_plan(cast)
-    indicator, _ = load(row(plan.year.start_year, 30, identifier="September"), slug="interns", frequency="monthly")
-    targets = [{"due_on": f"{plan.year.start_year}-12-31", "value": 40}]
-    measure = content.add_measure(
-        priority=plan.priority,
-        indicator=indicator,
-        baseline=20,
-        target=60,
-        direction="higher",
-        interim_targets=targets,
-        by=BY,
-    )
-    return {"cast": cast, "measure": measure}
+def module_data(measured_plan_data):
+    return measured_plan_data
 
 
 @pytest.fixture

@@ -14,7 +14,8 @@ from governance.redaction import actions as redaction_actions
 from governance.redaction.permissions import OfficerRedactor
 from tests.factories import governance as making
 from tests.factories.governance import BY
-from tests.governance.data_protection.test_erase import erase_row, rows_containing, withhold
+from tests.governance.data_protection.support import erase_row, withhold
+from tests.governance.support.database_dump import rows_containing
 
 pytestmark = pytest.mark.django_db
 

@@ -1,6 +1,7 @@
 """A small action plan for the current academic year."""
 
 from dataclasses import dataclass
+from datetime import timedelta
 
 from django.utils import timezone
 
@@ -43,3 +44,12 @@ def draft_plan(cast: Boards) -> Plan:
     )
     milestone = content.add_milestone(action=action, title="Sign up employers", due_on=year.ends_on, by=cast.lead)
     return Plan(year, priority, action, milestone, owner)
+
+
+def start_three_year_plan(cast, **values):
+    approval_rounds.strategies_page()
+    today = timezone.localdate()
+    values = {"title": "SEND reform plan", "starts_on": today, "ends_on": today + timedelta(days=1095)} | values
+    year = years.start_plan(overseen_by=cast.board, by=cast.lead, **values)
+    content.add_priority(year=year, title="Inclusion", by=cast.lead)
+    return year

@@ -16,7 +16,7 @@ from django.apps import apps
 from django.db import connection, transaction
 from django.db.models import Q, QuerySet
 from django.utils import timezone
-from hypothesis import event
+from hypothesis import HealthCheck, event
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, invariant, precondition, rule
 from wagtail.models import Page, Revision, WorkflowState
@@ -85,6 +85,7 @@ who = st.sampled_from(["right"] * 5 + ["lead", "clerk", "chair", "other board's"
 lately = st.booleans() | st.just(True)
 outcomes = st.sampled_from([Outcome.APPROVED] * 4 + [Outcome.APPROVED_WITH_CONDITIONS] * 2 + list(Outcome))
 clocks = st.none() | st.sampled_from([time(9, 30), time(10), time(11, 15)])
+SUPPRESSED_CHECKS = [HealthCheck.too_slow, HealthCheck.data_too_large, HealthCheck.filter_too_much]
 
 
 class RandomWalk(RuleBasedStateMachine):

@@ -9,18 +9,11 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from localoffer.bootstrap import DATA, set_up
-from localoffer.coverage.selectors import CoverageStatus, RowCoverage, get_checklist, get_coverage_status
+from localoffer.coverage.selectors import CoverageStatus, get_checklist, get_coverage_status
 from localoffer.models import CoverageRow, Duty, Service, Status
+from tests.localoffer.coverage.support import get_checklist_line, set_requirement
 
 SOME = st.integers(0, 5)
-
-
-def line(code: str) -> RowCoverage:
-    return next(each for each in get_checklist().lines if each.row.code == code)
-
-
-def set_requirement(code: str, *, listings: int = 0, guides: int = 0) -> None:
-    CoverageRow.objects.filter(code=code).update(listings_needed=listings, guides_needed=guides)
 
 
 def create_listing_for(code: str) -> Service:
@@ -60,7 +53,7 @@ def test_set_up_does_not_overwrite_changes() -> None:
 
     set_up()
 
-    assert line("LO44").row.listings_needed == 99
+    assert get_checklist_line("LO44").row.listings_needed == 99
     assert not CoverageRow.objects.filter(code="LO01").exists()
 
 
@@ -87,20 +80,20 @@ def test_only_public_listings_count() -> None:
     hidden = create_listing_for("LO44")
     hidden.status = Status.INACTIVE
     hidden.save()
-    assert line("LO44").standing == CoverageStatus.MISSING
+    assert get_checklist_line("LO44").standing == CoverageStatus.MISSING
 
     hidden.status = Status.ACTIVE
     hidden.save()
 
-    assert line("LO44").standing == CoverageStatus.COVERED
-    assert [each.name for each in line("LO44").listings] == ["For LO44"]
+    assert get_checklist_line("LO44").standing == CoverageStatus.COVERED
+    assert [each.name for each in get_checklist_line("LO44").listings] == ["For LO44"]
 
 
 @pytest.mark.usefixtures("directory")
 def test_a_listing_that_names_a_code_twice_counts_once() -> None:
     Service.objects.create(name="Twice", statutory=["LO44", "LO44"])
 
-    assert len(line("LO44").listings) == 1
+    assert len(get_checklist_line("LO44").listings) == 1
 
 
 @pytest.mark.slow

@@ -8,7 +8,7 @@ from django.test import Client
 
 from localoffer.coverage.selectors import CoverageStatus, get_checklist
 from localoffer.models import CoverageRow, GuidePage, Service
-from tests.localoffer.coverage.test_coverage import line, set_requirement
+from tests.localoffer.coverage.support import get_checklist_line, set_requirement
 from tests.localoffer.support.council import page, text
 from tests.localoffer.support.editors import form_of, signed_in
 
@@ -19,11 +19,11 @@ COVERAGE = "/local-offer/coverage/"
 def test_a_published_guide_counts_and_a_draft_does_not() -> None:
     set_requirement("LO33", guides=1)
     GuidePage.objects.filter(slug="sleep").update(statutory=["LO33"])
-    assert line("LO33").standing == CoverageStatus.COVERED
+    assert get_checklist_line("LO33").standing == CoverageStatus.COVERED
 
     GuidePage.objects.filter(slug="sleep").update(live=False)
 
-    assert line("LO33").standing == CoverageStatus.MISSING
+    assert get_checklist_line("LO33").standing == CoverageStatus.MISSING
 
 
 @pytest.mark.usefixtures("council")

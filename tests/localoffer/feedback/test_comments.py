@@ -1,11 +1,9 @@
 """Submitting, moderating and publishing comments."""
 
 import re
-import time
 from datetime import date, timedelta
 
 import pytest
-from bs4 import BeautifulSoup
 from django.contrib.auth.models import Group
 from django.core import mail
 from django.db import IntegrityError
@@ -20,22 +18,30 @@ from localoffer.exceptions import ActionError
 from localoffer.feedback.actions import respond, submit
 from localoffer.feedback.safeguarding import send_safeguarding_reminders
 from localoffer.feedback.selectors import count_comments
-from localoffer.feedback.subjects import Subject, get_subject
+from localoffer.feedback.subjects import get_subject
 from localoffer.lib import antispam
 from localoffer.lib.personal_data import find_personal_data
 from localoffer.models import Comment, CommentState, Ground, OfferSettings, Service, Status
 from signpost import throttling
 from signpost.dates import AcademicYear, format_date
 from tests.errors import raises_code
+from tests.localoffer.feedback.support import (
+    COMMENT_TEXT,
+    COMMENTS_URL,
+    SAME_ORIGIN,
+    create_comment,
+    create_staff_user,
+    make_form_token,
+    parse_html,
+    send_comment,
+    signed_in,
+)
 from tests.localoffer.support.council import TODAY, text
 from tests.localoffer.support.editors import form_of
 
 pytestmark = pytest.mark.usefixtures("council")
 
-COMMENTS = "/local-offer/comments/"
-SAME_ORIGIN = {"HTTP_ORIGIN": "http://testserver"}
 LISTING = "/local-offer/services/saturday-swimming/"
-COMMENT_TEXT = "The page says Saturday, but nobody was there."
 
 
 @pytest.fixture
@@ -46,42 +52,6 @@ def editor() -> User:
 @pytest.fixture
 def moderator() -> User:
     return create_staff_user("moderator")
-
-
-def parse_html(response) -> BeautifulSoup:
-    return BeautifulSoup(response.content, "html.parser")
-
-
-def create_staff_user(role: str) -> User:
-    user = User.objects.create_user(email=f"{role}@example.org")
-    user.groups.add(Group.objects.get(name=role.capitalize()))
-    return user
-
-
-def signed_in(user: User) -> Client:
-    client = Client()
-    client.force_login(user)
-    return client
-
-
-def make_form_token(*, seconds_ago: int = 60) -> str:
-    sealed = antispam.signing.dumps({"nonce": "n", "at": int(time.time()) - seconds_ago}, salt=antispam.SALT)
-    return str(sealed)
-
-
-def send(client: Client, **fields: str):
-    sent = {
-        "theme": "content",
-        "words": COMMENT_TEXT,
-        "seal": make_form_token(),
-        "service": "saturday-swimming",
-    } | fields
-    return client.post(f"{COMMENTS}send/", sent, **SAME_ORIGIN)
-
-
-def create_comment(words: str = COMMENT_TEXT, about: Subject | None = None, contact: str = "") -> Comment:
-    token = antispam.idempotency_key(make_form_token(), words)
-    return submit.submit_comment(about=about or Subject(), theme="content", words=words, token=token, contact=contact)
 
 
 def publish_response(comment: Comment, by: User, **more: object) -> Comment:
@@ -97,11 +67,11 @@ def publish_response(comment: Comment, by: User, **more: object) -> Comment:
 # Submission
 
 
-@pytest.mark.parametrize("address", [LISTING, "/local-offer/guides/sleep/", COMMENTS])
+@pytest.mark.parametrize("address", [LISTING, "/local-offer/guides/sleep/", COMMENTS_URL])
 def test_pages_link_to_the_comment_form(client: Client, address: str) -> None:
     soup = parse_html(client.get(address))
 
-    assert soup.select(f"a[href^='{COMMENTS}new/']")
+    assert soup.select(f"a[href^='{COMMENTS_URL}new/']")
 
 
 def test_overdue_comment_shows_an_apology_and_contact(client: Client, settings) -> None:
@@ -118,7 +88,7 @@ def test_overdue_comment_shows_an_apology_and_contact(client: Client, settings) 
 
 
 def test_form_shows_the_subject_and_crisis_contacts(client: Client) -> None:
-    response = client.get(f"{COMMENTS}new/?service=saturday-swimming")
+    response = client.get(f"{COMMENTS_URL}new/?service=saturday-swimming")
 
     content = response.content.decode()
     assert "About: Saturday swimming" in content
@@ -128,20 +98,20 @@ def test_form_shows_the_subject_and_crisis_contacts(client: Client) -> None:
 
 
 def test_subject_name_survives_deletion_of_the_listing(client: Client) -> None:
-    opened = parse_html(client.get(f"{COMMENTS}new/?service=saturday-swimming"))
+    opened = parse_html(client.get(f"{COMMENTS_URL}new/?service=saturday-swimming"))
     carried = {str(item["name"]): str(item["value"]) for item in opened.select("form input[type=hidden]")}
     Service.objects.get(slug="saturday-swimming").delete()
 
-    redisplayed = parse_html(send(client, **carried | {"seal": make_form_token(), "words": ""}))
+    redisplayed = parse_html(send_comment(client, **carried | {"seal": make_form_token(), "words": ""}))
     carried = {str(item["name"]): str(item["value"]) for item in redisplayed.select("form input[type=hidden]")}
-    send(client, **carried | {"seal": make_form_token()})
+    send_comment(client, **carried | {"seal": make_form_token()})
 
     comment = Comment.objects.get()
     assert (comment.about_name, comment.subject_url) == ("Saturday swimming", "")
 
 
 def test_unsigned_subject_name_is_ignored(client: Client) -> None:
-    send(client, service="", named="Something rude")
+    send_comment(client, service="", named="Something rude")
 
     assert Comment.objects.get().about_name == "The whole Local Offer"
 
@@ -158,13 +128,13 @@ def test_unsigned_subject_name_is_ignored(client: Client) -> None:
     ],
 )
 def test_comment_about_a_page_uses_only_known_names(client: Client, path: str, name: str) -> None:
-    send(client, service="", named="", page=path)
+    send_comment(client, service="", named="", page=path)
 
     assert Comment.objects.get().about_name == name
 
 
 def test_sending_is_confirmed_on_the_day(client: Client) -> None:
-    url = send(client)["Location"]
+    url = send_comment(client)["Location"]
     assert "has been sent" in text(parse_html(client.get(url)).select_one(".govuk-notification-banner--success"))
 
     Comment.objects.update(received_on=TODAY - timedelta(days=1))
@@ -172,12 +142,12 @@ def test_sending_is_confirmed_on_the_day(client: Client) -> None:
 
 
 def test_anonymous_comment_gets_an_unguessable_url(client: Client) -> None:
-    response = send(client)
+    response = send_comment(client)
 
     comment = Comment.objects.get()
     assert response.status_code == 302
     assert response["Location"] == comment.get_own_url()
-    assert client.get(f"{COMMENTS}{comment.token}/").status_code == 404
+    assert client.get(f"{COMMENTS_URL}{comment.token}/").status_code == 404
     assert len(comment.token) > 40
     assert (comment.service.name, comment.contact, comment.state) == ("Saturday swimming", "", "waiting")
     own = client.get(response["Location"])
@@ -191,7 +161,7 @@ def test_response_deadline_follows_the_setting(client: Client) -> None:
     rules.days_to_answer = 10
     rules.save()
 
-    response = send(client)
+    response = send_comment(client)
 
     assert Comment.objects.get().due_on == TODAY + timedelta(days=10)
     assert "4 December 2026" in text(parse_html(client.get(response["Location"])))
@@ -200,7 +170,7 @@ def test_response_deadline_follows_the_setting(client: Client) -> None:
 def test_double_submission_creates_one_comment(client: Client) -> None:
     seal = make_form_token()
 
-    first, second = send(client, seal=seal), send(client, seal=seal)
+    first, second = send_comment(client, seal=seal), send_comment(client, seal=seal)
 
     assert first["Location"] == second["Location"]
     assert Comment.objects.count() == 1
@@ -209,8 +179,8 @@ def test_double_submission_creates_one_comment(client: Client) -> None:
 def test_different_text_with_the_same_token_creates_another_comment(client: Client) -> None:
     seal = make_form_token()
 
-    send(client, seal=seal)
-    send(client, seal=seal, words="And it is cold.")
+    send_comment(client, seal=seal)
+    send_comment(client, seal=seal, words="And it is cold.")
 
     assert Comment.objects.count() == 2
 
@@ -230,7 +200,7 @@ def test_different_text_with_the_same_token_creates_another_comment(client: Clie
     ],
 )
 def test_invalid_form_shows_the_error_and_preserves_input(client: Client, fields: dict, sentence: str) -> None:
-    response = send(client, **fields)
+    response = send_comment(client, **fields)
 
     soup = parse_html(response)
     assert sentence in text(soup.select_one(".govuk-error-summary"))
@@ -239,49 +209,49 @@ def test_invalid_form_shows_the_error_and_preserves_input(client: Client, fields
 
 
 def test_form_submitted_too_fast_is_rejected(client: Client) -> None:
-    response = send(client, seal=antispam.create_form_token())
+    response = send_comment(client, seal=antispam.create_form_token())
 
     assert antispam.TOO_FAST in response.content.decode()
     assert not Comment.objects.exists()
 
 
 def test_corrected_form_can_be_resubmitted_immediately(client: Client) -> None:
-    back = parse_html(send(client, theme=""))
+    back = parse_html(send_comment(client, theme=""))
 
-    sent = send(client, seal=back.select_one("input[name=seal]")["value"])
+    sent = send_comment(client, seal=back.select_one("input[name=seal]")["value"])
 
     assert sent.status_code == 302
 
 
 def test_ordinary_comment_shows_crisis_numbers_without_the_urgent_panel(client: Client) -> None:
-    own = parse_html(client.get(send(client, words="The opening times on this page are out of date.").url))
+    own = parse_html(client.get(send_comment(client, words="The opening times on this page are out of date.").url))
 
     assert not own.select(".urgent")
     assert own.select("main a[href='tel:999'], main a[href='tel:08001111']")
 
 
 def test_invalid_form_with_a_crisis_phrase_shows_the_urgent_panel_first(client: Client) -> None:
-    back = parse_html(send(client, theme="", words=DANGER))
+    back = parse_html(send_comment(client, theme="", words=DANGER))
 
     first = back.select_one("main").find(class_=True)
     assert "Not sent yet" in first.text
     assert first.find_next_sibling().get("class") == ["urgent", "urgent--summary"]
     assert back.select_one(".govuk-error-summary")["data-disable-auto-focus"] == "true"
-    assert not parse_html(send(client, theme="")).select(".urgent")
+    assert not parse_html(send_comment(client, theme="")).select(".urgent")
 
 
 def test_comments_are_rate_limited_per_network(client: Client) -> None:
     for number in range(antispam.MAX_PER_HOUR):
-        send(client, words=f"Comment {number}")
+        send_comment(client, words=f"Comment {number}")
 
-    response = send(client, words="One more")
+    response = send_comment(client, words="One more")
 
     assert antispam.TOO_MANY in response.content.decode()
     assert Comment.objects.count() == antispam.MAX_PER_HOUR
 
 
 def test_cross_origin_post_is_rejected(client: Client) -> None:
-    response = client.post(f"{COMMENTS}send/", {"words": COMMENT_TEXT}, HTTP_ORIGIN="https://elsewhere.example")
+    response = client.post(f"{COMMENTS_URL}send/", {"words": COMMENT_TEXT}, HTTP_ORIGIN="https://elsewhere.example")
 
     assert response.status_code == 403
 
@@ -289,7 +259,7 @@ def test_cross_origin_post_is_rejected(client: Client) -> None:
 def test_unpublished_listing_is_not_named(client: Client) -> None:
     Service.objects.filter(slug="saturday-swimming").update(status=Status.INACTIVE)
 
-    content = client.get(f"{COMMENTS}new/?service=saturday-swimming").content.decode()
+    content = client.get(f"{COMMENTS_URL}new/?service=saturday-swimming").content.decode()
 
     assert "Saturday swimming" not in content
     assert "The whole Local Offer" in content
@@ -313,7 +283,7 @@ def test_comment_is_private_until_answered(client: Client) -> None:
     comment = create_comment(about=get_subject(service="saturday-swimming"))
 
     assert client.get(comment.get_absolute_url()).status_code == 404
-    for address in (COMMENTS, LISTING):
+    for address in (COMMENTS_URL, LISTING):
         assert COMMENT_TEXT not in client.get(address).content.decode()
 
 
@@ -357,7 +327,7 @@ def test_inactive_owner_falls_back_to_all_permitted_users(
 def test_comment_response_and_action_are_published(client: Client, editor: User) -> None:
     comment = publish_response(create_comment(about=get_subject(service="saturday-swimming")), editor)
 
-    for address in (COMMENTS, comment.get_absolute_url()):
+    for address in (COMMENTS_URL, comment.get_absolute_url()):
         content = text(parse_html(client.get(address)))
         assert "Nobody was there." in content
         assert "We are sorry." in content
@@ -427,7 +397,7 @@ def test_declined_comment_is_answered_privately_and_counted(client: Client, edit
     assert comment.decided_by == editor.pk
     assert client.get(comment.get_absolute_url()).status_code == 404
     assert "See how to complain." in text(parse_html(client.get(comment.get_own_url())))
-    content = text(parse_html(client.get(COMMENTS)))
+    content = text(parse_html(client.get(COMMENTS_URL)))
     assert "1 answered but not published: it is about the help that one person gets" in content
 
 
@@ -506,7 +476,7 @@ def test_published_comment_can_be_unpublished_and_its_response_edited(client: Cl
         staff.post(url, form_of(staff, url) | answer)
 
     assert client.get(comment.get_absolute_url()).status_code == 404
-    assert "Nobody was there." not in text(parse_html(client.get(COMMENTS)))
+    assert "Nobody was there." not in text(parse_html(client.get(COMMENTS_URL)))
     own = text(parse_html(client.get(comment.get_own_url())))
     assert "Call 01632 960002." in own
     assert "The times are right now." not in own
@@ -543,7 +513,7 @@ def test_update_is_shown_with_a_link(client: Client, editor: User) -> None:
 
     respond.record_change(comment=comment, changed="The times are right now.", changed_address=LISTING, by=editor)
 
-    soup = parse_html(client.get(COMMENTS))
+    soup = parse_html(client.get(COMMENTS_URL))
     assert "The times are right now." in text(soup)
     assert soup.select(f"main a[href='{LISTING}']")
 
@@ -620,9 +590,9 @@ def test_academic_year_contains_its_date(day: date) -> None:
 def test_comments_can_be_filtered_by_theme(client: Client, editor: User) -> None:
     publish_response(create_comment(), editor)
 
-    assert "Nobody was there." in text(parse_html(client.get(f"{COMMENTS}?theme=content")))
-    assert "Nobody was there." not in text(parse_html(client.get(f"{COMMENTS}?theme=quality")))
-    assert client.get(f"{COMMENTS}?theme=nonsense&page=x").status_code == 200
+    assert "Nobody was there." in text(parse_html(client.get(f"{COMMENTS_URL}?theme=content")))
+    assert "Nobody was there." not in text(parse_html(client.get(f"{COMMENTS_URL}?theme=quality")))
+    assert client.get(f"{COMMENTS_URL}?theme=nonsense&page=x").status_code == 200
 
 
 # Safeguarding
@@ -639,7 +609,7 @@ def test_crisis_phrase_goes_only_to_the_safeguarding_team(
     )
 
     with django_capture_on_commit_callbacks(execute=True):
-        response = send(client, words=DANGER)
+        response = send_comment(client, words=DANGER)
 
     comment = Comment.objects.get()
     assert comment.state == CommentState.REFERRED
@@ -754,7 +724,7 @@ def test_editor_responds_from_the_queue(client: Client, editor: User) -> None:
     done = staff.post(f"/admin/comment/{comment.pk}/answer/", answer, follow=True)
 
     assert "The comment and response have been published." in done.content.decode()
-    assert "We will ask." in client.get(COMMENTS).content.decode()
+    assert "We will ask." in client.get(COMMENTS_URL).content.decode()
 
 
 def test_concurrent_responses_show_a_conflict(editor: User, moderator: User) -> None:

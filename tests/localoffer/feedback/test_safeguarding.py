@@ -18,13 +18,13 @@ from localoffer.models import Claim, Comment, CommentState, Ground, OfferSetting
 from signpost.dates import format_time
 from tests.errors import raises_code
 from tests.form_messages import ALARM, EMERGENCY, POSSIBLE, ROMANIAN, TO_READ_TODAY
-from tests.localoffer.feedback.test_comments import (
+from tests.localoffer.feedback.support import (
     SAME_ORIGIN,
     create_comment,
     create_staff_user,
     make_form_token,
     parse_html,
-    send,
+    send_comment,
     signed_in,
 )
 
@@ -67,7 +67,7 @@ def send_reminders_later():
 def test_a_possible_concern_shows_the_calm_line_and_leads_the_queue(client, moderator):
     earlier = create_comment("Please add the opening times.")
 
-    response = send(client, words=POSSIBLE)
+    response = send_comment(client, words=POSSIBLE)
 
     flagged = Comment.objects.get(words=POSSIBLE)
     assert flagged.state == CommentState.WAITING
@@ -79,7 +79,7 @@ def test_a_possible_concern_shows_the_calm_line_and_leads_the_queue(client, mode
 
 @pytest.mark.parametrize(("text", "help_selector"), TO_READ_TODAY)
 def test_an_invalid_form_shows_calm_help(client, text, help_selector):
-    page = parse_html(send(client, theme="", words=text))
+    page = parse_html(send_comment(client, theme="", words=text))
 
     assert page.select(help_selector)
     assert not page.select(ALARM)
@@ -153,7 +153,7 @@ def test_a_referral_by_staff_can_be_undone_but_an_emergency_stays_urgent(moderat
 
 
 def test_a_child_who_is_bullied_is_given_childline_and_read_today(client):
-    response = send(client, words="im being bullied and im scared to go to school")
+    response = send_comment(client, words="im being bullied and im scared to go to school")
 
     assert Comment.objects.get().is_unread_flagged
     assert "Childline" in parse_html(client.get(response.url)).select_one("#calm-line").text
@@ -280,7 +280,7 @@ def test_a_comment_withdrawn_unread_can_be_referred(moderator):
 
 
 def test_an_indirect_hint_gets_help_and_is_chased(client):
-    receipt = parse_html(client.get(send(client, words=HINT).url))
+    receipt = parse_html(client.get(send_comment(client, words=HINT).url))
 
     assert receipt.select(".urgent, #calm-line")
     assert send_reminders_later() == 1
@@ -288,7 +288,7 @@ def test_an_indirect_hint_gets_help_and_is_chased(client):
 
 @pytest.mark.parametrize(("text", "help_selector"), TO_READ_TODAY)
 def test_the_receipt_comes_before_calm_help_and_says_who_will_read(client, moderator, text, help_selector):
-    url = send(client, words=text).url
+    url = send_comment(client, words=text).url
 
     page = parse_html(client.get(url))
 
@@ -304,7 +304,7 @@ def test_the_receipt_comes_before_calm_help_and_says_who_will_read(client, moder
 @pytest.mark.parametrize("theme", ["content", ""])
 def test_a_submission_is_assessed_once(client, theme):
     with patch.object(screening, "assess", wraps=screening.assess) as assess:
-        send(client, theme=theme, words=EMERGENCY)
+        send_comment(client, theme=theme, words=EMERGENCY)
 
     assert assess.call_count == 1
 

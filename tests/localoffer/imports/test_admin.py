@@ -18,8 +18,8 @@ from localoffer.models import ImportPlan, PlanState, Rhythm, Service, Source, So
 from search.models import KnownPlace
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
-from tests.localoffer.admin.test_listings import signed_in
-from tests.localoffer.support.editors import form_of
+from tests.localoffer.imports.support import upload_file
+from tests.localoffer.support.editors import form_of, signed_in
 from tests.localoffer.support.feeds import a_service
 
 pytestmark = pytest.mark.django_db
@@ -30,13 +30,8 @@ def source(db: None) -> Source:
     return Source.objects.create(name="Avonford", licence="Open Government Licence v3.0", url="https://example.org/a")
 
 
-def upload(client: Client, source: Source, name: str, text: str) -> Any:
-    file = SimpleUploadedFile(name, text.encode())
-    return client.post(reverse("imports:read"), {"source": source.pk, "file": file}, follow=True)
-
-
 def test_a_table_is_mapped_once_applied_and_undone(editor: Client, source: Source) -> None:
-    page = upload(editor, source, "clubs.csv", "What,Where from\nSunbeams,CV1 1AA\n")
+    page = upload_file(editor, source, "clubs.csv", "What,Where from\nSunbeams,CV1 1AA\n")
     plan = ImportPlan.objects.get()
     assert page.redirect_chain[-1][0] == reverse("imports:columns", args=[plan.pk])
     assert "For example: Sunbeams" in page.content.decode()
@@ -67,7 +62,7 @@ def test_a_table_is_mapped_once_applied_and_undone(editor: Client, source: Sourc
     assert not Service.objects.exists()
     assert "Undone" in editor.get(reverse("imports:plan", args=[plan.pk])).content.decode()
 
-    page = upload(editor, source, "clubs.csv", "What,Where from\nSunbeams,CV1 1AA\n")
+    page = upload_file(editor, source, "clubs.csv", "What,Where from\nSunbeams,CV1 1AA\n")
     assert "To add (1)" in page.content.decode()
 
 
@@ -157,7 +152,7 @@ def test_preview_summarises_new_listing_and_flags_bad_postcode(editor: Client, s
     Source.objects.filter(pk=source.pk).update(columns=headings)
 
     table = f"{','.join(headings)}\nSunbeams,5-11 yrs,Mon-Tues,4pm,CV56 9ZZ,3.5\n"
-    page = upload(editor, source, "clubs.csv", table)
+    page = upload_file(editor, source, "clubs.csv", table)
 
     values = [
         " ".join(element.get_text(" ").split())
@@ -172,7 +167,7 @@ def test_preview_summarises_new_listing_and_flags_bad_postcode(editor: Client, s
 
 
 def test_unreadable_file_shows_error(editor: Client, source: Source) -> None:
-    page = upload(editor, source, "clubs.json", "<html>")
+    page = upload_file(editor, source, "clubs.json", "<html>")
 
     assert "The source could not be read: it is not JSON" in page.content.decode()
     assert ImportPlan.objects.get().state == PlanState.UNREADABLE
@@ -189,7 +184,7 @@ def test_form_rejects_missing_or_unsupported_file(editor: Client, source: Source
 def test_import_without_changes_leaves_no_plan(editor: Client, source: Source) -> None:
     import_services([], source="Avonford")
 
-    page = upload(editor, source, "clubs.json", "[]")
+    page = upload_file(editor, source, "clubs.json", "[]")
 
     assert "No changes found" in page.content.decode()
     assert not ImportPlan.objects.exists()
@@ -294,7 +289,7 @@ def test_old_imports_are_purged_and_cannot_be_undone(editor: Client, source: Sou
 
 
 def test_a_rejected_import_shows_no_empty_list(editor, source):
-    upload(editor, source, "clubs.json", "{")
+    upload_file(editor, source, "clubs.json", "{")
 
     page = editor.get(reverse("imports:plan", args=[ImportPlan.objects.get().pk])).text
 

@@ -44,7 +44,7 @@ from localoffer.reviews.actions.confirm import Confirmer, confirm, confirm_acces
 from localoffer.taxonomy.actions import merge
 from search.models import Note
 from tests.errors import raises_code
-from tests.localoffer.imports.test_run import count_rows_by_model
+from tests.localoffer.imports.support import count_rows_by_model
 from tests.localoffer.support.feeds import a_service, at_a_place
 
 pytestmark = pytest.mark.django_db

@@ -10,7 +10,6 @@ from typing import Any
 from uuid import NAMESPACE_URL, uuid5
 
 import pytest
-from django.apps import apps
 from django.core.exceptions import ValidationError
 from django.db import connection
 from django.db.migrations.loader import MigrationLoader
@@ -35,13 +34,10 @@ from localoffer.privacy.masking import masked
 from localoffer.reviews.actions.confirm import Confirmer, confirm
 from localoffer.search.documents import service_document
 from search.models import Note
+from tests.localoffer.imports.support import count_rows_by_model
 from tests.localoffer.support.feeds import DATA, ORUK_EXAMPLE, a_service, at_a_place, run, write_feed
 
 pytestmark = pytest.mark.django_db
-
-
-def count_rows_by_model() -> dict[str, int]:
-    return {model.__name__: model._default_manager.count() for model in apps.get_app_config("localoffer").get_models()}
 
 
 def test_open_referral_example_is_imported() -> None:

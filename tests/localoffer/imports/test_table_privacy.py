@@ -6,7 +6,7 @@ from localoffer.imports.formats.table.cells import read_ages, read_contacts
 from localoffer.imports.formats.table.confidential import mark_confidential
 from localoffer.imports.formats.table.entry import Entry
 from localoffer.lib.contacts import is_named_after
-from tests.localoffer.imports.test_untidy_tables import listing, load
+from tests.localoffer.imports.support import get_listing, import_csv
 
 
 def test_emails_made_from_a_name():
@@ -68,12 +68,12 @@ def test_importing_again_hides_what_was_published(client, monkeypatch):
     with monkeypatch.context() as earlier:
         earlier.setattr("localoffer.imports.formats.table.cells.is_personal_name", lambda name: False)
         earlier.setattr("localoffer.imports.formats.table.workbook.mark_confidential", lambda entries: None)
-        load(table)
-    assert listing("A").email
+        import_csv(table)
+    assert get_listing("A").email
 
-    assert "kept confidential" in load(table).trouble
+    assert "kept confidential" in import_csv(table).trouble
 
-    page = client.get(listing("A").get_absolute_url()).text
+    page = client.get(get_listing("A").get_absolute_url()).text
     assert "Safe house for women" in page
     assert "Accessibility: No lift" in page
     for text in ("Elm Lane", "900001", "jpugh", "We do not know how accessible"):

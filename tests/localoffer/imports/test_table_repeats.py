@@ -5,7 +5,7 @@ from uuid import NAMESPACE_URL, uuid5
 import pytest
 
 from localoffer.models import Choice, Location, SourceRecord
-from tests.localoffer.imports.test_untidy_tables import listing, load
+from tests.localoffer.imports.support import get_listing, import_csv
 
 pytestmark = pytest.mark.django_db
 HEADING = "Name,Venue,Address,Town,Postcode\n"
@@ -17,34 +17,34 @@ ROWS = [
 
 
 def test_spellings_share_a_venue_whose_id_outlasts_its_rows():
-    load(HEADING + "".join(ROWS))
+    import_csv(HEADING + "".join(ROWS))
 
     venue = Location.objects.get()
     assert venue.city == "Ludlow"
     assert venue.pk == uuid5(NAMESPACE_URL, "table/location/hall 1 high st ludlow sy8 2pg")
-    assert listing("A").source_id == str(uuid5(NAMESPACE_URL, "table/A/sy82pg"))
-    assert load(HEADING + "".join(reversed(ROWS))).changed == 0
-    load(HEADING + ROWS[0])
+    assert get_listing("A").source_id == str(uuid5(NAMESPACE_URL, "table/A/sy82pg"))
+    assert import_csv(HEADING + "".join(reversed(ROWS))).changed == 0
+    import_csv(HEADING + ROWS[0])
     assert Location.objects.get() == venue
 
 
 def test_different_venues_stay_separate():
-    load(HEADING + "A,Hall,,Clun,\nB,Hall,,Wem,\nC,,1-3 High St,,SY8 2PG\nD,,13 High St,,SY8 2PG\n")
+    import_csv(HEADING + "A,Hall,,Clun,\nB,Hall,,Wem,\nC,,1-3 High St,,SY8 2PG\nD,,13 High St,,SY8 2PG\n")
 
     assert Location.objects.count() == 4
 
 
 @pytest.mark.parametrize("name", ["Ludlow Boccia", "Multi Sports"])
 def test_a_club_at_other_times_is_offered_as_a_duplicate_but_kept(name):
-    plan = load(f"Name,Description,Venue,Times\n{name},Fun,Hall,Sat 1-2pm\n{name} Club,Fun,Hall,Sat 3-4pm\n")
+    plan = import_csv(f"Name,Description,Venue,Times\n{name},Fun,Hall,Sat 1-2pm\n{name} Club,Fun,Hall,Sat 3-4pm\n")
 
     assert plan.rows.probable_duplicates().get().choice == Choice.TAKE
 
 
 def test_changed_categories_are_called_categories():
-    load("Name,Category\nA,Autism\n")
+    import_csv("Name,Category\nA,Autism\n")
 
-    row = load("Name,Category\nA,Things to do\n").rows.get()
+    row = import_csv("Name,Category\nA,Things to do\n").rows.get()
 
     assert [each["label"] for each in row.differences] == ["Categories"]
 
@@ -64,25 +64,25 @@ def test_one_session_under_two_names_is_offered_as_a_duplicate(first, second, ex
     heading = "Name,Postcode,Times,Contact\n"
     table = f"{heading}Otters,SY8 2PG,{first}\n"
     if is_other_source:
-        load(table)
+        import_csv(table)
         SourceRecord.objects.update(source="other")
         table = heading
 
-    plan = load(f"{table}SEND swimming,SY8 2PG,{second}\n")
+    plan = import_csv(f"{table}SEND swimming,SY8 2PG,{second}\n")
 
     assert [row.choice for row in plan.rows.probable_duplicates()] == expected
 
 
 @pytest.mark.parametrize("second_id", [1, 2])
 def test_the_old_address_of_a_skipped_duplicate_leads_to_the_listing(client, second_id):
-    load(f"ID,Name,Postcode,Old URL\n1,Otters,SY8 2PG,/a.html\n{second_id},Otters,SY8 2PG,/b.html\n")
+    import_csv(f"ID,Name,Postcode,Old URL\n1,Otters,SY8 2PG,/a.html\n{second_id},Otters,SY8 2PG,/b.html\n")
 
-    assert client.get("/b.html").url == listing("Otters").get_absolute_url()
+    assert client.get("/b.html").url == get_listing("Otters").get_absolute_url()
 
 
 def test_a_duplicate_that_is_added_later_takes_back_its_old_address(client):
     table = "ID,Name,Postcode,Old URL\n1,Otters,SY8 2PG,/a.html\n2,{},SY8 2PG,/b.html\n"
-    load(table.format("Otters"))
-    load(table.format("Seals"))
+    import_csv(table.format("Otters"))
+    import_csv(table.format("Seals"))
 
-    assert client.get("/b.html").url == listing("Seals").get_absolute_url()
+    assert client.get("/b.html").url == get_listing("Seals").get_absolute_url()

@@ -7,7 +7,7 @@ from django_tasks_db.models import DBTaskResult
 from localoffer.imports import tasks
 from localoffer.models import ImportPlan, PlanRow, PlanState, RowKind, Service, Source
 from tests.background import run_tasks
-from tests.localoffer.imports.test_admin import upload
+from tests.localoffer.imports.support import upload_file
 
 pytestmark = pytest.mark.usefixtures("db", "queued")
 TABLE = "Name,Postcode\nSunbeams,CV1 1AA\n"
@@ -25,13 +25,13 @@ def large(monkeypatch):
 
 
 def test_a_small_import_does_not_wait_for_the_worker(editor, source):
-    assert "To add (1)" in upload(editor, source, "clubs.csv", TABLE).text
+    assert "To add (1)" in upload_file(editor, source, "clubs.csv", TABLE).text
     editor.post(reverse("imports:apply", args=[ImportPlan.objects.get().pk]))
     assert Service.objects.count() == 1
 
 
 def test_a_large_import_is_loaded_applied_and_undone_in_the_background(editor, source, large):
-    assert "being loaded in the background" in upload(editor, source, "clubs.csv", TABLE).text
+    assert "being loaded in the background" in upload_file(editor, source, "clubs.csv", TABLE).text
     plan = ImportPlan.objects.get()
     url = reverse("imports:plan", args=[plan.pk])
     PlanRow.objects.create(plan=plan, kind=RowKind.REFUSED, name="Left by an interrupted attempt")
@@ -54,24 +54,24 @@ def test_a_large_import_is_loaded_applied_and_undone_in_the_background(editor, s
 
 
 def test_a_background_import_with_no_changes_says_so_and_needs_no_review(editor, source, large):
-    upload(editor, source, "clubs.csv", TABLE)
+    upload_file(editor, source, "clubs.csv", TABLE)
     run_tasks()
     editor.post(reverse("imports:apply", args=[ImportPlan.objects.get().pk]))
     run_tasks()
-    url = upload(editor, source, "clubs.csv", TABLE).request["PATH_INFO"]
+    url = upload_file(editor, source, "clubs.csv", TABLE).request["PATH_INFO"]
     run_tasks()
     assert "No changes found." in editor.get(url).text
     assert not ImportPlan.objects.filter(state=PlanState.WAITING).exists()
 
 
 def test_the_page_says_when_loading_has_stopped(editor, source, large):
-    url = upload(editor, source, "clubs.csv", TABLE).request["PATH_INFO"]
+    url = upload_file(editor, source, "clubs.csv", TABLE).request["PATH_INFO"]
     DBTaskResult.objects.update(status="FAILED")
     assert "has not finished loading" in editor.get(url).text
 
 
 def test_changed_answers_show_progress_and_then_the_confirmation(editor, source, large):
-    upload(editor, source, "clubs.csv", TABLE)
+    upload_file(editor, source, "clubs.csv", TABLE)
     run_tasks()
     url = reverse("imports:plan", args=[ImportPlan.objects.get().pk])
 

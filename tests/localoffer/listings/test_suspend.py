@@ -16,6 +16,7 @@ from localoffer.imports.actions.run import import_services
 from localoffer.listings.actions.suspend import lift, suspend
 from localoffer.models import Service, Status, Suspension
 from tests.errors import raises_code
+from tests.localoffer.listings.support import LISTING_URL, fetch_text, get_public_urls
 from tests.localoffer.support.council import LISTINGS, page, text
 from tests.localoffer.support.editors import dashboard_links, form_of, signed_in
 from tests.localoffer.support.oruk_feed import FEED, get, names
@@ -23,7 +24,6 @@ from tests.localoffer.support.oruk_feed import FEED, get, names
 pytestmark = pytest.mark.usefixtures("council")
 REASON = "A disclosure about a quokka"
 NAME = "Saturday swimming"
-PAGE = "/local-offer/services/saturday-swimming/"
 
 
 @pytest.fixture
@@ -57,31 +57,6 @@ def test_bulk_suspend_preserves_an_existing_reason(swimming: Service, staff_user
     assert Suspension.objects.get().reason == REASON
 
 
-def get_public_urls(service: Service) -> list[str]:
-    """Return every public URL that shows the listing."""
-    return [
-        "/local-offer/search/?q=swimming",
-        "/local-offer/search.json?q=swimming",
-        "/local-offer/search.atom?q=swimming",
-        "/local-offer/search/suggestions.json?q=saturday",
-        "/local-offer/whats-on/",
-        "/local-offer/whats-on/calendar.ics",
-        f"/local-offer/my-list/?ids={service.pk.hex}",
-        PAGE,
-        f"{PAGE}calendar.ics",
-        "/local-offer/services/swimming-teachers/similar.json",
-        f"{FEED}/services",
-        f"{FEED}/services?full=true",
-        f"{FEED}/service_at_locations?full=true",
-        f"{FEED}/organizations?full=true",
-    ]
-
-
-def fetch_text(client: Client, address: str) -> str:
-    response = client.get(address)
-    return b"".join(response).decode() if response.streaming else response.content.decode()
-
-
 def test_suspended_listing_is_removed_from_every_public_url(
     client: Client, swimming: Service, staff_user: User, django_capture_on_commit_callbacks
 ) -> None:
@@ -103,12 +78,12 @@ def test_suspended_listing_is_removed_from_every_public_url(
 def test_page_and_shortlist_say_it_is_not_available(client: Client, swimming: Service, staff_user: User) -> None:
     suspend(service=swimming, reason=REASON, by=staff_user)
 
-    gone = page(client, PAGE, status=410)
+    gone = page(client, LISTING_URL, status=410)
     assert text(gone.h1) == "This listing is not available"
     assert "These similar listings might help." in text(gone.main)
     kept = page(client, "/local-offer/my-list/", ids=swimming.pk.hex)
     assert "This listing is not available. See similar listings" in text(kept.main)
-    assert kept.select_one(f'a[href="{PAGE}"]')
+    assert kept.select_one(f'a[href="{LISTING_URL}"]')
 
 
 def test_feed_omits_a_suspended_listing_that_was_never_public(client: Client, council: None, staff_user: User) -> None:
@@ -143,7 +118,7 @@ def test_lifting_a_suspension_restores_the_listing(
             lift(service=swimming, reason=" ", by=staff_user)
         lift(service=swimming, reason="It was another club", by=staff_user)
 
-    assert client.get(PAGE).status_code == 200
+    assert client.get(LISTING_URL).status_code == 200
     assert NAME in fetch_text(client, "/local-offer/search/?q=swimming")
     once = Suspension.objects.get()
     assert (once.reason, once.lifted_because, once.suspended_by, once.lifted_by) == (
@@ -174,7 +149,7 @@ def test_suspension_survives_imports_and_edits_and_blocks_deletion(
     listing.status = "active"
     listing.save()
 
-    assert client.get(PAGE).status_code == 410
+    assert client.get(LISTING_URL).status_code == 410
     with pytest.raises(ProtectedError):
         listing.delete()
 

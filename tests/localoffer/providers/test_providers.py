@@ -53,7 +53,7 @@ from localoffer.schedules.occurrences import SchoolCalendar
 from search.lib import dates as date_utils
 from search.models import KnownPlace
 from tests.errors import raises_code
-from tests.localoffer.listings.test_suspend import fetch_text, get_public_urls
+from tests.localoffer.listings.support import fetch_text, get_public_urls
 from tests.localoffer.providers.support import (
     SAME_ORIGIN,
     form_of,

@@ -14,7 +14,7 @@ from localoffer.models import ReviewLink, ReviewRequest, ReviewSettings
 from localoffer.reviews.actions.bounces import process_bounce
 from localoffer.reviews.actions.request import message_id, send_review_requests
 from signpost.background import mailbox
-from tests.localoffer.reviews.test_campaign import MONDAY, listing
+from tests.localoffer.reviews.support import MONDAY, create_listing
 from tests.mail_servers import ImapHandler, running
 
 STATUS = """Reporting-MTA: dns;mail.council.example
@@ -36,7 +36,7 @@ ENCODERS = {
 def sent_id(directory, settings):
     settings.TODAY = MONDAY
     ReviewSettings.objects.create(is_on=True, most_a_day=2)
-    listing("One")
+    create_listing("One")
     send_review_requests(today=MONDAY)
     return message_id(ReviewLink.objects.get())
 

@@ -17,7 +17,6 @@ from localoffer.models import (
     Organization,
     ReviewRequest,
     ReviewSettings,
-    Service,
     Way,
 )
 from localoffer.reviews.actions import bounces
@@ -34,8 +33,8 @@ from localoffer.reviews.actions.request import (
 from localoffer.reviews.selectors import forecast, overdue_by
 from signpost.background import mail_errors
 from signpost.dates import first_of_month
+from tests.localoffer.reviews.support import MONDAY, create_listing
 
-MONDAY = date(2026, 11, 9)  # in term, with no bank holiday near
 REPORT = """From: postmaster@council.example
 MIME-Version: 1.0
 Content-Type: multipart/report; report-type=delivery-status; boundary="b"
@@ -70,13 +69,6 @@ def campaign(directory: None, settings: Any) -> ReviewSettings:
     return ReviewSettings.objects.create(is_on=True, most_a_day=2)
 
 
-def listing(name: str, *, days: int | None = 200, **values: Any) -> Service:
-    """Create a listing with its own organisation, confirmed `days` before MONDAY."""
-    organization = Organization.objects.create(name=f"{name} Ltd", email=f"hello@{name.lower()}.example")
-    on = None if days is None else MONDAY - timedelta(days=days)
-    return Service.objects.create(**({"name": name, "organization": organization, "checked_on": on} | values))
-
-
 @pytest.fixture
 def officer() -> User:
     return User.objects.create_user(email="officer@example.org")
@@ -92,7 +84,7 @@ def run_days(last: date) -> None:
 
 
 def test_nothing_is_sent_unless_it_is_switched_on(campaign: ReviewSettings) -> None:
-    listing("One")
+    create_listing("One")
     campaign.is_on = False
     campaign.save()
 
@@ -103,10 +95,10 @@ def test_nothing_is_sent_unless_it_is_switched_on(campaign: ReviewSettings) -> N
 
 
 def test_least_recently_confirmed_are_emailed_first_up_to_the_limit() -> None:
-    listing("One", days=200)
-    listing("Two", days=300)
-    listing("Three", days=None)
-    listing("Fresh", days=10)
+    create_listing("One", days=200)
+    create_listing("Two", days=300)
+    create_listing("Three", days=None)
+    create_listing("Fresh", days=10)
 
     send_review_requests(today=MONDAY)
     assert get_recipients() == ["hello@three.example", "hello@two.example"]
@@ -120,7 +112,7 @@ def test_default_quota_spreads_emails_over_the_review_window(campaign: ReviewSet
     campaign.save()
     days = sending_days(campaign).between(MONDAY, MONDAY + timedelta(days=182))
     for number in range(days + 1):
-        listing(f"Club{number}", days=190)
+        create_listing(f"Club{number}", days=190)
 
     send_review_requests(today=MONDAY)
 
@@ -128,10 +120,10 @@ def test_default_quota_spreads_emails_over_the_review_window(campaign: ReviewSet
 
 
 def test_request_covers_listings_that_are_due_or_nearly_due() -> None:
-    one = listing("One", days=200)
-    listing("Soon", days=150, organization=one.organization)
-    listing("Fresh", days=10, organization=one.organization)
-    flagged = listing("Doubted", days=400, organization=one.organization)
+    one = create_listing("One", days=200)
+    create_listing("Soon", days=150, organization=one.organization)
+    create_listing("Fresh", days=10, organization=one.organization)
+    flagged = create_listing("Doubted", days=400, organization=one.organization)
     flag(service=flagged, reason="doubted")
 
     (party,) = get_due_recipients(load_rules(), MONDAY)
@@ -141,9 +133,9 @@ def test_request_covers_listings_that_are_due_or_nearly_due() -> None:
 
 @pytest.mark.slow
 def test_newly_due_listing_is_added_to_the_next_reminder() -> None:
-    one = listing("One")
+    one = create_listing("One")
     send_review_requests(today=MONDAY)
-    listing("Later", days=170, organization=one.organization)
+    create_listing("Later", days=170, organization=one.organization)
 
     run_days(MONDAY + timedelta(days=14))
 
@@ -154,7 +146,7 @@ def test_newly_due_listing_is_added_to_the_next_reminder() -> None:
 
 
 def test_email_names_the_area() -> None:
-    listing("One")
+    create_listing("One")
 
     send_review_requests(today=MONDAY)
 
@@ -162,7 +154,7 @@ def test_email_names_the_area() -> None:
 
 
 def test_two_reminders_then_the_call_list() -> None:
-    listing("One")
+    create_listing("One")
 
     run_days(date(2027, 1, 8))  # the last reminder's deadline falls in the Christmas holidays
 
@@ -178,7 +170,7 @@ def test_two_reminders_then_the_call_list() -> None:
 
 @pytest.mark.slow
 def test_confirmation_by_any_method_stops_reminders() -> None:
-    one = listing("One")
+    one = create_listing("One")
     send_review_requests(today=MONDAY)
     confirm(service=one, confirmer=Confirmer(CheckedBy.COUNCIL, "Officer", Way.VISIT))
 
@@ -204,7 +196,7 @@ def test_sending_days_exclude_weekends_and_holidays(campaign: ReviewSettings) ->
 
 
 def test_a_reminder_waits_for_the_holidays_to_end(campaign: ReviewSettings) -> None:
-    listing("One")
+    create_listing("One")
     send_review_requests(today=date(2026, 12, 14))
 
     for day in (date(2026, 12, 28), date(2026, 12, 29)):
@@ -216,8 +208,8 @@ def test_a_reminder_waits_for_the_holidays_to_end(campaign: ReviewSettings) -> N
 
 
 def test_recipient_falls_back_to_the_listing_email_or_a_call() -> None:
-    listing("Alone", organization=None, email="alone@example.org")
-    silent = listing("Silent")
+    create_listing("Alone", organization=None, email="alone@example.org")
+    silent = create_listing("Silent")
     assert silent.organization is not None
     silent.organization.email = ""
     silent.organization.save()
@@ -229,7 +221,7 @@ def test_recipient_falls_back_to_the_listing_email_or_a_call() -> None:
 
 
 def test_phone_confirmation_closes_the_request(officer: User) -> None:
-    one = listing("One")
+    one = create_listing("One")
     send_review_requests(today=MONDAY)
     (request,) = ReviewRequest.objects.all()
 
@@ -247,8 +239,8 @@ def test_phone_confirmation_closes_the_request(officer: User) -> None:
 
 
 def test_unanswered_call_moves_to_the_end_of_the_list(officer: User) -> None:
-    listing("One", days=300)
-    listing("Two", days=200)
+    create_listing("One", days=300)
+    create_listing("Two", days=200)
     send_review_requests(today=MONDAY)
     ReviewRequest.objects.update(call_reason="no_answer")
     first, second = ReviewRequest.objects.to_call()
@@ -269,7 +261,7 @@ def test_unanswered_call_moves_to_the_end_of_the_list(officer: User) -> None:
     ],
 )
 def test_only_a_bad_address_creates_a_task(action: str, status: str, taken: int) -> None:
-    listing("One")
+    create_listing("One")
     send_review_requests(today=MONDAY)
     link = ReviewRequest.objects.get().links.get()
     report = REPORT.format(action=action, status=status, message_id=message_id(link)).encode()
@@ -279,7 +271,7 @@ def test_only_a_bad_address_creates_a_task(action: str, status: str, taken: int)
 
 
 def test_bounce_for_another_message_is_ignored() -> None:
-    listing("One")
+    create_listing("One")
     send_review_requests(today=MONDAY)
 
     assert mail.outbox[0].extra_headers["Message-ID"] == message_id(ReviewRequest.objects.get().links.get())
@@ -292,7 +284,7 @@ def test_unknown_mailbox_counts_as_a_bounce(monkeypatch: pytest.MonkeyPatch) -> 
     def refused(*args: Any) -> int:
         raise SMTPRecipientsRefused({"hello@one.example": (550, b"5.1.1 User unknown")})
 
-    listing("One")
+    create_listing("One")
     monkeypatch.setattr(EmailBackend, "send_messages", refused)
 
     send_review_requests(today=MONDAY)
@@ -313,7 +305,7 @@ def test_failed_email_is_retried(monkeypatch, caplog, error, code) -> None:
     def down(*args: Any) -> int:
         raise error
 
-    listing("One")
+    create_listing("One")
     with monkeypatch.context() as broken:
         broken.setattr(EmailBackend, "send_messages", down)
         send_review_requests(today=MONDAY)
@@ -327,7 +319,7 @@ def test_failed_email_is_retried(monkeypatch, caplog, error, code) -> None:
 
 
 def test_corrected_address_is_saved_and_emailed(officer: User) -> None:
-    one = listing("One")
+    one = create_listing("One")
     send_review_requests(today=MONDAY)
     ReviewRequest.objects.update(call_reason="bounced")
 
@@ -349,12 +341,12 @@ def test_forecast_subtracts_expected_confirmations() -> None:
 
 
 def test_confirmation_rate_excludes_imports() -> None:
-    one = listing("One", days=400)
-    listing("Two", days=None)
+    one = create_listing("One", days=400)
+    create_listing("Two", days=None)
     confirmer = Confirmer(CheckedBy.PROVIDER, "", Way.PHONE)
     confirm(service=one, confirmer=confirmer)
     confirm(service=one, confirmer=confirmer)
-    listing("Three", days=10).confirmations.create(by="provider", way=Way.IMPORT, on=MONDAY)
+    create_listing("Three", days=10).confirmations.create(by="provider", way=Way.IMPORT, on=MONDAY)
 
     result = forecast(load_rules(), today=MONDAY)
 
@@ -367,7 +359,7 @@ def test_between_counts_only_sending_days() -> None:
 
 
 def test_email_does_not_count_as_sent_without_a_mail_server(settings: Any) -> None:
-    listing("One")
+    create_listing("One")
     settings.CAN_SEND_EMAIL = False
 
     send_review_requests(today=MONDAY)

@@ -4,59 +4,43 @@ from dataclasses import replace
 
 import pytest
 
-import search.indexing.actions
-from localoffer.imports.actions.run import import_services
 from search import geography
-from tests.localoffer.support.council import at, key, needs, page, text, titles
+from tests.localoffer.search.support import (
+    A_MILE_AND_A_HALF,
+    FIVE_MILES,
+    HOME_LATITUDE,
+    a_minibus,
+    add_listings,
+    search_json,
+    venue,
+)
+from tests.localoffer.support.council import needs, page, text, titles
 from tests.localoffer.support.feeds import a_service
 
 pytestmark = pytest.mark.usefixtures("council")
 
-HOME, A_MILE_AND_A_HALF, FIVE_MILES = 52.428, 52.45, 52.5
-
-
-def add(*listings):
-    import_services(listings, source="counts")
-    search.indexing.actions.rebuild()
-
-
-def venue(name, latitude, *sessions):
-    schedules = [
-        {"id": key(f"{name} {day}"), "freq": "WEEKLY", "byday": day, "opens_at": opens} for day, opens in sessions
-    ]
-    return at("CV6 1AA", latitude, -1.508, name) | {"schedules": schedules}
-
-
-def get_json(client, **parameters):
-    return client.get("/local-offer/search.json", parameters).json()
-
 
 def full_matches(client, **parameters):
-    data = get_json(client, **parameters)
+    data = search_json(client, **parameters)
     found = [hit["title"] for hit in data["results"] if "lacks" not in hit]
     assert data["total"] == len(found)
     return found
 
 
-def a_minibus():
-    places = [venue("Depot", HOME)]
-    return a_service("Minibus", description="Door to door.", fees="Half price to chess.", service_at_locations=places)
-
-
 def test_passing_mentions_are_not_counted_as_results(client):
-    add(a_service("Chess club"), a_service("Rooks", description="Chess for beginners."), a_minibus())
+    add_listings(a_service("Chess club"), a_service("Rooks", description="Chess for beginners."), a_minibus())
 
     soup = page(client, q="chess")
 
     assert soup.h1.get_text().startswith("chess: 2 results, page")
     assert sorted(titles(soup)) == ["Chess club", "Rooks"]
     assert "Minibus" in titles(page(client, soup.find("a", string="Show every page that mentions “chess”")["href"]))
-    assert get_json(client, q="chess")["total"] == 3
+    assert search_json(client, q="chess")["total"] == 3
 
 
 @pytest.mark.parametrize("parameters", [{"q": "chess", "miles": "1"}, {"q": "chess within 1 mile"}])
 def test_empty_radius_offers_the_nearest_radius_with_a_match(client, parameters):
-    add(
+    add_listings(
         a_service("Chess club", service_at_locations=[venue("Hall", A_MILE_AND_A_HALF)]),
         a_service("Chess school", service_at_locations=[venue("School", FIVE_MILES)]),
         a_minibus(),
@@ -71,7 +55,7 @@ def test_empty_radius_offers_the_nearest_radius_with_a_match(client, parameters)
 
 
 def test_listing_that_only_matches_the_day_is_not_shown(client):
-    add(a_service("Chess club", service_at_locations=[venue("Hall", HOME, ("SA", "10:00"))]))
+    add_listings(a_service("Chess club", service_at_locations=[venue("Hall", HOME_LATITUDE, ("SA", "10:00"))]))
 
     assert titles(page(client, q="chess on saturday")) == ["Chess club"]
 
@@ -85,24 +69,24 @@ def test_listing_that_only_matches_the_day_is_not_shown(client):
     ],
 )
 def test_day_and_time_hold_for_the_same_session(client, parameters):
-    add(
-        a_service("Chess early", service_at_locations=[venue("Hall", HOME, ("SA", "10:00"))]),
-        a_service("Chess late", service_at_locations=[venue("Hut", HOME, ("SA", "14:00"), ("MO", "10:00"))]),
+    add_listings(
+        a_service("Chess early", service_at_locations=[venue("Hall", HOME_LATITUDE, ("SA", "10:00"))]),
+        a_service("Chess late", service_at_locations=[venue("Hut", HOME_LATITUDE, ("SA", "14:00"), ("MO", "10:00"))]),
     )
 
     assert full_matches(client, **parameters) == ["Chess early"]
-    times = get_json(client, q="chess", day="saturday")["facets"]["time"]
+    times = search_json(client, q="chess", day="saturday")["facets"]["time"]
     assert {item["value"]: item["count"] for item in times} == {"morning": 1, "afternoon": 1}
 
 
 def test_day_and_distance_hold_for_the_same_venue(client):
-    venues = [venue("Near hall", HOME, ("MO", "10:00")), venue("Far hall", FIVE_MILES, ("SA", "10:00"))]
-    add(a_service("Chess club", service_at_locations=venues))
+    venues = [venue("Near hall", HOME_LATITUDE, ("MO", "10:00")), venue("Far hall", FIVE_MILES, ("SA", "10:00"))]
+    add_listings(a_service("Chess club", service_at_locations=venues))
 
     assert full_matches(client, q="chess", near="CV6 1AA", miles="1", day="monday") == ["Chess club"]
     assert full_matches(client, q="chess", near="CV6 1AA", miles="1", day="saturday") == []
     assert full_matches(client, q="chess saturday within 1 mile", near="CV6 1AA") == []
-    [hit] = get_json(client, q="chess", near="CV6 1AA", miles="10", day="saturday")["results"]
+    [hit] = search_json(client, q="chess", near="CV6 1AA", miles="10", day="saturday")["results"]
     assert hit["distance_miles"] == 5
 
 
@@ -117,7 +101,7 @@ def test_day_and_distance_hold_for_the_same_venue(client):
     ],
 )
 def test_ages_in_months(client, parameters, expected):
-    add(
+    add_listings(
         a_service("Chess babies", minimum_age=0, maximum_age=1), a_service("Chess tots", minimum_age=1.5, maximum_age=4)
     )
 
@@ -129,18 +113,18 @@ def test_postcode_outside_the_area_says_so(client, monkeypatch, parameters):
     coventry = replace(geography.area(), name="Coventry", districts=("CV6",))
     monkeypatch.setattr(geography, "area", lambda: coventry)
 
-    assert get_json(client, **parameters)["problems"][0].startswith("B13 is outside Coventry.")
-    assert "problems" not in get_json(client, near="CV6 1AA")
+    assert search_json(client, **parameters)["problems"][0].startswith("B13 is outside Coventry.")
+    assert "problems" not in search_json(client, near="CV6 1AA")
 
 
 def test_radius_after_the_words_after_school_is_kept(client):
-    understood = get_json(client, q="after school within 3 miles", near="CV6 1AA")["understood"]
+    understood = search_json(client, q="after school within 3 miles", near="CV6 1AA")["understood"]
 
     assert ("miles", "3") in [(part["filter"], part["value"]) for part in understood]
 
 
 def test_specialists_come_first_and_adult_services_last_without_an_age(client):
-    add(
+    add_listings(
         a_service("Adult autism team", minimum_age=18, attributes=needs("Autism")),
         a_service("All welcome", attributes=needs("Autism", "ADHD")),
         a_service("Waiting for an autism assessment", attributes=needs("Autism")),
@@ -153,6 +137,6 @@ def test_specialists_come_first_and_adult_services_last_without_an_age(client):
 
 
 def test_an_age_alone_puts_the_listings_for_that_age_first(client):
-    add(a_service("Toddler group", maximum_age=4))
+    add_listings(a_service("Toddler group", maximum_age=4))
 
     assert full_matches(client, age="0-4")[0] == full_matches(client, q="3 year old")[0] == "Toddler group"

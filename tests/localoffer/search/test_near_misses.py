@@ -15,7 +15,7 @@ from search.pipeline.explanations import unmatched_filters
 from search.pipeline.parameters import read_parameters
 from search.pipeline.run import execute_search
 from search.query import Hit
-from tests.localoffer.search.test_counts import HOME, a_minibus, add, get_json, venue
+from tests.localoffer.search.support import HOME_LATITUDE, a_minibus, add_listings, search_json, venue
 from tests.localoffer.support.council import page, text, titles
 from tests.localoffer.support.feeds import a_service
 
@@ -23,7 +23,7 @@ pytestmark = pytest.mark.usefixtures("council")
 
 
 def an_activity(name, day, **more):
-    places = [venue(name, HOME, (day, "10:00"))]
+    places = [venue(name, HOME_LATITUDE, (day, "10:00"))]
     return a_service(name, send={"kind": "activity"}, service_at_locations=places, **more)
 
 
@@ -37,18 +37,18 @@ def changes(soup):
 
 def test_at_most_five_near_misses_are_shown_and_the_heading_counts_them(client):
     names = ("Alder", "Birch", "Cedar", "Elm", "Hazel", "Larch", "Maple")
-    add(an_activity("Chess knights", "SA"), *(an_activity(f"{name} chess", "MO") for name in names))
+    add_listings(an_activity("Chess knights", "SA"), *(an_activity(f"{name} chess", "MO") for name in names))
 
     soup = page(client, q="chess on saturday")
 
     assert "1 result and 5 suggestions" in text(soup.h1)
     assert (len(counted(soup)), len(titles(soup))) == (1, 6)
-    assert len(get_json(client, q="chess on saturday")["results"]) >= 8
+    assert len(search_json(client, q="chess on saturday")["results"]) >= 8
 
 
 @pytest.mark.parametrize("query", ["chess", "chess on saturday", "chess club", "my autistic son wont sleep"])
 def test_each_filter_gives_the_number_of_results_beside_it(client, query):
-    add(an_activity("Chess knights", "SA"), an_activity("Chess rooks", "MO"), a_minibus())
+    add_listings(an_activity("Chess knights", "SA"), an_activity("Chess rooks", "MO"), a_minibus())
     soup = page(client, q=query)
 
     assert soup.select("#filters [type=checkbox]")
@@ -69,25 +69,25 @@ def test_near_misses_are_of_the_type_asked_for(client):
 
 def test_a_broad_word_keeps_its_narrower_terms(client):
     set_up_synonyms()
-    add(an_activity("Sports day", "SA", description="Try every sport."), an_activity("Rovers football", "SA"))
+    add_listings(an_activity("Sports day", "SA", description="Try every sport."), an_activity("Rovers football", "SA"))
 
     assert {"Sports day", "Saturday swimming", "Rovers football"} <= set(titles(page(client, q="sport")))
 
 
 def test_either_of_two_alternatives_is_shown(client):
-    add(an_activity("Chess knights", "SA", description="Chess by the swimming pool."))
+    add_listings(an_activity("Chess knights", "SA", description="Chess by the swimming pool."))
 
     assert {"Chess knights", "Saturday swimming"} <= set(titles(page(client, q="chess or swimming")))
 
 
 def test_a_mention_is_the_answer_when_nothing_is_about_the_word(client):
-    add(a_minibus())
+    add_listings(a_minibus())
 
     assert titles(page(client, q="chess")) == ["Minibus"]
 
 
 def test_an_answer_in_other_words_is_not_called_a_miss(client):
-    add(
+    add_listings(
         a_service(
             "Home adaptations", description="Grants for a stairlift, ramp or downstairs bathroom, to adapt a house."
         )
@@ -101,7 +101,7 @@ def test_an_answer_in_other_words_is_not_called_a_miss(client):
 
 
 def test_a_card_asks_the_family_to_check_a_fact_that_is_not_known(client):
-    add(an_activity("Chess knights", "MO"))
+    add_listings(an_activity("Chess knights", "MO"))
 
     card = page(client, q="chess on saturday with a hoist").select_one(".card")
 
@@ -127,7 +127,7 @@ def test_a_guide_is_not_said_to_miss_an_access_need_or_a_day():
 
 @pytest.mark.parametrize(("selected", "count"), [("", "best matches"), ("&kind=activity", "1 result and 1 suggestion")])
 def test_a_suggestion_above_a_result_is_counted_only_with_a_filter(selected, count):
-    add(an_activity("Chess knights", "SA"), an_activity("Chess rooks", "MO"))
+    add_listings(an_activity("Chess knights", "SA"), an_activity("Chess rooks", "MO"))
     asked = read_parameters(QueryDict(f"q=chess{selected}"))
     answer = execute_search(asked.request, relevant_only=True)
     first, second = answer.result.hits[:2]
@@ -144,7 +144,7 @@ def test_when_nothing_fits_the_page_offers_a_person(client):
 
     soup = page(client, q=query)
 
-    assert get_json(client, q=query)["results"]
+    assert search_json(client, q=query)["results"]
     assert (titles(soup), changes(soup)) == ([], {})
     assert "no results" in text(soup.h1)
     assert "024 7496 0000" in text(soup.select_one("#nothing-found"))
@@ -152,7 +152,7 @@ def test_when_nothing_fits_the_page_offers_a_person(client):
 
 @pytest.mark.parametrize("parameters", [{"q": "chess on sunday"}, {"q": "chess", "day": "sunday"}])
 def test_another_day_is_offered(client, parameters):
-    add(an_activity("Chess knights", "SA"))
+    add_listings(an_activity("Chess knights", "SA"))
 
     offered = changes(page(client, **parameters))
 
@@ -161,7 +161,7 @@ def test_another_day_is_offered(client, parameters):
 
 @pytest.mark.parametrize("query", ["chess age 15", "chess with a hoist", "chess not saturdays", "chess falconry"])
 def test_dropping_an_age_a_need_or_a_word_is_not_offered(client, query):
-    add(an_activity("Chess knights", "SA", maximum_age=11))
+    add_listings(an_activity("Chess knights", "SA", maximum_age=11))
 
     assert changes(page(client, q=query)) == {}
 

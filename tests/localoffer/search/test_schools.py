@@ -8,7 +8,7 @@ from search.bootstrap import set_up_synonyms
 from search.indexing import outbox
 from search.pipeline.autocomplete import suggestions
 from tests.factories.schools import make_school
-from tests.localoffer.search.test_counts import get_json
+from tests.localoffer.search.support import search_json
 from tests.localoffer.support.council import TODAY, page, titles
 
 pytestmark = pytest.mark.usefixtures("council")
@@ -39,7 +39,7 @@ def module_council(module_council):
 
 
 def ordinary(client, query):
-    return {each["title"] for each in get_json(client, q=query)["results"]} & {PARK, MARYS, NURSERY}
+    return {each["title"] for each in search_json(client, q=query)["results"]} & {PARK, MARYS, NURSERY}
 
 
 def test_an_ordinary_school_stays_out_of_other_searches(client):
@@ -73,7 +73,7 @@ def test_a_school_is_found_by_the_name_that_people_use(client):
     ],
 )
 def test_a_type_of_school_finds_only_those_schools_nearest_first(client, query, expected):
-    assert get_json(client, q=query)["total"] == len(expected)
+    assert search_json(client, q=query)["total"] == len(expected)
     assert titles(page(client, q=query))[: len(expected)] == expected
     assert page(client, q=query).select("#results .finder-link")
 

@@ -5,7 +5,7 @@ from django.test import Client
 from wagtail.models import PageViewRestriction
 
 from localoffer.models import GuidePage
-from tests.localoffer.shortlist.test_views import MY_LIST, listing, names, press
+from tests.localoffer.shortlist.support import MY_LIST, card_titles, get_listing_id, press_button
 from tests.localoffer.support.council import page, text
 
 OFFLINE = f"{MY_LIST}offline/"
@@ -15,19 +15,19 @@ OFFLINE = f"{MY_LIST}offline/"
 def guide(council, client):
     """A guide that the visitor has added from its page."""
     guide = GuidePage.objects.get(slug="sleep")
-    press(client, "add", page(client, guide.address).select_one(".my-list-button button")["value"])
+    press_button(client, "add", page(client, guide.address).select_one(".my-list-button button")["value"])
     return guide
 
 
 def test_a_guide_is_listed_shared_and_printed_after_its_url_changes(client, guide):
-    press(client, "add", listing("Sleep clinic"))
+    press_button(client, "add", get_listing_id("Sleep clinic"))
     guide.slug = "bedtime"
     guide.save_revision().publish()
 
     soup = page(client, MY_LIST)
     shared = page(Client(), soup.find("a", string="Get a link to this list")["href"])
 
-    assert names(soup) == names(shared) == ["Sleep", "Sleep clinic"]
+    assert card_titles(soup) == card_titles(shared) == ["Sleep", "Sleep clinic"]
     assert text(soup.select_one(".card .print-only")).endswith("/local-offer/guides/bedtime/")
 
 
@@ -54,4 +54,4 @@ def test_a_private_guide_is_not_named_and_cannot_be_added(client, guide):
 
     assert "not available" in shown
     assert "Sleep" not in shown
-    assert not press(Client(), "add", str(guide.list_id)).cookies
+    assert not press_button(Client(), "add", str(guide.list_id)).cookies

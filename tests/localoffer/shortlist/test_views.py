@@ -12,28 +12,12 @@ from hypothesis import strategies as st
 
 from localoffer.models import Location, Phone, Schedule, Service, ServiceAtLocation
 from localoffer.shortlist.cookie import COOKIE, MAX_ITEMS, MyList
+from tests.localoffer.shortlist.support import MY_LIST, SAME_ORIGIN, card_titles, get_listing_id, press_button
 from tests.localoffer.support.council import SEARCH, TODAY, page, text
 
 pytestmark = pytest.mark.usefixtures("council")
 
-MY_LIST = "/local-offer/my-list/"
-SAME_ORIGIN = {"HTTP_ORIGIN": "http://testserver"}
 LISTING = "/local-offer/services/saturday-swimming/"
-
-
-def listing(name: str) -> str:
-    return str(Service.objects.get(name=name).pk)
-
-
-def press(client: Client, action: str, ids: str = "", back: str = SEARCH, **data: str):
-    """Submit a My list button from the page `back`."""
-    return client.post(
-        f"{MY_LIST}{action}/", {"ids": ids} | data, HTTP_REFERER=f"http://testserver{back}", **SAME_ORIGIN
-    )
-
-
-def names(soup) -> list[str]:
-    return [text(each) for each in soup.select(".card__title")]
 
 
 @pytest.mark.parametrize("address", [SEARCH, LISTING, MY_LIST, "/local-offer/whats-on/"])
@@ -42,19 +26,19 @@ def test_browsing_sets_no_cookie(client: Client, address: str) -> None:
 
 
 def test_added_listings_are_listed_and_counted(client: Client) -> None:
-    press(client, "add", listing("Saturday swimming"))
-    press(client, "add", listing("Sleep clinic"))
+    press_button(client, "add", get_listing_id("Saturday swimming"))
+    press_button(client, "add", get_listing_id("Sleep clinic"))
 
     soup = page(client, MY_LIST)
 
-    assert names(soup) == ["Saturday swimming", "Sleep clinic"]
+    assert card_titles(soup) == ["Saturday swimming", "Sleep clinic"]
     assert text(soup.select_one(f'header a[href="{MY_LIST}"]')) == "My list (2)"
 
 
 def test_cookie_attributes(client: Client, settings) -> None:
     settings.IS_HTTPS = True
 
-    cookie = press(client, "add", listing("Sleep clinic")).cookies[COOKIE]
+    cookie = press_button(client, "add", get_listing_id("Sleep clinic")).cookies[COOKIE]
 
     assert (cookie["max-age"], cookie["samesite"]) == (30 * 24 * 3600, "Lax")
     assert cookie["httponly"]
@@ -62,38 +46,38 @@ def test_cookie_attributes(client: Client, settings) -> None:
 
 
 def test_add_redirects_back_to_the_listing(client: Client) -> None:
-    key = listing("Saturday swimming")
+    key = get_listing_id("Saturday swimming")
 
-    response = press(client, "add", key, back=f"{SEARCH}?q=swimming&near=CV6+1AA")
+    response = press_button(client, "add", key, back=f"{SEARCH}?q=swimming&near=CV6+1AA")
 
     assert response.headers["Location"] == f"http://testserver{SEARCH}?q=swimming&near=CV6+1AA#added-{key}"
 
 
 def test_adding_to_a_full_list_is_explained(client: Client) -> None:
     client.cookies[COOKIE] = MyList.of(uuid4() for _ in range(MAX_ITEMS - 1)).text
-    press(client, "add", listing("Saturday swimming"))
+    press_button(client, "add", get_listing_id("Saturday swimming"))
 
-    response = press(client, "add", listing("Sleep clinic"))
+    response = press_button(client, "add", get_listing_id("Sleep clinic"))
 
     assert response.headers["Location"] == MY_LIST
     soup = page(client, MY_LIST)
     assert "Your list is full" in text(soup.main)
-    assert names(soup) == ["Saturday swimming"]
+    assert card_titles(soup) == ["Saturday swimming"]
 
 
 def test_a_search_result_has_the_button_with_its_name(client: Client) -> None:
-    [button] = page(client, SEARCH, q="sleep clinic").select(f'[id="list-{listing("Sleep clinic")}"] button')
+    [button] = page(client, SEARCH, q="sleep clinic").select(f'[id="list-{get_listing_id("Sleep clinic")}"] button')
 
     assert text(button) == "+ Add Sleep clinic to My list"
 
 
 def test_saved_listing_has_a_remove_button(client: Client) -> None:
-    press(client, "add", listing("Saturday swimming"))
+    press_button(client, "add", get_listing_id("Saturday swimming"))
 
     form = page(client, LISTING).select_one(".my-list-button")
     client.post(form["action"], {"ids": form.button["value"]}, **SAME_ORIGIN)
 
-    assert names(page(client, MY_LIST)) == []
+    assert card_titles(page(client, MY_LIST)) == []
     assert text(page(client, LISTING).select_one(".my-list-button button")) == "+ Add Saturday swimming to My list"
 
 
@@ -110,12 +94,12 @@ def test_saved_listing_has_a_remove_button(client: Client) -> None:
 @pytest.mark.parametrize("action", ["add", "remove", "forget"])
 def test_cross_origin_post_is_rejected(headers: dict[str, str], action: str) -> None:
     client = Client(enforce_csrf_checks=True)
-    press(client, "add", listing("Sleep clinic"))
+    press_button(client, "add", get_listing_id("Sleep clinic"))
 
-    response = client.post(f"{MY_LIST}{action}/", {"ids": listing("Sleep clinic")}, **headers)
+    response = client.post(f"{MY_LIST}{action}/", {"ids": get_listing_id("Sleep clinic")}, **headers)
 
     assert response.status_code == 403
-    assert names(page(client, MY_LIST)) == ["Sleep clinic"]
+    assert card_titles(page(client, MY_LIST)) == ["Sleep clinic"]
 
 
 @pytest.mark.parametrize(
@@ -123,13 +107,15 @@ def test_cross_origin_post_is_rejected(headers: dict[str, str], action: str) -> 
     ["https://elsewhere.example/", "//elsewhere.example/", "javascript:alert(1)", "", "http://testserver.evil/"],
 )
 def test_external_referer_is_not_used_for_redirect(client: Client, referer: str) -> None:
-    response = client.post(f"{MY_LIST}add/", {"ids": listing("Sleep clinic")}, HTTP_REFERER=referer, **SAME_ORIGIN)
+    response = client.post(
+        f"{MY_LIST}add/", {"ids": get_listing_id("Sleep clinic")}, HTTP_REFERER=referer, **SAME_ORIGIN
+    )
 
     assert response.headers["Location"].startswith(MY_LIST)
 
 
 def test_double_slash_path_stays_on_this_site(client: Client) -> None:
-    response = press(client, "add", listing("Sleep clinic"), back="//elsewhere.example/")
+    response = press_button(client, "add", get_listing_id("Sleep clinic"), back="//elsewhere.example/")
 
     assert response.headers["Location"].startswith("http://testserver//elsewhere.example/")
 
@@ -140,36 +126,36 @@ def test_get_is_not_allowed(client: Client, action: str) -> None:
 
 
 def test_clearing_deletes_the_cookie(client: Client) -> None:
-    press(client, "add", listing("Sleep clinic"))
+    press_button(client, "add", get_listing_id("Sleep clinic"))
 
-    cookie = press(client, "forget").cookies[COOKIE]
+    cookie = press_button(client, "forget").cookies[COOKIE]
 
     assert (cookie.value, cookie["max-age"]) == ("", 0)
     assert "Nothing is on your list yet" in text(page(client, MY_LIST).main)
 
 
 def test_removing_the_last_listing_deletes_the_cookie(client: Client) -> None:
-    press(client, "add", listing("Sleep clinic"))
+    press_button(client, "add", get_listing_id("Sleep clinic"))
 
-    assert press(client, "remove", listing("Sleep clinic")).cookies[COOKIE]["max-age"] == 0
+    assert press_button(client, "remove", get_listing_id("Sleep clinic")).cookies[COOKIE]["max-age"] == 0
 
 
 def test_unknown_ids_are_not_added(client: Client) -> None:
-    press(client, "add", "00000000-0000-0000-0000-000000000000 rubbish <script>")
+    press_button(client, "add", "00000000-0000-0000-0000-000000000000 rubbish <script>")
 
     assert COOKIE not in client.cookies or not client.cookies[COOKIE].value
 
 
 def test_shared_list_is_saved_only_on_request(client: Client) -> None:
-    shortlist = MyList.read(f"{listing('Sleep clinic')},{listing('Saturday swimming')}")
+    shortlist = MyList.read(f"{get_listing_id('Sleep clinic')},{get_listing_id('Saturday swimming')}")
 
     soup = page(client, shortlist.href)
 
-    assert names(soup) == ["Sleep clinic", "Saturday swimming"]
+    assert card_titles(soup) == ["Sleep clinic", "Saturday swimming"]
     assert COOKIE not in client.cookies
     form = soup.select_one('form[action$="/add/"]')
     client.post(form["action"], {each["name"]: each["value"] for each in form.select("input")}, **SAME_ORIGIN)
-    assert names(page(client, MY_LIST)) == ["Sleep clinic", "Saturday swimming"]
+    assert card_titles(page(client, MY_LIST)) == ["Sleep clinic", "Saturday swimming"]
 
 
 @pytest.mark.parametrize("ids", ["", "rubbish", "\x00", "00000000-0000-0000-0000-000000000000", "a" * 10_000])
@@ -178,20 +164,20 @@ def test_shared_list_with_unknown_ids_is_a_normal_page(client: Client, ids: str)
 
 
 def test_unpublished_listing_links_to_alternatives(client: Client) -> None:
-    press(client, "add", listing("Sleep clinic"))
-    press(client, "add", listing("Saturday swimming"))
+    press_button(client, "add", get_listing_id("Sleep clinic"))
+    press_button(client, "add", get_listing_id("Saturday swimming"))
     Service.objects.filter(name="Sleep clinic").update(status="defunct")
 
     soup = page(client, MY_LIST)
 
     assert "This listing is not available. See similar listings" in text(soup.main)
     assert soup.select_one('a[href="/local-offer/services/sleep-clinic/"]')
-    press(client, "remove", soup.select_one(".govuk-inset-text input[name=ids]")["value"])
+    press_button(client, "remove", soup.select_one(".govuk-inset-text input[name=ids]")["value"])
     assert "not available" not in text(page(client, MY_LIST).main)
 
 
 def test_deleted_listing_has_no_link(client: Client) -> None:
-    press(client, "add", listing("Sleep clinic"))
+    press_button(client, "add", get_listing_id("Sleep clinic"))
     Service.objects.get(name="Sleep clinic").delete()
 
     gone = page(client, MY_LIST).select_one(".govuk-inset-text li")
@@ -206,7 +192,7 @@ def test_every_number_is_on_the_page(client: Client) -> None:
     at_the_pool = ServiceAtLocation.objects.create(service=service, location=pool)
     Phone.objects.create(service=service, number="01632 960123")
     Phone.objects.create(service_at_location=at_the_pool, number="07700 900456", type="text")
-    press(client, "add", str(service.pk))
+    press_button(client, "add", str(service.pk))
 
     content = text(page(client, MY_LIST).select_one(".card"))
 
@@ -218,7 +204,7 @@ def test_every_number_is_on_the_page(client: Client) -> None:
 def test_cancellations_and_warnings_are_shown(client: Client, address: str) -> None:
     Schedule.objects.filter(opens_at="10:00").update(except_dates=["2026-11-28"])
     Service.objects.filter(name="Saturday swimming").update(flagged_on=TODAY)
-    press(client, "add", listing("Saturday swimming"))
+    press_button(client, "add", get_listing_id("Saturday swimming"))
     listing_page = text(page(client, LISTING).main)
 
     shown = text(page(client, address).main)
@@ -237,7 +223,7 @@ def test_every_session_is_shown_with_its_own_ages_and_price(client: Client, addr
     service = Service.objects.get(name="Saturday swimming")
     for day, note in (("MO", "Ages 5 to 11\nCost: £3"), ("TU", "Ages 12 to 16\nCost: £5")):
         Schedule.objects.create(service=service, freq="WEEKLY", byday=day, opens_at="16:00", description=note)
-    press(client, "add", str(service.pk))
+    press_button(client, "add", str(service.pk))
 
     shown = text(page(client, address).main)
 
@@ -248,21 +234,21 @@ def test_every_session_is_shown_with_its_own_ages_and_price(client: Client, addr
 def test_offline_copy_has_phone_numbers_and_no_crisis_services(client: Client) -> None:
     Phone.objects.create(service=Service.objects.get(name="Sleep clinic"), number="01632 960123")
     Service.objects.filter(name="Closed pool").update(name="Harbour women's refuge")
-    press(client, "add", listing("Harbour women's refuge"))
+    press_button(client, "add", get_listing_id("Harbour women's refuge"))
     assert client.get(f"{MY_LIST}offline/").status_code == 204
 
-    press(client, "add", listing("Sleep clinic"))
+    press_button(client, "add", get_listing_id("Sleep clinic"))
 
     copy = page(client, f"{MY_LIST}offline/")
-    assert names(copy) == ["Sleep clinic"]
+    assert card_titles(copy) == ["Sleep clinic"]
     assert "This is your list as it was on 24 November 2026." in text(copy.main)
     assert "Call 01632 960123" in text(copy.main)
 
 
 def test_crisis_listing_has_exit_button_and_no_offline_copy(client: Client) -> None:
-    lantern = Service.objects.filter(pk=listing("Closed pool"))
+    lantern = Service.objects.filter(pk=get_listing_id("Closed pool"))
     lantern.update(name="Lantern House", description="Rooms for women whose partner is violent.")
-    press(client, "add", listing("Lantern House"))
+    press_button(client, "add", get_listing_id("Lantern House"))
     assert not page(client, MY_LIST).select(".govuk-exit-this-page")
     assert [each.name for each in Service.objects.possibly_about_danger()] == ["Lantern House"]
 
@@ -278,14 +264,14 @@ def test_crisis_listing_has_exit_button_and_no_offline_copy(client: Client) -> N
 def test_one_off_event_shows_its_date(client: Client, address: str) -> None:
     day = date(2026, 12, 5)
     Schedule.objects.filter(opens_at="10:00").update(freq="", byday="", valid_from=day, valid_to=day)
-    press(client, "add", listing("Saturday swimming"))
+    press_button(client, "add", get_listing_id("Saturday swimming"))
 
     assert "Saturday 5 December, 10am to midday" in text(page(client, address).main)
 
 
 def test_email_link_contains_the_shared_url(client: Client, settings) -> None:
     settings.SITE_URL = "https://signpost.example"
-    press(client, "add", listing("Sleep clinic"))
+    press_button(client, "add", get_listing_id("Sleep clinic"))
 
     mailto = page(client, MY_LIST).select_one('a[href^="mailto:?"]')["href"]
 
@@ -294,17 +280,17 @@ def test_email_link_contains_the_shared_url(client: Client, settings) -> None:
 
 
 def test_pages_are_private_once_a_list_exists(client: Client) -> None:
-    press(client, "add", listing("Sleep clinic"))
+    press_button(client, "add", get_listing_id("Sleep clinic"))
 
     assert client.get(SEARCH).headers["Cache-Control"] == "private, no-cache"
 
 
 def test_query_count_does_not_grow_with_the_list(client: Client) -> None:
-    press(client, "add", listing("Sleep clinic"))
+    press_button(client, "add", get_listing_id("Sleep clinic"))
     with CaptureQueriesContext(connection) as short:
         page(client, MY_LIST)
     everything = ".".join(key.hex for key in Service.objects.values_list("pk", flat=True))
-    press(client, "add", everything)
+    press_button(client, "add", everything)
     with CaptureQueriesContext(connection) as long:
         page(client, MY_LIST)
 

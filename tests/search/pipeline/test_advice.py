@@ -2,35 +2,21 @@
 
 import csv
 from pathlib import Path
-from urllib.parse import urlencode
 
 import numpy as np
 import pytest
-from django.http import QueryDict
 
 from localoffer.guides.importer import import_guides
 from search import registry
 from search.backends import advice, engine
 from search.bootstrap import set_up_synonyms
-from search.lib.request_cache import request_cache_scope
 from search.pipeline.advice import lead_with_guide
-from search.pipeline.parameters import read_parameters
-from search.pipeline.run import execute_search
 from search.query import Advice, Cutoff, Hit, Intent, SearchRequest, SearchResult
+from tests.search.support.queries import find_ids, run_search
 
 HARD_QUERIES = Path(__file__).parents[1] / "data" / "hard_queries.csv"
 STARTER_GUIDES = Path(__file__).parents[3] / "cms" / "starter" / "data" / "guides"
 PROBLEM = "nursery wont give him his hours"
-
-
-@request_cache_scope()
-def search(query, **parameters):
-    request = read_parameters(QueryDict(urlencode({"q": query, **parameters}))).request
-    return execute_search(request, relevant_only=True)
-
-
-def find_ids(query, **parameters):
-    return [hit.id for hit in search(query, **parameters).result.hits]
 
 
 @pytest.fixture
@@ -117,7 +103,7 @@ def starter_guides(db, own_index):
 
 
 def test_only_a_close_and_safe_guide_follows_the_urgent_panel(starter_guides):
-    fined = search("he cries every morning and wont go in, now theyre fining us")
+    fined = run_search("he cries every morning and wont go in, now theyre fining us")
     assert fined.is_emergency
     assert "attendance-fines" in [hit.id for hit in fined.result.hits]
     assert "restraint-and-seclusion" in find_ids("teacher drag my son by hair and kick him, he have marks")
@@ -129,7 +115,7 @@ def test_only_a_close_and_safe_guide_follows_the_urgent_panel(starter_guides):
         "mum left us on our own 4 days ago and theres nothing to eat",
         "my girlfriend kicks me and takes my crutches so I can't get away",
     ):
-        for hit in search(danger).result.hits:
+        for hit in run_search(danger).result.hits:
             assert hit.title.startswith(("Anxiety, low mood", "Keeping your child safe")), danger
 
 
@@ -138,7 +124,7 @@ def test_hard_queries_find_their_answer_in_the_demo(demonstration, own_index):
     engine().replace_all(registry.all_documents())
     missed = []
     for row in csv.DictReader(HARD_QUERIES.read_text(encoding="utf-8").splitlines()):
-        response = search(row["query"])
+        response = run_search(row["query"])
         # A query whose answer changes with the date has no title.
         if not any(row["title"] in hit.title for hit in response.result.hits[:3]):
             missed.append(row["query"])

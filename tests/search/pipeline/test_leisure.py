@@ -5,7 +5,7 @@ import pytest
 from search.backends import engine
 from search.pipeline.browsing.leisure import lead_with_activity
 from search.query import Cutoff, Hit, Intent, Preference, SearchRequest, SearchResult
-from tests.search.pipeline.test_advice import find_ids, search
+from tests.search.support.queries import find_ids, run_search
 
 
 @pytest.fixture
@@ -19,7 +19,7 @@ def listings(db, source):
 
 def test_things_to_do_leave_out_listings_on_other_topics(listings):
     assert set(find_ids("things to do")) == {"disco", "untagged"}
-    assert search("things to do", kind="event").result.total == 2
+    assert run_search("things to do", kind="event").result.total == 2
 
 
 @pytest.mark.parametrize("query", ["things to do for parents", "budgeting activities", "events"])

@@ -19,7 +19,7 @@ from cms.operations.jobs.runs import record_run
 from cms.operations.status import report
 from signpost.version import get_version
 from tests.background import run_tasks
-from tests.localoffer.admin.test_listings import signed_in
+from tests.localoffer.support.editors import signed_in
 from tests.mail_servers import SmtpHandler, running
 
 pytestmark = pytest.mark.usefixtures("db", "queued")

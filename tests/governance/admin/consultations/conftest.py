@@ -1,5 +1,11 @@
 """The screens share the feature's fixtures."""
 
-from tests.governance.consultations.conftest import consultation, days_later, edition, module_data
+from tests.governance.consultations.conftest import (
+    circulated_draft_data,
+    consultation,
+    days_later,
+    edition,
+    module_data,
+)
 
-__all__ = ["consultation", "days_later", "edition", "module_data"]
+__all__ = ["circulated_draft_data", "consultation", "days_later", "edition", "module_data"]

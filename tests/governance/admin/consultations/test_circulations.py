@@ -7,11 +7,13 @@ from governance.consultations.actions import comments
 from governance.coproduction import actions as coproduction
 from governance.exceptions import ActionError
 from tests.errors import raises_code
-from tests.governance.consultations.test_circulations import DRAFT_TEXT, module_data
-from tests.governance.consultations.test_comments import TEXT, select
+from tests.governance.consultations.support import COMMENT_TEXT, DRAFT_TEXT, select_element
 from tests.governance.support import approval_rounds
 
-__all__ = ["module_data"]  # imported fixtures
+
+@pytest.fixture(scope="module")
+def module_data(circulated_draft_data):
+    return circulated_draft_data
 
 
 @pytest.fixture
@@ -21,7 +23,7 @@ def reviewer(consultation):
 
 @pytest.fixture
 def comment(reviewer):
-    return comments.submit_review(reviewer=reviewer, texts={1: TEXT}, form_id="")[0]
+    return comments.submit_review(reviewer=reviewer, texts={1: COMMENT_TEXT}, form_id="")[0]
 
 
 def test_other_officers_cannot_read_or_mark_comments(clerk, cast, consultation, reviewer, comment):
@@ -41,9 +43,12 @@ def test_lead_deals_with_a_comment_beside_its_text_and_can_log_the_round(lead, c
 
     page = lead.post(url, follow=True)
 
-    assert all(each in select(page, ".circulation-section[open]").text for each in (DRAFT_TEXT, TEXT, "Dealt with"))
+    assert all(
+        each in select_element(page, ".circulation-section[open]").text
+        for each in (DRAFT_TEXT, COMMENT_TEXT, "Dealt with")
+    )
     assert lead.post(url, {"reopen": ""}, follow=True).context["counts"].pending == 1
     families = coproduction.save_group(name="Families", by=approval_rounds.BY)
-    lead.post(select(page, "a[href*='circulations'][href$='/groups/']")["href"], {"groups": families.pk})
+    lead.post(select_element(page, "a[href*='circulations'][href$='/groups/']")["href"], {"groups": families.pk})
     logged = comment.consultation.engagements.get()
     assert (logged.group, logged.method, logged.held_on) == (families, "written", comment.received_on)

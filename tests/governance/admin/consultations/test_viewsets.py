@@ -8,7 +8,7 @@ import pytest
 from governance.admin.consultations.forms import ModerationForm
 from governance.coproduction import actions as coproduction
 from governance.models import Consultation, ConsultationComment
-from tests.governance.consultations.test_consultations import add_comment, details
+from tests.governance.consultations.support import add_comment, consultation_details
 
 
 def test_export_escapes_formulas_and_omits_held_comments(lead, consultation):
@@ -24,11 +24,11 @@ def test_export_escapes_formulas_and_omits_held_comments(lead, consultation):
 @pytest.mark.slow
 def test_lead_creates_moderates_tags_and_publishes_in_the_admin(lead, cast, edition, days_later):
     theme = coproduction.save_theme(edition=edition, title="Clubs", you_said="More", engagements=[], by=cast.lead)
-    invalid = lead.post("/admin/consultations/new/", details(9, 8) | {"edition": edition.pk})
+    invalid = lead.post("/admin/consultations/new/", consultation_details(9, 8) | {"edition": edition.pk})
     assert list(invalid.context["form"].errors) == ["closes_on"]
     assert "Tell us more." in invalid.text
 
-    lead.post("/admin/consultations/new/", details(8, 9) | {"edition": edition.pk})
+    lead.post("/admin/consultations/new/", consultation_details(8, 9) | {"edition": edition.pk})
     consultation = Consultation.objects.get(title="Second round")
     comment = add_comment(consultation)
     assert [row.pending for row in lead.get("/admin/consultations/").context["object_list"] if row.received] == [1]

@@ -6,13 +6,16 @@ from wagtail.models import Comment
 
 from cms.models import StandardPage
 from governance.data_protection import page_comments
-from tests.governance.data_protection.test_page_comments import TEXT, add_thread, module_data
+from tests.governance.data_protection.support import COMMENT_TEXT, add_comment_thread
 from tests.governance.support import approval_rounds, officers
 from tests.governance.support.database_dump import rows_containing
 
-__all__ = ["module_data"]  # imported fixtures
-
 pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture(scope="module")
+def module_data(draft_and_officers_data):
+    return draft_and_officers_data
 
 
 @pytest.fixture
@@ -31,13 +34,13 @@ def standard_page(page):
 
 
 def test_only_an_information_officer_erases_chosen_comments(cast, clerk, standard_page, protection):
-    add_thread(standard_page, cast.lead)
-    add_thread(standard_page, cast.lead, "Too long.")
+    add_comment_thread(standard_page, cast.lead)
+    add_comment_thread(standard_page, cast.lead, "Too long.")
     url = reverse("governance_admin:page-comments", args=[standard_page.pk])
-    data = {"keys": [each.key for each in page_comments.find_comments() if TEXT in each.text]}
+    data = {"keys": [each.key for each in page_comments.find_comments() if COMMENT_TEXT in each.text]}
     officer = officers.signed_in(protection, role="Data protection officer")
 
-    assert TEXT not in clerk.get(url).text
+    assert COMMENT_TEXT not in clerk.get(url).text
     assert clerk.post(url, data).status_code == 422
     assert url in officer.get(reverse("governance_admin:disclosure"), {"name": "Nia Nurse"}).text
     officer.post(url, data)

@@ -1,12 +1,16 @@
 """The form for a rectification note."""
 
+import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from tests.governance.data_protection.test_rectify import NOTE, module_data
+from tests.governance.data_protection.support import RECTIFICATION_NOTE
 from tests.governance.support import officers
 
-__all__ = ["module_data"]  # imported fixtures
+
+@pytest.fixture(scope="module")
+def module_data(confirmed_decision_data):
+    return confirmed_decision_data
 
 
 def test_note_can_be_added_in_admin(protection, decision):
@@ -15,6 +19,6 @@ def test_note_can_be_added_in_admin(protection, decision):
     page = officers.text(browser.get(reverse("governance_admin:record", args=["decision", decision.pk])))
     assert "Add rectification note" in page
 
-    browser.post(url, {"note": NOTE, "asked_on": timezone.localdate().isoformat()})
+    browser.post(url, {"note": RECTIFICATION_NOTE, "asked_on": timezone.localdate().isoformat()})
 
-    assert decision.rectifications.get().note == NOTE
+    assert decision.rectifications.get().note == RECTIFICATION_NOTE

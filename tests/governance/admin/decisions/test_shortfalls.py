@@ -14,7 +14,7 @@ from governance.exports.minutes import minutes
 from governance.models import Basis, Decision, Terms
 from governance.states import Outcome
 from tests.factories import governance as making
-from tests.governance.decisions.test_shortfalls import NO_PAPERS, REASON, decision_form
+from tests.governance.decisions.support import NO_PAPERS_SHORTFALL, URGENCY_REASON, decision_form
 from tests.governance.support import officers
 
 pytestmark = pytest.mark.django_db
@@ -32,16 +32,16 @@ def test_the_clerk_gives_a_reason_which_the_chair_and_the_public_see(send_board,
     meeting_url = reverse("governance_admin:meeting", args=[item.meeting_id]) + f"?item={item.pk}"
     item_url = reverse("governance_admin:item", args=[item.pk])
     data = {f"item-{item.pk}-outcome": "approved", f"item-{item.pk}-wording": "Approved.", "record": "yes"}
-    assert NO_PAPERS in officers.words(clerk.get(meeting_url))
+    assert NO_PAPERS_SHORTFALL in officers.words(clerk.get(meeting_url))
 
     clerk.post(item_url, data)
     assert decision_form(item, data).has_error(*REQUIRED)
     assert not Decision.objects.exists()
 
-    clerk.post(item_url, data | {f"item-{item.pk}-shortfall_reason": REASON})
+    clerk.post(item_url, data | {f"item-{item.pk}-shortfall_reason": URGENCY_REASON})
     decision = Decision.objects.get()
-    statement = f"{NO_PAPERS} Reason given: {REASON}"
-    assert f"{NO_PAPERS} Reason for the shortfall {REASON}" in officers.words(chair.get(meeting_url))
+    statement = f"{NO_PAPERS_SHORTFALL} Reason given: {URGENCY_REASON}"
+    assert f"{NO_PAPERS_SHORTFALL} Reason for the shortfall {URGENCY_REASON}" in officers.words(chair.get(meeting_url))
     assert statement in officers.words(
         chair.get(reverse("governance_admin:act", args=["decision", decision.pk, "confirm"]))
     )
@@ -51,19 +51,19 @@ def test_the_clerk_gives_a_reason_which_the_chair_and_the_public_see(send_board,
     assert statement in str(notice(item.meeting))
     assert statement in str(minutes(item.meeting))
     record = client.get(reverse("governance:decision-json", args=[decision.pk])).json()
-    assert (record["shortfalls"], record["shortfall_reason"]) == ([NO_PAPERS], REASON)
+    assert (record["shortfalls"], record["shortfall_reason"]) == ([NO_PAPERS_SHORTFALL], URGENCY_REASON)
     assert not verify.compare_with_entry(record, record["entry"])
     assert verify.compare_with_entry(record | {"shortfall_reason": "None."}, record["entry"])
 
 
 def test_the_signed_sheet_form_shows_the_shortfall():
     board = making.board("Sheet Board", confirming=Terms.Confirming.SHEET)
-    decision = making.record(board, making.item(board), shortfall_reason=REASON)
+    decision = making.record(board, making.item(board), shortfall_reason=URGENCY_REASON)
     officer = officers.signed_in(board.lead, role="Lead officer")
 
     response = officer.get(reverse("governance_admin:act", args=["decision", decision.pk, "confirm-from-sheet"]))
 
-    assert f"{NO_PAPERS} Reason given: {REASON}" in officers.words(response)
+    assert f"{NO_PAPERS_SHORTFALL} Reason given: {URGENCY_REASON}" in officers.words(response)
 
 
 def test_a_decision_between_meetings_needs_a_reason_for_a_missing_implication(send_board, submission):
@@ -81,12 +81,12 @@ def test_a_decision_between_meetings_needs_a_reason_for_a_missing_implication(se
         outcome=Outcome.APPROVED,
         wording="Approved.",
         decided_on=timezone.localdate(),
-        shortfall_reason=REASON,
+        shortfall_reason=URGENCY_REASON,
         by=send_board.clerk,
     )
     assert shortfalls.describe(decision) == [
         "Required implications were not recorded before the decision: Equality.",
-        f"Reason given: {REASON}",
+        f"Reason given: {URGENCY_REASON}",
     ]
 
 
@@ -98,6 +98,8 @@ def test_discharging_a_condition_at_a_meeting_without_papers_needs_a_reason(send
     assert DischargeForm(data, about=condition).has_error(*REQUIRED)
 
     url = reverse("governance_admin:act", args=["condition", condition.pk, "discharge"])
-    officers.signed_in(send_board.clerk, role="Governance officer").post(url, data | {"shortfall_reason": REASON})
+    officers.signed_in(send_board.clerk, role="Governance officer").post(
+        url, data | {"shortfall_reason": URGENCY_REASON}
+    )
 
-    assert Decision.objects.get(kind=Decision.Kind.DISCHARGE).shortfall_reason == REASON
+    assert Decision.objects.get(kind=Decision.Kind.DISCHARGE).shortfall_reason == URGENCY_REASON

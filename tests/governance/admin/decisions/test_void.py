@@ -6,7 +6,7 @@ from django.urls import reverse
 from governance.admin.record_urls import get_item_url
 from governance.models import Decision
 from tests.factories.governance import item, settle
-from tests.governance.decisions.test_void import WHY, decided
+from tests.governance.decisions.support import VOID_REASON, record_chairs_action
 from tests.governance.support import officers
 
 
@@ -16,16 +16,16 @@ def module_data(submitted_edition_data):
 
 
 def test_void_in_admin(send_board):
-    decision = decided(send_board)
+    decision = record_chairs_action(send_board)
     clerk = officers.signed_in(send_board.clerk, role="Governance officer")
     url = reverse("governance_admin:act", args=["decision", decision.pk, "void"])
     inspect_url = reverse("governance_decisions_modeladmin_inspect", args=[decision.pk])
     assert url in officers.text(clerk.get(inspect_url))
 
     assert "This field is required" in officers.text(clerk.post(url, {"reason": " "}))
-    clerk.post(url, {"reason": WHY})
+    clerk.post(url, {"reason": VOID_REASON})
 
-    assert Decision.objects.get(replaces=decision).reasons == WHY
+    assert Decision.objects.get(replaces=decision).reasons == VOID_REASON
     after = officers.text(clerk.get(inspect_url))
     assert url not in after
     assert ">entered in error</a>. The later entry replaces it." in after
@@ -38,6 +38,6 @@ def test_void_outcome_is_offered_only_after_delegated_decision(send_board):
     url = get_item_url(listed)
     assert "entered_by_mistake" not in officers.text(clerk.get(url))
 
-    settle(send_board, decided(send_board))
+    settle(send_board, record_chairs_action(send_board))
 
     assert "entered_by_mistake" in officers.text(clerk.get(url))

@@ -2,15 +2,18 @@
 
 import pytest
 from django.urls import reverse
+from django.utils import timezone
 
 from governance.meetings.actions import papers
 from governance.models import ImplicationType
-from tests.governance.documents.test_implications import TODAY, meeting, module_data
 from tests.governance.support import officers
 
-__all__ = ["meeting", "module_data"]  # imported fixtures
-
 pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture(scope="module")
+def module_data(required_implications_data):
+    return required_implications_data
 
 
 @pytest.fixture
@@ -18,21 +21,21 @@ def edition(initial_data):
     return initial_data["edition"]
 
 
-def test_implications_appear_in_admin_public_and_printed_papers(cast, clerk, lead, edition, meeting):
+def test_implications_appear_in_admin_public_and_printed_papers(cast, clerk, lead, edition, upcoming_meeting):
     assert "Required before the agenda can be published." in officers.text(lead.get(page(edition)))
     sent = {
         "kind": ImplicationType.objects.get().pk,
         "text": "Girls wait longer.",
         "signed_off_by_post": "Head of Equality",
-        "signed_off_on": TODAY().isoformat(),
+        "signed_off_on": timezone.localdate().isoformat(),
     }
     lead.post(reverse("governance_admin:act", args=["edition", edition.pk, "implication"]), sent)
-    papers.publish_papers(meeting=meeting, by=cast.clerk)
+    papers.publish_papers(meeting=upcoming_meeting, by=cast.clerk)
 
     everywhere = (
         page(edition),
-        reverse("governance:paper", args=[meeting.pk, 1]),
-        reverse("governance:printed", args=[meeting.pk, "agenda"]),
+        reverse("governance:paper", args=[upcoming_meeting.pk, 1]),
+        reverse("governance:printed", args=[upcoming_meeting.pk, "agenda"]),
     )
     for url in everywhere:
         text = officers.text(clerk.get(url))

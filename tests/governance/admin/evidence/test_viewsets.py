@@ -6,20 +6,13 @@ from django.urls import reverse
 from governance.evidence import actions, selectors
 from governance.models import Indicator, Judgement
 from tests.factories import governance as making
-from tests.governance.evidence.test_evidence import BY, finding, module_data
+from tests.factories.governance import BY
 from tests.governance.support import officers
 
-__all__ = ["finding", "module_data"]  # imported fixtures
 
-
-@pytest.fixture
-def jsna(initial_data):
-    return initial_data["jsna"]
-
-
-@pytest.fixture
-def priority(initial_data):
-    return initial_data["priority"]
+@pytest.fixture(scope="module")
+def module_data(evidence_data):
+    return evidence_data
 
 
 @pytest.fixture

@@ -2,21 +2,17 @@
 
 from dataclasses import replace
 from datetime import timedelta
-from types import SimpleNamespace
 
 import pytest
 from django.urls import reverse
 from django.utils import timezone
-from django.utils.text import slugify
 
-from governance.admin.dashboard import todo
 from governance.admin.decisions.correction_forms import CorrectDecisionForm
 from governance.admin.imports.forms import MatchForm
 from governance.admin.record_urls import get_detail_url
 from governance.approvals.actions import submit
 from governance.audit import integrity
-from governance.bodies.actions import appointments, registers
-from governance.bodies.actions import terms as terms_actions
+from governance.bodies.actions import appointments
 from governance.decisions.actions import conditions as condition_actions
 from governance.decisions.actions import correct, external, send_changes
 from governance.documents import amendments, approval_status
@@ -25,11 +21,20 @@ from governance.imports.actions.meetings import import_meeting
 from governance.imports.moderngov import PublishedItem, PublishedMeeting
 from governance.meetings.actions import external as external_meetings
 from governance.meetings.actions import status
-from governance.models import Body, Decision, LegalKind, Post
+from governance.models import Decision, LegalKind, Post
 from governance.rules.types import Resolution
 from governance.states import EditionState, MeetingState, Outcome
 from signpost.errors import error_codes
 from tests.factories import governance as making
+from tests.governance.admin.external.support import (
+    build_published_meeting,
+    create_body,
+    days_from_today,
+    get_edition_state,
+    list_tasks,
+    record_decision,
+    submit_to,
+)
 from tests.governance.admin.support.action_forms import signed_in, submit_action, today
 from tests.governance.support import officers
 from tests.governance.support.rejections import assert_rejected
@@ -37,19 +42,6 @@ from tests.governance.support.rejections import assert_rejected
 pytestmark = pytest.mark.django_db
 
 MINUTES = "https://democracy.example.org/minutes"
-
-
-def create_body(name, kind, record=Body.OfficialRecord.EXTERNAL, **terms):
-    body = registers.save_record(row=Body(name=name, slug=slugify(name), official_record=record), by=making.BY)
-    terms_actions.agree_terms(body=body, legal_kind=kind, valid_from=making.LONG_AGO, by=making.BY, **terms)
-    return body
-
-
-def submit_to(body):
-    board = making.board()
-    edition = making.draft(board)
-    submission = making.submit(edition, making.route(SimpleNamespace(body=body)), board)
-    return SimpleNamespace(body=body, edition=edition, submission=submission, lead=board.lead, clerk=board.clerk)
 
 
 @pytest.fixture(scope="module")
@@ -62,37 +54,12 @@ def case(initial_data):
     return initial_data["case"]
 
 
-def day(offset=0):
-    return timezone.localdate() + timedelta(days=offset)
-
-
 def send(case, offset=0):
-    return external_meetings.send_to_board(edition=case.edition, meeting_on=day(offset), by=case.lead)
-
-
-def record(case, outcome=Outcome.APPROVED, offset=0, wording="As minuted.", **values):
-    resolution = Resolution(outcome=outcome, wording=wording, reasons="Costs.", decided_on=day(offset))
-    return external.record_external_decision(
-        body=case.body, submission=case.submission, resolution=resolution, by=case.clerk, **values
-    )
-
-
-def get_state(case):
-    case.edition.refresh_from_db()
-    return case.edition.state
-
-
-def list_tasks(person):
-    return [task.action for task in todo.get_tasks(person)]
-
-
-def build_file(title, resolution="That the strategy be approved.", **values):
-    items = (PublishedItem(1, "1", "Apologies"), PublishedItem(2, "4a", title, resolution=resolution))
-    return PublishedMeeting(345, None, timezone.now(), items=items, **values)
+    return external_meetings.send_to_board(edition=case.edition, meeting_on=days_from_today(offset), by=case.lead)
 
 
 def test_the_button_beside_a_decision_corrects_it(case):
-    decision = record(case)
+    decision = record_decision(case)
 
     page = signed_in(case.clerk, "Governance officer").get(get_detail_url(decision.agenda_item.meeting)).text
 
@@ -113,7 +80,7 @@ def test_approval_subject_to_a_change_comes_into_force(case, client):
     assert "Enter the meeting date" in list_tasks(case.lead)
     assert list_tasks(case.clerk) == []
 
-    submit_action(lead, "edition", case.edition, "send", meeting_on=day(9))
+    submit_action(lead, "edition", case.edition, "send", meeting_on=days_from_today(9))
     submit_action(lead, "edition", case.edition, "correct-date", meeting_on=today(), reason="Wrong week.")
     papers_url = reverse("governance_admin:submission-papers", args=[case.submission.pk])
     assert papers_url in officers.text(lead.get(get_detail_url(case.edition)))
@@ -123,7 +90,7 @@ def test_approval_subject_to_a_change_comes_into_force(case, client):
         "text": "Add transport.",
         "changes_text": "yes",
         "owner_title": "Head of SEND",
-        "due_on": day(9),
+        "due_on": days_from_today(9),
         "discharging": "chair",
     }
     conditions = {f"condition-0-{name}": value for name, value in typed.items()}
@@ -139,7 +106,7 @@ def test_approval_subject_to_a_change_comes_into_force(case, client):
         **conditions,
     )
     decision = case.body.decisions.get()
-    assert get_state(case) == EditionState.IN_GOVERNANCE
+    assert get_edition_state(case) == EditionState.IN_GOVERNANCE
 
     making.write(case.edition, "Every child is heard, and has transport.", author=case.lead)
     changed = send_changes.send_for_sign_off(decision=decision, by=case.lead)
@@ -155,7 +122,7 @@ def test_approval_subject_to_a_change_comes_into_force(case, client):
         decided_on=today(),
         amended=changed.pk,
     )
-    assert get_state(case) == EditionState.IN_FORCE
+    assert get_edition_state(case) == EditionState.IN_FORCE
     assert approval_status.public_pin(case.edition) == changed
     sign_off_url = decision.later.get().get_absolute_url()
     for url in ("/decisions/", decision.get_absolute_url(), sign_off_url, f"{sign_off_url}text/"):
@@ -177,17 +144,20 @@ def test_approval_subject_to_a_change_comes_into_force(case, client):
 
 def test_deferred_draft_is_sent_again_and_referred_back(case):
     send(case, -3)
-    record(case, Outcome.DEFERRED, -3)
+    record_decision(case, Outcome.DEFERRED, -3)
     assert "Enter the meeting date" in list_tasks(case.lead)
     with pytest.raises(ActionError) as raised:
         send(case, -4)
     assert error_codes(raised.value.reasons) == ["before_earlier_decision"]
 
     send(case, 5)
-    record(case, Outcome.REFERRED_BACK)
+    record_decision(case, Outcome.REFERRED_BACK)
 
-    assert get_state(case) == EditionState.DRAFTING
-    assert [timezone.localdate(each.starts_at) for each in case.body.meetings.all()] == [day(), day(-3)]
+    assert get_edition_state(case) == EditionState.DRAFTING
+    assert [timezone.localdate(each.starts_at) for each in case.body.meetings.all()] == [
+        days_from_today(),
+        days_from_today(-3),
+    ]
 
 
 def test_sent_draft_can_be_taken_back(case):
@@ -196,7 +166,7 @@ def test_sent_draft_can_be_taken_back(case):
 
     submit.return_to_draft(edition=case.edition, reason="Not ready.", by=case.lead)
 
-    assert get_state(case) == EditionState.DRAFTING
+    assert get_edition_state(case) == EditionState.DRAFTING
     assert not case.body.meetings.exists()
 
 
@@ -205,7 +175,7 @@ def test_only_an_independent_clerk_records(case):
         return error_codes(external.validate_external_decision(body=case.body, submission=case.submission, by=by))
 
     assert get_codes(making.board("Planning", kind=LegalKind.COUNCIL_COMMITTEE).clerk) == ["not_clerk"]
-    appointments.appoint(person=case.lead, body=case.body, post=Post.CLERK, valid_from=day(), by=making.BY)
+    appointments.appoint(person=case.lead, body=case.body, post=Post.CLERK, valid_from=days_from_today(), by=making.BY)
     assert get_codes(case.lead) == ["recorder_is_lead"]
     assert get_codes(case.clerk) == ["not_clerk"]
 
@@ -214,12 +184,12 @@ def test_only_an_independent_clerk_records(case):
 def test_import_moves_the_matched_draft_on(case, sent_for):
     if sent_for is not None:
         send(case, sent_for)
-    published = build_file(f"The {case.edition.title.upper()}")
+    published = build_published_meeting(f"The {case.edition.title.upper()}")
     chosen = {field.name: field.initial for field in MatchForm(None, published=published, body=case.body)}
 
     result = import_meeting(published=published, body=case.body, chosen=chosen, by=case.clerk)
 
-    assert get_state(case) == EditionState.IN_FORCE
+    assert get_edition_state(case) == EditionState.IN_FORCE
     assert case.body.meetings.get() == result.meeting
     assert (result.items, case.body.decisions.get().agenda_item.display_number) == (2, "4a")
 
@@ -228,9 +198,9 @@ def test_import_moves_the_matched_draft_on(case, sent_for):
 def test_import_does_not_take_another_approval_for_the_drafts(case, wording):
     chosen = {f"draft-{case.submission.pk}": 2}
 
-    import_meeting(published=build_file("SEND", wording), body=case.body, chosen=chosen, by=case.clerk)
+    import_meeting(published=build_published_meeting("SEND", wording), body=case.body, chosen=chosen, by=case.clerk)
 
-    assert get_state(case) == EditionState.IN_GOVERNANCE
+    assert get_edition_state(case) == EditionState.IN_GOVERNANCE
     assert not case.body.decisions.exists()
 
 
@@ -239,15 +209,21 @@ def test_import_says_why_a_draft_still_waits(case):
     chosen = {f"draft-{case.submission.pk}": 2}
     said = []
 
-    import_meeting(published=build_file("SEND", wording), body=case.body, chosen=chosen, say=said.append, by=case.clerk)
+    import_meeting(
+        published=build_published_meeting("SEND", wording),
+        body=case.body,
+        chosen=chosen,
+        say=said.append,
+        by=case.clerk,
+    )
 
     assert "has conditions" in said[0]
     assert wording in said[0]
 
 
 def test_import_keeps_a_decision_recorded_by_hand(case):
-    decision = record(case, Outcome.DEFERRED)
-    published = build_file("Report of the Director")
+    decision = record_decision(case, Outcome.DEFERRED)
+    published = build_published_meeting("Report of the Director")
     with pytest.raises(ActionError) as raised:
         import_meeting(published=published, body=case.body, by=making.BY)
     assert error_codes(raised.value.reasons) == ["match_required"]
@@ -262,19 +238,21 @@ def test_import_keeps_a_decision_recorded_by_hand(case):
 
 
 def test_import_refuses_the_same_decision_on_a_nearby_date(case):
-    record(case, offset=-1)
+    record_decision(case, offset=-1)
 
     with pytest.raises(ActionError) as raised:
-        import_meeting(published=build_file(case.edition.title), body=case.body, by=case.clerk)
+        import_meeting(published=build_published_meeting(case.edition.title), body=case.body, by=case.clerk)
 
     assert error_codes(raised.value.reasons) == ["recorded_on_other_date"]
 
 
 def test_recording_replaces_an_unmatched_import(case):
-    meeting = import_meeting(published=build_file(case.edition.title), body=case.body, by=making.BY).meeting
-    assert get_state(case) == EditionState.IN_GOVERNANCE
+    meeting = import_meeting(
+        published=build_published_meeting(case.edition.title), body=case.body, by=making.BY
+    ).meeting
+    assert get_edition_state(case) == EditionState.IN_GOVERNANCE
 
-    decision = record(case, agenda_item=meeting.agenda.get(number=2))
+    decision = record_decision(case, agenda_item=meeting.agenda.get(number=2))
 
     assert case.body.decisions.exclude_replaced().get() == decision
 
@@ -282,7 +260,9 @@ def test_recording_replaces_an_unmatched_import(case):
 def test_importing_a_cancellation_releases_the_draft(case):
     send(case)
 
-    import_meeting(published=build_file("SEND", called_off=MeetingState.CANCELLED), body=case.body, by=case.clerk)
+    import_meeting(
+        published=build_published_meeting("SEND", called_off=MeetingState.CANCELLED), body=case.body, by=case.clerk
+    )
 
     assert "Enter the meeting date" in list_tasks(case.lead)
 
@@ -294,14 +274,21 @@ def import_agenda(case, **values):
 
 
 def build_minutes():
-    published = build_file("SEND")
+    published = build_published_meeting("SEND")
     budget = PublishedItem(9, "5", "Budget", resolution="That the report be noted.")
     return replace(published, items=(*published.items, budget))
 
 
 @pytest.mark.parametrize(
     ("first_match", "meanwhile", "suggested"),
-    [(0, None, None), (1, None, 2), (3, None, 3), (0, send, None), (0, record, None), (1, record, None)],
+    [
+        (0, None, None),
+        (1, None, 2),
+        (3, None, 3),
+        (0, send, None),
+        (0, record_decision, None),
+        (1, record_decision, None),
+    ],
 )
 def test_second_import_completes_an_agenda(case, first_match, meanwhile, suggested):
     meeting = import_agenda(case, chosen={f"draft-{case.submission.pk}": first_match})
@@ -313,7 +300,7 @@ def test_second_import_completes_an_agenda(case, first_match, meanwhile, suggest
 
     import_meeting(chosen=dict.fromkeys(form.fields, 2), by=case.clerk, **values)
 
-    assert get_state(case) == EditionState.IN_FORCE
+    assert get_edition_state(case) == EditionState.IN_FORCE
     assert case.body.meetings.get().state == MeetingState.REPORTED
     assert [(item.display_number, item.decisions.count()) for item in meeting.agenda] == [("1", 0), ("4a", 1), ("5", 1)]
     assert_rejected("already_imported", import_meeting, by=case.clerk, **values)
@@ -331,32 +318,43 @@ def test_second_import_releases_a_draft_that_was_not_discussed(case):
 def test_date_of_a_sign_off_is_corrected(case, client):
     outcome = Outcome.APPROVED_WITH_CONDITIONS
     owed = [making.condition(suspensive=True)]
-    resolution = Resolution(outcome=outcome, wording="Agreed.", decided_on=day(-9), conditions=owed)
+    resolution = Resolution(outcome=outcome, wording="Agreed.", decided_on=days_from_today(-9), conditions=owed)
     decision = external.record_external_decision(
         body=case.body, submission=case.submission, resolution=resolution, by=case.clerk
     )
     sign_off = condition_actions.discharge_condition(
-        condition=decision.conditions.get(), wording="Met.", evidence="Email.", decided_on=day(), by=case.clerk
+        condition=decision.conditions.get(),
+        wording="Met.",
+        evidence="Email.",
+        decided_on=days_from_today(),
+        by=case.clerk,
     )
     values = {"reason": "Wrong day.", "by": case.clerk}
     assert_rejected(
-        "before_earlier_decision", correct.correct_decision, decision=sign_off, decided_on=day(-10), **values
+        "before_earlier_decision",
+        correct.correct_decision,
+        decision=sign_off,
+        decided_on=days_from_today(-10),
+        **values,
     )
-    assert_rejected("not_meeting_date", correct.correct_decision, decision=decision, decided_on=day(-10), **values)
+    assert_rejected(
+        "not_meeting_date", correct.correct_decision, decision=decision, decided_on=days_from_today(-10), **values
+    )
 
     form = CorrectDecisionForm(
-        {"outcome": "approved", "wording": "Met.", "decided_on": day(-2), "reason": "Wrong day."}, about=sign_off
+        {"outcome": "approved", "wording": "Met.", "decided_on": days_from_today(-2), "reason": "Wrong day."},
+        about=sign_off,
     )
     assert form.errors == {}
     assert not form.subforms
     correct.correct_decision(decision=sign_off, by=case.clerk, **form.cleaned_data)
     case.edition.refresh_from_db()
-    assert case.edition.effective_on == day(-2)
+    assert case.edition.effective_on == days_from_today(-2)
 
     corrected = decision.conditions.get().discharge
-    assert [each.decided_on for each in corrected.correction_chain] == [day(-2), day(-2)]
+    assert [each.decided_on for each in corrected.correction_chain] == [days_from_today(-2), days_from_today(-2)]
     assert corrected.date_text in officers.text(client.get(decision.get_absolute_url()))
-    assert get_state(case) == EditionState.IN_FORCE
+    assert get_edition_state(case) == EditionState.IN_FORCE
     assert approval_status.public_pin(case.edition)
     assert integrity.verify().is_whole
 
@@ -369,16 +367,24 @@ def test_terms_leave_out_meeting_procedure(case):
         page = officers.text(clerk.get(url)).lower()
         assert [words for words in ("quorum", "notice period", "sign-off method") if words in page] == []
 
-    submit_action(clerk, "terms", terms, "edit", legal_kind=terms.legal_kind, valid_from=day(-9), valid_to=day(-1))
-    clerk.post(add_url, {"legal_kind": terms.legal_kind, "valid_from": day()})
+    submit_action(
+        clerk,
+        "terms",
+        terms,
+        "edit",
+        legal_kind=terms.legal_kind,
+        valid_from=days_from_today(-9),
+        valid_to=days_from_today(-1),
+    )
+    clerk.post(add_url, {"legal_kind": terms.legal_kind, "valid_from": days_from_today()})
 
-    assert [each.valid_from for each in case.body.terms.all()] == [day(-9), day()]
+    assert [each.valid_from for each in case.body.terms.all()] == [days_from_today(-9), days_from_today()]
 
 
 @pytest.mark.parametrize(("outcome", "is_refused"), [("approved", False), ("deferred", True)])
 def test_correcting_an_outcome_keeps_the_boards_wording(case, outcome, is_refused):
     wording = "That the strategy be approved, and published in May."
-    decision = record(case, Outcome.REJECTED, wording=wording)
+    decision = record_decision(case, Outcome.REJECTED, wording=wording)
 
     form = CorrectDecisionForm({"outcome": outcome, "wording": wording, "reason": "Wrong outcome."}, about=decision)
 
@@ -388,7 +394,7 @@ def test_correcting_an_outcome_keeps_the_boards_wording(case, outcome, is_refuse
 
 def test_the_wording_of_a_refusal_is_not_kept_for_an_approval(case):
     wording = "The strategy was not approved."
-    decision = record(case, Outcome.REJECTED, wording=wording)
+    decision = record_decision(case, Outcome.REJECTED, wording=wording)
 
     form = CorrectDecisionForm({"outcome": "approved", "wording": wording, "reason": "Wrong outcome."}, about=decision)
 
@@ -396,7 +402,7 @@ def test_the_wording_of_a_refusal_is_not_kept_for_an_approval(case):
 
 
 def test_a_slip_is_not_blamed_on_the_other_teams_minutes(case, client):
-    decision = record(case)
+    decision = record_decision(case)
     correction = correct.correct_decision(decision=decision, wording="Agreed.", reason="Mistyped.", by=case.clerk)
 
     before, after = (
@@ -420,9 +426,9 @@ def test_the_home_page_invents_no_meeting_time(case):
 
 
 def test_correction_counts_from_when_it_was_recorded(case):
-    decision = record(case, offset=-3)
+    decision = record_decision(case, offset=-3)
     correction = correct.correct_decision(decision=decision, wording="Agreed.", reason="Mistyped.", by=case.clerk)
 
-    assert Decision.objects.still_valid(in_force_from=day()).get() == decision
-    assert Decision.objects.still_valid(in_force_from=day(1)).get() == correction
+    assert Decision.objects.still_valid(in_force_from=days_from_today()).get() == decision
+    assert Decision.objects.still_valid(in_force_from=days_from_today(1)).get() == correction
     assert amendments.get_decisions_effective_at_start().get() == decision

@@ -13,13 +13,13 @@ from governance.models import Body, CallIn, LegalKind, Post
 from governance.scrutiny.actions import questions, recommendations
 from governance.states import EditionState
 from tests.factories import governance as making
-from tests.governance.admin.external.test_actions import (
-    build_file,
+from tests.governance.admin.external.support import (
+    build_published_meeting,
     create_body,
-    day,
-    get_state,
+    days_from_today,
+    get_edition_state,
     list_tasks,
-    record,
+    record_decision,
     submit_to,
 )
 from tests.governance.admin.support.action_forms import signed_in, submit_action, today
@@ -34,11 +34,11 @@ def test_call_in_is_heard_by_external_scrutiny(result, state):
     case = submit_to(create_body("Cabinet Member", LegalKind.INDIVIDUAL_MEMBER, call_in_days=5))
     scrutiny = create_body("Scrutiny Board", LegalKind.SCRUTINY)
     clerk = signed_in(case.clerk, "Governance officer")
-    decision = record(case)
+    decision = record_decision(case)
     assert "Enter date" in list_tasks(case.clerk)
     submit_action(clerk, "decision", decision, "publish", published_on=today())
-    assert get_state(case) == EditionState.ADOPTED
-    assert case.edition.effective_on > day(5)
+    assert get_edition_state(case) == EditionState.ADOPTED
+    assert case.edition.effective_on > days_from_today(5)
 
     submit_action(clerk, "decision", decision, "call-in", received_at=timezone.now().isoformat(), grounds="Costs.")
     call_in = CallIn.objects.get()
@@ -47,36 +47,43 @@ def test_call_in_is_heard_by_external_scrutiny(result, state):
         clerk, "call-in", call_in, "answer", state=result, heard_by=scrutiny.pk, heard_on=today(), answer="So resolved."
     )
 
-    assert get_state(case) == state
+    assert get_edition_state(case) == state
 
 
 def test_call_in_period_runs_from_their_publication():
     case = submit_to(create_body("Cabinet Member", LegalKind.INDIVIDUAL_MEMBER, call_in_days=5))
 
-    decision = record(case, offset=-30, published_on=day(-29))
+    decision = record_decision(case, offset=-30, published_on=days_from_today(-29))
 
-    assert get_state(case) == EditionState.IN_FORCE
-    assert day(-24) < case.edition.effective_on < day(-14)
+    assert get_edition_state(case) == EditionState.IN_FORCE
+    assert days_from_today(-24) < case.edition.effective_on < days_from_today(-14)
 
     form = CorrectDecisionForm(
-        {"outcome": "approved", "wording": decision.wording, "published_on": day(), "reason": "Wrong month."},
+        {
+            "outcome": "approved",
+            "wording": decision.wording,
+            "published_on": days_from_today(),
+            "reason": "Wrong month.",
+        },
         about=decision,
     )
     assert form.errors == {}
     corrected = correct.correct_decision(decision=decision, by=case.clerk, **form.cleaned_data)
 
-    assert timezone.localdate(follow_up.for_decision(corrected).published_at) == day()
-    assert get_state(case) == EditionState.ADOPTED
-    assert case.edition.effective_on > day(5)
+    assert timezone.localdate(follow_up.for_decision(corrected).published_at) == days_from_today()
+    assert get_edition_state(case) == EditionState.ADOPTED
+    assert case.edition.effective_on > days_from_today(5)
 
 
 def test_call_in_period_is_fixed_once_an_edition_rests_on_it():
     case = submit_to(create_body("Cabinet Member", LegalKind.INDIVIDUAL_MEMBER))
-    record(case)
+    record_decision(case)
     values = {"mistaken": case.body.terms.get(), "by": case.clerk}
 
     assert_rejected("terms_in_use", terms.amend_terms, agreed={"call_in_days": 5}, **values)
-    assert_rejected("end_before_decision", appointments.end, dated=case.body.terms.get(), on=day(-1), by=case.clerk)
+    assert_rejected(
+        "end_before_decision", appointments.end, dated=case.body.terms.get(), on=days_from_today(-1), by=case.clerk
+    )
     assert terms.amend_terms(agreed={"clause": "Part 3"}, **values).clause == "Part 3"
 
 
@@ -109,11 +116,11 @@ def test_scrutiny_business_needs_no_draft():
 
 def test_unclear_import_waits_for_the_clerk_of_an_older_body():
     case = submit_to(create_body("Forum", LegalKind.COUNCIL_COMMITTEE, Body.OfficialRecord.ELSEWHERE))
-    appointments.appoint(person=case.clerk, body=case.body, post=Post.CLERK, valid_from=day(), by=making.BY)
+    appointments.appoint(person=case.clerk, body=case.body, post=Post.CLERK, valid_from=days_from_today(), by=making.BY)
     assert list_tasks(case.clerk) == ["Add to agenda"]
-    published = build_file("SEND", "That it be approved, subject to a change.")
+    published = build_published_meeting("SEND", "That it be approved, subject to a change.")
 
     import_meeting(published=published, body=case.body, chosen={f"draft-{case.submission.pk}": 2}, by=case.clerk)
 
     assert list_tasks(case.clerk) == ["Record their decision"]
-    assert record(case).agenda_item.modern_gov_id == 2
+    assert record_decision(case).agenda_item.modern_gov_id == 2

@@ -9,7 +9,7 @@ from governance.imports import moderngov
 from governance.imports.actions.meetings import import_meeting
 from governance.models import AgendaItem, Decision, Meeting
 from tests.governance.admin.support.meeting_actions import elsewhere
-from tests.governance.imports.test_meetings import GET_MEETING
+from tests.governance.imports.support import MEETING_XML
 from tests.governance.support import approval_rounds, officers
 
 __all__ = ["elsewhere"]  # imported fixtures
@@ -26,7 +26,7 @@ def test_moderngov_import_is_previewed_first(elsewhere, clerk):
     url = reverse("governance_admin:import-meeting")
     before = officers.entries()
 
-    tried = clerk.post(url, {"body": elsewhere.pk, "file": SimpleUploadedFile("meeting.xml", GET_MEETING)})
+    tried = clerk.post(url, {"body": elsewhere.pk, "file": SimpleUploadedFile("meeting.xml", MEETING_XML)})
     assert "Import preview" in officers.text(tried)
     assert "Record it on the agenda item." in officers.text(tried)
     assert "<li>1. Self-evaluation &amp; next steps: noted</li>" in officers.text(tried)
@@ -43,7 +43,7 @@ def test_the_clerk_is_told_where_to_get_the_file_and_confirms_its_committee(else
     url = reverse("governance_admin:import-meeting")
 
     start = clerk.get(url)
-    preview = clerk.post(url, {"body": elsewhere.pk, "file": SimpleUploadedFile("meeting.xml", GET_MEETING)})
+    preview = clerk.post(url, {"body": elsewhere.pk, "file": SimpleUploadedFile("meeting.xml", MEETING_XML)})
 
     assert "GetMeeting?lMeetingId=" in start.text
     assert '<option value="" selected>' in start.text
@@ -52,7 +52,7 @@ def test_the_clerk_is_told_where_to_get_the_file_and_confirms_its_committee(else
 
 @pytest.mark.slow
 def test_unclear_outcome_can_be_entered_once(elsewhere, clerk):
-    import_meeting(published=moderngov.read(GET_MEETING), body=elsewhere, by=approval_rounds.BY)
+    import_meeting(published=moderngov.read(MEETING_XML), body=elsewhere, by=approval_rounds.BY)
     budget = AgendaItem.objects.get(title="Budget")
     url = reverse("governance_admin:act", args=["item", budget.pk, "outcome"])
     data = {"outcome": "approved_with_conditions", "wording": "That the budget be approved, if the Secretary agrees."}

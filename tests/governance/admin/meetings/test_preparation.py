@@ -9,12 +9,15 @@ from governance.bodies.actions import registers
 from governance.meetings.actions import agenda, papers, schedule, status
 from governance.models import AgendaItem
 from tests.factories import governance as making
-from tests.governance.meetings.test_preparation import attach_appendix, module_data
+from tests.governance.meetings.support import attach_appendix
 from tests.governance.support import officers
 
-__all__ = ["module_data"]  # imported fixtures
-
 pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture(scope="module")
+def module_data(upcoming_meeting_data):
+    return upcoming_meeting_data
 
 
 @pytest.fixture

@@ -1,5 +1,5 @@
 """The screens share the feature's fixtures."""
 
-from tests.governance.packs.conftest import needs_pango
+from tests.governance.packs.conftest import attach, by, meeting, needs_pango, pack_folder
 
-__all__ = ["needs_pango"]
+__all__ = ["attach", "by", "meeting", "needs_pango", "pack_folder"]

@@ -1,20 +1,18 @@
 """The clerk's check of a pack before publishing."""
 
-from datetime import timedelta
 from io import BytesIO
 
 import docx
 import pytest
 from django.urls import reverse
-from django.utils import timezone
 
 from governance.admin.meetings.papers.forms import PublishForm
-from governance.meetings.actions import agenda, schedule
+from governance.meetings.actions import agenda
 from governance.models import PackLayout
-from tests.governance.packs.test_packs import admin_url, attach, download, folder, read, word
+from tests.governance.packs.support import admin_pack_url, build_word_file, download_pack, read_pages
 from tests.governance.support import officers
 
-__all__ = ["attach", "folder"]  # imported fixtures
+pytestmark = pytest.mark.usefixtures("pack_folder")
 
 
 @pytest.fixture(scope="module")
@@ -22,18 +20,8 @@ def module_data(submitted_edition_data):
     return submitted_edition_data
 
 
-@pytest.fixture
-def by(send_board):
-    return send_board.clerk
-
-
-@pytest.fixture
-def meeting(send_board, by):
-    return schedule.schedule_meeting(body=send_board.body, starts_at=timezone.now() + timedelta(days=21), by=by)
-
-
 def test_clerk_checks_the_draft_and_is_warned_before_publishing(client, meeting, by, attach, caplog):
-    attach("waits.docx", word())
+    attach("waits.docx", build_word_file())
     attach("data.csv", b"a,b")
     clerk = officers.signed_in(by, role=officers.GROUPS["clerk"])
 
@@ -46,8 +34,8 @@ def test_clerk_checks_the_draft_and_is_warned_before_publishing(client, meeting,
         assert "A .csv file cannot be printed" in page
     assert "base64" not in caplog.text
     assert "Comments were left out" in officers.words(check)
-    assert all("DRAFT" in page for page in read(clerk.get(admin_url(meeting, "pack"))).values())
-    assert download(client, meeting).status_code == 404
+    assert all("DRAFT" in page for page in read_pages(clerk.get(admin_pack_url(meeting, "pack"))).values())
+    assert download_pack(client, meeting).status_code == 404
     assert not PackLayout.objects.exists()
     clerk.post(publish_url, {"publish_originals": "on"})
     assert client.get(f"/meetings/{meeting.pk}/pack/").status_code == 200

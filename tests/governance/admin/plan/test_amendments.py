@@ -8,9 +8,11 @@ from openpyxl import load_workbook
 
 from governance.admin.plan.navigation import detail_url
 from governance.models import Decision, PlanAmendment
-from tests.governance.plan.test_changes import module_data
 
-__all__ = ["module_data"]  # imported fixtures
+
+@pytest.fixture(scope="module")
+def module_data(approved_plan_data):
+    return approved_plan_data
 
 
 @pytest.fixture

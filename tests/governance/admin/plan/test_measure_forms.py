@@ -5,10 +5,12 @@ from django.urls import reverse
 
 from governance.admin.plan.measure_forms import MeasureForm
 from governance.plan import snapshot
-from tests.governance.plan.test_measures import module_data
 from tests.governance.support import officers
 
-__all__ = ["module_data"]  # imported fixtures
+
+@pytest.fixture(scope="module")
+def module_data(measured_plan_data):
+    return measured_plan_data
 
 
 @pytest.fixture

@@ -6,10 +6,12 @@ from django.utils import timezone
 
 from governance.rounds.actions import review
 from localoffer.models import Service
-from tests.governance.plan.test_approved_plan import module_data
 from tests.governance.support import officers
 
-__all__ = ["module_data"]  # imported fixtures
+
+@pytest.fixture(scope="module")
+def module_data(two_action_plan_data):
+    return two_action_plan_data
 
 
 @pytest.fixture

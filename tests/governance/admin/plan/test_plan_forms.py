@@ -5,8 +5,8 @@ from django.urls import reverse
 
 from governance.documents import approval_status
 from governance.plan import selectors
-from tests.governance.plan.test_longer_plans import start
 from tests.governance.support import approval_rounds, officers, plans
+from tests.governance.support.plans import start_three_year_plan
 
 
 @pytest.fixture(scope="module")
@@ -25,7 +25,7 @@ def test_the_first_year_creates_its_document(cast, lead):
 
 
 def test_a_longer_plan_runs_beside_the_annual_one(cast, client, lead):
-    annual, reform = plans.draft_plan(cast).year, start(cast)
+    annual, reform = plans.draft_plan(cast).year, start_three_year_plan(cast)
     term = f"Spring term {reform.starts_on.year + 2}"
     url = reverse("plan_admin:add-item", args=["action", reform.priorities.get().pk])
     lead.post(url, {"title": "Open a hub", "due_on": term, "organisation": "The NHS trust"})

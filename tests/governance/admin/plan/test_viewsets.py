@@ -7,10 +7,12 @@ from governance.admin.plan import forms, plan_forms
 from governance.bodies.actions import registers
 from governance.models import Person, PlanAction
 from governance.plan import selectors
-from tests.governance.plan.test_draft_plan import module_data, rate, travel_plan
 from tests.governance.support import approval_rounds, officers
 
-__all__ = ["module_data", "rate", "travel_plan"]  # imported fixtures
+
+@pytest.fixture(scope="module")
+def module_data(draft_plan_data):
+    return draft_plan_data
 
 
 @pytest.fixture
@@ -42,7 +44,7 @@ def test_the_lead_adds_edits_and_removes_an_action(lead, plan):
 
 
 @pytest.mark.slow
-def test_the_lead_starts_a_year_and_fills_it_in(lead, plan, rate):
+def test_the_lead_starts_a_year_and_fills_it_in(lead, plan, rate_indicator):
     form = lead.get(reverse("plan_admin:add")).context["form"]
     year = lead.post(reverse("plan_admin:add"), form.initial | {"copy_previous": "no"}, follow=True).context["year"]
     assert year.start_year == plan.year.start_year + 1
@@ -51,9 +53,11 @@ def test_the_lead_starts_a_year_and_fills_it_in(lead, plan, rate):
     lead.post(reverse("plan_admin:add-item", args=["ambition", year.pk]), {"text": "Inclusive city"})
     lead.post(reverse("plan_admin:add-item", args=["priority", year.pk]), {"number": 1, "title": "Transport"})
     add_measure = reverse("plan_admin:add-item", args=["measure", year.priorities.get().pk])
-    refused = lead.post(add_measure, {"indicator": rate.pk, "direction": "higher", "baseline": 50, "target": 140})
+    refused = lead.post(
+        add_measure, {"indicator": rate_indicator.pk, "direction": "higher", "baseline": 50, "target": 140}
+    )
     added = lead.post(
-        add_measure, {"indicator": rate.pk, "direction": "higher", "baseline": 50, "target": 70}, follow=True
+        add_measure, {"indicator": rate_indicator.pk, "direction": "higher", "baseline": 50, "target": 70}, follow=True
     )
 
     assert refused.context["form"].has_error("target", "out_of_range")

@@ -1,7 +1,6 @@
 """Exempt items are readable in the admin only by users with access through a body."""
 
 from collections.abc import Iterator
-from urllib.parse import quote_plus
 
 import pytest
 from django.contrib.auth import get_user_model
@@ -50,7 +49,8 @@ from governance.states import Outcome
 from tests import answers
 from tests.factories import governance as making
 from tests.factories.files import pdf
-from tests.governance.support import approval_rounds, officers, url_walk
+from tests.governance.admin.redaction.support import find_leaking_urls, outsider_client
+from tests.governance.support import approval_rounds, officers
 
 pytestmark = pytest.mark.django_db
 
@@ -103,26 +103,6 @@ def _exempt_item(committee) -> AgendaItem:
     action_items.assign_action(agenda_item=item, text=f"Ring {SECRET}", owner_title="Head", by=committee.clerk)
     work_programme.plan_item(body=committee.body, title=f"What became of {SECRET}", arose_from=item, by=committee.clerk)
     return AgendaItem.objects.get(pk=item.pk)
-
-
-def find_leaking_urls(client: Client, item: AgendaItem, words: str) -> list[str]:
-    """Return the admin URLs whose response contains the text or a slug made from it."""
-    leaks = []
-    for url in url_walk.admin_urls_for(item, words=words):
-        response = client.get(url)
-        assert response.status_code < 500, url
-        text = answers.response_text(response).replace(f"q={quote_plus(words)}", "").replace(f'value="{words}"', "")
-        text = text.replace(f"“{words}”", "").replace(f"<em>{words}</em>", "")
-        if words in text or f"{slugify(words)}-road" in text:
-            leaks.append(url)
-    return leaks
-
-
-def outsider_client(role: str, *, post: Post = Post.CLERK):
-    """Return a client signed in as an officer of another board."""
-    other = making.board("Schools Forum")
-    person = {Post.CLERK: other.clerk, Post.LEAD_OFFICER: other.lead}[post]
-    return officers.signed_in(person, role=role)
 
 
 @pytest.mark.slow

@@ -20,7 +20,7 @@ from governance.redaction import actions as redaction_actions
 from governance.redaction.permissions import OfficerRedactor
 from tests import answers
 from tests.factories import governance as making
-from tests.governance.admin.redaction.test_exempt_items import find_leaking_urls, outsider_client
+from tests.governance.admin.redaction.support import find_leaking_urls, outsider_client
 from tests.governance.support import marked_text, officers
 
 pytestmark = pytest.mark.django_db

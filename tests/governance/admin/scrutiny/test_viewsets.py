@@ -13,12 +13,15 @@ from governance.plan.actions import content, years
 from governance.scrutiny.actions import recommendations
 from governance.states import EditionState
 from tests.factories import governance as making
-from tests.governance.scrutiny.test_questions import ask, days_ago, module_data, statuses
+from tests.governance.scrutiny.support import ask_question, days_ago, list_statuses
 from tests.governance.support import officers
 
-__all__ = ["module_data"]  # imported fixtures
-
 BY = making.BY
+
+
+@pytest.fixture(scope="module")
+def module_data(scrutiny_meeting_data):
+    return scrutiny_meeting_data
 
 
 @pytest.fixture
@@ -49,20 +52,20 @@ def add_plan_action(board, *, approved):
 def test_a_question_is_overdue_until_the_clerk_records_the_response(clerk, client, committee, item):
     data = {"text": "How long is the wait?", "put_to": "Head of SEND", "due_on": days_ago(1)}
     assert data["text"] in clerk.post(reverse("scrutiny_admin:add", args=[item.pk]), data, follow=True).text
-    assert statuses(item) == ["Overdue"]
+    assert list_statuses(item) == ["Overdue"]
 
     url = reverse("scrutiny_admin:response", args=[work_programme.overdue(committee.body).get().pk])
     too_early = clerk.post(url, {"answer": "Twelve weeks.", "answered_on": days_ago(11)})
     assert too_early.context["form"].has_error("answered_on", "out_of_range")
     clerk.post(url, {"answer": "Twelve weeks.", "answered_on": days_ago(0)})
 
-    assert statuses(item) == ["Answered"]
+    assert list_statuses(item) == ["Answered"]
     page = client.get("/scrutiny/").text
     assert all(text in page for text in ("How long is the wait?", "Head of SEND", "Twelve weeks."))
 
 
 def test_the_list_links_only_to_forms_that_the_officer_can_use(initial_data, clerk, committee, item):
-    question = ask(item, committee.clerk)
+    question = ask_question(item, committee.clerk)
     recommendation = recommendations.recommend(
         agenda_item=item,
         to=initial_data["cabinet"].body,

@@ -3,11 +3,9 @@ from io import BytesIO
 
 import pytest
 
-from governance.documents.actions import editions
 from governance.exceptions import ActionError
 from governance.imports.actions import tracker
-from governance.models import Document, LedgerEntry, PlanAction
-from governance.plan.actions import content, years
+from governance.models import LedgerEntry, PlanAction
 from signpost.inputs.exceptions import UnreadableInputError
 from tests.errors import raises_code
 from tests.factories import governance as making
@@ -18,16 +16,8 @@ HEADINGS = "Priority,Action,Due date,Owner,Description\n"
 
 
 @pytest.fixture(scope="module")
-def module_data(module_db):
-    send = making.board()
-    document = editions.create_document(
-        title="Plan", slug="plan", kind=Document.Kind.ACTION_PLAN, overseen_by=send.body, by=making.BY
-    )
-    edition = editions.create_edition(document=document, slug="2026-27", title="Plan", by=making.BY)
-    year = years.create_year(edition=edition, start_year=2026, by=send.lead)
-    for title in ("School readiness", "Workforce strategy"):
-        content.add_priority(year=year, title=title, by=send.lead)
-    return {"send_board": send, "year": year}
+def module_data(existing_plan_data):
+    return existing_plan_data
 
 
 @pytest.fixture

@@ -6,10 +6,13 @@ from django.urls import reverse
 from governance.approvals import selectors
 from governance.bodies.actions import registers
 from governance.rules import approval_routes
-from tests.governance.approvals.test_workshops import DETAILS, HELD_ON, module_data
+from tests.governance.approvals.support import HELD_ON, WORKSHOP_DETAILS
 from tests.governance.support import officers
 
-__all__ = ["module_data"]  # imported fixtures
+
+@pytest.fixture(scope="module")
+def module_data(default_route_data):
+    return default_route_data
 
 
 @pytest.fixture
@@ -31,11 +34,11 @@ def test_the_lead_officer_completes_it_in_the_admin(lead, draft, default):
     assert lead.post(plan, {"held_on": HELD_ON, "venue": "Town hall"}).status_code == 302
     assert "Town hall" in lead.get(url).text
 
-    response = lead.post(url, DETAILS | {"held_on": "2999-01-01"})
+    response = lead.post(url, WORKSHOP_DETAILS | {"held_on": "2999-01-01"})
     assert list(response.context["form"].errors) == ["held_on"]
     assert "Early help" in response.text
 
-    lead.post(url, DETAILS)
+    lead.post(url, WORKSHOP_DETAILS)
     assert "Parent carer forum" in lead.get(reverse("governance_admin:edition-people", args=[draft.pk])).text
     page = lead.get(reverse("governance_admin:edition-submit", args=[draft.pk])).text
     assert f'<option value="{default.pk}" selected>' in page

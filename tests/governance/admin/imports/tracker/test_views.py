@@ -8,11 +8,13 @@ from django.urls import reverse
 from openpyxl import Workbook
 
 from governance.models import PlanAction
-from tests.governance.imports.tracker.test_existing_plan import module_data
 from tests.governance.support import officers
 from tests.governance.support.trackers import preview_upload
 
-__all__ = ["module_data"]  # imported fixtures
+
+@pytest.fixture(scope="module")
+def module_data(existing_plan_data):
+    return existing_plan_data
 
 
 @pytest.fixture

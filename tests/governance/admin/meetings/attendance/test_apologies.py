@@ -8,12 +8,14 @@ from governance.admin.meetings.attendance.forms import ApologiesForm, attendance
 from governance.admin.meetings.steps import Step, get_step_url
 from governance.audit import integrity
 from governance.meetings.actions import apologies
-from tests.governance.meetings.test_preparation import module_data
 from tests.governance.support import officers
 
-__all__ = ["module_data"]  # imported fixtures
-
 pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture(scope="module")
+def module_data(upcoming_meeting_data):
+    return upcoming_meeting_data
 
 
 @pytest.fixture

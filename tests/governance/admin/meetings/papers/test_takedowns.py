@@ -17,30 +17,14 @@ from governance.models import Post
 from tests import answers
 from tests.errors import raises_code
 from tests.factories import governance as making
-from tests.governance.meetings.test_takedowns import (
-    TITLE,
-    file_url,
-    later_item,
-    meeting,
-    paper,
-    replace,
-    unpublished,
-    upload_again,
-)
+from tests.governance.meetings.support import PAPER_TITLE, paper_file_url, replace_paper, upload_again
 from tests.governance.support import officers
 from tests.governance.support.public_pages import crawl, text_at, urls_containing
-
-__all__ = ["later_item", "meeting", "paper", "unpublished"]  # imported fixtures
 
 
 @pytest.fixture(scope="module")
 def module_data(submitted_edition_data):
     return submitted_edition_data
-
-
-@pytest.fixture
-def by(send_board):
-    return send_board.clerk
 
 
 def action_url(paper, name):
@@ -49,7 +33,7 @@ def action_url(paper, name):
 
 @pytest.mark.slow
 def test_replaced_paper_is_taken_down_after_the_meeting(client, send_board, meeting, paper, by):
-    corrected = replace(paper, by)
+    corrected = replace_paper(paper, by)
     papers.publish_papers(meeting=meeting, by=by)
     with making.clock(timezone.now() + timedelta(days=22)):
         status.hold_meeting(meeting=meeting, by=by)
@@ -62,8 +46,8 @@ def test_replaced_paper_is_taken_down_after_the_meeting(client, send_board, meet
 
         pages = crawl(client)
     assert urls_containing(pages, "Fallow") == []
-    assert f"Paper 2: {TITLE}" in pages[f"/meetings/{meeting.pk}/"]
-    assert file_url(corrected) in pages
+    assert f"Paper 2: {PAPER_TITLE}" in pages[f"/meetings/{meeting.pk}/"]
+    assert paper_file_url(corrected) in pages
 
 
 def test_monitoring_officer_is_told_reads_the_paper_and_restores_it(
@@ -87,7 +71,7 @@ def test_monitoring_officer_is_told_reads_the_paper_and_restores_it(
 
     browser.post(action_url(paper, "restore"), {"reason": "The name is invented."})
 
-    assert "Fallow" in answers.response_text(client.get(file_url(paper)))
+    assert "Fallow" in answers.response_text(client.get(paper_file_url(paper)))
     assert todo.get_tasks(officer) == []
 
 
@@ -98,7 +82,7 @@ def test_replacing_asks_whether_to_take_down(client, paper, by, answer, count, i
     officers.signed_in(by, role="Governance officer").post(action_url(paper, "correct"), data)
 
     assert paper.meeting.papers.count() == count
-    assert client.get(file_url(paper)).getvalue().startswith(b"PK") == is_served
+    assert client.get(paper_file_url(paper)).getvalue().startswith(b"PK") == is_served
 
 
 def test_forms_and_email_name_the_other_copies(paper, later_item, by, mailoutbox, django_capture_on_commit_callbacks):

@@ -1,0 +1,4 @@
+"""The project's top-level packages."""
+
+APPS = ("cms", "governance", "localoffer", "search")
+PACKAGES = (*APPS, "signpost")
