@@ -116,11 +116,7 @@ class DecisionQuerySet(GovernedQuerySet):
 
     def exclude_voided(self) -> "DecisionQuerySet":
         """Exclude decisions that were voided as entered by mistake, and the entries that void them."""
-        mistaken = Q(concerns=OuterRef("pk"))
-        # Follow a second correction, but not a voided dependent decision such as a discharge.
-        mistaken |= Q(concerns__concerns=OuterRef("pk"), concerns__kind=Decision.Kind.CORRECTION)
-        voiding = Decision.objects.confirmed_or_imported().filter(mistaken, outcome=Outcome.ENTERED_BY_MISTAKE)
-        return self.exclude(outcome=Outcome.ENTERED_BY_MISTAKE).exclude(Exists(voiding))
+        return self.exclude(outcome=Outcome.ENTERED_BY_MISTAKE).exclude(pk__in=as_subquery(*_select_voided()))
 
     def unconfirmed(self) -> "DecisionQuerySet":
         """Return decisions awaiting confirmation, excluding re-recorded and moot ones."""
@@ -231,6 +227,15 @@ def _get_undoing_decisions() -> DecisionQuerySet:
 @cache_sql
 def _select_undone() -> models.QuerySet[Any, Any]:
     return _get_undoing_decisions().order_by().values("concerns")
+
+
+@cache_sql
+def _select_voided() -> models.QuerySet[Any, Any]:
+    decisions = Decision.objects.filter(concerns__isnull=False).order_by()
+    voided = decisions.confirmed_or_imported().filter(outcome=Outcome.ENTERED_BY_MISTAKE).values("concerns")
+    # Follow a second correction, but not a voided dependent decision such as a discharge.
+    originals = decisions.filter(kind=Decision.Kind.CORRECTION, pk__in=voided).values("concerns")
+    return voided.union(originals)
 
 
 @cache_sql

@@ -104,17 +104,19 @@ def filter_partly_public(params: Mapping[str, str]) -> DecisionQuerySet:
 
 @cache_as_public
 def _find_matches(**chosen: str) -> _Matches:
-    public = _apply_filters(public_decisions(), chosen)
+    public = tuple(filter_public(chosen).values_list("pk", flat=True))
     return _Matches(
-        public=tuple(public.values_list("pk", flat=True)),
+        public=public,
         in_part=tuple(filter_partly_public(chosen).values_list("pk", flat=True)),
-        made=public.exclude_voided().count(),
+        made=Decision.objects.filter(pk__in=public).exclude_voided().count(),
     )
 
 
 def _apply_filters(decisions: DecisionQuerySet, params: Mapping[str, str]) -> DecisionQuerySet:
     decisions = decisions.exclude_text_corrections()
     chosen = _selected_filters(params)
+    if not any(chosen.values()):  # the choices come from this unfiltered list
+        return decisions
     if not _are_known(chosen, _choices()):
         return decisions.none()
     for name, value in chosen.items():
@@ -129,11 +131,8 @@ def _are_known(chosen: Mapping[str, str], choices: Choices) -> bool:
 
 @cache_as_public
 def _choices() -> Choices:
-    whole, in_part = (
-        each.exclude_text_corrections().order_by().values("pk")
-        for each in (Decision.objects.open().latest_versions(), Decision.objects.open_in_part().latest_versions())
-    )
-    everything = Decision.objects.filter(Q(pk__in=whole) | Q(pk__in=in_part)).annotate(has_override=_has_override())
+    matches = _find_matches(**_selected_filters({}))
+    everything = Decision.objects.filter(pk__in=matches.public + matches.in_part).annotate(has_override=_has_override())
     columns = ("body", "outcome", "original_date", "date_stated", "has_override")
     rows = list(everything.by_original_date().order_by().values(*columns).distinct())
     bodies = Body.objects.filter(pk__in={row["body"] for row in rows}).order_by("name")
