@@ -109,6 +109,7 @@ class Location(PreDeleteMixin, Tracked, ClusterableModel):
     class Meta:
         ordering = ["name", "postal_code"]
         verbose_name = "venue"
+        indexes = [models.Index(fields=["id"], condition=models.Q(mask_exact_address=True), name="confidential_venue")]
 
     def __str__(self) -> str:
         return ", ".join(part for part in (self.name, self.address_1, self.postal_code) if part) or "Unnamed venue"

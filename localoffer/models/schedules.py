@@ -248,6 +248,7 @@ class Contact(PreDeleteMixin, Part):
                 name="agreement_has_day_and_people",
             ),
         ]
+        indexes = [models.Index(fields=["agreed_on"], condition=models.Q(is_personal=True), name="personal_contact")]
 
     def __str__(self) -> str:
         return self.name or self.title or self.email or self.phone

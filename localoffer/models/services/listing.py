@@ -395,6 +395,9 @@ class Service(PreDeleteMixin, Tracked, ClusterableModel):
         ordering = ["name"]
         verbose_name = "listing"
         permissions = [("suspend_service", "Can suspend a listing, read why and lift it")]
+        indexes = [
+            models.Index(fields=["name", "id"], condition=models.Q(short_break=True), name="short_break_by_name")
+        ]
 
     def __str__(self) -> str:
         return self.name
