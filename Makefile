@@ -11,7 +11,7 @@ export PORT
 unexport PYTHONDONTWRITEBYTECODE
 
 .DEFAULT_GOAL := help
-.PHONY: help bytecode setup run dev check docs screenshots bench cluster schema lock assets audit coverage
+.PHONY: help bytecode setup run dev check docs screenshots bench bench-full cluster schema lock assets audit coverage
 .PHONY: test test-quick test-ci ci-sqlite ci-postgresql ci-cluster
 .PHONY: test-all prove test-slow test-postgresql test-cluster test-machines test-package
 
@@ -131,9 +131,14 @@ docs: $(VENV)/installed-dev ## Build the manual into site/, failing on any warni
 screenshots: $(VENV)/installed-dev ## Remake the manual's images from the demo
 	SCREENSHOTS=docs/images $(BIN)/python -m pytest tests/browser/test_manual_screenshots.py
 
+BENCH = $(if $(shell command -v mvn),$(PYTHON) -m ops.cluster 1) $(if $(wildcard /usr/lib/postgresql/*/bin/initdb),.ci/with-postgresql) \
+	$(BIN)/python -m benchmarks
+
 bench: $(VENV)/installed-dev ## Run the benchmarks
-	$(if $(shell command -v mvn),$(PYTHON) -m ops.cluster 1) $(if $(wildcard /usr/lib/postgresql/*/bin/initdb),.ci/with-postgresql) \
-		sh -ec 'for file in benchmarks/*.py; do $(BIN)/python -m "benchmarks.$$(basename $$file .py)" || failed=1; done; exit $${failed:-0}'
+	$(BENCH)
+
+bench-full: $(VENV)/installed-dev ## Run the benchmarks at their largest sizes
+	$(BENCH) --full
 
 cluster: ## Run a local three-node search cluster until Ctrl-C (needs Java 17 and Maven)
 	@exec $(PYTHON) -m ops.cluster 3

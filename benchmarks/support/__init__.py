@@ -1,1 +1,1 @@
-"""Sites for benchmarks and tests to run against."""
+"""Sites and measurements that benchmarks and tests share."""

@@ -45,7 +45,7 @@ def demo_site(
         if is_copy:
             shutil.copytree(demo_dir, data_dir, dirs_exist_ok=True)
         if server_url:
-            database_url = stack.enter_context(_temporary_database(server_url, demo_database if is_copy else ""))
+            database_url = stack.enter_context(temporary_database(server_url, demo_database if is_copy else ""))
         else:
             database_url = f"sqlite:///{data_dir / 'signpost.sqlite3'}"
         environment = ISOLATED_SETTINGS | {"DATA_DIR": str(data_dir), "DATABASE_URL": database_url}
@@ -61,7 +61,7 @@ def demo_site(
 
 
 @contextmanager
-def _temporary_database(server_url: str, template: str) -> Iterator[str]:
+def temporary_database(server_url: str, template: str) -> Iterator[str]:
     name = f"signpost_demo_{uuid.uuid4().hex[:12]}"
     with psycopg.connect(server_url, dbname="postgres", autocommit=True) as server:
         server.execute(f'CREATE DATABASE "{name}" TEMPLATE "{template or "template1"}"')

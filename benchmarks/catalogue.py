@@ -1,0 +1,34 @@
+"""The benchmarks, in the order in which they run."""
+
+from dataclasses import dataclass
+
+
+@dataclass(frozen=True, slots=True)
+class Benchmark:
+    # The arguments that shorten a default run. Without them, a benchmark uses its largest sizes.
+    quick_arguments: str = ""
+    needs_demo: bool = False
+
+
+BENCHMARKS = {
+    "pages": Benchmark("--runs 7", needs_demo=True),
+    "staff_pages": Benchmark("--runs 3", needs_demo=True),
+    "site_import": Benchmark("100"),
+    "word_import": Benchmark("100"),
+    "agenda_pack": Benchmark("--pages 100"),
+    "decision_register": Benchmark("--decisions 1000 --runs 3", needs_demo=True),
+    "indicators": Benchmark("20"),
+    "inspection_pack": Benchmark("500"),
+    "ledger": Benchmark("20000"),
+    "plan": Benchmark("--actions 60"),
+    "import_preview": Benchmark("1000"),
+    "imports": Benchmark("1000 10 --runs 1"),
+    "scaling": Benchmark(needs_demo=True),
+    "schools": Benchmark("13000"),
+    "search_engines": Benchmark("1000 10000 --seconds 1"),
+    "search_words": Benchmark(),
+    "cluster_growth": Benchmark("1000 10000 --seconds 4"),
+    "set_up": Benchmark(),
+    "memory": Benchmark(needs_demo=True),
+    "load": Benchmark("--seconds 30", needs_demo=True),
+}

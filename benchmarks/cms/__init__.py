@@ -1,0 +1,1 @@
+"""Benchmarks of public and staff pages, and of importing pages."""

@@ -1,0 +1,1 @@
+"""Benchmarks of decisions, packs, plans, indicators and the ledger."""

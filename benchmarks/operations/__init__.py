@@ -1,0 +1,1 @@
+"""Benchmarks of setting up and serving a site."""

@@ -1,0 +1,1 @@
+"""Benchmarks of search, on generated listings."""

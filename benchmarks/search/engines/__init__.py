@@ -1,0 +1,1 @@
+"""The engines that the search benchmarks compare, and their data."""
