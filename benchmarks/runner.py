@@ -17,7 +17,7 @@ from pathlib import Path
 
 from benchmarks.catalogue import BENCHMARKS
 from benchmarks.support.arguments import add_demo_dir, create_parser
-from benchmarks.support.demo_site import ROOT, demo_site
+from benchmarks.support.demo_site import CURRENT_DEMO_VARIABLE, ROOT, demo_site
 from benchmarks.support.empty_site import CACHE_VARIABLE
 
 
@@ -34,13 +34,13 @@ class Result:
 def main(arguments: list[str]) -> int:
     options = _parse(arguments)
     names = options.names or list(BENCHMARKS)
-    demo_dir = options.demo_dir
+    demo_dir = None
     results = []
     with ExitStack() as stack:
         cache = stack.enter_context(tempfile.TemporaryDirectory(prefix="signpost-benchmarks-"))
-        if not demo_dir and any(BENCHMARKS[name].needs_demo for name in names):
+        if any(BENCHMARKS[name].needs_demo for name in names):
             started = time.monotonic()
-            demo_dir = _load_demo(stack)
+            demo_dir = _load_demo(stack, options.demo_dir)
             results.append(Result("loading the demo", demo_dir is not None, time.monotonic() - started))
         for name in names:
             print(f"\n== {name}", flush=True)
@@ -65,11 +65,11 @@ def _parse(arguments: list[str]) -> argparse.Namespace:
     return options
 
 
-def _load_demo(stack: ExitStack) -> Path | None:
+def _load_demo(stack: ExitStack, existing: Path | None) -> Path | None:
     """Return the DATA_DIR of a demo site that lasts until `stack` closes, or None if it cannot be loaded."""
     print("Loading the demo.", flush=True)
     try:
-        return Path(stack.enter_context(demo_site())["DATA_DIR"])
+        return Path(stack.enter_context(demo_site(demo_dir=existing))["DATA_DIR"])
     except subprocess.CalledProcessError as error:
         print(error, file=sys.stderr)
         return None
@@ -78,6 +78,7 @@ def _load_demo(stack: ExitStack) -> Path | None:
 def _run(name: str, demo_dir: Path | None, cache: str, *, is_full: bool) -> Result:
     benchmark = BENCHMARKS[name]
     command = [sys.executable, "-u", "-m", f"benchmarks.{name}"]
+    environment = {CACHE_VARIABLE: cache} | os.environ
     if not is_full:
         command += benchmark.quick_arguments.split()
     if benchmark.needs_demo:
@@ -85,6 +86,7 @@ def _run(name: str, demo_dir: Path | None, cache: str, *, is_full: bool) -> Resu
             print("Not run, because the demo could not be loaded.")
             return Result(name, passed=False, seconds=0)
         command += ["--demo-dir", str(demo_dir)]
+        environment[CURRENT_DEMO_VARIABLE] = str(demo_dir)
     started = time.monotonic()
-    status = subprocess.call(command, cwd=ROOT, env={CACHE_VARIABLE: cache} | os.environ)
+    status = subprocess.call(command, cwd=ROOT, env=environment)
     return Result(name, status == 0, time.monotonic() - started)

@@ -66,7 +66,8 @@ def measure(meeting_id: int, output: Path | None) -> tuple[int, Costs]:
     if output:
         shutil.copy(path, output)
     print(f"  pages in each section: {', '.join(str(pages) for _, pages in PackLayout.objects.get().sections)}")
-    return len(PdfReader(path).pages), costs | {"File, MB": path.stat().st_size / 1e6}
+    print(f"  file: {path.stat().st_size / 1e6:.1f} MB")
+    return len(PdfReader(path).pages), costs
 
 
 def main() -> None:

@@ -21,6 +21,7 @@ from benchmarks.support.wsgi_requests import time_request
 
 DECISIONS = 2000
 LISTINGS_PER_DECISION = 5
+RUNS = 5
 # A query string bypasses the page cache.
 URL = "/decisions/?page=1"
 QUERIES = ("the", "autism", "short breaks", "waiting times for speech therapy", "proposal 1234", "024 7696 0123", "zzz")
@@ -43,9 +44,10 @@ def measure_pages(runs: int) -> Costs:
     from cms.wsgi import application
 
     time_request(application, URL)
-    costs = measure_page("Register", URL, [record_decision], runs)
+    costs = measure_page("Register", URL, [record_decision], RUNS)
     for role in ("editor", "clerk"):
         cookie = sign_in(f"{role}@example.org")
+        time_request(application, "/admin/find/?q=school", cookie)  # compiles the templates
         for query in QUERIES:
             url = f"/admin/find/?{urlencode({'q': query})}"
             costs |= measure_page(f"Search, {role}, “{query}”", url, [edit_listing, record_decision], runs, cookie)
@@ -78,7 +80,7 @@ def main() -> None:
     parser = create_parser(__doc__)
     add_demo_dir(parser)
     parser.add_argument("--decisions", type=positive_integer, default=DECISIONS, help="the size of the larger site")
-    parser.add_argument("--runs", type=positive_integer, default=5, help="the number of changes measured for each page")
+    parser.add_argument("--runs", type=positive_integer, default=RUNS, help="the number of repeats of each search")
     options = parser.parse_args()
     with demo_site(demo_dir=options.demo_dir) as demo, use_site(Path(demo["DATA_DIR"])):
         check_growth("Decisions", run_on_site(measure, options.decisions, options.runs))

@@ -3,10 +3,9 @@
     python -m benchmarks.ledger [entries]
 
 The export is generated, with the mix of entries and text lengths of a typical year of meetings. "Hashing alone" is
-the same SHA-256 work over the same bytes: each entry, each payload and the whole file. Figures are the best of
-several alternating runs, and the ratio is independent of the machine's speed. Also times a checkpoint over all
-entries and an inclusion proof for one decision.
-All are in processor time, and repeated with a tenth of the entries.
+the same SHA-256 work over the same bytes: each entry, each payload and the whole file. Figures are the best processor
+time of several runs, which alternate with an export a tenth of the size. Also times a checkpoint over all entries and
+an inclusion proof for one decision.
 """
 
 import hashlib
@@ -24,6 +23,7 @@ from governance.ledger.canonical_json import canonical, digest
 
 ENTRIES = 100_000
 RUNS = 5
+PROOFS = 1000
 SEED = 7
 AT = "2026-11-24T10:00:00.000000Z"
 RESOLVED = (
@@ -119,37 +119,37 @@ def build_tree(leaves: list[bytes]) -> merkle.Tree:
     return tree
 
 
-def measure(entries: int) -> Costs:
-    data, parts = generate_export(entries)
-    print(f"{entries} entries, generated: {len(data) / 1e6:.0f} MB, {len(data) / entries:.0f} bytes an entry")
-
-    verifying, alone = [], []
-    for _ in range(RUNS):
-        took, report = timed(lambda: verify.check(data))
-        assert report.findings == []
-        verifying.append(took)
-        alone.append(timed(lambda: hash_parts(parts))[0])
-    print(
-        f"verifying: {entries / min(verifying):,.0f} entries a second ({min(verifying):.2f} s), "
-        f"in {min(verifying) / min(alone):.1f} times the time of hashing alone ({min(alone):.2f} s)"
-    )
-
+def measure(data: bytes, parts: list[bytes]) -> Costs:
+    verifying, report = timed(lambda: verify.check(data))
+    assert report.findings == []
     leaves = [bytes.fromhex(entry_hash) for entry_hash in report.hashes]
-    tree = build_tree(leaves)
-    build_seconds = min(time_processor(lambda: build_tree(leaves)) for _ in range(RUNS))
-    root_seconds, root = timed(lambda: verify.merkle_root(leaves))
+    building, tree = timed(lambda: build_tree(leaves))
+    comparing, root = timed(lambda: verify.merkle_root(leaves))
     assert root == tree.root()
-    proof_seconds, _ = timed(lambda: [tree.inclusion(index) for index in range(0, entries, max(1, entries // 1000))])
-    print(
-        f"a checkpoint: {entries / build_seconds:,.0f} entries a second to build its tree, {entries / root_seconds:,.0f} to compare "
-        f"it with an export; a proof of one decision in {proof_seconds / min(entries, 1000) * 1e6:.0f} microseconds"
-    )
-    return {"Verifying, s": min(verifying), "Building a checkpoint, s": build_seconds}
+    indexes = [number * len(leaves) // PROOFS for number in range(PROOFS)]
+    return {
+        "Verifying, s": verifying,
+        "Hashing alone, s": time_processor(lambda: hash_parts(parts)),
+        "Building a checkpoint's tree, s": building,
+        "Comparing it with an export, s": comparing,
+        f"{PROOFS:,} proofs, s": time_processor(lambda: [tree.inclusion(index) for index in indexes]),
+    }
 
 
 def main() -> None:
-    sizes = get_sizes(read_size(__doc__, "entries", ENTRIES))
-    check_growth("Entries", {entries: measure(entries) for entries in sizes})
+    exports = {entries: generate_export(entries) for entries in get_sizes(read_size(__doc__, "entries", ENTRIES))}
+    best = {entries: {} for entries in exports}
+    for _ in range(RUNS):
+        for entries, export in exports.items():
+            for label, seconds in measure(*export).items():
+                best[entries][label] = min(seconds, best[entries].get(label, seconds))
+    for entries, costs in best.items():
+        verifying = costs["Verifying, s"]
+        ratio = verifying / costs.pop("Hashing alone, s")
+        print(
+            f"{entries:,} entries: {entries / verifying:,.0f} verified a second, in {ratio:.1f} times the time of hashing alone"
+        )
+    check_growth("Entries", best)
 
 
 if __name__ == "__main__":

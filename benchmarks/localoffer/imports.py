@@ -1,6 +1,6 @@
 """Compare an import with bare bulk inserts of the same rows, and measure the memory that a large file needs.
 
-    python -m benchmarks.imports [services] [megabytes] [--runs N]
+    python -m benchmarks.imports [services] [megabytes] [--runs N] [--format json|ndjson|csv]
 
 Each generated service has an organisation, a location with accessibility details, two schedules, a price, a contact
 and two terms. The baseline is `bulk_create` of every row that the import wrote, including history and report rows,
@@ -27,6 +27,7 @@ from benchmarks.support.jobs import PROCESSOR_SECONDS, measure_job, run_on_site
 SERVICES = 10_000
 MEGABYTES = 500
 RUNS = 3
+FORMATS = ["json", "ndjson", "csv"]
 BATCH = 500
 
 
@@ -125,12 +126,13 @@ def measure_file(file: Path) -> Costs:
     return {f"{file.name}: {label}": cost for label, cost in costs.items()}
 
 
-def measure_formats(megabytes: float) -> Costs:
+def measure_formats(formats: list[str], megabytes: float) -> Costs:
     costs = {}
-    for name in ("feed.json", "feed.ndjson", "clubs.csv"):
+    for extension in formats:
         with empty_site() as folder:
-            write_feed(folder / name, megabytes)
-            costs |= run_on_site(measure_file, folder / name)
+            file = folder / f"feed.{extension}"
+            write_feed(file, megabytes)
+            costs |= run_on_site(measure_file, file)
     return costs
 
 
@@ -139,11 +141,13 @@ def main() -> None:
     parser.add_argument("services", nargs="?", type=positive_integer, default=SERVICES)
     parser.add_argument("megabytes", nargs="?", type=float, default=MEGABYTES)
     parser.add_argument("--runs", type=positive_integer, default=RUNS, help="the number of pairs at each size")
+    parser.add_argument("--format", choices=FORMATS, help="measure only this type of file")
     options = parser.parse_args()
+    formats = [options.format] if options.format else FORMATS
     with empty_site():
         check_growth("Services", run_on_site(compare_sizes, options.services, options.runs))
     sizes = (options.megabytes / 10, options.megabytes)
-    check_growth("File, MB", {megabytes: measure_formats(megabytes) for megabytes in sizes})
+    check_growth("File, MB", {megabytes: measure_formats(formats, megabytes) for megabytes in sizes})
 
 
 if __name__ == "__main__":

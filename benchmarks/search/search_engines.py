@@ -1,6 +1,6 @@
 """Compare Signpost's search with Wagtail's search backend and with raw full-text indexes.
 
-    python -m benchmarks.search_engines [documents ...] [--seconds 20]
+    python -m benchmarks.search_engines [documents ...] [--seconds 20] [--no-cluster]
 
 Every engine indexes the same generated listings and runs the same queries in turn:
 
@@ -81,7 +81,10 @@ def main() -> None:
     parser = create_parser(__doc__)
     parser.add_argument("documents", nargs="*", type=positive_integer, default=DOCUMENTS)
     parser.add_argument("--seconds", type=float, default=20, help="the time to spend on each comparison")
+    parser.add_argument("--no-cluster", action="store_true", help="ignore TEST_SEARCH_URL")
     options = parser.parse_args()
+    if options.no_cluster:
+        os.environ.pop("TEST_SEARCH_URL", None)
     compare_sizes(options.documents, options.seconds)
     if server_url := os.environ.get("TEST_DATABASE_URL"):
         sizes = [size for size in options.documents if size <= MODELSEARCH_UP_TO]

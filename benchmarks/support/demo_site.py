@@ -14,6 +14,8 @@ from urllib.parse import urlsplit
 import psycopg
 
 ROOT = Path(__file__).resolve().parents[2]
+# Names the DATA_DIR of a demo that this code has just set up, so that its copies need no upgrade.
+CURRENT_DEMO_VARIABLE = "BENCHMARK_CURRENT_DEMO"
 # These override a developer's `.env`, so that nothing reaches a real mail server, cluster or ledger key.
 ISOLATED_SETTINGS = {
     "SITE_URL": "http://127.0.0.1:8000",
@@ -49,15 +51,16 @@ def demo_site(
         else:
             database_url = f"sqlite:///{data_dir / 'signpost.sqlite3'}"
         environment = ISOLATED_SETTINGS | {"DATA_DIR": str(data_dir), "DATABASE_URL": database_url}
-        for command in ["set_up"] if is_copy else ["set_up", "demo"]:
-            subprocess.run(
-                [sys.executable, "-m", "signpost", command],
-                cwd=ROOT,
-                env=os.environ | environment,
-                stdout=subprocess.DEVNULL,
-                check=True,
-            )
+        if not is_copy:
+            _run_command(environment, "demo", "--set-up")
+        elif str(demo_dir) != os.environ.get(CURRENT_DEMO_VARIABLE):
+            _run_command(environment, "set_up")
         yield environment
+
+
+def _run_command(environment: dict[str, str], *arguments: str) -> None:
+    command = [sys.executable, "-m", "signpost", *arguments]
+    subprocess.run(command, cwd=ROOT, env=os.environ | environment, stdout=subprocess.DEVNULL, check=True)
 
 
 @contextmanager

@@ -3,8 +3,8 @@
 from collections.abc import Mapping
 from itertools import pairwise
 
-# Two timings of the same work can differ by half, so ten times the input may cost up to 15 times as much.
-NOISE_ALLOWANCE = 1.5
+# On a busy machine the same work can take twice the processor time, so ten times the input may cost 20 times as much.
+NOISE_ALLOWANCE = 2
 
 # Each figure by its label, which includes the unit.
 Costs = dict[str, float]

@@ -67,8 +67,8 @@ def test_a_default_run_has_every_benchmark_and_loads_the_demo_once(commands, dem
 def test_a_full_run_can_use_an_existing_demo(commands, demo_site, tmp_path):
     assert runner.main(["pages", "--full", "--demo-dir", str(tmp_path), "ledger"]) == 0
 
-    assert commands == [f"benchmarks.pages --demo-dir {tmp_path}", "benchmarks.ledger"]
-    demo_site.assert_not_called()
+    assert commands == ["benchmarks.pages --demo-dir demo", "benchmarks.ledger"]
+    demo_site.assert_called_once_with(demo_dir=tmp_path)
 
 
 def test_a_broken_demo_stops_only_the_benchmarks_that_need_it(commands, demo_site):

@@ -13,7 +13,7 @@ from benchmarks.support.growth import Costs
 
 QUERIES = int(os.environ.get("QUERIES", "200"))
 UPDATES = 30
-MIN_SAMPLES = 3
+MIN_SAMPLES = 15
 MIN_HITS = 10
 MAX_ATTEMPTS = 1000
 # The total of a query that was interrupted.
@@ -69,11 +69,13 @@ def compare_queries(ours: Engine, peer: Engine, words: list[str], seconds: float
         both = [ours, peer] if len(pairs) % 2 else [peer, ours]
         samples = {each.name: _time_call(each.ask, query) for each in both}
         pairs.append((samples[ours.name], samples[peer.name]))
+        if samples[peer.name].result == TIMED_OUT:
+            break
     line = _describe("words, filter and counts" if filtered else "words and counts", ours, peer, pairs)
     if peer.filters:
         line += f"; {sum(own.result == theirs.result for own, theirs in pairs)} totals the same"
-    if stopped := sum(theirs.result == TIMED_OUT for _, theirs in pairs):
-        line += f"; {stopped} of the peer's queries timed out"
+    if any(theirs.result == TIMED_OUT for _, theirs in pairs):
+        line += "; stopped because the peer timed out"
     print(line, flush=True)
 
 
@@ -133,7 +135,7 @@ def _describe(mode: str, ours: Engine, peer: Engine, pairs: list[tuple[Sample, S
 
 
 def _format_speedup(ratio: float) -> str:
-    return f"{ratio:.2f} times as fast" if ratio < 10 else f"{ratio:.0f} times as fast"
+    return f"{ratio:.2g} times as fast" if ratio < 10 else f"{ratio:.0f} times as fast"
 
 
 def _format_percentiles(samples: Iterable[Sample]) -> str:
