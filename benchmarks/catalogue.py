@@ -25,7 +25,7 @@ BENCHMARKS = {
     "imports": Benchmark("1000 10 --runs 1 --format csv"),
     "scaling": Benchmark("--listings 500", needs_demo=True),
     "schools": Benchmark("13000"),
-    "search_engines": Benchmark("1000 10000 --seconds 1 --no-cluster"),
+    "search_engines": Benchmark("500 5000 --seconds 1 --no-cluster"),
     "search_words": Benchmark(),
     "cluster_growth": Benchmark("1000 10000 --seconds 3"),
     "set_up": Benchmark(),
