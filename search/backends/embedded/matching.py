@@ -116,6 +116,8 @@ class ConceptMatcher:
     def scores(self, rows: NDArray[np.int64]) -> NDArray[np.float64]:
         """Return each row's field-weighted BM25 score, using the best variant of each concept."""
         total = np.zeros(len(rows))
+        if not len(rows):
+            return total
         for concept in self.concepts:
             total += concept.weight * self._score(concept, rows)
         for aside in self.asides:
