@@ -58,6 +58,7 @@ RUN_ON_POSTGRESQL = (
     "tests/governance/redaction/test_versions.py",
     "tests/localoffer/admin/",
     "tests/localoffer/oruk/",
+    "tests/localoffer/places_to_go/",
     "tests/localoffer/reviews/",
     "tests/localoffer/taxonomy/",
     "tests/localoffer/test_large_directory.py",

@@ -9,7 +9,13 @@ from django.urls import reverse
 from django.utils.text import capfirst, get_text_list
 
 from localoffer.lib.formatting import format_age_range, format_price
-from localoffer.listings.facets import FULL_PRICE, SESSION_KINDS, get_cost_codes, get_current_prices, get_schedules
+from localoffer.listings.facets import (
+    FULL_PRICE,
+    SESSION_KINDS,
+    classify_prices,
+    get_current_prices,
+    get_schedules,
+)
 from localoffer.listings.presenters.schools import present_school
 from localoffer.listings.presenters.text import opening_sentences
 from localoffer.listings.presenters.wording import choose_wording, needs_no_reassurance
@@ -17,6 +23,7 @@ from localoffer.models import (
     AccessFact,
     Answer,
     Contact,
+    CostOption,
     Delivery,
     Diagnosis,
     Kind,
@@ -140,10 +147,14 @@ def summarise(text: str) -> str:
 
 
 def format_cost(service: Service, on: date) -> str:
+    return summarise_prices(service, get_current_prices(service, on))
+
+
+def summarise_prices(service: Service, current: list[CostOption]) -> str:
     """Return "Free", "£6", "£2 to £9", "Free or £48 a day", the provider's own text if short, or ""."""
-    if "free" in get_cost_codes(service, on):
+    if "free" in classify_prices(service, current):
         return "Free"
-    prices = [price for price in get_current_prices(service, on) if price.payer != Payer.CARER]
+    prices = [price for price in current if price.payer != Payer.CARER]
     prices = [price for price in prices if price.payer in FULL_PRICE and price.amount is not None] or prices
     amounts = sorted({price.amount for price in prices if price.amount})
     if not amounts:

@@ -205,9 +205,12 @@ def get_price_bands(amount: Decimal) -> set[str]:
 
 
 def get_cost_codes(service: Service, on: date) -> set[str]:
+    return classify_prices(service, get_current_prices(service, on))
+
+
+def classify_prices(service: Service, current: list[CostOption]) -> set[str]:
     """Return cost codes: "free" if no full price is above zero, otherwise bands by the lowest non-zero price."""
     codes: set[str] = set()
-    current = get_current_prices(service, on)
     priced = [price for price in current if price.amount is not None]
     own = [price for price in priced if price.payer in FULL_PRICE] or [
         price for price in priced if price.payer == Payer.SIBLING

@@ -18,7 +18,7 @@ from localoffer.listings.presenters.session_prices import SessionPrices
 from localoffer.listings.presenters.wording import describe_requirements
 from localoffer.models import Flag, Kind, Location, LocationType, Reach, Schedule, Service, Status
 from localoffer.models.services.choices import NO_DIAGNOSIS
-from localoffer.models.services.listing import ServiceQuerySet
+from localoffer.models.services.listing import ServiceQuerySet, has_schedule
 from localoffer.privacy.masking import get_text_masker, masked
 from localoffer.schedules.details import includes_age
 from localoffer.schedules.holiday_schemes import match_holiday_schemes
@@ -34,7 +34,8 @@ from search.lib.request_cache import cache_per_request
 from search.query import Near
 from signpost.caching.expiry import has_passed
 from signpost.caching.lookups import cache_until_changed
-from signpost.database.compiled import cache_sql, fetch_rows
+from signpost.database.compiled import as_subquery, cache_sql
+from signpost.database.prepared import fetch_prepared
 from signpost.geo import miles_between
 
 ACTIVITY_KINDS = (Kind.ACTIVITY, Kind.EVENT)
@@ -157,14 +158,13 @@ def has_sessions() -> bool:
 
 @cache_until_changed
 def _has_sessions(today: date) -> bool:
-    return bool(fetch_rows(*_select_scheduled_activity(today)))
+    return bool(fetch_prepared(*_select_scheduled_activity(today)))
 
 
 @cache_sql
 def _select_scheduled_activity(today: date) -> QuerySet[Service, Any]:
     schedules = Schedule.objects.exclude(valid_to__lt=today).exclude(freq="", valid_from=None, dtstart=None)
-    is_scheduled = Q(schedules__in=schedules) | Q(places__schedules__in=schedules)
-    return _get_open_activities().not_over(today).filter(is_scheduled).order_by().values("slug")[:1]
+    return _build_open_activities().not_over(today).filter(has_schedule(schedules)).order_by().values("slug")[:1]
 
 
 def present_slots(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[ListingSession]:
@@ -210,6 +210,10 @@ def present_slots(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[Listi
             )
         )
     return sessions
+
+
+# Filtered slots hold a family's ages and distances, so they are never cached.
+present_unfiltered_slots = cache_until_changed(present_slots)
 
 
 def add_contacts(sessions: Sequence[ListingSession]) -> list[ListingSession]:
@@ -267,9 +271,16 @@ def get_open_listings() -> ServiceQuerySet:
     return Service.objects.published().filter(status=Status.ACTIVE).exclude(pk__in=ended)
 
 
-@cache
-def _get_open_activities(*, with_groups: bool = False) -> ServiceQuerySet:
-    """Return a shared queryset, which is slow to build. Refine it before evaluating it."""
+def _get_open_activities(*, with_groups: bool) -> ServiceQuerySet:
+    return Service.objects.filter(pk__in=as_subquery(*_select_open_activities(with_groups=with_groups)))
+
+
+@cache_sql
+def _select_open_activities(*, with_groups: bool) -> QuerySet[Service, Any]:
+    return _build_open_activities(with_groups=with_groups).order_by().values("pk")
+
+
+def _build_open_activities(*, with_groups: bool = False) -> ServiceQuerySet:
     kinds = LISTED_KINDS if with_groups else ACTIVITY_KINDS
     return get_open_listings().filter(Q(kind__in=kinds) | match_holiday_schemes())
 

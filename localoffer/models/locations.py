@@ -3,6 +3,7 @@
 import re
 import uuid
 from collections.abc import Collection, Iterable
+from functools import lru_cache
 
 from django.core.exceptions import ValidationError
 from django.core.validators import MaxValueValidator, MinValueValidator
@@ -18,6 +19,9 @@ from search import geography
 from search.areas.addresses import read_towns
 from search.areas.towns import is_area_name
 from search.documents import Point
+
+# A list of sessions labels dozens of venues, and an address is slow to parse.
+_read_public_towns = lru_cache(maxsize=1024)(read_towns)
 
 OUTCODE = re.compile(r"^\s*([A-Za-z]{1,2}[0-9][A-Za-z0-9]?)(?:\s*[0-9][A-Za-z]{2})?\s*$")
 FULL_POSTCODE = re.compile(r"[A-Z]{1,2}[0-9][A-Z0-9]?[0-9][A-Z]{2}")
@@ -170,7 +174,7 @@ class Location(PreDeleteMixin, Tracked, ClusterableModel):
         if self.public_point or self.location_type == LocationType.VIRTUAL:
             return self.public_point
         if not self.postal_code and not self.mask_exact_address:
-            towns = read_towns(self.city, self.address_1, self.name)
+            towns = _read_public_towns(self.city, self.address_1, self.name)
             return geography.town_centre(towns[0].name) if towns and not towns[0].is_nearby else None
         near = geography.find_place(self.outcode if self.mask_exact_address else self.postal_code)
         return near.point if near else geography.district_centroid(self.outcode)

@@ -21,7 +21,8 @@ from search.documents import Point
 from search.lib import dates
 from search.query import SearchRequest
 from signpost.caching.lookups import cache_until_changed
-from signpost.database.compiled import cache_sql, fetch_rows
+from signpost.database.compiled import cache_sql
+from signpost.database.prepared import fetch_prepared
 from signpost.geo import miles_between
 
 
@@ -114,7 +115,7 @@ def _get_listings(today: date) -> ServiceQuerySet:
 
 @cache_until_changed
 def _has_places(today: date) -> bool:
-    return bool(fetch_rows(*_select_one_place(today)))
+    return bool(fetch_prepared(*_select_one_place(today)))
 
 
 @cache_sql

@@ -6,6 +6,7 @@ from collections.abc import Collection
 from django.db.models import Exists, OuterRef, Q
 
 from localoffer.models import Kind, Schedule, SchoolTerm, Season, Service
+from localoffer.models.services.listing import has_schedule
 from localoffer.schedules.occurrences import SchoolCalendar, Timetable
 from search.documents import LEISURE_TOPIC
 
@@ -35,7 +36,6 @@ def match_holiday_schemes() -> Q:
     terms = SchoolTerm.objects.filter(starts_on__lte=OuterRef("valid_to"), ends_on__gte=OuterRef("valid_from"))
     is_between_terms = Q(~Exists(terms), valid_from__isnull=False, valid_to__isnull=False)
     schedules = Schedule.objects.filter(Q(season=Season.SCHOOL_HOLIDAYS) | is_between_terms).order_by()
-    has_times = Q(pk__in=schedules.values("service")) | Q(pk__in=schedules.values("service_at_location__service"))
     things_to_do = Service.objects.about("topic", [LEISURE_TOPIC]).order_by().values("pk")
-    is_play_service = Q(kind=Kind.SERVICE) & (Q(pk__in=things_to_do) | Q(name__iregex=_NAME))
-    return has_times & (Q(kind=Kind.CHILDCARE) | is_play_service)
+    is_play = Q(kind=Kind.CHILDCARE) | Q(pk__in=things_to_do) | Q(name__iregex=_NAME)
+    return Q(kind__in=(Kind.CHILDCARE, Kind.SERVICE)) & has_schedule(schedules) & is_play

@@ -5,7 +5,8 @@ from functools import cache
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
-from localoffer.models import Frequency, Kind, Location, Schedule, Season, ServiceAtLocation, ServiceTerm, Tier
+from localoffer.models import Frequency, Kind, Location, Schedule, Season, ServiceTerm, Tier
+from localoffer.models.services.listing import has_schedule
 from search.documents import LEISURE_TOPIC
 
 # SQLite and PostgreSQL both run these patterns, and they disagree about "\b".
@@ -72,5 +73,4 @@ def _match_open_all_day(days: str) -> Q:
     hours = Schedule.objects.filter(
         freq=Frequency.WEEKLY, season=Season.ALL_YEAR, opens_at__lte=_OPEN_BY, closes_at__gte=_OPEN_UNTIL
     ).filter(byday__regex=days)
-    at_venues = ServiceAtLocation.objects.filter(schedules__in=hours)
-    return Q(pk__in=hours.exclude(service=None).values("service")) | Q(pk__in=at_venues.values("service"))
+    return has_schedule(hours)

@@ -136,13 +136,16 @@ def _select_listed_topics(today: date) -> QuerySet[Term, Any]:
 @cache_until_changed
 def _add_guides_and_parents(listed: frozenset[str]) -> frozenset[str]:
     guide_ids = [page.pk for page in _get_guides()]
-    has_guide = Exists(GuideTerm.objects.filter(term=OuterRef("pk"), page__in=guide_ids))
-    advised = {page.topic.code for page in get_listed_pages() if page.topic and page.is_advice}
-    terms = (
-        Term.everything.of("topic").filter(Q(code__in=listed | advised) | has_guide).select_related("parent__parent")
-    )
+    guide_topics = GuideTerm.objects.filter(page__in=guide_ids, term__vocabulary__code="topic").order_by()
+    advised = set(guide_topics.values_list("term__code", flat=True))
+    advised |= {page.topic.code for page in get_listed_pages() if page.topic and page.is_advice}
     used: set[str] = set()
-    for term in terms:
-        if term.code in listed or ACTIVITIES_TOPIC not in term.codes:
-            used.update(term.codes)
+    for code, with_parents in _get_topic_codes().items():
+        if code in listed or (code in advised and ACTIVITIES_TOPIC not in with_parents):
+            used.update(with_parents)
     return frozenset(used)
+
+
+@cache_until_changed
+def _get_topic_codes() -> dict[str, tuple[str, ...]]:
+    return {term.code: term.codes for term in Term.everything.of("topic").select_related("parent__parent")}

@@ -16,6 +16,7 @@ from localoffer.listings.sessions import (
     find_slots,
     group_by_day,
     present_slots,
+    present_unfiltered_slots,
 )
 from localoffer.schedules.descriptions import describe_missing_terms
 from localoffer.schedules.occurrences import SchoolCalendar
@@ -29,15 +30,12 @@ from search import registry
 from search.pipeline.relaxations import MAX_RELAXATIONS
 from search.registry import SchoolBreak, Term
 from signpost.caching.expiry import has_passed
-from signpost.caching.lookups import cache_until_changed
 from signpost.dates import format_day_month, format_weekday_day_month, get_weekend_dates
 
 _LATE_IN_DAY = time(16)
 EXTENDED_DAYS = 28
 HOLIDAYS_SHOWN = 2
 Terms = Mapping[str, tuple[Term, ...]]  # by facet in FILTERS
-# Filtered slots hold a family's ages and distances, so they are never cached.
-_present_common_page = cache_until_changed(present_slots)
 
 
 @dataclass(frozen=True, slots=True)
@@ -112,7 +110,7 @@ def build_whats_on_page(
     page = min(parsed.page, page_count)
     pages = nearby_pages if page in nearby_pages else further_pages
     is_common_page = parsed.span.code and parsed.narrowed == NO_FILTERS
-    present = _present_common_page if is_common_page else present_slots
+    present = present_unfiltered_slots if is_common_page else present_slots
     sessions = present(tuple(row.slot for row in pages[page]), calendar)
     next_rows = pages.get(page + 1)
     asked = parsed.asked

@@ -5,7 +5,13 @@ from collections.abc import Callable, Hashable, Iterable, Sequence
 from datetime import datetime, timedelta
 from math import ceil, inf
 
-from localoffer.listings.sessions import ACTIVITY_KINDS, DAYS_IN_WEEK, ListingSession, find_slots, present_slots
+from localoffer.listings.sessions import (
+    ACTIVITY_KINDS,
+    DAYS_IN_WEEK,
+    ListingSession,
+    find_slots,
+    present_unfiltered_slots,
+)
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.schedules.slots import Recurrence, Slot
 
@@ -62,7 +68,8 @@ def get_week_highlights(now: datetime, calendar: SchoolCalendar, *, limit: int) 
     activities = [slot for slot in slots if slot.kind in ACTIVITY_KINDS]
     available_first = sorted(arrange_slots(activities), key=lambda slot: slot.must_wait)
     chosen = _keep_first(available_first, key=lambda slot: slot.service_id)[:limit]
-    return present_slots(sorted(chosen, key=lambda slot: slot.starts), calendar)
+    chosen.sort(key=lambda slot: slot.starts)
+    return list(present_unfiltered_slots(tuple(chosen), calendar))
 
 
 def _is_within(slot: Slot, miles: int) -> bool:

@@ -3,8 +3,8 @@
 from datetime import date
 from functools import cached_property
 
-from localoffer.listings.cards import format_cost
-from localoffer.listings.facets import FREE_CODES, FULL_PRICE, get_cost_codes, get_current_prices, get_price_bands
+from localoffer.listings.cards import summarise_prices
+from localoffer.listings.facets import FREE_CODES, FULL_PRICE, classify_prices, get_current_prices, get_price_bands
 from localoffer.models import Service
 from localoffer.schedules.details import SessionDetails
 
@@ -14,12 +14,11 @@ class SessionPrices:
 
     def __init__(self, service: Service, on: date) -> None:
         self._service = service
-        self._on = on
         self._options = get_current_prices(service, on)
 
     @cached_property
     def listing_codes(self) -> set[str]:
-        return get_cost_codes(self._service, self._on)
+        return classify_prices(self._service, self._options)
 
     def get_codes(self, details: SessionDetails, day: str) -> set[str]:
         """Return the cost codes. A price that is only in words is in no band."""
@@ -34,7 +33,7 @@ class SessionPrices:
     def format(self, details: SessionDetails, day: str) -> str:
         if details.cost:
             return details.cost
-        return "Free" if self._is_free(details, day) else format_cost(self._service, self._on)
+        return "Free" if self._is_free(details, day) else summarise_prices(self._service, self._options)
 
     def _is_free(self, details: SessionDetails, day: str) -> bool:
         """Use the session's own price, or else one that is named after it, such as "Online Sunday"."""

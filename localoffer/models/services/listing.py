@@ -81,6 +81,14 @@ def _has_own_confidential_data() -> models.Q:
     return models.Q(models.Exists(everywhere) | models.Exists(at_place) | models.Exists(left))
 
 
+def has_schedule(schedules: models.QuerySet[Any]) -> models.Q:
+    """Match listings that have one of these schedules, themselves or at a venue."""
+    # Correlated, so that a search for one listing does not read every schedule first.
+    own = schedules.filter(service=models.OuterRef("pk"))
+    at_venue = schedules.filter(service_at_location__service=models.OuterRef("pk"))
+    return models.Q(models.Exists(own) | models.Exists(at_venue))
+
+
 def _last_day(schedules: str) -> Coalesce:
     """Return an expression for each schedule's last day, null if open-ended. Mirrors `schedules.occurrences`."""
     once = {f"{schedules}__freq": "", f"{schedules}__description": ""}

@@ -97,6 +97,10 @@ def test_listing_page_and_whats_on_read_the_directory_in_few_queries(client, clu
 
 @pytest.mark.only_on("postgresql")
 def test_only_the_long_statement_is_prepared_and_its_plan_serves_any_listing(club):
+    with connection.cursor() as cursor:
+        cursor.execute("SELECT statement FROM pg_prepared_statements")
+        earlier = {statement for (statement,) in cursor.fetchall()}
+
     for listing in [*Service.objects.all()] * 6:
         assert load_with_parts(Service.objects.filter(pk=listing.pk)) == [listing]
 
@@ -106,7 +110,7 @@ def test_only_the_long_statement_is_prepared_and_its_plan_serves_any_listing(clu
         cursor.execute("SELECT sum(custom_plans) FROM pg_prepared_statements")
         assert cursor.fetchone() == (0,)
     assert any(count for statement, count in reuses.items() if statement.startswith("WITH wanted"))
-    assert not any(statement.startswith('SELECT "') for statement in reuses)
+    assert all(statement.startswith("WITH wanted") for statement in reuses.keys() - earlier)
 
 
 def test_suspension_takes_a_listing_out_of_the_cached_week(club):

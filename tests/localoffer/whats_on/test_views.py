@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 
 from localoffer.imports.actions.run import import_services
 from localoffer.listings.sessions import find_slots
-from localoffer.models import AccessFact, Answer, Flag, Location, Schedule, Service
+from localoffer.models import AccessFact, Answer, CostOption, Flag, Location, Schedule, Service
 from localoffer.reviews.actions.flag import flag
 from localoffer.schedules.school_calendar import school_breaks, school_calendar
 from localoffer.whats_on.filters import MAX_DAYS, parse_selection
@@ -21,6 +21,7 @@ from localoffer.whats_on.selectors import get_week_highlights
 from search.lib.dates import LONDON
 from search.pipeline.parameters import SearchParameters
 from search.query import SearchRequest
+from signpost.caching.table_versions import ignore_other_writers
 from tests.localoffer.support.council import access_term, at, club, key, page, session_rows, text
 from tests.localoffer.support.feeds import a_service
 
@@ -488,6 +489,18 @@ def test_highlights_query_count_is_bounded(client: Client, django_assert_max_num
 
     with django_assert_max_num_queries(13):
         this_week(on(24))
+
+
+def test_highlights_are_loaded_again_only_after_a_change(django_assert_num_queries) -> None:
+    with ignore_other_writers():
+        first = this_week(on(24))
+        with django_assert_num_queries(0):
+            assert this_week(on(24)) == first
+
+    Service.objects.filter(name=first[0].title).update(fees="Ask at the door")
+    CostOption.objects.all().delete()
+
+    assert this_week(on(24))[0].cost == "Ask at the door"
 
 
 def test_page_query_count_is_bounded(client: Client, django_assert_max_num_queries) -> None:
