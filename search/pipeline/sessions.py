@@ -110,18 +110,25 @@ def recount_facets(result: SearchResult, request: SearchRequest) -> SearchResult
         facets["access"] = _recount_access(facets["access"], request, chooser)
     depends_on_session = _depends_on_session(request)
     for facet, codes in SESSION_CODES.items():
+        counts = {item.value: item.count for item in facets.get(facet, ())}
         other = _TIED_FACETS.get(facet, "")
         is_tied = request.wanted_codes(other) and (request.filters.get(facet) or request.filters.get(other))
         if is_tied or (depends_on_venue and facet != "cost"):
             stale = list(codes)
         elif depends_on_session:
             stale = _get_varied_sessions().find_uneven_codes(request, facet)
+            if not _uses_facet(request, facet):
+                # Selecting a code can then only narrow the results, so a count of zero is already right.
+                stale = [code for code in stale if code in counts]
         else:
             continue
-        counts = {item.value: item.count for item in facets.get(facet, ())}
         counts.update(_count_codes(request, facet, stale))
         facets[facet] = _order_counts(counts.items())
     return replace(result, facets={facet: facets[facet] for facet in FACETS if facets.get(facet)})
+
+
+def _uses_facet(request: SearchRequest, facet: str) -> bool:
+    return bool(request.filters.get(facet)) or any(item.filter == facet for item in request.preferences)
 
 
 def _count_codes(request: SearchRequest, facet: str, codes: list[str]) -> Iterable[tuple[str, int]]:

@@ -191,6 +191,11 @@ def _within(columns: Columns, near: Near | None, miles: float) -> Bits:
 
 
 def _with_ids(db: sqlite3.Connection, columns: Columns, ids: Collection[str]) -> Bits:
+    return _look_up_ids(db, columns, frozenset(ids))
+
+
+@cache_per_request
+def _look_up_ids(db: sqlite3.Connection, columns: Columns, ids: frozenset[str]) -> Bits:
     rows = [row for (row,) in db.execute(_ROWS, (json.dumps(list(ids)),))]
     return row_bits(np.array(rows, np.int64), columns.size)
 
