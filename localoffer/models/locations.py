@@ -187,7 +187,7 @@ class Location(PreDeleteMixin, Tracked, ClusterableModel):
         """
         if self.mask_exact_address or self.location_type == LocationType.VIRTUAL:
             return self.short_label
-        towns = read_towns(self.city, self.address_1, self.name)
+        towns = _read_public_towns(self.city, self.address_1, self.name)
         if not towns or is_area_name(towns[0].name):
             return self.short_label
         prefix = "near " if towns[0].is_nearby else ""
