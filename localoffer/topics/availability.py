@@ -6,8 +6,8 @@ from typing import Any
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from localoffer.lib.sendiass import is_sendiass
-from localoffer.models import AnnualReport, GuidePage, GuideTerm, Service, ServiceTerm, Term
-from localoffer.models.services.listing import ServiceQuerySet
+from localoffer.models import AnnualReport, GuidePage, GuideTerm, Schedule, Service, ServiceTerm, Term
+from localoffer.models.services.listing import ServiceQuerySet, has_schedule
 from localoffer.search.query_string import QueryString
 from localoffer.taxonomy.listed_pages import get_listed_pages
 from search import registry
@@ -108,7 +108,7 @@ def _select_named_listing(text: str, today: date) -> QuerySet[Service, Any]:
 
 @cache_sql
 def _select_saturday_swimming(today: date) -> QuerySet[Service, Any]:
-    on_saturdays = Q(schedules__byday__contains="SA") | Q(places__schedules__byday__contains="SA")
+    on_saturdays = has_schedule(Schedule.objects.filter(byday__contains="SA"))
     return _get_listings(today).filter(on_saturdays, name__icontains="swim").values("slug")[:1]
 
 

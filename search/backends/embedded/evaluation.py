@@ -191,7 +191,7 @@ def _within(columns: Columns, near: Near | None, miles: float) -> Bits:
 
 
 def _with_ids(db: sqlite3.Connection, columns: Columns, ids: Collection[str]) -> Bits:
-    return _look_up_ids(db, columns, frozenset(ids))
+    return _look_up_ids(db, columns, frozenset(ids))  # the cache needs a hashable key
 
 
 @cache_per_request
