@@ -153,9 +153,11 @@ def get_tier(path, *, markers, fixtures, vendor):
     if "cluster" in markers:
         return _ci_if_listed(path, CI_ON_A_CLUSTER)
     if vendor == "postgresql":
-        if "sweep" in markers:
+        if "sweep" in markers or "older_release" in markers:
             return "release"
         return _ci_if_listed(path, CI_ON_POSTGRESQL)
+    if "sweep" in markers and "older_release" in markers:
+        return "release"
     if "slow" in markers or "demonstration_template" in fixtures:
         return "ci"
     return "everyday" if path.startswith(EVERYDAY) else "ci"

@@ -31,9 +31,10 @@ from tests.crawler import crawl
 
 pytestmark = pytest.mark.slow
 
-RELEASES = (1, 2, 3, 4)
-only_release_1 = pytest.mark.parametrize("release", [1], indirect=True)
-before_release_4 = pytest.mark.parametrize("release", [1, 2, 3], indirect=True)
+OLDER_RELEASES = [pytest.param(release, marks=pytest.mark.older_release) for release in (1, 2, 3)]
+RELEASES = [*OLDER_RELEASES, 4]
+only_release_1 = pytest.mark.parametrize("release", RELEASES[:1], indirect=True)
+before_release_4 = pytest.mark.parametrize("release", RELEASES[:3], indirect=True)
 # Queues and derived tables, which set_up may drain or rebuild.
 REBUILT = ("search_note", "wagtailsearch_", "sqlite_", "cms_tableversion", "signpost_cache")
 # set_up grants each role its permissions again, so these rows get new IDs.
