@@ -31,9 +31,10 @@ from tests.crawler import crawl
 
 pytestmark = pytest.mark.slow
 
-OLDER_RELEASES = [pytest.param(release, marks=pytest.mark.older_release) for release in (1, 2, 3)]
-RELEASES = [*OLDER_RELEASES, 4]
+OLDER_RELEASES = [pytest.param(release, marks=pytest.mark.older_release) for release in (1, 2, 3, 4)]
+RELEASES = [*OLDER_RELEASES, 5]
 only_release_1 = pytest.mark.parametrize("release", RELEASES[:1], indirect=True)
+only_release_4 = pytest.mark.parametrize("release", RELEASES[3:4], indirect=True)
 before_release_4 = pytest.mark.parametrize("release", RELEASES[:3], indirect=True)
 # Queues and derived tables, which set_up may drain or rebuild.
 REBUILT = ("search_note", "wagtailsearch_", "sqlite_", "cms_tableversion", "signpost_cache")
@@ -120,7 +121,9 @@ def columns_by_table(release):
 
 def select_column(table, column, release):
     quoted = connection.ops.quote_name(column)
-    cells = list(CHANGED_SINCE_RELEASE_4.get(table, {}).items())
+    cells = []
+    if release < 5:
+        cells += CHANGED_SINCE_RELEASE_4.get(table, {}).items()
     if release < 4:
         cells += CORRECTED_CELLS.get(table, {}).items()
     corrected_rows = " OR ".join(rows for rows, columns in cells if column in columns)
@@ -195,7 +198,7 @@ def test_every_row_is_unchanged(upgraded, release):
     lost = {table: list(before - rows(table, columns, release)) for table, (columns, before) in upgraded.items()}
 
     assert {table: found for table, found in lost.items() if found} == {}
-    assert upgraded["governance_pin"][1].total() == {1: 3, 2: 5, 3: 8, 4: 9}[release]
+    assert upgraded["governance_pin"][1].total() == {1: 3, 2: 5, 3: 8, 4: 9, 5: 10}[release]
 
 
 @pytest.mark.parametrize(
@@ -215,7 +218,7 @@ def test_only_the_unsafe_lines_of_a_page_change(upgraded, slug, phrases):
     assert_only_changed(slug, phrases)
 
 
-@pytest.mark.parametrize("release", [4], indirect=True)
+@only_release_4
 def test_release_4_advice_is_corrected_and_each_guide_has_a_safety_update(upgraded):
     for slug, phrase in LATER_ADVICE.items():
         assert_only_changed(slug, [phrase])
