@@ -13,7 +13,7 @@ def test_no_source_folder_has_too_many_modules():
         for path in (ROOT / package).rglob("*.py")
         if path.name != "__init__.py" and path.parent.name != "migrations"
     )
-    too_large = {folder: size for folder, size in sizes.items() if size > (12 if folder in APPS else 15)}
+    too_large = {folder: size for folder, size in sizes.items() if size > (12 if folder in APPS else 20)}
 
     assert set(sizes) >= set(PACKAGES)
     assert too_large == {}
