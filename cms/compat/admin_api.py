@@ -1,4 +1,4 @@
-"""The read-only document and image lists under /admin/api/main/, which Wagtail itself no longer serves."""
+"""The read-only lists under /admin/api/main/, which Wagtail itself no longer serves."""
 
 from typing import Any
 
@@ -11,6 +11,7 @@ from wagtail.images.api.v2.serializers import ImageSerializer
 from wagtail.images.api.v2.views import ImagesAPIViewSet
 from wagtail.permissions import policy_registry
 
+from cms.compat.admin_pages import ExplorablePagesAPIViewSet
 from governance.documents.attachments import get_ids_on_public_pages
 
 
@@ -49,6 +50,7 @@ def register_images_endpoint(router: WagtailAPIRouter) -> None:
 
 def get_admin_urls() -> list[URLResolver]:
     router = WagtailAPIRouter("files_api")
+    router.register_endpoint("pages", ExplorablePagesAPIViewSet)
     register_documents_endpoint(router)
     register_images_endpoint(router)
     return [path("api/main/", router.urls)]

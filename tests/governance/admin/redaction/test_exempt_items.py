@@ -313,6 +313,9 @@ def _iter_wagtail_urls(page: Page) -> Iterator[str]:
     yield f"{reverse('wagtailadmin_choose_page_search')}?q=and"
     yield f"/admin/api/explorer/{page.get_parent().pk}/"
     yield f"/admin/api/explorer/{page.pk}/"
+    for query in (f"child_of={page.get_parent().pk}", f"slug={page.slug}", "search=and"):
+        yield f"/admin/api/main/pages/?{query}"
+    yield f"/admin/api/main/pages/{page.pk}/"
     for report in ("site-history", "page-types-usage", "workflow", "workflow_tasks", "locked", "aging-pages"):
         yield from (f"/admin/reports/{report}/", f"/admin/reports/{report}/?export=csv")
     yield reverse("wagtailadmin_pages:type_use", args=["cms", "strategypage"])
