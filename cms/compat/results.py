@@ -1,4 +1,4 @@
-"""Adapters for release 2's search results. Search leaves out passing mentions, so there are none to count."""
+"""Adapters for earlier releases' search results. Search leaves out passing mentions, so there are none to count."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -10,8 +10,9 @@ from localoffer.search.browse import BrowseLink
 from localoffer.search.changes import find_distances_beyond_radius
 from localoffer.search.presenters import Card
 from localoffer.search.query_string import QueryString, SearchLink
+from search.pipeline.browsing.specialists import rank_for_need
 from search.pipeline.run import SearchResponse
-from search.query import Hit
+from search.query import Hit, SearchRequest
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,3 +89,7 @@ class WiderRadiusMembers:
 
     text = property(lambda radius: radius.link.text)
     href = property(lambda radius: radius.link.href)
+
+
+def prefer_specialists(request: SearchRequest) -> SearchRequest:
+    return rank_for_need(request)[0]

@@ -92,7 +92,7 @@ def _choose(url: str, entries: list[_Entry]) -> Redirect | None:
     destinations = [(old, redirect.redirect_page_id or redirect.redirect_link) for old, redirect in entries]
     closest = {old for old, _ in find_closest(wanted, destinations)}
     redirects = [redirect for old, redirect in entries if old in closest]
-    return max(redirects, key=lambda each: (_compare_spelling(each.old_path, url), bool(each.site_id)), default=None)
+    return max(redirects, key=lambda each: (compare_spelling(each.old_path, url), bool(each.site_id)), default=None)
 
 
 def _allow_for_lost_capitals(wanted: OldUrl, entries: list[_Entry]) -> OldUrl:
@@ -109,7 +109,7 @@ def _allow_for_lost_capitals(wanted: OldUrl, entries: list[_Entry]) -> OldUrl:
     return wanted._replace(parameters=frozenset(parameters))
 
 
-def _compare_spelling(old_url: str, url: str) -> tuple[int, bool, bool]:
+def compare_spelling(old_url: str, url: str) -> tuple[int, bool, bool]:
     old_path = decode_path(old_url)
     path = decode_path(url)
     shared = _parameters(old_url.lower()) & _parameters(url.lower())

@@ -94,6 +94,13 @@ def test_the_upgrade_guide_names_what_release_2_scripts_must_change():
         assert name.replace(":", ".") in guide
 
 
+def test_the_upgrade_guide_names_each_replaced_name_that_has_no_adapter():
+    guide = (HERE.parents[1] / "docs/operations/upgrade.md").read_text()
+    replaced = [row["name"] for row in read_rows("deleted.csv") if row["reason"].startswith("Replaced by")]
+
+    assert [name for name in replaced if name.replace(":", ".") not in guide] == []
+
+
 def test_a_deleted_name_is_gone_and_on_no_other_list():
     permanent = {line.partition("(")[0] for line in read_released_list("python-api.txt")}
 
