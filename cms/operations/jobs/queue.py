@@ -19,8 +19,9 @@ from signpost.transactions import delete_in_batches
 
 StoredTask: TypeAlias = "DBTaskResult[Any, Any]"
 
-# Minutes to wait after each failed attempt. Email outlasts a mail server that is down overnight.
-RETRY_MINUTES = {EMAIL_QUEUE: (1, 5, 15, 30, 60, 120, 240, 480, 480)}
+# Minutes to wait after each failed attempt. Email is tried for a day, and never less often than every 15 minutes,
+# because an urgent one must go soon after the mail server comes back.
+RETRY_MINUTES = {EMAIL_QUEUE: (1, 5, *[15] * 96)}
 DEFAULT_RETRY_MINUTES = (1, 5)
 FAILED_RETENTION = timedelta(days=7)
 

@@ -70,18 +70,32 @@ def test_an_email_is_retried_after_a_wait(settings):
     assert len(mail.outbox) == 1
 
 
+def test_an_email_is_tried_for_a_day_and_never_waits_over_15_minutes(settings):
+    settings.EMAIL_DELIVERY_BACKEND = UNREACHABLE
+    send()
+    run_tasks()
+    waits = []
+    while task := DBTaskResult.objects.filter(status="READY").first():
+        waits.append(task.run_after - timezone.now())
+        skip_wait()
+        run_tasks()
+
+    assert max(waits) <= timedelta(minutes=15)
+    assert sum(waits, timedelta()) > timedelta(hours=23)
+
+
 @pytest.mark.parametrize(
     ("server", "attempts", "code"),
     [
-        (UNREACHABLE, 10, "ConnectionRefusedError"),
-        ("tests.background.RelayDeniedMailServer", 10, "550 5.7.54"),
+        (UNREACHABLE, 99, "ConnectionRefusedError"),
+        ("tests.background.RelayDeniedMailServer", 99, "550 5.7.54"),
         ("tests.background.RejectingMailServer", 1, "550"),
     ],
 )
 def test_an_undeliverable_email_is_reported_and_its_content_erased(settings, caplog, server, attempts, code):
     settings.EMAIL_DELIVERY_BACKEND = server
     send()
-    for _ in range(11):
+    for _ in range(attempts + 1):
         skip_wait()
         run_tasks()
 
