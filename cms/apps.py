@@ -25,6 +25,7 @@ class CmsConfig(AppConfig):
         from cms.integrations.kept_files import actions as kept_files
         from cms.integrations.promoted_results import selectors as promoted_results
         from cms.media import addresses as document_addresses
+        from cms.redirects import signal_handlers as redirect_signal_handlers
         from cms.site_import import signal_handlers as site_import_signal_handlers
         from cms.starter import signal_handlers as starter_signal_handlers
         from cms.translations import signal_handlers as translation_signal_handlers
@@ -51,6 +52,7 @@ class CmsConfig(AppConfig):
         report_approval.register()
         document_addresses.connect()
         account_signal_handlers.connect()
+        redirect_signal_handlers.connect()
         site_import_signal_handlers.connect()
         starter_signal_handlers.connect()
         translation_signal_handlers.connect()

@@ -7,6 +7,7 @@ from django.conf import settings
 from django.http import HttpRequest, HttpResponse, HttpResponsePermanentRedirect, HttpResponseRedirect
 from django.urls import is_valid_path
 from django.utils.deprecation import MiddlewareMixin
+from wagtail.contrib.redirects.models import Redirect
 
 from cms.redirects.listings import find_listing_url
 from cms.redirects.live_paths import find_page_path, is_live
@@ -28,7 +29,7 @@ class RedirectMiddleware(MiddlewareMixin):
         will_gain_slash = _will_gain_slash(request)
         has_content = not is_missing or (will_gain_slash and is_live(request.path_info, find_site(request)))
         redirect = find_redirect(request.get_full_path(), find_site(request), needs_query=has_content)
-        if redirect and redirect.link and not _is_current_url(request, redirect.link):
+        if redirect and _has_public_link(redirect) and not _is_current_url(request, redirect.link):
             response_class = HttpResponsePermanentRedirect if redirect.is_permanent else HttpResponseRedirect
             return response_class(redirect.link)
         if has_content or will_gain_slash:
@@ -38,6 +39,13 @@ class RedirectMiddleware(MiddlewareMixin):
         if request.method == "GET":
             count_request(request.path)
         return response
+
+
+def _has_public_link(redirect: Redirect) -> bool:
+    """An unpublished page's URL would give away its new title."""
+    if redirect.redirect_page and not redirect.redirect_page.live:
+        return False
+    return bool(redirect.link)
 
 
 def _will_gain_slash(request: HttpRequest) -> bool:

@@ -6,7 +6,6 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 from wagtail.actions.move_page import MovePageAction
-from wagtail.contrib.redirects.models import Redirect
 from wagtail.models import Page
 
 from cms.models import OldPage, SiteImport, StandardPage
@@ -91,5 +90,3 @@ def _move_page(top: TopPage, parent: Page, slugs: placement.Slugs, by: Any) -> N
     if parent.specific_class is not top.parent.specific_class:
         placement.amend_page(page, "show_in_menus", parent.specific_class is StandardPage)
     MovePageAction(page, parent, "last-child", user=by).execute()
-    if not page.first_published_at:
-        Redirect.objects.filter(redirect_page=page, automatically_created=True).delete()
