@@ -1,4 +1,4 @@
-"""Readiness checks. Each component reports only pass or fail."""
+"""Readiness checks. Each component reports pass or fail, and the reason goes to the log."""
 
 import logging
 from collections.abc import Callable
@@ -6,6 +6,7 @@ from functools import lru_cache
 
 from django.db import connection
 
+from cms.operations import lost_files
 from governance.ledger import triggers
 from search.backends import engine
 from search.query import SearchRequest
@@ -24,6 +25,18 @@ def _check_search() -> bool:
     return True
 
 
+def check_files() -> bool:
+    folders = lost_files.find_lost_folders()
+    if folders:
+        log.error(lost_files.describe_loss(folders))
+    return not folders
+
+
+def name_lost_folders() -> list[str]:
+    """Name the folders without revealing where DATA_DIR is."""
+    return [f"DATA_DIR/{folder.name}" for folder in lost_files.find_lost_folders()]
+
+
 def check_triggers() -> bool:
     """Check that the governance triggers are installed. Writes are not allowed without them."""
     return _are_triggers_intact(triggers.installed_triggers())
@@ -39,6 +52,7 @@ CHECKS: dict[str, Callable[[], bool]] = {
     "database": _check_database,
     "search": _check_search,
     "record": check_triggers,
+    "files": check_files,
 }
 
 

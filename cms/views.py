@@ -49,7 +49,10 @@ def ready(request: HttpRequest) -> JsonResponse:
     parts = health.run_checks()
     status = "ok" if all(parts.values()) else "not ready"
     statuses = {name: "ok" if is_healthy else "not ready" for name, is_healthy in parts.items()}
-    return JsonResponse({"status": status, "parts": statuses}, status=200 if status == "ok" else 503)
+    result: dict[str, object] = {"status": status, "parts": statuses}
+    if parts["database"] and not parts["files"]:
+        result["lost_folders"] = health.name_lost_folders()
+    return JsonResponse(result, status=200 if status == "ok" else 503)
 
 
 def bad_request(request: HttpRequest, exception: Exception) -> HttpResponse:

@@ -8,6 +8,7 @@ from urllib.parse import urlsplit
 
 from django.conf import settings
 from django.contrib.auth.models import Group
+from django.core.exceptions import ValidationError
 from django.core.management import call_command
 from django.db import connection, transaction
 from django.db.migrations.executor import MigrationExecutor
@@ -24,6 +25,7 @@ from cms.bootstrap.migration_order import get_early_targets
 from cms.integrations.kept_files.actions import queue_unread_files
 from cms.links.actions import index_links
 from cms.models import HomePage, StrategiesPage
+from cms.operations import lost_files
 from cms.safety_advice.actions import correct_safety_advice
 from cms.starter.review_dates import set_missing_review_dates
 from localoffer.reviews.actions.date_conflicts import flag_date_conflicts
@@ -31,9 +33,14 @@ from localoffer.reviews.actions.date_conflicts import flag_date_conflicts
 Report = Callable[[str], None]
 
 
-def set_up(report: Report) -> None:
-    """Prepare an empty site, calling `report` with the name of each step."""
+def set_up(report: Report, *, accept_lost_files: bool = False) -> None:
+    """Prepare a site, calling `report` with the name of each step. Raise ValidationError if its files are missing."""
     migrate(report)
+    lost_folders = lost_files.find_lost_folders()
+    if lost_folders and not accept_lost_files:
+        raise ValidationError(lost_files.describe_loss(lost_folders), code="lost_files")
+    for folder in lost_folders:
+        lost_files.accept_loss(folder)
     with ThreadPoolExecutor(max_workers=1) as pool:
         collecting = pool.submit(static_files.collect)  # compression can use another core
         create_initial_data(report)

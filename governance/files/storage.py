@@ -20,8 +20,12 @@ def store(data: bytes) -> str:
     return sha256
 
 
+def get_folder() -> Path:
+    return Path(settings.DATA_DIR) / "pinned"
+
+
 def path(sha256: str) -> Path:
-    return Path(settings.DATA_DIR) / "pinned" / sha256[:2] / sha256
+    return get_folder() / sha256[:2] / sha256
 
 
 def is_intact(sha256: str) -> bool:

@@ -18,7 +18,10 @@ def test_healthy_site_is_ready(client, home):
     response = client.get("/health/ready")
 
     assert response.status_code == 200
-    assert response.json() == {"status": "ok", "parts": {"database": "ok", "search": "ok", "record": "ok"}}
+    assert response.json() == {
+        "status": "ok",
+        "parts": {"database": "ok", "search": "ok", "record": "ok", "files": "ok"},
+    }
 
 
 def test_failing_check_is_named_without_details(client, home, monkeypatch):

@@ -43,6 +43,11 @@ class Command(BaseCommand):
         parser.add_argument(
             "--admin-email", metavar="ADDRESS", help="Create the first administrator and print a one-time sign-in link."
         )
+        parser.add_argument(
+            "--accept-lost-files",
+            action="store_true",
+            help="Carry on without the site's papers, documents and images, if they are gone for good.",
+        )
 
     def handle(
         self, *args: Any, area: list[str], area_name: str, places: Path | None, admin_email: str | None, **options: Any
@@ -53,7 +58,7 @@ class Command(BaseCommand):
             if admin_email is not None:
                 validate_email(admin_email)
             with show_steps("Setting up", options["verbosity"]) as report:
-                set_up(report)
+                set_up(report, accept_lost_files=options["accept_lost_files"])
                 if area or area_name or places:
                     report("area")
                     self._configure_area(area, area_name, places)

@@ -55,6 +55,7 @@ def load_application() -> WSGIApplication:
     application = get_internal_wsgi_application()
     if not health.check_triggers():  # also spares each process the first, full check
         logger.error("Some audit trail triggers are missing or altered. Run: signpost ledger verify")
+    health.check_files()  # a loss is only logged, because the crisis contacts must stay online
     try:
         return ProxyHeaders(application, settings.TRUSTED_PROXIES)
     except ValueError as error:

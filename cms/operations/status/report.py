@@ -16,7 +16,7 @@ from django_tasks import TaskResultStatus
 from django_tasks_db.models import DBTaskResult
 
 from cms.models import JobRun
-from cms.operations import backup
+from cms.operations import backup, lost_files
 from cms.operations.jobs import heartbeats
 from cms.operations.jobs.queue import FAILED_RETENTION
 from cms.operations.jobs.schedule import Job, get_schedule
@@ -52,6 +52,7 @@ def get_site_statuses() -> list[Status]:
     return [
         Status("Version", get_version()),
         _describe_database(),
+        _describe_files(),
         _describe_disk_space(),
         *(_describe_index(replica, is_local=not number) for number, replica in enumerate(get_replicas())),
         _describe_workers(),
@@ -70,6 +71,12 @@ def get_job_statuses() -> list[Status]:
 def _describe_database() -> Status:
     version = ".".join(map(str, connection.get_database_version()))
     return Status("Database", f"{connection.display_name} {version}")
+
+
+def _describe_files() -> Status:
+    if folders := lost_files.find_lost_folders():
+        return Status("Stored files", "Missing", lost_files.describe_loss(folders))
+    return Status("Stored files", "Found")
 
 
 def _describe_disk_space() -> Status:
