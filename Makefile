@@ -146,9 +146,13 @@ cluster: ## Run a local three-node search cluster until Ctrl-C (needs Java 17 an
 schema: $(VENV)/installed ## Regenerate the dump from which an empty SQLite database starts
 	$(BIN)/python -m ops.dump_schema
 
-lock: $(VENV)/installed-dev ## Regenerate the lock files from requirements*.in
-	$(BIN)/uv pip compile --quiet --universal --no-strip-extras --python-version 3.11 --generate-hashes requirements.in -o requirements.txt
-	$(BIN)/uv pip compile --quiet --universal --no-strip-extras --python-version 3.11 --generate-hashes requirements-dev.in -o requirements-dev.txt
+# For the lock files' headers, which would otherwise record each run's upgrades.
+lock: export UV_CUSTOM_COMPILE_COMMAND := make lock
+LOCK = $(BIN)/uv pip compile --quiet --universal --no-strip-extras --python-version 3.11 --generate-hashes \
+	$(if $(filter all,$(UPGRADE)),--upgrade,$(addprefix --upgrade-package=,$(UPGRADE)))
+lock: $(VENV)/installed-dev ## Regenerate the lock files. UPGRADE="lxml urllib3" or UPGRADE=all takes newer versions
+	$(LOCK) requirements.in -o requirements.txt
+	$(LOCK) requirements-dev.in -o requirements-dev.txt
 
 assets: ## Rebuild the committed CSS and JavaScript (needs Node)
 	cd frontend && npm ci && npm run build
