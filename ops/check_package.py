@@ -1,6 +1,6 @@
 """Build the wheel, install it in a clean virtual environment outside the checkout, and use the site that it serves.
 
-Run `make test-package`.
+Run `make test-package`. Set PACKAGE_PYTHON to install it with another Python.
 """
 
 import os
@@ -66,7 +66,7 @@ def install_wheel(folder: Path, *extra_packages: str) -> Path:
     (wheel,) = folder.glob("*.whl")
     check_contents(wheel)
     venv = folder / "venv"
-    uv("venv", "--python", sys.executable, venv)
+    uv("venv", "--python", os.environ.get("PACKAGE_PYTHON", sys.executable), venv)
     # Constraints only fix versions, so a dependency that the wheel does not declare is still missing.
     uv("pip", "install", "--python", venv, "--constraints", ROOT / "requirements.txt", wheel, *extra_packages)
     return venv / "bin" / "signpost"

@@ -1,5 +1,7 @@
 """The listing form's folded sections, its type, and where saving leads."""
 
+import re
+
 import pytest
 from bs4 import BeautifulSoup
 from django.urls import reverse
@@ -95,7 +97,8 @@ def test_the_form_links_to_venues_with_their_own_details(editor):
 def test_publishing_returns_to_the_filtered_list_even_after_a_preview(editor, link):
     Service.objects.create(**CLUB, status=Status.INACTIVE)
     results = page(editor, "/admin/service/results/", kind="activity", _w_filter_fragment="1")
-    url = results.select_one(f"a[href*='{link}']")["href"]
+    # The header's new buttons arrive in a <template>, which select() does not enter.
+    url = results.find("a", href=re.compile(link))["href"]
     values = form_of(editor, url) | CLUB | {"action-preview": "1"}
     preview = editor.post(url.partition("?")[0], values)
     url = page(editor, preview.url).select_one("a[href*='/service/edit/']")["href"]
