@@ -13,6 +13,7 @@ from django.urls import URLResolver, get_resolver, get_script_prefix, get_urlcon
 from django.utils.html import json_script
 from jinja2 import ChoiceLoader, Environment, PackageLoader, PrefixLoader, pass_context
 from jinja2.runtime import Context
+from wagtail.admin.jinja2tags import WagtailUserbarExtension
 from wagtail.images.jinja2tags import WagtailImagesExtension
 from wagtail.jinja2tags import WagtailCoreExtension
 
@@ -116,6 +117,7 @@ def environment(**options: Any) -> Environment:
     env = _Environment(**options, trim_blocks=True, lstrip_blocks=True)
     env.add_extension(WagtailCoreExtension)
     env.add_extension(WagtailImagesExtension)
+    env.add_extension(WagtailUserbarExtension)
     template_globals: dict[str, Any] = {
         "static": static,
         "url": reverse_url,

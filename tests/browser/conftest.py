@@ -66,6 +66,8 @@ expect.set_options(timeout=TIMEOUT)
 SIZES = {"phone": {"width": 360, "height": 740}, "desktop": {"width": 1280, "height": 900}}
 # Wagtail's editor logs this if the page is left during its periodic ping. A ping that is refused has another message.
 CANCELLED_PING = re.compile(r"Error fetching %s /admin/editing-sessions/ping/\S+ TypeError: Failed to fetch")
+# Wagtail's Checks panel logs the faults that it finds in a preview as an error.
+CHECKS_RESULT = "axe.run results"
 REPORT_CSP_VIOLATIONS = """
 document.addEventListener("securitypolicyviolation", (event) => window.noteBreach(
     `${event.effectiveDirective} forbids ${event.blockedURI} (${event.sourceFile}:${event.lineNumber})`));
@@ -212,7 +214,7 @@ def force_login(page: Page, site: str, email: str) -> None:
 
 
 def _errors(message: ConsoleMessage) -> list[str]:
-    if CANCELLED_PING.match(message.text):
+    if CANCELLED_PING.match(message.text) or message.text.startswith(CHECKS_RESULT):
         return []
     # An expected 404 page also logs "Failed to load resource". `_missing_assets` reports missing files.
     is_error = message.type == "error" and not message.text.startswith("Failed to load resource")

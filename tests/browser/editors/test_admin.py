@@ -8,7 +8,7 @@ from django.contrib.auth import get_user_model
 from playwright.sync_api import expect
 
 from cms.models import HomePage, StandardPage, StrategyPage
-from localoffer.models import OfferReview
+from localoffer.models import GuidePage, OfferReview
 from tests.browser.conftest import force_login
 from tests.browser.support import checks
 from tests.browser.support.navigation import follow
@@ -60,6 +60,24 @@ def test_an_editor_writes_and_publishes_a_page(live_demonstration, admin, settin
     page = StandardPage.objects.get(title="Holiday clubs")
     assert page.live
     assert "Clubs for the summer." in str(page.body)
+
+
+def test_checks_panel_finds_a_skipped_heading_and_measures_only_the_content(editor):
+    guide = GuidePage(title="Bedtime", summary="Sleep well.", body="<h2>Start</h2><h4>Lights</h4><p>Dim them.</p>")
+    GuidePage.objects.first().get_parent().add_child(instance=guide)
+    editor.goto(f"/admin/pages/{guide.pk}/edit/")
+
+    editor.get_by_role("button", name="Toggle checks").click()
+
+    panel = editor.locator("[data-side-panel=checks]")
+    expect(panel.locator("[data-content-checker-name]")).to_have_text(["Incorrect heading hierarchy"])
+    expect(panel).to_contain_text(re.compile(r"Readability\s*Good"))
+    # The header and footer have far more words than this.
+    assert 7 <= int(panel.locator("[data-metric-value=word-count]").inner_text()) < 30
+
+    with editor.context.expect_page() as opened:
+        panel.get_by_role("button", name="Show issue").click()
+    expect(opened.value.get_by_role("button", name="Show issue")).to_be_visible()
 
 
 def test_date_picker_initialises(live_demonstration, admin):

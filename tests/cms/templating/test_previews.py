@@ -1,0 +1,28 @@
+"""The editor's Checks panel needs Wagtail's user bar in the preview. No other page has it."""
+
+from wagtail.models import Page, get_page_models
+
+USER_BAR = "<wagtail-userbar>"
+
+
+def test_every_page_type_has_the_user_bar_in_the_editors_preview(client, administrator, home):
+    client.force_login(administrator)
+    request = client.get("/admin/").wsgi_request
+    pages = [model(title="Draft", slug="draft", locale=home.locale) for model in get_page_models() if model is not Page]
+    previewable = [page for page in pages if page.is_previewable()]
+    assert previewable
+
+    for page in previewable:
+        page.depth = home.depth + 1
+        page.path = f"{home.path}ZZZZ"
+        page.set_url_path(home)
+        preview = page.make_preview_request(request, extra_request_attrs={"is_editing": True})
+
+        assert USER_BAR in preview.text, type(page)
+        assert preview.text.count("<main") == 1, "The word count reads this element, or else the menus too"
+
+
+def test_a_public_page_has_no_user_bar_even_for_staff(client, administrator):
+    client.force_login(administrator)
+
+    assert USER_BAR not in client.get("/").text
