@@ -13,9 +13,15 @@ from wagtail.admin.ui.components import Component
 from cms.models import SiteSettings
 from cms.onboarding import completion
 from cms.onboarding.actions.officers import get_current_appointments
-from cms.onboarding.permissions import can_use_launch_checklist, is_new_site
+from cms.onboarding.permissions import (
+    can_use_launch_checklist,
+    is_new_site,
+    validate_adding_people,
+    validate_board_set_up,
+)
 from governance.documents.approval_status import BEGUN
-from governance.models import Body, Edition, Membership, PlanYear, Post, Route, RouteStage
+from governance.models import Body, Edition, Membership, Person, PlanYear, Post, Route, RouteStage
+from governance.prior_approvals.permissions import get_led_bodies
 from governance.rules import quorum, terms_of_reference
 from localoffer.models import SchoolTerm
 from search.crisis import local_contacts
@@ -63,7 +69,10 @@ def add_checklist_panel(request: Any, panels: list[Component]) -> None:
         add_tasks(panels, [row])
 
 
-def get_steps(request: HttpRequest) -> list[Step]:
+def get_steps(request: Any) -> list[Step]:
+    user = request.user
+    person = Person.objects.filter(user=user).first()
+    is_lead_officer = get_led_bodies(person).exists()
     is_in_use = not is_new_site()
     monitoring_posts = get_current_appointments().filter(post=Post.MONITORING_OFFICER)
     return [
@@ -81,6 +90,7 @@ def get_steps(request: HttpRequest) -> list[Step]:
             "One form creates the usual boards and invites the lead officer, clerk and chairs.",
             reverse("onboarding:boards"),
             is_in_use or Route.objects.exists(),
+            can_open=not validate_board_set_up(user),
         ),
         Step(
             "members",
@@ -88,8 +98,9 @@ def get_steps(request: HttpRequest) -> list[Step]:
             "Each board that is run in Signpost needs enough voting members for a quorum.",
             reverse("onboarding:paste-people"),
             is_in_use or _boards_can_be_quorate(),
+            can_open=not validate_adding_people(user),
         ),
-        *get_urgent_steps(request.user),
+        *get_urgent_steps(user),
         Step(
             "school_terms",
             "Check the school term dates",
@@ -114,9 +125,11 @@ def get_steps(request: HttpRequest) -> list[Step]:
         Step(
             "in_force",
             "Add a document already in force",
-            "Ask the lead officer to upload your current strategy, JSNA, SEF and action plan. The clerk checks each one.",
+            "Ask the lead officer to upload your current strategy, JSNA, SEF and action plan, under Governance > "
+            "Strategies and plans. The clerk checks each one.",
             reverse("governance_admin:prior-approval-new"),
             is_in_use or Edition.objects.filter(state__in=BEGUN).exists(),
+            can_open=is_lead_officer,
         ),
         Step(
             "plan",
@@ -124,6 +137,7 @@ def get_steps(request: HttpRequest) -> list[Step]:
             "Ask the lead officer to sign in and start it. They can type it in or import your spreadsheet.",
             reverse("plan_admin:index"),
             PlanYear.objects.exists(),
+            can_open=is_lead_officer,
         ),
     ]
 

@@ -1,4 +1,4 @@
-"""Form data for setting up a site. The names are model-written."""
+"""Form data and checks for setting up a site. The names are model-written."""
 
 from django.utils import timezone
 
@@ -23,3 +23,11 @@ def boards_data(**changes):
             f"{key}_members": MEMBERS,
         }
     return data | changes
+
+
+def assert_opens(client, url):
+    """Assert that the screen neither sends the user away nor says that they cannot use it."""
+    response = client.get(url, follow=True)
+    assert response.status_code == 200, url
+    assert response.wsgi_request.path.startswith(url)
+    assert not response.context.get("blocking_errors"), url

@@ -17,7 +17,8 @@ from localoffer.models import SchoolTerm
 from search.bootstrap import set_up_crisis_contacts
 from search.crisis.local_contacts import LOCAL_CONTACTS
 from search.models import CouncilArea, CrisisContact
-from tests.cms.onboarding.support import boards_data
+from tests.cms.onboarding.support import assert_opens, boards_data
+from tests.factories import governance as making
 from tests.factories.governance import Board
 from tests.governance.support.prior_approvals import publish
 
@@ -26,6 +27,18 @@ URL = "/admin/set-up/boards/"
 
 def steps_to_do(client):
     return [step.code for step in get_steps(client.get("/admin/").wsgi_request) if not step.is_done]
+
+
+def steps_without_link(client):
+    """Check that every link on the checklist leads to a screen that the user can use, and return the other steps."""
+    dashboard = client.get("/admin/")
+    without_link = []
+    for step in get_steps(dashboard.wsgi_request):
+        if f'<a href="{step.url}">{step.label}</a>' in dashboard.text:
+            assert_opens(client, step.url)
+        else:
+            without_link.append(step.code)
+    return without_link
 
 
 def test_one_form_creates_the_boards_route_people_and_invitations(board):
@@ -111,9 +124,7 @@ def test_the_checklist_follows_the_site_and_disappears_when_done(admin):
         "in_force",
         "plan",
     ]
-    for step in get_steps(dashboard.wsgi_request):
-        assert f'href="{step.url}"' in dashboard.text
-        assert admin.get(step.url, follow=True).status_code == 200
+    assert steps_without_link(admin) == ["in_force", "plan"]
 
     CouncilArea.objects.create(codes=["E06000023"])
     SiteSettings.objects.update(area_name="Bristol", council_name="Bristol City Council", contact_phone="01632 960000")
@@ -139,6 +150,17 @@ def test_the_checklist_follows_the_site_and_disappears_when_done(admin):
     finished = admin.get("/admin/")
     assert "Set up your site" not in finished.text
     assert all("Stop using the superuser account" in page.text for page in (dashboard, finished))
+
+
+def test_the_checklist_links_only_to_what_the_superuser_can_still_do(admin):
+    other = making.board()
+    making.adopted(other)
+    assert steps_without_link(admin) == ["boards", "members", "in_force", "plan"]
+
+    other.lead.user.is_superuser = True
+    other.lead.user.save()
+    admin.force_login(other.lead.user)
+    assert steps_without_link(admin) == ["boards", "members"]
 
 
 def test_cabinet_member_with_an_email_address_can_sign_in_to_respond(admin):

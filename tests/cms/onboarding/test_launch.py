@@ -20,6 +20,7 @@ from localoffer.bootstrap import set_up_coverage
 from localoffer.models import CoverageRow
 from search.models import UnmetNeed
 from search.query import Hit
+from tests.cms.onboarding.support import assert_opens
 from tests.errors import raises_code
 
 pytestmark = pytest.mark.django_db
@@ -49,9 +50,7 @@ def test_every_link_opens_for_its_reader(role, own, others, settings, tmp_path):
     codes = {step.code for step in context["steps"] + context["other_steps"]}
     assert {"settings", "local_numbers", "crisis_contacts"} <= codes
     for url in {step.url for step in context["steps"]}:
-        response = client.get(url, follow=True)
-        assert response.status_code == 200
-        assert response.wsgi_request.path.startswith(url)
+        assert_opens(client, url)
     assert not any(question.answer for question in context["questions"])
     assert not UnmetNeed.objects.exists()
 
