@@ -92,11 +92,14 @@ def accept_document(*, approval: PriorApproval, by: Person, source: str = _SOURC
             _set_state(previous, State.REPLACED, by)
         approval.edition = approval.edition or _create_edition(approval, source, excerpt, by)
         _copy_details(approval, approval.edition, by)
-        return _save_check(approval, State.ACCEPTED, by)
+        _save_check(approval, State.ACCEPTED, by)
+        emails.notify_published(approval)
+        return approval
 
 
 def validate_accept(*, approval: PriorApproval, by: Person) -> list[str]:
     errors = validate_return(approval=approval, by=by) + validators.validate_file(approval.file)
+    errors += validators.validate_approved_before_record(approval)
     if approval.edition_id is None:
         errors += validators.validate_document(approval.document)
     return errors

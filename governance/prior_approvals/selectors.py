@@ -1,12 +1,13 @@
 """Queries for documents that were already in force."""
 
 from django.db.models import Q, QuerySet
+from django.utils.text import slugify
 
 from governance.documents.approval_status import BEGUN
 from governance.files import storage
 from governance.files.text import read_file_text
 from governance.ledger import chain
-from governance.models import Document, Edition, KeptFile, PriorApproval
+from governance.models import Body, Document, Edition, KeptFile, PriorApproval
 from governance.redaction import report_files
 
 
@@ -42,6 +43,22 @@ def get_eligible_documents() -> QuerySet[Document]:
     """Return the documents with no edition that has been in force or submitted here."""
     governed = Edition.objects.filter(Q(state__in=BEGUN) | Q(passages__submissions__pin__isnull=False))
     return Document.objects.exclude(pk__in=governed.values("document"))
+
+
+def list_named_bodies(approval: PriorApproval) -> list[Body]:
+    """Return the bodies whose current or former name is in `approved_by`. That is free text, and may name none."""
+    text = _fold(approval.approved_by)
+    named = []
+    for body in Body.objects.all():
+        names = [body.name, *body.folded_former_names]
+        if any(_fold(name) in text for name in names):
+            named.append(body)
+    return named
+
+
+def _fold(name: str) -> str:
+    """Ignore case and punctuation. The outer hyphens make only whole words match."""
+    return f"-{slugify(name.replace('&', 'and'))}-"
 
 
 def read_text(approval: PriorApproval) -> str:

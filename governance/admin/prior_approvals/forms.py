@@ -10,7 +10,7 @@ from django.utils.text import slugify
 from governance.admin.base_forms import BaseActionForm, BaseCorrectionForm, ReasonForm
 from governance.admin.fields import DayInput, DocumentField, set_queryset
 from governance.files.actions import validate_file
-from governance.models import Body, Document, Person, PriorApproval
+from governance.models import Body, Document, Edition, Person, PriorApproval
 from governance.packs.content import get_extension
 from governance.packs.file_warnings import check_stored_file
 from governance.prior_approvals import actions, permissions, selectors, validators
@@ -79,10 +79,11 @@ class _DetailsForm(HiddenContentMixin, BaseActionForm):
         if upload:
             self.ask_about_hidden_content([check_file(upload.name, _read(upload))])
 
-    def check_details(self, kind: str) -> None:
-        """Call this last in `clean()`."""
-        details = {name: self.cleaned_data.get(name) for name in PriorApproval.DETAIL_FIELDS}
-        for name, error in validators.validate_dates(PriorApproval(**details), kind).items():
+    def check_details(self, kind: str, edition: Edition | None = None) -> None:
+        """Call this last in `clean()`. `edition` is the one being corrected."""
+        data = self.cleaned_data
+        details = {name: data[name] for name in PriorApproval.DETAIL_FIELDS if name in data}
+        for name, error in validators.validate_dates(PriorApproval(edition=edition, **details), kind).items():
             if not self.has_error(name):
                 self.add_error(name, error)
         # A browser empties the field, so a correction could otherwise be sent without its new file.
@@ -158,7 +159,7 @@ class CorrectForm(_DetailsForm, BaseCorrectionForm):
 
     def clean(self) -> dict[str, Any]:
         super().clean()
-        self.check_details(self.about.document.kind)
+        self.check_details(self.about.document.kind, self.about.edition)
         return self.cleaned_data
 
 

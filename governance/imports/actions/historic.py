@@ -8,6 +8,7 @@ from datetime import date
 from django.utils import timezone
 
 from governance import permissions
+from governance.bodies import record_start
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor, person_of
@@ -122,6 +123,7 @@ def record_imported_decision(
                 meeting_on=timezone.localdate(agenda_item.meeting.starts_at) if agenda_item else meeting_on,
                 minute_number=minute_number,
                 by=by,
+                replaces=replaces,
             )
         )
         decision = Decision(
@@ -227,6 +229,7 @@ def validate_imported_decision(
     date_stated: str = "",
     meeting_on: date | None = None,
     minute_number: str = "",
+    replaces: Decision | None = None,
 ) -> list[str]:
     """Check the decision's values. A person must be the body's clerk; commands need no post."""
     reasons: list[str] = [] if source.strip() else [ErrorDetail("Enter the source document.", code="source_required")]
@@ -264,7 +267,20 @@ def validate_imported_decision(
                 f"{decided_on} is before {EARLIEST.year}. Use a 4-digit year, like 18/06/2019.", code="date_too_early"
             )
         )
-    return reasons
+    return reasons or _validate_before_record(body, decided_on or meeting_on, replaces)
+
+
+def _validate_before_record(body: Body, day: date | None, replaces: Decision | None) -> list[str]:
+    """Refuse a decision that would be in Signpost's own minutes. A correction can keep its date."""
+    if day is None or body.has_minutes_elsewhere:
+        return []
+    if replaces and replaces.decided_on == day:
+        return []
+    advice = (
+        "Record the decision at its meeting. If another team keeps the minutes, change the body’s “Official record”."
+    )
+    errors = record_start.validate_before_body_record(body, day)
+    return [ErrorDetail(f"{error} {advice}", code=error.code) for error in errors]
 
 
 def validate_source(source: str) -> list[str]:

@@ -46,6 +46,13 @@ def test_an_imported_edition_is_in_force_and_its_text_is_not_held(old, edition):
     assert not found.text_is_held
 
 
+def test_a_decision_cannot_be_imported_for_a_day_when_its_body_was_run_here(send_board):
+    values = {"body": send_board.body, "title": "Strategy", "outcome": Outcome.APPROVED, "source": PAPER, "by": BY}
+
+    with raises_code(ActionError, "after_body_record_began"):
+        historic.record_imported_decision(decided_on=timezone.localdate(), **values)
+
+
 def test_correction_to_another_granting_outcome_keeps_edition_in_force(old, send_board):
     read = historic.record_imported_decision(
         edition=old, body=send_board.body, outcome=Outcome.APPROVED, source=PAPER, by=BY

@@ -4,6 +4,7 @@ from datetime import date, timedelta
 from io import BytesIO
 
 import pytest
+from django.core import mail
 from django.urls import reverse
 from django.utils import timezone
 
@@ -11,14 +12,14 @@ from governance.documents import review_dates
 from governance.documents.actions import editions
 from governance.exceptions import ActionError
 from governance.imports.actions.tracker import import_actions
-from governance.models import PlanYear
+from governance.models import Body, PlanYear
 from governance.plan.actions import revisions, years
 from governance.prior_approvals import actions
 from governance.rounds.actions.rounds import open_round
 from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.governance.support import officers
-from tests.governance.support.prior_approvals import get_download_url, publish, send
+from tests.governance.support.prior_approvals import get_download_url, publish, replace_file, send
 
 
 def import_tracker(year, board):
@@ -45,6 +46,57 @@ def test_refused_if_an_edition_is_submitted_while_it_waits(send_board, edition, 
     making.submit(edition, route, send_board)
     with raises_code(ActionError, "already_governed"):
         actions.accept_document(approval=approval, by=send_board.clerk)
+
+
+def days_ago(days):
+    return timezone.localdate() - timedelta(days=days)
+
+
+def test_a_board_that_is_run_here_cannot_have_approved_it_since_it_was_added(send_board, wellbeing, time_machine):
+    time_machine.move_to(timezone.now() + timedelta(weeks=4))
+    with raises_code(ActionError, "after_body_record_began"):
+        send(send_board, approved_by="Cabinet and the health & wellbeing board", approved_on=days_ago(1))
+
+    assert publish(send_board, approved_by="the Health and Wellbeing Board", approved_on=days_ago(30)).is_accepted
+
+
+def test_a_board_that_is_run_here_cannot_have_approved_it_since_its_first_meeting(send_board):
+    approval = send(send_board, approved_by="the SEND Board", approved_on=days_ago(5))
+    making.item(send_board, days_ago=10)
+
+    with raises_code(ActionError, "after_body_record_began"):
+        actions.accept_document(approval=approval, by=send_board.clerk)
+
+
+def test_another_teams_board_can_have_approved_it_until_a_draft_is_first_submitted(send_board, time_machine):
+    cabinet = making.board("Cabinet", official_record=Body.OfficialRecord.EXTERNAL)
+    time_machine.move_to(timezone.now() + timedelta(weeks=4))
+    approval = publish(send_board, approved_by="Cabinet", approved_on=days_ago(1))
+    making.submit(making.draft(send_board), making.route(cabinet), send_board)
+
+    with raises_code(ActionError, "after_record_began"):
+        actions.correct_document(approval=approval, approved_on=days_ago(0), reason="A slip.", by=send_board.lead)
+
+
+def test_a_correction_can_keep_a_published_date_that_would_now_be_refused(send_board):
+    approval = publish(send_board, approved_by="the SEND Board", approved_on=days_ago(5))
+    making.item(send_board, days_ago=10)
+
+    assert replace_file(send_board, approval).is_accepted
+
+
+def test_the_chairs_and_the_monitoring_officer_are_told(
+    send_board, wellbeing, monitoring, django_capture_on_commit_callbacks
+):
+    approval = send(send_board, approved_by="the Health and Wellbeing Board")
+    with django_capture_on_commit_callbacks(execute=True):
+        actions.accept_document(approval=approval, by=send_board.clerk)
+
+    told = [email for email in mail.outbox if "approved by the Health and Wellbeing Board" in email.body]
+    people = (send_board.chair, wellbeing.chair, monitoring)
+    assert sorted(email.to[0] for email in told) == sorted(person.user.email for person in people)
+    link = told[0].body.split()[-1]
+    assert officers.signed_in(wellbeing.chair, role="Chair").get(link).status_code == 200
 
 
 def test_falls_due_for_review_and_is_replaced_by_the_next_edition(send_board, client):
