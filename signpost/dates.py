@@ -13,6 +13,8 @@ from functools import cache
 from dateutil.relativedelta import relativedelta
 from django.utils import timezone
 
+# The start and end of a session that lasts the whole day.
+ALL_DAY = (time(0), time(23, 59))
 _FIRST_MONTH = 9
 _WEEKEND_ENDS = time(17)
 _YEAR_SLUG = re.compile(r"(20\d\d)-(\d\d)")
@@ -89,6 +91,29 @@ def format_time(value: time | datetime) -> str:
         return "midday" if value.hour else "midnight"
     minutes = f":{value.minute:02}" if value.minute else ""
     return f"{value.hour % 12 or 12}{minutes}{'am' if value.hour < 12 else 'pm'}"
+
+
+def ends_next_day(opens: time | None, closes: time | None) -> bool:
+    """Return whether a session goes on past midnight. One that ends at midnight does not."""
+    return opens is not None and closes is not None and time(0) < closes <= opens
+
+
+def is_all_day(opens: time | None, closes: time | None) -> bool:
+    return opens == ALL_DAY[0] and closes is not None and closes >= ALL_DAY[1]
+
+
+def format_hours(opens: time | None, closes: time | None) -> str:
+    """Return "4pm to 6pm", "6pm to 8am the next morning", "all day", "4pm", "until 6pm" or an empty string."""
+    if closes is None:
+        return format_time(opens) if opens else ""
+    if opens is None:
+        return f"until {format_time(closes)}"
+    if is_all_day(opens, closes):
+        return "all day"
+    hours = f"{format_time(opens)} to {format_time(closes)}"
+    if not ends_next_day(opens, closes):
+        return hours
+    return f"{hours} the next morning" if closes < time(12) else f"{hours} the next day"
 
 
 def months_after(day: date, months: int) -> date:

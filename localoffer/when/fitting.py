@@ -5,6 +5,7 @@ from typing import Any
 
 from localoffer.when.claims import Claim
 from localoffer.when.dates import find_next_months, get_day_code, resolve_dates
+from localoffer.when.hours import find_exact_hours
 from localoffer.when.types import Clock, Kind, Part, Repeat, WrittenDate
 from search.lib.dates import today
 
@@ -127,8 +128,10 @@ def _get_changes(claim: Claim, session: Values) -> Values:
 
 
 def _fits_hours(clocks: tuple[Clock, ...], session: Values) -> bool:
-    """Return whether each time is the session's start or end, on the 12-hour clock."""
+    """Return whether each time is the session's start or end, ignoring am and pm unless they are beyond doubt."""
     times = [time.fromisoformat(str(session[field])) for field in ("opens_at", "closes_at") if session.get(field)]
+    if exact := find_exact_hours(clocks):
+        return set(exact[: len(times)]) <= set(times)
     known = {(at.hour % 12, at.minute) for at in times}
     return all((clock.hour % 12, clock.minute) in known for clock in clocks[: len(times)])
 

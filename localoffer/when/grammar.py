@@ -8,6 +8,7 @@ from collections.abc import Callable, Sequence
 from functools import lru_cache
 from typing import Any
 
+from localoffer.when.hours import list_times
 from localoffer.when.tokens import tokenise
 from localoffer.when.types import DAY_CODES, Clock, Kind, Part, Repeat, WrittenDate
 
@@ -83,7 +84,12 @@ def get_clocks(parts: _Parts) -> tuple[Clock, ...]:
 def _start_and_length(parts: _Parts) -> tuple[Clock, Clock]:
     start, _, count, unit = (part.value for part in parts)
     hours, minute = divmod(start.minute + count * unit, 60)
-    return start, Clock((start.hour + hours) % 12 or 12, minute)
+    end_hour = (start.hour + hours) % 12 or 12
+    starts = list_times(start)
+    if len(starts) != 1:
+        return start, Clock(end_hour, minute)
+    ends_before_noon = (starts[0].hour + hours) % 24 < 12
+    return start, Clock(end_hour, minute, "am" if ends_before_noon else "pm")
 
 
 def _repeat(parts: _Parts) -> Repeat:

@@ -21,7 +21,7 @@ _TABLE: tuple[tuple[Kind, Any, str], ...] = (
     (Kind.ORDINAL, 5, "fifth"),
     (Kind.ORDINAL, -1, "final"),
     (Kind.CLOCK, Clock(12, half="pm"), "noon, midday"),
-    (Kind.CLOCK, Clock(12, half="am"), "midnight"),
+    (Kind.CLOCK, Clock(0, half="am"), "midnight"),
     (Kind.PART_OF_DAY, MORNING, "morning, mornings, morn, am, before school"),
     (Kind.PART_OF_DAY, range(11, 15), "lunchtime, lunchtimes"),
     (Kind.PART_OF_DAY, range(12, 18), "afternoon, afternoons"),

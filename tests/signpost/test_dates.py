@@ -4,7 +4,7 @@ from datetime import UTC, datetime, time
 import pytest
 from django.template import engines
 
-from signpost.dates import format_time
+from signpost.dates import format_hours, format_time
 from tests.architecture.packages import PACKAGES
 from tests.databases import ROOT
 
@@ -61,3 +61,19 @@ def test_no_template_shows_a_24_hour_time():
     for package in PACKAGES:
         for path in (ROOT / package / "templates").rglob("*.*"):
             assert b"H:i" not in path.read_bytes(), path
+
+
+@pytest.mark.parametrize(
+    ("opens", "closes", "text"),
+    [
+        (time(16), time(18), "4pm to 6pm"),
+        (time(19), time(0), "7pm to midnight"),
+        (time(18), time(8), "6pm to 8am the next morning"),
+        (time(16), time(16), "4pm to 4pm the next day"),
+        (time(0), time(23, 59, 59), "all day"),
+        (time(0), None, "midnight"),
+        (None, time(18), "until 6pm"),
+    ],
+)
+def test_hours(opens, closes, text):
+    assert format_hours(opens, closes) == text

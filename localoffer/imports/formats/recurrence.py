@@ -19,7 +19,7 @@ from localoffer.models.services.time_checks import NO_DATES, build_time_check
 from localoffer.schedules.descriptions import describe_pattern
 from localoffer.schedules.occurrences import DAYS, Timetable, rule_days, weekdays
 from localoffer.when.reader import parse_days
-from signpost.dates import format_date, format_time
+from signpost.dates import format_date, format_hours
 
 WEEKLY, MONTHLY = Frequency.WEEKLY.value, Frequency.MONTHLY.value
 UNITS = {"DAILY": "day", "WEEKLY": "week", "MONTHLY": "month", "YEARLY": "year"}
@@ -91,7 +91,7 @@ def as_text(schedule: Values, *, others: dict[str, str] | None = None, count: in
 
 
 def describe_hours(opens: time | None, closes: time | None) -> str:
-    return " to ".join(format_time(at) for at in (opens, closes) if at) if opens else ""
+    return format_hours(opens, closes) if opens else ""
 
 
 def describe_period(first: date | None, last: date | None) -> str:

@@ -13,6 +13,9 @@ from localoffer.schedules.descriptions import describe_pattern, describe_season,
 from localoffer.when.claims import find_claims
 from localoffer.when.disagreements import Disagreement, Verdict, check_session
 from localoffer.when.fitting import is_weekly, says_weekly
+from localoffer.when.hours import resolve_hours
+from localoffer.when.types import Clock, Doubt
+from signpost.dates import ends_next_day
 
 # The key under which a table's schedule brings its row's other cells, which may be private.
 OTHER_CELLS = "other_cells"
@@ -24,6 +27,9 @@ def apply_stated_dates(listing: Listing, *, is_trusted: bool = False) -> None:
     """Apply what the listing's text plainly adds to each schedule, and mark the schedule as unsure for the rest."""
     owners = (listing.parts, *(place.parts for place in listing.places or ()))
     groups = [parts["schedules"] for parts in owners if parts.get("schedules")]
+    if not is_trusted:
+        for group in groups:
+            group[:] = map(_check_hours, group)
     sessions = [session for group in groups for schedule in group for session in _get_sessions(schedule)]
     description = listing.values.get("description") or ""
     for group in groups:
@@ -35,6 +41,20 @@ def apply_stated_dates(listing: Listing, *, is_trusted: bool = False) -> None:
                 for session in own
             ]
             group[position] = _correct(schedule, verdicts)
+
+
+def _check_hours(schedule: Values) -> Values:
+    """Ask about a feed's 09:00 to 05:00, which more likely ends in the afternoon than the next morning."""
+    stated = (schedule["opens_at"], schedule["closes_at"])
+    if schedule.get("is_unsure") or not ends_next_day(*stated):
+        return schedule
+    likely, _ = resolve_hours([Clock(at.hour, at.minute, is_padded=True) for at in stated])
+    if ends_next_day(*likely):
+        return schedule
+    words = _describe(schedule)
+    warn("Times", f"“{describe_hours(*stated)}” is unlikely, so no dates are shown until you answer it in Check times")
+    guess = schedule | {"opens_at": likely[0], "closes_at": likely[1]}
+    return mark_unsure(schedule, words, [guess], f"{Doubt.AM_OR_PM}.")
 
 
 def _get_sessions(schedule: Values) -> list[Values]:

@@ -1,4 +1,5 @@
-from datetime import date
+from datetime import date, time
+from itertools import product
 
 import pytest
 from hypothesis import given
@@ -45,6 +46,10 @@ def describe(schedule):
         ("Wed 10-11.30, Sat 12-2", ["WE 10:00 11:30", "SA 12:00 14:00"]),
         ("Sat 2-4; Sun 4-6", ["SA 14:00 16:00", "SU 16:00 18:00"]),
         ("Fri 8-midnight; Sat 8pm-midnight", ["FR 20:00 00:00", "SA 20:00 00:00"]),
+        ("Fri 18:00-08:00; Sat 1700-0900", ["FR 18:00 08:00", "SA 17:00 09:00"]),
+        ("Fri 10pm-6am; Sat 22:00-6:00", ["FR 22:00 06:00", "SA 22:00 06:00"]),
+        ("Sat 00:00-23:59; Sun 00:00-24:00", ["SA 00:00 23:59", "SU 00:00 23:59"]),
+        ("Fri 19:00 for 90 mins", ["FR 19:00 20:30"]),
         ("Weds (TTO) 1830-2000", ["WE 18:30 20:00 term_time"]),
         ("Last Sat in the month 9-12", ["MONTHLY -1SA 09:00 12:00"]),
         ("weekdays", [WEEKDAYS]),
@@ -117,6 +122,11 @@ def test_unclear_text_gives_no_schedule(text):
         ("Sat 10am-12am", Doubt.AM_OR_PM, "SA 10:00 12:00"),
         ("Sat 12am to 0130", Doubt.AM_OR_PM, "SA 00:00 01:30"),
         ("Sat 4pm to 15.30pm", Doubt.AM_OR_PM, "SA 16:00 15:30"),
+        ("Fri 18:00-8:00", Doubt.AM_OR_PM, "FR 18:00 08:00"),
+        ("Fri 6pm-8am", Doubt.AM_OR_PM, "FR 18:00 08:00"),
+        ("Fri 16:00-09:00", Doubt.AM_OR_PM, "FR 16:00 09:00"),
+        ("Fri 00:00-06:00", Doubt.AM_OR_PM, "FR 00:00 06:00"),
+        ("Sat 10am-midnight", Doubt.AM_OR_PM, "SA 10:00 00:00"),
         ("Every 3rd Sunday 2-4", Doubt.WHICH_WEEKS, "MONTHLY 3SU 14:00 16:00"),
         ("Sat 10-12, book by Thursday", Doubt.UNREAD, "SA 10:00 12:00 Book by Thursday"),
         ("Tue 4-5pm including school holidays", Doubt.UNREAD, "TU 16:00 17:00"),
@@ -131,6 +141,18 @@ def test_unclear_text_has_a_reason_and_a_guess(text, doubt, guess):
     reading = read_when(text)
 
     assert (reading.doubts, list(map(describe, reading.sessions))) == ((doubt,), [guess])
+
+
+@pytest.mark.parametrize("context", ["Fri", "Friday mornings", "Friday nights"])
+def test_no_pair_of_24_hour_times_is_published_as_another(context):
+    times = [f"{time(hour, 30):%H:%M}" for hour in range(24)]
+    published = {(start, end): parse_sessions(f"{context} {start}-{end}") for start, end in product(times, times)}
+    read = {written: (found[0]["opens_at"], found[0]["closes_at"]) for written, found in published.items() if found}
+
+    # Nothing shows that “10:30-11:30” is on the 24-hour clock.
+    moved = {written for written, hours in read.items() if hours != written}
+    assert read
+    assert moved <= set(product(("10:30", "11:30", "12:30"), repeat=2))
 
 
 def test_lists_in_two_cells_are_guessed_to_pair_up():

@@ -86,6 +86,9 @@ def _read_cells(entry: Entry, cells: dict[str, str], kinds: set[Kind]) -> Readin
         doubts.append(Doubt.NO_END)
     likely_hours = find_likely_hours(entry.fields.get("name", ""), entry.fields.get("description", ""))
     reading = read_when(*cells.values(), other_dates=entry.other_dates, likely_hours=likely_hours)
+    is_written_as_morning = entry.fields.get("opens", "").startswith("07:")
+    if is_written_as_morning and any(session.get("opens_at", "").startswith("19:") for session in reading.sessions):
+        doubts.append(Doubt.AM_OR_PM)
     return replace(reading, doubts=reading.doubts or tuple(doubts))
 
 
