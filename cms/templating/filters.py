@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from localoffer.lib.formatting import format_price
 from search.lib.formatting import miles
-from signpost.dates import format_date, format_time, format_weekday_day_month
+from signpost.dates import format_date, format_hours, format_time, format_weekday_day_month
 from signpost.phones.recogniser import Kind, find_numbers, to_dial_string
 
 Moment = TypeVar("Moment", date, datetime)
@@ -41,6 +41,15 @@ def clock(value: time | datetime | None) -> str:
     if value is None:
         return ""
     return format_time(value)
+
+
+def hours(starts: time | datetime | None, ends: time | datetime | None) -> str:
+    """Format in local time as `4pm to 6pm`, `6pm to 8am the next morning` or `all day`."""
+    return format_hours(_local_time(starts), _local_time(ends))
+
+
+def _local_time(value: time | datetime | None) -> time | None:
+    return _local(value).time() if isinstance(value, datetime) else value
 
 
 def when(value: datetime | None) -> str:
@@ -88,6 +97,7 @@ FILTERS: dict[str, Callable[..., Any]] = {
     "day_date": day_date,
     "short_day": short_day,
     "clock": clock,
+    "hours": hours,
     "when": when,
     "ago": ago,
     "miles": miles,

@@ -12,7 +12,7 @@ from django.utils.formats import date_format
 from localoffer.models import Schedule, Term
 from localoffer.schedules.descriptions import describe_pattern, describe_season, one_off_day
 from localoffer.schedules.session_notes import get_full_description, get_full_texts
-from signpost.dates import format_date, format_time
+from signpost.dates import format_date, format_hours
 
 MAX_DISPLAY_LENGTH = 2_000
 HIDDEN_FIELDS = ("oruk_id", "id", "time_check", "is_unsure")
@@ -91,7 +91,7 @@ def format_schedules(schedules: Iterable[Schedule]) -> str:
 
 
 def describe_session(session: Schedule) -> list[str]:
-    hours = " to ".join(format_time(time) for time in (session.opens_at, session.closes_at) if time)
+    hours = format_hours(session.opens_at, session.closes_at)
     if day := one_off_day(session):
         return [format_date(day), hours, get_full_description(session), session.notes]
     parts = [describe_pattern(session), hours, describe_season(session)]

@@ -45,7 +45,7 @@ from localoffer.schedules.timetable import get_cancellations
 from search import geography
 from search.areas.current import area
 from search.documents import PARTLY_PREFIX
-from signpost.dates import format_date, format_time, format_weekday_day_month
+from signpost.dates import format_date, format_hours, format_weekday_day_month
 
 MAX_WRITTEN_DAYS_LENGTH = 80
 MAX_SUMMARY_LENGTH = 220
@@ -223,11 +223,7 @@ def _format_schedule(schedule: Schedule, on: date) -> str:
         return capfirst(summarise(words).rstrip("."))
     once = one_off_day(schedule)
     days = format_weekday_day_month(once) if once else describe_pattern(schedule)
-    hours = (
-        " to ".join(format_time(at) for at in (schedule.opens_at, schedule.closes_at) if at)
-        if schedule.opens_at
-        else ""
-    )
+    hours = format_hours(schedule.opens_at, schedule.closes_at) if schedule.opens_at else ""
     if not (days or hours) and schedule.valid_from and schedule.valid_to:
         period = f"from {format_date(schedule.valid_from)} to {format_date(schedule.valid_to)}"
         return capfirst(", ".join(filter(None, (_get_written_days(schedule), period))))

@@ -153,8 +153,11 @@ def get_time_ranges(running: Iterable[Schedule]) -> Iterator[tuple[time, time]]:
     """Yield (start, end) times, cut off at midnight. A missing end time defaults to the start."""
     for schedule in running:
         if (opens := schedule.opens_at) is not None:
-            closes = schedule.closes_at or opens
-            yield opens, time.max if closes < opens else closes
+            closes = schedule.closes_at
+            if closes is None:
+                yield opens, opens
+            else:
+                yield opens, time.max if closes <= opens else closes
 
 
 def get_frequencies(running: Iterable[Schedule]) -> set[str]:

@@ -13,6 +13,7 @@ from icalendar import Calendar, Event, vText
 
 from localoffer.lib.text import strip_control_characters
 from localoffer.listings.sessions import ListingSession
+from signpost.dates import is_all_day
 
 MAX_EVENTS = 1000
 REFRESH_INTERVAL = timedelta(hours=12)
@@ -59,9 +60,12 @@ def _build_event(uid: str, session: ListingSession, *, site: str, now: datetime)
     # Clients only accept an update with a higher sequence, and a session can change any number of times.
     event.add("sequence", int(now.timestamp()) // 60)
     event.add("status", "CANCELLED" if session.is_cancelled else "CONFIRMED")
-    event.add("dtstart", session.starts.astimezone(UTC))
-    if session.ends:
-        event.add("dtend", session.ends.astimezone(UTC))
+    if session.ends and is_all_day(session.starts.time(), session.ends.time()):
+        event.add("dtstart", session.starts.date())  # a date alone lasts that day
+    else:
+        event.add("dtstart", session.starts.astimezone(UTC))
+        if session.ends:
+            event.add("dtend", session.ends.astimezone(UTC))
     # Some clients ignore STATUS, so the title says it too.
     event.add("summary", _single_line(f"Cancelled: {session.title}" if session.is_cancelled else session.title))
     if session.is_online:

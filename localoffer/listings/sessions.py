@@ -133,11 +133,13 @@ def find_slots(
     """
     if period := _find_common_period(first, last, now.date()):
         slots = _get_local_slots(*period, calendar, area(), with_groups=narrowed.with_groups, with_places=with_places)
-        slots = [slot for slot in slots if first <= slot.starts.date() <= last]
     else:
         slots = _load_local_slots(
             first, last, calendar, area(), with_groups=narrowed.with_groups, with_places=with_places
         )
+    # A session belongs to the day on which it starts, but one that began last night may still be on.
+    earliest = date.min if first == now.date() else first
+    slots = [slot for slot in slots if earliest <= slot.starts.date() <= last]
     if narrowed.ages:
         slots = list(_limit_to_ages(slots, narrowed.ages))
     if needs := narrowed.filters.get("need"):

@@ -126,7 +126,10 @@ def schedules(*, day: str, starts: time | None, ends: time | None) -> QuerySet[S
         )
     if starts:
         queryset = queryset.filter(opens_at__gte=starts)
-    return queryset.filter(closes_at__lte=ends) if ends else queryset
+    if ends:
+        # 08:00 the next morning is not before 17:00.
+        queryset = queryset.filter(closes_at__lte=ends).exclude(closes_at__lte=F("opens_at"))
+    return queryset
 
 
 def at_times(times: QuerySet[Schedule]) -> Q:

@@ -8,7 +8,7 @@ from localoffer.models import Schedule
 from localoffer.schedules.descriptions import is_upcoming, join_with_and
 from localoffer.schedules.occurrences import Occurrence, SchoolCalendar, occurrences_of
 from signpost.caching.expiry import has_passed
-from signpost.dates import format_time, format_weekday_day_month
+from signpost.dates import format_hours, format_time, format_weekday_day_month
 
 
 def describe_hours(schedules: Sequence[Schedule], now: datetime, calendar: SchoolCalendar) -> str:
@@ -22,6 +22,9 @@ def describe_hours(schedules: Sequence[Schedule], now: datetime, calendar: Schoo
     if not upcoming:
         written = "; ".join(schedule.description for schedule in current if schedule.description)
         return summarise(written) or "Check opening times before you go"
+
+    if still_open := [_get_end(session) for session in upcoming if session.starts.date() < today]:
+        return f"Open now, until {format_time(max(still_open))}"
 
     day = min(session.starts for session in upcoming).date()
     hours = _list_hours([session for session in upcoming if session.starts.date() == day])
@@ -62,4 +65,4 @@ def _get_end(session: Occurrence) -> datetime:
 def _format_hours(session: Occurrence) -> str:
     if session.ends is None:
         return f"from {format_time(session.starts)}"
-    return f"{format_time(session.starts)} to {format_time(session.ends)}"
+    return format_hours(session.starts.time(), session.ends.time())

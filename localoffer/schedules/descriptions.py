@@ -3,7 +3,7 @@
 import re
 from datetime import date
 
-from localoffer.schedules.occurrences import DAYS, Timetable
+from localoffer.schedules.occurrences import DAYS, Timetable, get_earliest_start
 from signpost.dates import format_date
 
 DAY_NAMES = ("Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday")
@@ -40,7 +40,7 @@ def is_upcoming(schedule: Timetable, on: date) -> bool:
     """Return whether the schedule has not ended by `on` and is not a cancelled one-off."""
     once = one_off_day(schedule)
     is_cancelled = once is not None and once.isoformat() in (schedule.except_dates or ())
-    return not is_cancelled and (schedule.valid_to is None or schedule.valid_to >= on)
+    return not is_cancelled and (schedule.valid_to is None or schedule.valid_to >= get_earliest_start(schedule, on))
 
 
 def join_with_and(parts: list[str]) -> str:

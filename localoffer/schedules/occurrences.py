@@ -11,6 +11,8 @@ from zoneinfo import ZoneInfo
 
 from dateutil import rrule
 
+from signpost.dates import ends_next_day
+
 LONDON = ZoneInfo("Europe/London")
 HORIZON = 90
 # Families book a summer scheme months ahead.
@@ -129,7 +131,7 @@ def occurrences(
 
 
 def occurrences_of(schedule: Timetable, *, on: date, calendar: SchoolCalendar, days: int = HORIZON) -> list[Occurrence]:
-    """Return the sessions of one schedule. It has none if it has no start time."""
+    """Return the sessions of one schedule, with one that began the night before `on`. They need a start time."""
     return [_session(schedule, day) for day in _days_on(schedule, on, calendar, days)]
 
 
@@ -155,13 +157,20 @@ def _planned_days(schedule: Timetable, on: date, calendar: SchoolCalendar, days:
     if schedule.opens_at is None:
         return []
     last = min(_later(on, days), schedule.valid_to or date.max)
-    first = max(on, schedule.valid_from or date.min)
+    first = max(get_earliest_start(schedule, on), schedule.valid_from or date.min)
     planned_days = rule_days(schedule, first, last)
     # A single date is the provider's own, so it does not have to wait for the term dates.
     if _is_single_date(schedule) and calendar.is_term_time(first) is None:
         return list(planned_days)
     in_season = (day for day in planned_days if calendar.allows(schedule.season, day))
     return list(islice(in_season, MAX_OCCURRENCES))
+
+
+def get_earliest_start(schedule: Timetable, on: date) -> date:
+    """Return the first date on which a session can start and still be running on `on`."""
+    if ends_next_day(schedule.opens_at, schedule.closes_at) and on > date.min:
+        return on - timedelta(days=1)
+    return on
 
 
 def find_first_omitted_day(timetable: Collection[Timetable], on: date, calendar: SchoolCalendar) -> date | None:
@@ -275,9 +284,13 @@ def last_day(timetable: Iterable[Timetable], today: date, *, is_event: bool = Fa
 
     With only a start date, a service is ongoing but an event lasts that one day.
     """
-    ends = [schedule.valid_to or (_only_day(schedule) if is_event else None) for schedule in timetable]
-    past = [end for end in ends if end and end < today]
-    return max(past) if past and len(past) == len(ends) else None
+    ends = []
+    for schedule in timetable:
+        end = schedule.valid_to or (_only_day(schedule) if is_event else None)
+        if end is None or end >= get_earliest_start(schedule, today):
+            return None
+        ends.append(end)
+    return max(ends, default=None)
 
 
 def _only_day(schedule: Timetable) -> date | None:

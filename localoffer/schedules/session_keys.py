@@ -3,12 +3,13 @@
 import re
 from binascii import crc_hqx
 from collections.abc import Iterable, Iterator
-from datetime import datetime, time
+from datetime import date, datetime, time, timedelta
 from typing import NamedTuple
 from uuid import UUID
 
 from localoffer.models import Location
 from localoffer.schedules.occurrences import LONDON
+from signpost.dates import ends_next_day
 
 SESSION_KEY = re.compile(r"([0-9a-f]{32})_([0-9]{8}T[0-9]{4})([0-9]{4})?_([0-9a-f]{4})")
 
@@ -20,6 +21,12 @@ class SessionKey(NamedTuple):
     starts: datetime
     closes_at: time | None
     venue_checksum: str
+
+    @property
+    def last_day(self) -> date:
+        if ends_next_day(self.starts.time(), self.closes_at):
+            return self.starts.date() + timedelta(days=1)
+        return self.starts.date()
 
     def __str__(self) -> str:
         closes = f"{self.closes_at:%H%M}" if self.closes_at else ""

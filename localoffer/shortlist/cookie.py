@@ -61,7 +61,7 @@ class MyList:
 
     def from_day(self, today: date) -> "MyList":
         """Drop the sessions of earlier days, and any that are too far ahead for a cookie to keep."""
-        upcoming = (key for key in self.sessions if 0 <= (key.starts.date() - today).days <= _MAX_DAYS_AHEAD)
+        upcoming = (key for key in self.sessions if 0 <= (key.last_day - today).days <= _MAX_DAYS_AHEAD)
         return MyList(self.ids, tuple(upcoming))
 
     def __len__(self) -> int:
@@ -128,7 +128,7 @@ def set_cookie(response: HttpResponseBase, shortlist: MyList) -> None:
     if not shortlist:
         response.delete_cookie(COOKIE, samesite="Lax")
         return
-    until_sessions = [key.starts.date() - dates.today() + timedelta(days=1) for key in shortlist.sessions]
+    until_sessions = [key.last_day - dates.today() + timedelta(days=1) for key in shortlist.sessions]
     max_age = max([MAX_AGE, *until_sessions])
     response.set_cookie(
         COOKIE, shortlist.text, max_age=max_age, secure=settings.IS_HTTPS, httponly=True, samesite="Lax"

@@ -11,7 +11,7 @@ from localoffer.models import Service
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.schedules.session_keys import SessionKey
 from localoffer.schedules.slots import Slot, load_slots, merge_duplicates
-from signpost.dates import format_time
+from signpost.dates import format_hours
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,7 +76,7 @@ def _find_slot(key: SessionKey, same_day: Sequence[Slot], chosen: Collection[Ses
 def _describe_change(chosen: SessionKey, current: SessionKey) -> str:
     sentences = []
     if chosen.starts != current.starts or chosen.closes_at != current.closes_at:
-        times = " to ".join(format_time(at) for at in (chosen.starts.time(), chosen.closes_at) if at)
+        times = format_hours(chosen.starts.time(), chosen.closes_at)
         sentences.append(f"The time has changed. You chose {times}.")
     if chosen.venue_checksum != current.venue_checksum:
         sentences.append("The venue or its address has changed.")

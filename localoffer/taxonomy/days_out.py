@@ -3,7 +3,7 @@
 from datetime import time
 from functools import cache
 
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
 from localoffer.models import Frequency, Kind, Location, Schedule, Season, ServiceTerm, Tier
 from localoffer.models.services.listing import has_schedule
@@ -70,7 +70,8 @@ def _match_leisure_with_opening_hours() -> Q:
 
 
 def _match_open_all_day(days: str) -> Q:
+    closes_late = Q(closes_at__gte=_OPEN_UNTIL) | Q(closes_at__lte=F("opens_at"))
     hours = Schedule.objects.filter(
-        freq=Frequency.WEEKLY, season=Season.ALL_YEAR, opens_at__lte=_OPEN_BY, closes_at__gte=_OPEN_UNTIL
+        closes_late, freq=Frequency.WEEKLY, season=Season.ALL_YEAR, opens_at__lte=_OPEN_BY
     ).filter(byday__regex=days)
     return has_schedule(hours)

@@ -1,6 +1,5 @@
 """The editor's form for one schedule: the provider's questions, and more options for unusual patterns."""
 
-from datetime import time
 from itertools import product
 from typing import Any
 
@@ -9,7 +8,7 @@ from wagtail.admin.forms import WagtailAdminModelForm
 
 from localoffer.models import Frequency, Schedule
 from localoffer.models.fields import LinesFormField
-from localoffer.providers.editable_fields.schedules import TIMES, WEEKS
+from localoffer.providers.editable_fields.schedules import TIMES, WEEKS, check_end, is_overnight
 from localoffer.providers.editable_fields.session_details import build_detail_inputs, clean_details
 from localoffer.providers.form_fields import DayField
 from localoffer.schedules.descriptions import describe_pattern
@@ -73,7 +72,7 @@ class SessionForm(WagtailAdminModelForm):
         schedule = self.instance
         self.stored_frequency = schedule.freq
         self.initial["byday"], self.initial["weeks"] = _split_days(schedule)
-        self.initial["overnight"] = _is_overnight(schedule.opens_at, schedule.closes_at)
+        self.initial["overnight"] = is_overnight(schedule.opens_at, schedule.closes_at)
         if schedule.is_one_off:
             self.initial |= {"day": schedule.valid_from, "valid_from": None, "valid_to": None}
         elif not self.initial["byday"] and (pattern := describe_pattern(schedule) or schedule.byday):
@@ -155,17 +154,12 @@ class SessionForm(WagtailAdminModelForm):
         values = self.cleaned_data
         if values["closes_at"] and not values["opens_at"]:
             raise _error("opens_at", "Enter a start time.", "required")
-        if _is_overnight(values["opens_at"], values["closes_at"]) and not values["overnight"]:
-            message = "Enter a time after the start, or tick that it ends the next morning."
-            raise _error("closes_at", message, "end_before_start")
+        if error := check_end(values["opens_at"], values["closes_at"], is_ticked=values["overnight"]):
+            raise forms.ValidationError({"closes_at": error})
 
 
 def _error(field: str, message: str, code: str) -> forms.ValidationError:
     return forms.ValidationError({field: forms.ValidationError(message, code=code)})
-
-
-def _is_overnight(opens: time | None, closes: time | None) -> bool:
-    return bool(opens and closes and closes <= opens)
 
 
 def _day_codes(days: list[str], weeks: list[str]) -> list[str]:

@@ -14,7 +14,7 @@ from localoffer.schedules.details import get_details
 from localoffer.schedules.occurrences import Occurrence, SchoolCalendar, find_first_omitted_day, planned_occurrences
 from localoffer.schedules.school_calendar import school_calendar
 from search.lib import dates
-from signpost.dates import format_time, format_weekday_date
+from signpost.dates import format_hours, format_weekday_date
 
 DATES_SHOWN = 5
 
@@ -35,8 +35,9 @@ def present_preview(form: SessionForm) -> dict[str, Any]:
     if form.errors:
         return {"problems": [error for errors in form.errors.values() for error in errors]}
     schedule, calendar = form.instance, school_calendar()
-    hours = " to ".join(format_time(at) for at in (schedule.opens_at, schedule.closes_at) if at)
+    hours = format_hours(schedule.opens_at, schedule.closes_at)
     sessions = planned_occurrences(schedule, on=dates.today(), calendar=calendar, days=366)
+    sessions = [session for session in sessions if session.starts.date() >= dates.today()]
     details = get_details(schedule)
     summary = [describe_pattern(schedule), hours, describe_season(schedule), details.ages, details.cost]
     if details.is_online:

@@ -2,7 +2,7 @@
 
 import uuid
 from collections.abc import Collection
-from datetime import date
+from datetime import date, time, timedelta
 from functools import cache, lru_cache
 from typing import Any
 
@@ -96,16 +96,32 @@ def _last_day(schedules: str) -> Coalesce:
     return Coalesce(f"{schedules}__valid_to", models.Case(models.When(**once, then=first_day)))
 
 
+def _last_night(schedules: str) -> models.Case:
+    """Return an expression for the last day of each schedule whose sessions go on past midnight."""
+    overnight = {
+        f"{schedules}__closes_at__gt": time(0),
+        f"{schedules}__closes_at__lte": models.F(f"{schedules}__opens_at"),
+    }
+    return models.Case(models.When(**overnight, then=_last_day(schedules)))
+
+
 @lru_cache(maxsize=8)
 def is_over(today: date) -> models.Q:
     """Match events whose dates have all passed. The filter is slow to build, so it is shared."""
     dated = models.Q(schedules__isnull=False) | models.Q(places__schedules__isnull=False)
     upcoming = models.Q(ends__gte=today) | models.Q(ends_there__gte=today)
+    yesterday = today - timedelta(days=1)
+    upcoming |= models.Q(last_night=yesterday) | models.Q(last_night_there=yesterday)
     upcoming |= models.Q(schedules__isnull=False, ends=None)
     upcoming |= models.Q(places__schedules__isnull=False, ends_there=None)
     # Correlated, so that the database reads the schedules of events only.
     event = Service.objects.filter(pk=models.OuterRef("pk"))
-    with_ends = event.alias(ends=_last_day("schedules"), ends_there=_last_day("places__schedules"))
+    with_ends = event.alias(
+        ends=_last_day("schedules"),
+        ends_there=_last_day("places__schedules"),
+        last_night=_last_night("schedules"),
+        last_night_there=_last_night("places__schedules"),
+    )
     return models.Q(kind=Kind.EVENT) & models.Exists(event.filter(dated)) & ~models.Exists(with_ends.filter(upcoming))
 
 

@@ -7,6 +7,7 @@ from typing import Any
 
 from django import forms
 from django.core.exceptions import ValidationError
+from django.utils.text import capfirst
 
 from localoffer.models import Frequency, Schedule, Season, Service
 from localoffer.providers.editable_fields.base import Change, DeletedRowError, Field, Input, Value
@@ -16,7 +17,7 @@ from localoffer.schedules.descriptions import DAY_NAMES, describe_pattern, join_
 from localoffer.schedules.occurrences import DAYS
 from localoffer.schedules.session_notes import get_full_description
 from search.lib import dates
-from signpost.dates import format_date, format_time, format_weekday_date
+from signpost.dates import format_date, format_hours, format_time, format_weekday_date
 
 # Week-of-month prefixes in Open Referral UK's `byday`.
 WEEKS = {"1": "first", "2": "second", "3": "third", "4": "fourth", "-1": "last"}
@@ -52,7 +53,7 @@ class SchedulesField(RelatedField):
             _set_pattern(part, value)
         if value.get("day"):
             part.valid_from = part.valid_to = date.fromisoformat(value["day"])
-        part.opens_at, part.closes_at = _parse_time(value["opens"]), _parse_time(value["closes"])
+        part.opens_at, part.closes_at = _parse_hours(value)
         part.season = value["season"]
 
     def get_row_inputs(self, value: Value) -> Input:
@@ -80,7 +81,9 @@ class SchedulesField(RelatedField):
             days["day"] = DayField(label=label, help_text="For example, 28/11/2026", required=False)
         return days | {
             "opens": ClockField(label="Starts at", help_text="For example, 10:00 or 10am", required=False),
-            "closes": ClockField(label="Ends at", help_text="For example, 16:30 or 4:30pm", required=False),
+            "closes": ClockField(
+                label="Ends at", help_text="For example, 16:30 or 4:30pm. All day is 00:00 to 23:59", required=False
+            ),
             "overnight": forms.BooleanField(label="It ends the next morning", required=False),
             "season": forms.ChoiceField(
                 label="When in the year?", choices=Season.choices, widget=forms.RadioSelect, initial=Season.ALL_YEAR
@@ -88,7 +91,7 @@ class SchedulesField(RelatedField):
         }
 
     def initial(self, value: Value) -> dict[str, Any]:
-        initial = super().initial(value) | {"overnight": value is not None and _is_overnight(value)}
+        initial = super().initial(value) | {"overnight": value is not None and is_overnight(*_parse_hours(value))}
         if initial.get("start"):
             with suppress(TypeError, ValueError):  # it may have come back from the browser
                 initial["start"] = date.fromisoformat(initial["start"])
@@ -110,11 +113,8 @@ class SchedulesField(RelatedField):
         if not value:
             value["words"] = old.get("words", "")
         value |= {"opens": _serialize_time(cleaned.get("opens")), "closes": _serialize_time(cleaned.get("closes"))}
-        if _is_overnight(value) and not cleaned.get("overnight"):
-            message = (
-                "The session must end later than it starts. For an overnight stay, tick that it ends the next morning."
-            )
-            raise ValidationError({"closes": ValidationError(message, code="end_before_start")})
+        if error := check_end(cleaned.get("opens"), cleaned.get("closes"), is_ticked=bool(cleaned.get("overnight"))):
+            raise ValidationError({"closes": error})
         return value | {"season": cleaned.get("season") or Season.ALL_YEAR.value}
 
     def validate(self, value: dict[str, Any]) -> None:
@@ -147,7 +147,7 @@ class SchedulesField(RelatedField):
             days = f"every other {days} from {format_date(date.fromisoformat(value['start']))}"
         elif value.get("week"):
             days = f"the {WEEKS[value['week']]} {days} of the month"
-        hours = _format_hours(value)
+        hours = format_hours(*_parse_hours(value))
         season = dict(Season.choices).get(value["season"], "") if value["season"] != Season.ALL_YEAR else ""
         return ", ".join(filter(None, (day or days or value.get("words", ""), hours, str(season).lower())))
 
@@ -156,9 +156,13 @@ class SchedulesField(RelatedField):
 
     def strip_value(self, label: str, key: str, value: Value) -> str:
         if value and self.get_label(key, value) not in label:
-            # Releases 1 to 3 stored labels with 24-hour times.
-            stored_hours = " to ".join(filter(None, (value["opens"], value["closes"])))
-            label = label.replace(stored_hours, _format_hours(value), 1)
+            # Releases 1 to 3 stored labels with 24-hour times, and 4 and 5 never said “all day” or “the next morning”.
+            hours = _parse_hours(value)
+            for format_one in (_serialize_time, format_time):
+                stored_hours = " to ".join(str(format_one(at)) for at in hours if at)
+                if stored_hours in label:
+                    label = label.replace(stored_hours, format_hours(*hours), 1)
+                    break
         return super().strip_value(label, key, value)
 
 
@@ -198,6 +202,24 @@ class CancelledDatesField(Field):
         return ", ".join(format_weekday_date(date.fromisoformat(day)) for day in value or [])
 
 
+def is_overnight(opens: time | None, closes: time | None) -> bool:
+    """Return whether the times need “It ends the next morning”. Midnight does, as “12am” is often meant as midday."""
+    return opens is not None and closes is not None and closes <= opens
+
+
+def check_end(opens: time | None, closes: time | None, *, is_ticked: bool) -> ValidationError | None:
+    """Return an error if the times disagree with the box for “It ends the next morning”."""
+    if opens is None or closes is None:
+        return None
+    if is_overnight(opens, closes) and not is_ticked:
+        message = "The session must end later than it starts. If it runs overnight, tick that it ends the next morning."
+        return ValidationError(message, code="end_before_start")
+    if closes > opens and is_ticked:
+        message = f"{format_time(closes)} is on the same day. Change the time, or untick that it ends the next morning."
+        return ValidationError(capfirst(message), code="ends_same_day")
+    return None
+
+
 def _clean_frequency(cleaned: Mapping[str, Any], old: Mapping[str, Any]) -> dict[str, Any]:
     week = cleaned.get("week")
     start = cleaned["start"].isoformat() if cleaned.get("start") else None
@@ -232,11 +254,6 @@ def _set_pattern(schedule: Schedule, value: dict[str, Any]) -> None:
         schedule.dtstart = None
 
 
-def _format_hours(value: dict[str, Any]) -> str:
-    times = [time.fromisoformat(at) for at in (value["opens"], value["closes"]) if at]
-    return " to ".join(map(format_time, times))
-
-
 def _serialize_time(at: time | None) -> str | None:
     return None if at is None else f"{at:%H:%M}"
 
@@ -245,9 +262,8 @@ def _parse_time(text: str | None) -> time | None:
     return None if text is None else time.fromisoformat(text)
 
 
-def _is_overnight(value: Mapping[str, Any]) -> bool:
-    """Return whether a session ends the day after it starts."""
-    return bool(value["opens"] and value["closes"] and value["closes"] <= value["opens"])
+def _parse_hours(value: Mapping[str, Any]) -> tuple[time | None, time | None]:
+    return _parse_time(value["opens"]), _parse_time(value["closes"])
 
 
 def _get_day_choices(schedule: Schedule) -> dict[str, Any]:

@@ -72,6 +72,7 @@ def test_answers_become_a_schedule(answers, expected):
         ({"opens_at": "4"}, "opens_at", "invalid"),
         ({"opens_at": "", "closes_at": "4pm"}, "opens_at", "required"),
         ({"closes_at": "9am"}, "closes_at", "end_before_start"),
+        ({"closes_at": "11am", "overnight": "on"}, "closes_at", "ends_same_day"),
         ({"except_dates": "Easter"}, "except_dates", "invalid"),
     ],
 )

@@ -72,6 +72,8 @@ def test_access_is_found_by_yes_only(answer: str, is_found: bool) -> None:
         ("09:00", "17:00", {"morning", "afternoon"}),
         ("15:30", "17:30", {"afternoon", "evening"}),
         ("18:00", "09:00", {"evening"}),
+        ("14:00", "14:00", {"afternoon", "evening"}),
+        ("00:00", "23:59", {"morning", "afternoon", "evening"}),
         ("12:00", None, {"afternoon"}),
     ],
 )

@@ -1127,6 +1127,13 @@ def test_price_formats_are_parsed(swimming: Service, signed_in: Client, typed: s
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("hours", ["19:00 to 09:00", "7pm to 9am", "7pm to 9am the next morning"])
+def test_a_time_is_removed_from_the_label_of_any_release(hours: str) -> None:
+    value = {"byday": ["FR"], "opens": "19:00", "closes": "09:00", "season": "all_year"}
+
+    assert editable_fields.get_field("schedule-1").strip_value(f"Time: Friday, {hours}", "schedule-1", value) == "Time"
+
+
 def test_overnight_session_must_be_marked(signed_in: Client, swimming: Service) -> None:
     Schedule.objects.update(opens_at=time(18), closes_at=time(10))
     existing = Schedule.objects.get()
