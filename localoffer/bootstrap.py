@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from django.db import transaction
 from wagtail.models import Page, Site
 
+from localoffer.imports.hours_upgrade import queue_misread_hours
 from localoffer.imports.session_upgrade import convert_session_notes
 from localoffer.models import (
     AgePage,
@@ -46,6 +47,7 @@ def set_up() -> None:
     set_up_change_rules()
     set_up_pages()
     convert_session_notes()
+    queue_misread_hours()
 
 
 def set_up_vocabularies() -> None:
