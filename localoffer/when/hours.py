@@ -130,9 +130,13 @@ def _is_night(start: time, end: time, clocks: Sequence[Clock]) -> bool:
     """Return whether hours that pass midnight are plainly meant to."""
     if start < time(17) or end >= time(_NOON):
         return False
+    is_start_open = len(list_times(clocks[0])) > 1
+    # People write “10-12am” for a morning that ends at midday.
+    if is_start_open and end == time(0) and start.hour - _NOON not in _EARLY_OR_LATE:
+        return False
     if end <= time(3):
         return True
-    if len(list_times(clocks[0])) > 1:
+    if is_start_open:
         return False
     if _uses_24_hour_clock(clocks) and clocks[1].is_padded:
         return True

@@ -120,6 +120,7 @@ def test_unclear_text_gives_no_schedule(text):
     [
         ("Fri 7-9", Doubt.AM_OR_PM, "FR 19:00 21:00"),
         ("Sat 10am-12am", Doubt.AM_OR_PM, "SA 10:00 12:00"),
+        ("Sat 10-12am", Doubt.AM_OR_PM, "SA 10:00 12:00"),
         ("Sat 12am to 0130", Doubt.AM_OR_PM, "SA 00:00 01:30"),
         ("Sat 4pm to 15.30pm", Doubt.AM_OR_PM, "SA 16:00 15:30"),
         ("Fri 18:00-8:00", Doubt.AM_OR_PM, "FR 18:00 08:00"),
