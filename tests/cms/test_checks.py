@@ -127,7 +127,8 @@ def test_search_url_without_a_scheme_is_rejected(tmp_path):
 
 def test_set_up_reports_launch_blockers(settings, monkeypatch, capsys):
     settings.IS_HTTPS = True
-    monkeypatch.setattr("cms.management.commands.set_up.set_up", lambda report: bootstrap.set_up_crisis_contacts())
+    bootstrap.set_up_crisis_contacts()
+    monkeypatch.setattr("cms.management.commands.set_up.set_up", lambda report, **options: None)
 
     call_command("set_up")
 

@@ -10,6 +10,7 @@ from bs4 import BeautifulSoup
 from django.contrib.staticfiles import finders
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
+from django.utils import timezone
 from wagtail.documents.models import Document
 from wagtail.models import UploadedFile
 
@@ -90,6 +91,8 @@ def test_multiple_upload_is_held_until_it_is_ticked(client):
 
 def test_abandoned_upload_is_deleted():
     path = Path(UploadedFile.objects.create(file=upload()).file.path)
+    now = timezone.now().timestamp()
+    os.utime(path, (now, now))
     assert delete_held_uploads() == 0
 
     os.utime(path, (0, 0))
