@@ -12,6 +12,7 @@ from typing import Any, TypeGuard
 from django.apps import apps
 from django.db.models import ForeignKey, Model, Q
 from django.utils import timezone
+from django.utils.text import slugify
 
 from governance.consultations.permissions import NOT_CLEANED
 from governance.consultations.removed_content import find_removed_content
@@ -129,6 +130,7 @@ def find_repeats(taken: ErasureTarget, chosen: Collection[str] | None = None) ->
     """
     matchers = build_matchers(taken)
     matches = _find_earlier_wording(taken.row) | _find_correction_reasons(taken.row) | _find_paper_copies(taken)
+    matches |= _find_title_copies(taken)
     if not (matchers or matches):
         return []
     within = _get_scope(taken)
@@ -171,6 +173,44 @@ def _find_paper_copies(taken: ErasureTarget) -> dict[str, set[str]]:
     same = {"file": taken.row.file_id, "title__in": taken.words}
     copies = [*Paper.objects.filter(**same), *Appendix.objects.filter(**same)]
     return {subject_of(copy): set(taken.words) for copy in copies if copy != taken.row}
+
+
+def _find_title_copies(taken: ErasureTarget) -> dict[str, set[str]]:
+    """Map the edition and document that took their title from an upload to that title, and to a slug made from it."""
+    match taken.row:
+        case PriorApproval():
+            document = taken.row.document
+            uploads = [taken.row]
+        case Edition():
+            document = taken.row.document
+            uploads = list(taken.row.prior_approvals.all())
+        case _:
+            return {}
+    titles = _get_unused_titles(document, uploads).intersection(taken.words)
+    rows: list[Model] = [upload.edition for upload in uploads if upload.edition]
+    # A document with an edition that was not uploaded still needs its title.
+    if not document.editions.filter(prior_approvals=None).exists():
+        rows.append(document)
+    slug_length = Document._meta.get_field("slug").max_length
+    words = titles | {slugify(title)[:slug_length] for title in titles}
+    copies = {}
+    for row in rows:
+        copied = words.intersection(target_for(row, "title").words)
+        if copied and row != taken.row:
+            copies[subject_of(row)] = copied
+    return copies
+
+
+def _get_unused_titles(document: Document, uploads: Collection[PriorApproval]) -> set[str]:
+    """Return the uploads' titles, apart from any that an unredacted version of the document still shows."""
+    parts = withheld_parts()
+    others = document.prior_approvals.exclude(pk__in=[upload.pk for upload in uploads])
+    shown = []
+    for other in others:
+        if {"", "title"}.isdisjoint(parts.get(subject_of(other), {})):
+            shown.append(slugify(other.title))
+    titles = {title for upload in uploads for title in target_for(upload, "title").words}
+    return {title for title in titles if not any(slugify(title) in each for each in shown)}
 
 
 def is_copy_of_current_draft(row: Model) -> TypeGuard[Pin]:

@@ -8,18 +8,23 @@ from django.test import TestCase
 from django.utils import timezone
 
 from cms.integrations.document_search import build_strategy_documents
+from governance.audit import integrity
 from governance.data_protection import subject_access
 from governance.data_protection.actions import erase
+from governance.documents.actions.editions import create_document
 from governance.exceptions import ActionError
 from governance.files import storage
-from governance.models import PriorApproval
+from governance.models import Document, PriorApproval
 from governance.prior_approvals import actions
 from governance.redaction.actions import withhold
 from governance.reports import inspection_pack
 from signpost.exports.letterhead import Letterhead
 from tests.errors import raises_code
+from tests.factories import governance as making
+from tests.governance.support.database_dump import rows_containing
 from tests.governance.support.prior_approvals import get_download_url, publish, replace_file, send
 
+TITLE = "Plan for Robin Quernby"
 SUBJECTS = {
     "version": lambda approval: approval,
     "file": lambda approval: approval.file,
@@ -87,6 +92,50 @@ def test_a_clean_copy_outlasts_the_erasure_of_the_first(send_board, monitoring, 
     page = client.get(second.edition.get_absolute_url()).text
     assert "approved by the Health and Wellbeing Board" in page
     assert "Inclusion strategy" in page
+    assert Document.objects.values_list("title", "slug").get() == ("Inclusion strategy", "inclusion")
+
+
+@pytest.fixture
+def named_document(send_board):
+    details = {"title": TITLE, "slug": "plan-for-robin-quernby", "kind": "strategy"}
+    return create_document(**details, overseen_by=send_board.body, by=send_board.lead)
+
+
+@pytest.mark.parametrize(("add", "subject"), [(send, "version"), (publish, "version"), (publish, "edition")])
+def test_erasure_clears_the_title_from_the_document(send_board, named_document, monitoring, protection, add, subject):
+    approval = add(send_board, title=TITLE)
+    approval = actions.withdraw_document(approval=approval, reason="It names a child.", by=send_board.lead)
+    row = SUBJECTS[subject](approval)
+    withhold(subject=row, ground="personal", by=monitoring)
+
+    erase_record(row, monitoring, protection)
+
+    assert rows_containing("uernby") == []
+    assert integrity.verify().is_whole
+
+
+def test_a_corrected_title_outlasts_the_erasure_of_the_first(send_board, named_document, monitoring, protection):
+    first = publish(send_board, title=TITLE)
+    second = actions.correct_document(approval=first, title="Support plan", reason="A name.", by=send_board.lead)
+    actions.accept_document(approval=second, by=send_board.clerk)
+    first.refresh_from_db()
+    withhold(subject=first, ground="personal", keep_current=True, by=monitoring)
+
+    erase_record(first, monitoring, protection)
+
+    assert rows_containing("uernby") == []
+    assert Document.objects.get().title == "Support plan"
+
+
+def test_a_document_with_a_draft_keeps_its_title(send_board, named_document, monitoring, protection):
+    approval = send(send_board, title=TITLE)
+    approval = actions.withdraw_document(approval=approval, reason="Wrong file.", by=send_board.lead)
+    making.draft(send_board)
+    withhold(subject=approval, ground="personal", by=monitoring)
+
+    erase_record(approval, monitoring, protection)
+
+    assert Document.objects.get().title == TITLE
 
 
 def test_a_correction_cannot_republish_a_redacted_file(send_board, monitoring, protection):
