@@ -49,8 +49,8 @@ class ListingReader:
     """A single pass over a source's rows.
 
     `refuse` is called with the name and error of each invalid row. `warn` is called with a line for each value that
-    was not read, and finally with one that names the ignored fields. Afterwards, `lists()` returns whether the source
-    had an ID, even in an invalid or hidden row. An incomplete source may have any ID.
+    was not read, and finally with those that name the unpublished fields. Afterwards, `lists()` returns whether the
+    source had an ID, even in an invalid or hidden row. An incomplete source may have any ID.
     """
 
     def __init__(
@@ -97,8 +97,8 @@ class ListingReader:
                 break
             if parsed:
                 yield parsed
-        if warnings.ignored:
-            self.warn(collapse_whitespace(f"ignored: {', '.join(warnings.ignored)}"))
+        for line in warnings.describe_unpublished():
+            self.warn(collapse_whitespace(line))
 
     def _parse(self, value: Any, number: int) -> ParsedRow | None:
         """Map one row, or refuse it and return None."""

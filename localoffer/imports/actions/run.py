@@ -71,7 +71,7 @@ def import_services(
 
     `say` is called with one line for each invalid row and each removed listing. `complete` means that `rows` is the
     whole source, so missing listings are marked as removed. `dry_run` saves nothing. `place` is the path or URL to
-    show in the report. `warn` is called with one line for each value that was not read, and one for the ignored fields.
+    show in the report. `warn` is called with one line for each value that was not read, then for the unpublished fields.
     `accept_suggestions` adds suggested types, topics and statutory requirements.
     """
     run = _ImportRun(source[:255], terms, dry_run, say, warn, place, accept_suggestions)

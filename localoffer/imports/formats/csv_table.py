@@ -10,7 +10,7 @@ from uuid import UUID
 
 from localoffer.imports.exceptions import BrokenRow, SourceWarning
 from localoffer.imports.formats import outpost_csv
-from localoffer.imports.formats.table.columns import CODES, KEEP, KNOWN_HEADINGS
+from localoffer.imports.formats.table.columns import CODES, KEEP, KNOWN_HEADINGS, SKIP
 from localoffer.imports.formats.table.dates import complete_dates, find_dates, parse_full_dates, put_days_first
 from localoffer.imports.formats.table.earlier_ids import EarlierIds
 from localoffer.imports.formats.table.entry import COLUMN_SUFFIX, Cells, Entry
@@ -23,7 +23,7 @@ from localoffer.imports.formats.table.mapping import (
 from localoffer.imports.formats.table.services import derive_id
 from localoffer.imports.formats.table.venues import Address, choose_venues, set_venue
 from localoffer.imports.formats.table.workbook import EntryReader, build_visible_services
-from localoffer.imports.formats.warnings import ignore, warn
+from localoffer.imports.formats.warnings import ignore, report_stored, warn
 from localoffer.imports.schools.columns import find_missing
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.tables.cells import UNIT, is_error_value, normalise_text
@@ -119,8 +119,10 @@ def rows(file: IO[bytes], *, source: str, columns: Mapping[str, str]) -> Iterato
 
 def _report_unused_columns(mapping: Mapping[str, str]) -> None:
     for heading, code in mapping.items():
-        if code not in CODES:
+        if code == SKIP:
             ignore(heading + COLUMN_SUFFIX)
+        elif code not in CODES:
+            report_stored(heading + COLUMN_SUFFIX)
 
 
 def _share_venues(entries: list[Entry], venues: Mapping[Address, tuple[UUID, Address]], source: str) -> None:

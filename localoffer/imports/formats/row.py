@@ -1,7 +1,7 @@
 """Type-checked access to the fields of an imported JSON object.
 
 To report a value that was not read, call `row.keep(key, reason)` or `row.warn(key, reason)`. Unread fields are named
-once for each import by `row.extra()`. Code without a `Row` calls `warn` and `ignore` in `formats.warnings`.
+once for each import by `row.extra()`. Code without a `Row` calls the functions in `formats.warnings`.
 """
 
 import html
@@ -21,7 +21,7 @@ from django.core.validators import validate_email
 from django.db.models import TextChoices
 
 from localoffer.exceptions import ActionError
-from localoffer.imports.formats.warnings import ignore, warn
+from localoffer.imports.formats.warnings import report_stored, warn
 from localoffer.imports.values.phones import correct_phones
 from localoffer.lib.text import strip_control_characters
 from localoffer.listing_fields import ListingField
@@ -431,7 +431,7 @@ class Row:
         return value
 
     def extra(self) -> dict[str, Any]:
-        """Return the unread fields and those passed to `keep()`. The unread fields are reported as ignored."""
+        """Return the unread fields and those passed to `keep()`. The unread fields are reported as stored."""
         if self.read.issuperset(self.value):
             return dict(self.retained)
         rest = {
@@ -439,7 +439,7 @@ class Row:
         }
         for key in rest:
             if key not in self.retained:
-                ignore(self.at(key))
+                report_stored(self.at(key))
         return rest | self.retained
 
 

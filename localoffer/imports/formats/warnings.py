@@ -1,13 +1,14 @@
 """Tell the person importing what was not read.
 
-Any format or source can call these two functions while it yields or maps a row:
+Any format or source can call these functions while it yields or maps a row:
 
     warn("phone", "“1.63296E+09” is not a phone number")  # one line, labelled with the current row
-    ignore("Notes")  # a column or field that is not used; named once for each import
+    report_stored("Notes")  # a column or field that only editors see; named once for each import
+    ignore("Completed by")  # one that is not stored at all
 
 `Row` calls them itself: `Row.keep()` warns, and `Row.extra()` names the unread fields. The lines appear in the
 command's output and in the admin report. They do not reject the row or change the exit code. Outside an import,
-both functions do nothing. To check them in a test, use `with ImportWarnings() as warnings:`.
+the functions do nothing. To check them in a test, use `with ImportWarnings() as warnings:`.
 """
 
 import re
@@ -23,6 +24,9 @@ MAX_NAMED_ROWS = 10
 # The parts of a warning that vary between rows.
 VALUES = re.compile(r"“.*?”|https?://\S+|\d+ [A-Z][a-z]+ \d{4}|\[\d+\]")
 LIST_INDEX = re.compile(r"\[\d+\]")
+# The starts of the lines that list columns and fields.
+_STORED = "stored but not published:"
+_IGNORED = "ignored:"
 
 _current: ContextVar["ImportWarnings | None"] = ContextVar("import_warnings", default=None)
 
@@ -34,19 +38,31 @@ def warn(field: str, reason: str, *, row: str = "") -> None:
 
 
 def ignore(field: str) -> None:
-    """Report a column or field that is not published. List indexes are dropped from a path."""
-    if (warnings := _current.get()) is not None and len(warnings.ignored) < MAX_IGNORED_FIELDS:
-        warnings.ignored[LIST_INDEX.sub("", field)] = None
+    """Report a column or field that is not stored."""
+    if (warnings := _current.get()) is not None:
+        _add_field(warnings.ignored, field)
+
+
+def report_stored(field: str) -> None:
+    """Report a column or field that is stored but not published."""
+    if (warnings := _current.get()) is not None:
+        _add_field(warnings.stored, field)
+
+
+def _add_field(fields: dict[str, None], path: str) -> None:
+    if len(fields) < MAX_IGNORED_FIELDS:
+        fields[LIST_INDEX.sub("", path)] = None
 
 
 class ImportWarnings:
-    """Collects the calls to `warn` and `ignore` that are made inside its `with` blocks."""
+    """Collects the calls to `warn`, `report_stored` and `ignore` that are made inside its `with` blocks."""
 
     _token: Token["ImportWarnings | None"]
 
     def __init__(self) -> None:
-        # Both are ordered sets.
+        # These are ordered sets.
         self.pending: dict[tuple[str, str], None] = {}
+        self.stored: dict[str, None] = {}
         self.ignored: dict[str, None] = {}
 
     def __enter__(self) -> Self:
@@ -61,6 +77,11 @@ class ImportWarnings:
         lines = [" ".join(f"{row or current_row}: {text}".split()) for row, text in self.pending]
         self.pending.clear()
         return lines
+
+    def describe_unpublished(self) -> list[str]:
+        """Return a line that names the stored fields, and one that names the ignored fields, if there are any."""
+        fields = {_STORED: self.stored, _IGNORED: self.ignored}
+        return [f"{start} {', '.join(names)}" for start, names in fields.items() if names]
 
 
 @dataclass(slots=True)
@@ -90,7 +111,7 @@ class WarningLog:
 
     def add(self, line: str) -> None:
         line = line.removeprefix("warning ")
-        if line.startswith(("ignored:", "source:")):
+        if line.startswith((_STORED, _IGNORED, "source:")):
             self.source_lines.append(line)
             return
         row, _, text = line.partition(": ")
@@ -112,9 +133,9 @@ class WarningLog:
         return lines
 
     def format_for_command(self) -> list[str]:
-        ignored = [line for line in self.source_lines if line.startswith("ignored:")]
-        warnings = [f"warning {line}" for line in (*self.source_lines, *self.row_lines) if line not in ignored]
-        return warnings + ignored
+        fields = [line for line in self.source_lines if line.startswith((_STORED, _IGNORED))]
+        warnings = [f"warning {line}" for line in (*self.source_lines, *self.row_lines) if line not in fields]
+        return warnings + fields
 
     def __str__(self) -> str:
         lines = [str(capfirst(line)) for line in self.source_lines]

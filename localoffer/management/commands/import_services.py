@@ -66,7 +66,7 @@ class Command(QuickStartCommand):
         if count := outcome.hidden_contacts:
             self.stderr.write(
                 f"warning source: {count:,} {pluralize(count, 'contact needs,contacts need')} consent. "
-                "Named people stay hidden until you record it under Local Offer > Listings"
+                "They stay hidden as contacts until you record it under Local Offer > Listings"
             )
         if outcome.held_back:
             self.stderr.write(f"warning source: {outcome.held_back:,} with changes held back")

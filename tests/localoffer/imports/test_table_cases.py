@@ -244,14 +244,14 @@ def test_table_with_only_headings_says_so(import_text):
     assert (output[-1].endswith("it has headings but no rows"), code) == (True, 2)
 
 
-def test_ignored_columns_are_named_once_and_warnings_give_the_spreadsheet_row(import_text):
+def test_unpublished_columns_are_named_once_and_warnings_give_the_spreadsheet_row(import_text):
     output, _ = import_text('Ref,Name,Colour,Notes,Website\n1,One,"red\nblue\n",,\n2,Two,red,,#REF!\n')
 
     assert output[:-1] == [
         "warning row 3: Website: “#REF!” is a spreadsheet error",
-        "ignored: Colour (column), Notes (column)",
+        "stored but not published: Colour (column), Notes (column)",
     ]
-    assert ImportPlan.objects.get().warnings[0] == "Ignored: Colour (column), Notes (column)"
+    assert ImportPlan.objects.get().warnings[0] == "Stored but not published: Colour (column), Notes (column)"
 
 
 def test_spreadsheet_error_does_not_publish_an_address(import_text):
@@ -263,9 +263,10 @@ def test_spreadsheet_error_does_not_publish_an_address(import_text):
 def test_saved_mapping_matches_headings_in_any_case_or_spacing(import_text):
     Source.objects.create(name="clubs.csv", columns={"What it is": "name", "Phone": "skip"})
 
-    import_text("WHAT_IT_IS,phone\nSunbeams,01632 960113\n")
+    output, _ = import_text("WHAT_IT_IS,phone\nSunbeams,01632 960113\n")
 
     assert numbers("Sunbeams") == []
+    assert output[:-1] == ["ignored: phone (column)"]
 
 
 def test_uploaded_workbook_is_mapped_and_its_report_has_warnings(admin_client):
@@ -277,7 +278,7 @@ def test_uploaded_workbook_is_mapped_and_its_report_has_warnings(admin_client):
     page = admin_client.post(page.request["PATH_INFO"], {"column-0": "name", "column-2": "phone"}, follow=True)
 
     assert "To add (1)" in page.text
-    assert "Ignored: Phone (column), Min age (column), Max age (column)" in page.text
+    assert "Stored but not published: Phone (column), Min age (column), Max age (column)" in page.text
     assert "Row 2: Phone: “CV6 1AA” is not a phone number" in page.text
 
 

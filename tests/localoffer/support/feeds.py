@@ -41,5 +41,5 @@ def run(command: str, *arguments: Any, **options: Any) -> tuple[list[str], int]:
     except SystemExit as exit_error:
         code = int(exit_error.code or 0)
     output, errors = stdout.getvalue().splitlines(), stderr.getvalue().splitlines()
-    warnings = [line for line in errors if line.startswith(("warning ", "ignored: "))]
+    warnings = [line for line in errors if line.startswith(("warning ", "stored but not published: ", "ignored: "))]
     return [*output[:-1], *warnings, *output[-1:], *(line for line in errors if line not in warnings)], code
