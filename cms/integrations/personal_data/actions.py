@@ -1,4 +1,4 @@
-"""Erase a listing's contact or a family's comment. Neither is a governance record, so one officer is enough."""
+"""Erase a name, a listing's contact or a family's comment from the Local Offer. One officer is enough."""
 
 from collections.abc import Collection
 from typing import Any
@@ -9,7 +9,13 @@ from django.utils import timezone
 from wagtail.log_actions import LogActionRegistry, log
 
 from cms.integrations.personal_data.contacts import ContactVersion, list_versions
-from cms.integrations.personal_data.copies import Eraser, find_copies, get_readable_comments
+from cms.integrations.personal_data.copies import (
+    Eraser,
+    find_contacts_named,
+    find_copies,
+    get_readable_comments,
+    is_searchable,
+)
 from cms.integrations.personal_data.places import ELSEWHERE, Places
 from governance.data_protection.actions.erase import clean_up_after_commit, validate_officer
 from governance.exceptions import raise_if_errors
@@ -22,11 +28,13 @@ from signpost.errors import ErrorDetail
 
 _CONTACT_LOG_ACTION = "cms.erase_contact"
 _COMMENT_LOG_ACTION = "cms.erase_comment"
-_REASON = "Contact erased"
+_NAME_LOG_ACTION = "cms.erase_name"
+_REASON = "Personal details erased"
 
 
 def register_log_actions(actions: LogActionRegistry) -> None:
     actions.register_action(_CONTACT_LOG_ACTION, "Erase contact", "Erased a listing’s contact")
+    actions.register_action(_NAME_LOG_ACTION, "Erase name", "Erased a name from the Local Offer")
     actions.register_action(_COMMENT_LOG_ACTION, "Erase Local Offer comment", "Erased")
 
 
@@ -53,7 +61,32 @@ def erase_contact(*, names: Collection[str], places: Collection[str], by: Person
     versions = [each for each in list_versions(all_places) if each.person in names and each.place in places]
     if not versions:
         raise_if_errors([ErrorDetail("Select a listing that has this contact.", code="nothing_selected")])
-    eraser = Eraser(versions)
+    _erase(Eraser(versions), versions, places, all_places, by)
+    log(instance=by, action=_CONTACT_LOG_ACTION, user=by.user)
+    return len(versions)
+
+
+@transaction.atomic
+def erase_name(*, name: str, places: Collection[str], by: Person) -> int:
+    """Erase a name from these places, along with any contact there who has it. Return the number of places.
+
+    Raises ActionError.
+    """
+    raise_if_errors(validate_officer(by))
+    if not is_searchable(name):
+        raise_if_errors([ErrorDetail("Enter the name to erase.", code="name_required")])
+    if not places:
+        raise_if_errors([ErrorDetail("Select the records to erase the name from.", code="nothing_selected")])
+    all_places = Places()
+    versions = [each for each in find_contacts_named(name, list_versions(all_places)) if each.place in places]
+    _erase(Eraser(versions, [name]), versions, places, all_places, by)
+    log(instance=by, action=_NAME_LOG_ACTION, user=by.user)
+    return len(places)
+
+
+def _erase(
+    eraser: Eraser, versions: Collection[ContactVersion], places: Collection[str], all_places: Places, by: Person
+) -> None:
     _delete_contacts(versions, by)
     _withdraw_changes(_get_pks(versions, "patchrow"))
     for copy in find_copies(eraser, all_places):
@@ -63,9 +96,7 @@ def erase_contact(*, names: Collection[str], places: Collection[str], by: Person
     Phone.history.filter(number="").update(history_type="-")
     _replace_slugs(eraser, places, all_places)
     _record_changes(set(places) - {ELSEWHERE}, by)
-    log(instance=by, action=_CONTACT_LOG_ACTION, user=by.user)
     transaction.on_commit(lambda: clean_up_after_commit(set()))
-    return len(versions)
 
 
 def _get_pks(versions: Collection[ContactVersion], kind: str) -> list[int]:

@@ -12,8 +12,8 @@ from django.urls import URLPattern, path, reverse
 
 from cms.integrations.personal_data import actions
 from cms.integrations.personal_data.contacts import list_versions
-from cms.integrations.personal_data.copies import get_readable_comments
-from cms.integrations.personal_data.forms import EraseCommentForm, EraseContactForm
+from cms.integrations.personal_data.copies import get_readable_comments, is_searchable
+from cms.integrations.personal_data.forms import EraseCommentForm, EraseContactForm, EraseNameForm, NameInPlace
 from cms.integrations.personal_data.places import Places
 from governance.admin.base import form_view, is_information_officer, render_admin, run_action
 from governance.admin.base_forms import BaseActionForm
@@ -23,6 +23,7 @@ from governance.models import Person
 def admin_urls() -> list[URLPattern]:
     return [
         path("erase/contact/<slug:kind>/<int:pk>/<int:position>/", _erase_contact, name="erase-contact"),
+        path("erase/name/<slug:place>/", _erase_name, name="erase-name"),
         path("erase/comment/<int:pk>/", _erase_comment, name="erase-comment"),
     ]
 
@@ -35,6 +36,17 @@ def _erase_contact(request: HttpRequest, by: Person, kind: str, pk: int, positio
         if version.kind == kind and version.pk == pk and version.position == position:
             return _confirm(request, "contact", EraseContactForm, version, partial(actions.erase_contact, by=by))
     raise Http404
+
+
+@form_view
+def _erase_name(request: HttpRequest, by: Person, place: str) -> HttpResponse:
+    if not is_information_officer(request):
+        raise PermissionDenied
+    name = request.GET.get("name", "").strip()
+    if not is_searchable(name):
+        raise Http404
+    erase = partial(actions.erase_name, name=name, by=by)
+    return _confirm(request, "name", EraseNameForm, NameInPlace(name, place), erase)
 
 
 @form_view

@@ -1,21 +1,22 @@
-"""Find a contact's name, email address and phone number wherever the directory has stored them."""
+"""Find a name, and a contact's email address and phone number, wherever the directory has stored them."""
 
 import re
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass
+from functools import lru_cache
 from typing import Any
 from urllib.parse import unquote
 
 from django.apps import apps
 from django.db import models
-from django.utils.text import slugify
+from django.utils.text import capfirst, slugify
 from django_tasks_db.models import DBTaskResult
 from wagtail.models import ModelLogEntry
 
 from cms.integrations.personal_data.contacts import KEY_PREFIX, ContactVersion, find_own_details, identify
 from cms.integrations.personal_data.places import Places
 from governance.models.redaction.columns import ERASED
-from governance.models.redaction.matching import TextMatcher, redact_json
+from governance.models.redaction.matching import TextMatcher, normalize_text, redact_json
 from localoffer.lib.contacts import strip_titles
 from localoffer.models import (
     Claim,
@@ -39,12 +40,17 @@ _OWNERS = (Service, Organization, Location, ServiceAtLocation, Patch)
 _IDENTIFIERS = ("source", "source_id", "merged_sources", "slug", "key", "token", "object_id")
 # Their senders are owed an answer.
 _REPLY_ADDRESSES = ((Claim, "email"), (Comment, "contact"))
+_CACHED_TEXTS = 20_000
+_URL_OR_EMAIL = re.compile(r"""\A/\S+\Z|(?:https?://|www\.)[^\s"<>]*[\w/]|(?<![\w.+'-])[\w.+'-]+@[\w.-]*\w""")
 
 
 class Eraser:
-    """Remove some contacts from text and JSON. `found` collects the texts that mentioned them."""
+    """Remove some contacts, and any other `names`, from text and JSON. `found` collects the texts that mentioned them.
 
-    def __init__(self, versions: Collection[ContactVersion]) -> None:
+    Names match whole words in any case, except that a capitalised one-word name skips lower case: Will is not "will".
+    """
+
+    def __init__(self, versions: Collection[ContactVersion], names: Collection[str] = ()) -> None:
         self.people = {version.person for version in versions}
         self.found: list[str] = []
         self._contact_ids = [version.pk for version in versions if version.kind == "contact"]
@@ -52,24 +58,26 @@ class Eraser:
         for detail in find_own_details(versions):
             contact = Contact(email=detail) if "@" in detail else Contact(phone=f"0{detail}")
             self._details += [secret.pattern for secret in contact_secrets(contact)]
-        self._full_names: list[TextMatcher] = []
-        self._single_names: list[re.Pattern[str]] = []
-        for name in sorted({strip_titles(version.name) for version in versions}, key=len, reverse=True):
-            if " " in name:
-                self._full_names.append(TextMatcher(name, ERASED, frozenset()))
-            elif len(name) > 1:
-                # Case matters, or erasing Will would also erase "will".
-                capitalised = name[0].upper() + name[1:]
-                self._single_names.append(re.compile(rf"\b{re.escape(capitalised)}\b"))
+        contact_names = {capfirst(strip_titles(version.name)) for version in versions}
+        self._names: list[TextMatcher] = []
+        for name in sorted({*contact_names, *names}, key=len, reverse=True):
+            if is_searchable(name):
+                self._names.append(TextMatcher(name, ERASED, frozenset()))
+        # Versions and imports repeat most texts.
+        self.clean_text = lru_cache(maxsize=_CACHED_TEXTS)(self._clean_text)
 
     def is_in_url(self, url: str) -> bool:
-        slug = slugify(re.sub(r"[/._+=?&]", " ", unquote(url)))
-        return any(matcher.is_in_slug(slug, frozenset) for matcher in self._full_names)
+        slug = slugify(re.sub(r"[/._+=?&@]", " ", unquote(url)))
+        return any(matcher.is_in_slug(slug, frozenset) for matcher in self._names)
+
+    def find_spellings(self, text: str) -> list[str]:
+        """Return the names as they are written in `text`."""
+        return [spelling for matcher in self._names for spelling in matcher.find_in(text)]
 
     def clean(self, value: Any) -> Any:
         match value:
             case str() if value:
-                cleaned = self._clean_text(value)
+                cleaned = self.clean_text(value)
                 if cleaned != value:
                     self.found.append(value)
                 return cleaned
@@ -80,15 +88,18 @@ class Eraser:
         return value
 
     def _clean_text(self, text: str) -> str:
-        if re.fullmatch(r"(https?:)?/\S+", text) and self.is_in_url(text):
-            return ""
+        """Replace each mention. A text that is only their URL, email address or phone number becomes empty."""
+        for address in _URL_OR_EMAIL.findall(text):
+            if self.is_in_url(address):
+                if address == text:
+                    return ""
+                text = text.replace(address, ERASED)
         for pattern in self._details:
             if pattern.fullmatch(text):
                 return ""
             text = pattern.sub(ERASED, text)
-        text = redact_json(text, self._full_names)
-        for pattern in self._single_names:
-            text = pattern.sub(ERASED, text)
+        for matcher in self._names:
+            text = _erase_name(text, matcher)
         return text
 
     def _clean_items(self, values: dict[str, Any]) -> Iterator[tuple[str, Any]]:
@@ -112,9 +123,28 @@ class Eraser:
         return isinstance(value, dict) and identify(value) in self.people
 
 
+def is_searchable(name: str) -> bool:
+    return len(normalize_text(name).strip()) > 1
+
+
+def _erase_name(text: str, name: TextMatcher) -> str:
+    if " " in name.plain or name.said.islower():
+        return str(redact_json(text, [name]))
+    for spelling in name.find_in(text):
+        if not spelling.islower():
+            text = re.sub(rf"(?<!\w){re.escape(spelling)}(?!\w)", ERASED, text)
+    return text
+
+
+def find_contacts_named(name: str, versions: Collection[ContactVersion]) -> list[ContactVersion]:
+    """Return the contacts that erasing `name` would delete, instead of leaving their details under half a name."""
+    matcher = TextMatcher(name, ERASED, frozenset())
+    return [version for version in versions if matcher.is_in(version.person)]
+
+
 @dataclass(frozen=True, slots=True)
 class Copy:
-    """A row that mentions the contact, with the values that would replace its columns."""
+    """A column of one row that mentions the person. `cleaned` maps the column to its new value."""
 
     model: Any
     pk: Any
@@ -135,25 +165,22 @@ def find_copies(eraser: Eraser, places: Places) -> list[Copy]:
         if not fields:
             continue
         for row in rows.order_by().values().iterator():
-            eraser.found = []
-            if cleaned := _clean_row(row, fields, eraser):
-                pk = row[rows.model._meta.pk.attname]
-                copies.append(Copy(rows.model, pk, places.locate(row), eraser.found, cleaned))
+            pk = row[rows.model._meta.pk.attname]
+            for field in fields:
+                eraser.found = []
+                value = eraser.clean(row[field.attname])
+                if value != row[field.attname]:
+                    cleaned = {field.attname: _fit_column(value, field)}
+                    copies.append(Copy(rows.model, pk, places.locate(row), eraser.found, cleaned))
     return copies
 
 
-def _clean_row(row: dict[str, Any], fields: list[Any], eraser: Eraser) -> dict[str, Any]:
-    cleaned = {}
-    for field in fields:
-        value = eraser.clean(row[field.attname])
-        if value == row[field.attname]:
-            continue
-        if must_be_whole(field):
-            value = ""
-        elif field.max_length:
-            value = value[: field.max_length]
-        cleaned[field.attname] = value
-    return cleaned
+def _fit_column(value: Any, field: Any) -> Any:
+    if must_be_whole(field):
+        return ""
+    if field.max_length:
+        return value[: field.max_length]
+    return value
 
 
 def _iter_tables() -> Iterator[models.QuerySet[Any]]:

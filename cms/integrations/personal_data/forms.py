@@ -1,13 +1,17 @@
-"""Confirm the erasure of a listing's contact or a family's comment."""
+"""Confirm the erasure of a name, a listing's contact or a family's comment."""
 
+from collections.abc import Collection
 from difflib import get_close_matches
+from typing import NamedTuple
 
 from django import forms
-from django.utils.text import Truncator, capfirst
+from django.template.loader import render_to_string
+from django.utils.text import capfirst
 
 from cms.integrations.personal_data.contacts import ContactVersion, find_own_details, list_versions
-from cms.integrations.personal_data.copies import Eraser, find_copies
-from cms.integrations.personal_data.matches import describe_comment, quote_mentions
+from cms.integrations.personal_data.copies import Eraser, find_contacts_named, find_copies
+from cms.integrations.personal_data.matches import describe_comment
+from cms.integrations.personal_data.mentions import group_mentions
 from cms.integrations.personal_data.places import Places
 from governance.admin.base_forms import BaseActionForm
 from governance.admin.fields import set_choices
@@ -15,6 +19,7 @@ from localoffer.models import Comment
 
 # A name at least this similar is taken to be a corrected spelling, and not a successor.
 _SAME_NAME_RATIO = 0.85
+_WITH_COPIES = "with their earlier versions, merged listings, change requests and imports."
 
 
 class EraseCommentForm(BaseActionForm):
@@ -25,9 +30,60 @@ class EraseCommentForm(BaseActionForm):
         self.intro = capfirst(describe_comment(about))
 
 
-class EraseContactForm(BaseActionForm):
+class NameInPlace(NamedTuple):
+    """A name, and the place of the search result that the officer opened."""
+
+    name: str
+    place: str
+
+
+class _ErasePersonForm(BaseActionForm):
+    warning = "This cannot be undone."
+    field_order = ["names", "places"]
+
+    places = forms.MultipleChoiceField(
+        widget=forms.CheckboxSelectMultiple,
+        label="Erase from",
+        help_text="Someone else may have the same name. Tick only the records that mean this person.",
+        error_messages={"required": "Select the records to erase from."},
+    )
+
+    def offer_places(
+        self, first: str, eraser: Eraser, versions: Collection[ContactVersion], places: Places
+    ) -> list[str]:
+        """Offer each place that would change, with all that it would lose. Return their keys."""
+        mentions = group_mentions(find_copies(eraser, places), eraser, versions)
+        keys = dict.fromkeys([*(version.place for version in versions), *mentions])
+        labels = {}
+        for key in sorted(keys, key=lambda key: key != first):
+            context = {
+                "title": places.labels[key],
+                "contacts": dict.fromkeys(str(version) for version in versions if version.place == key),
+                "mentions": mentions.get(key),
+                "sources": sorted(places.sources[key]),
+            }
+            labels[key] = render_to_string("wagtailadmin/erasure/place.html", context)
+        set_choices(self, "places", labels.items())
+        return list(labels)
+
+
+class EraseNameForm(_ErasePersonForm):
+    button = "Erase name permanently"
+
+    def configure(self, about: NameInPlace) -> None:
+        places = Places()
+        versions = find_contacts_named(about.name, list_versions(places))
+        self.offer_places(about.place, Eraser(versions, [about.name]), versions, places)
+        # A name alone does not show that two records mean the same person.
+        self.initial["places"] = [about.place]
+        self.intro = (
+            f"This erases “{about.name}” from the records that you tick, {_WITH_COPIES} "
+            "Afterwards, search for other ways to identify the person, such as their first name or phone number."
+        )
+
+
+class EraseContactForm(_ErasePersonForm):
     button = "Erase contact permanently"
-    warning = "This cannot be undone. If the listing is imported, ask its source to remove the contact too."
 
     names = forms.MultipleChoiceField(
         widget=forms.CheckboxSelectMultiple,
@@ -35,23 +91,15 @@ class EraseContactForm(BaseActionForm):
         help_text="Tick each name that means this person.",
         error_messages={"required": "Select the names to erase."},
     )
-    places = forms.MultipleChoiceField(
-        widget=forms.CheckboxSelectMultiple,
-        label="Erase from",
-        help_text="Someone else may have the same name. Tick only the records that mean this person.",
-        error_messages={"required": "Select the records to erase the contact from."},
-    )
 
     def configure(self, about: ContactVersion) -> None:
         places = Places()
         everyone = list_versions(places)
         self._offer_names(about, everyone)
         versions = [each for each in everyone if each.person in self.initial["names"]]
-        self._offer_places(about, versions, places)
-        self.intro = (
-            f"This erases {about} from the records that you tick, "
-            "with their earlier versions, merged listings, change requests and imports."
-        )
+        keys = self.offer_places(about.place, Eraser(versions), versions, places)
+        self.initial["places"] = [key for key in keys if _is_same_person(about, key, versions)]
+        self.intro = f"This erases {about.name or about} from the records that you tick, {_WITH_COPIES}"
         if about.details - find_own_details(versions):
             self.intro += " A listing or another contact uses the same phone number or email address, and will keep it."
 
@@ -64,18 +112,6 @@ class EraseContactForm(BaseActionForm):
                 labels.setdefault(version.person, version.name or str(version))
         set_choices(self, "names", list(labels.items()))
         self.initial["names"] = get_close_matches(about.person, labels, len(labels), _SAME_NAME_RATIO)
-
-    def _offer_places(self, about: ContactVersion, versions: list[ContactVersion], places: Places) -> None:
-        quotes = {about.place: str(about)}
-        for version in versions:
-            quotes.setdefault(version.place, str(version))
-        eraser = Eraser(versions)
-        for copy in find_copies(eraser, places):
-            text = "; ".join(copy.texts) or str(about)
-            quotes.setdefault(copy.place, " … ".join(quote_mentions(text, eraser.people)) or text)
-        choices = [(key, f"{places.labels[key]}: {Truncator(text).words(40)}") for key, text in quotes.items()]
-        set_choices(self, "places", choices)
-        self.initial["places"] = [key for key in quotes if _is_same_person(about, key, versions)]
 
 
 def _is_same_person(about: ContactVersion, place: str, versions: list[ContactVersion]) -> bool:

@@ -1,4 +1,4 @@
-"""Add listings' contacts, families' comments and files to the subject access search."""
+"""Add listings' contacts and text, families' comments and files to the subject access search."""
 
 from collections.abc import Collection, Iterator
 from datetime import date
@@ -8,7 +8,8 @@ from django.utils import timezone
 
 from cms.integrations.kept_files import selectors as kept_files
 from cms.integrations.personal_data.contacts import ContactVersion, list_versions
-from cms.integrations.personal_data.copies import get_readable_comments
+from cms.integrations.personal_data.copies import Eraser, find_copies, get_readable_comments
+from cms.integrations.personal_data.mentions import group_mentions
 from cms.integrations.personal_data.places import Places
 from cms.models import FileText
 from governance.admin.record_urls import get_record_url
@@ -25,8 +26,11 @@ _CONTEXT_WORDS = 12
 
 def find_matches(names: Collection[str], period: tuple[date, date]) -> Iterator[SearchMatch]:
     """Yield the matches for these normalised names. The filter by body does not apply to them."""
-    yield from _find_contacts(names, period)
+    places = Places()
+    contacts = _select_contacts(names, places)
+    yield from _find_contacts(contacts, places, period)
     yield from _find_comments(names, period)
+    yield from _find_listing_text(names, contacts, places)
     yield from _find_reports(names, period)
     yield from _find_files(names, period)
     yield from _find_governance_files(names, period)
@@ -52,15 +56,16 @@ def _mentions(text: str, names: Collection[str]) -> bool:
     return any(name in normalized for name in names)
 
 
-def _find_contacts(names: Collection[str], period: tuple[date, date]) -> Iterator[SearchMatch]:
-    """Yield one match for each person on each listing, with all their versions."""
-    places = Places()
+def _select_contacts(names: Collection[str], places: Places) -> list[ContactVersion]:
     numbers = phone_keys(names)
+    return [each for each in list_versions(places) if _mentions(str(each), names) or numbers & each.details]
+
+
+def _find_contacts(contacts: list[ContactVersion], places: Places, period: tuple[date, date]) -> Iterator[SearchMatch]:
+    """Yield one match for each person on each listing, with all their versions."""
     found: dict[tuple[str, str], list[ContactVersion]] = {}
-    for version in list_versions(places):
-        if not period[0] <= version.saved_on <= period[1]:
-            continue
-        if _mentions(str(version), names) or (numbers and numbers & version.details):
+    for version in contacts:
+        if period[0] <= version.saved_on <= period[1]:
             found.setdefault((version.place, version.person), []).append(version)
     for versions in found.values():
         first = versions[0]
@@ -72,6 +77,28 @@ def _find_contacts(names: Collection[str], period: tuple[date, date]) -> Iterato
             says=f"{places.labels[first.place]}: {details}",
             url=reverse("erase-contact", args=[first.kind, first.pk, first.position]),
             removal="Open it and select “Erase contact permanently”.",
+        )
+
+
+def _find_listing_text(names: Collection[str], contacts: list[ContactVersion], places: Places) -> Iterator[SearchMatch]:
+    """Yield one match for each place that erasing the names would change. Text has no date to filter by."""
+    eraser = Eraser([], names)
+    # Comments have their own results.
+    copies = [copy for copy in find_copies(eraser, places) if copy.model is not Comment]
+    for place, mentions in group_mentions(copies, eraser, contacts).items():
+        if not mentions:
+            continue
+        quotes = "; ".join(f"{mention.where}: “{mention.before}”" for mention in mentions)
+        spellings = [spelling for mention in mentions for spelling in eraser.find_spellings(mention.before)]
+        # Capitals sort first, so the link erases Will and leaves "will".
+        name = min(spellings or names)
+        yield SearchMatch(
+            subject=f"directory:{place}",
+            kind="listing text",
+            entered="",
+            says=f"{places.labels[place]}: {quotes}",
+            url=reverse("erase-name", args=[place], query={"name": name}),
+            removal="Open it and select “Erase name permanently”.",
         )
 
 

@@ -1,4 +1,4 @@
-"""Subject access and erasure for listings' contacts, families' comments and library files."""
+"""Subject access and erasure for listings' contacts and text, families' comments and library files."""
 
 from datetime import date, timedelta
 from uuid import uuid4
@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 from wagtail.documents.models import Document
 from wagtail.log_actions import log
+from wagtail.models import ModelLogEntry
 
 from cms.integrations.personal_data import actions
 from governance.audit import integrity
@@ -49,6 +50,7 @@ pytestmark = pytest.mark.django_db
 SEARCH = "/admin/governance/subject-access/"
 NAME = "Zoë O'Quernby"
 DETAILS = {"name": NAME, "email": "z.oquernby@example.org", "phone": "07700 900461"}
+DESCRIPTION = f"Run by {NAME} from her home."
 DAY = date(2025, 1, 6)
 PROPOSAL = {f"contact-{NEW}": DETAILS | {"role": "Coach", "agreed": str(DAY)}}
 
@@ -86,12 +88,13 @@ def plan_import(name, **values):
     return populate_plan(create_plan(source=source), [a_service(name, **values)])
 
 
-def erase(officer, name=NAME):
-    """Follow the first result's link, and submit its form as it is."""
-    url = page(officer, SEARCH, name=name).select_one(".governance-list a")["href"]
+def erase(officer, name=NAME, *, tick_all=False):
+    """Follow the first result's link, and submit its form as it is or with every box ticked."""
+    url = page(officer, SEARCH, name=name).select_one(".governance-list a[href*='/erase/']")["href"]
     values = {}
-    for box in page(officer, url).select(".governance-form input[checked]"):
-        values.setdefault(box["name"], []).append(box["value"])
+    for box in page(officer, url).select(".governance-form input[type=checkbox]"):
+        if tick_all or box.has_attr("checked"):
+            values.setdefault(box["name"], []).append(box["value"])
     assert officer.post(url, values).url == SEARCH
 
 
@@ -149,6 +152,126 @@ def test_one_erasure_clears_every_copy(officer, user, client, tmp_path):
     apply(plan=plan_import("Auks", service_at_locations=[venue]), by=user)
     assert list(Contact.objects.all()) == contacts
     assert Service.objects.filter(name="Gulls").exists()
+
+
+def plan_sheet(folder, *, description=DESCRIPTION, month="May", website=""):
+    (folder / "clubs.csv").write_text(
+        "Ref,Name,Description,Organisation,Venue,Postcode,Email,Website,Notes\n"
+        f"1,Puffins,{description},{NAME} Ltd,{NAME}’s studio,CV1 1AA,zoe.oquernby@example.org,,\n"
+        f"2,Terns,A chess club.,,,,,{website},Spoke to ZOE O’QUERNBY in {month}\n"
+    )
+    source, _ = Source.objects.get_or_create(name="Family Information Service")
+    return populate_plan(create_plan(source=source, place=str(folder / "clubs.csv")))
+
+
+def test_a_name_in_imported_text_is_found_and_erased_everywhere(officer, user, client, tmp_path):
+    create_council(tmp_path)
+    apply(plan=plan_sheet(tmp_path, website=f"Ask {NAME}"), by=user)
+    listing = Service.objects.get(name="Puffins")
+    editor = editors.signed_in("Editor")
+    edit_url = reverse("service:edit", args=[listing.pk])
+    changes = {"name": f"Puffins with {NAME}", "description": f"{DESCRIPTION} Bring a towel."}
+    assert editor.post(edit_url, editors.form_of(editor, edit_url) | changes, follow=True).redirect_chain
+    apply(plan=plan_sheet(tmp_path, month="June"), by=user)
+    plan_sheet(tmp_path, month="July")
+    assert titles(page(client, q="O'Quernby")) == [changes["name"]]
+    tables = {
+        "localoffer_historicalservice",
+        "localoffer_planrow",
+        "localoffer_importplan",
+        "wagtailcore_modellogentry",
+    }
+    assert tables <= find_traces()
+
+    results = page(officer, SEARCH, name="zoe o'quernby").select_one(".governance-list")
+    assert f"description: “{DESCRIPTION} Bring a towel.”" in results.text
+    assert "unpublished imported data: “Spoke to ZOE O’QUERNBY in June”" in results.text
+    url = results.a["href"]
+    form = page(officer, url).select_one(".governance-form")
+    assert "Becomes: “Run by [erased] from her home. Bring a towel.”" in form.text
+    assert "Imported from Family Information Service." in form.text
+    places = [box["value"] for box in form.select("input[name=places]")]
+    assert officer.post(url, {"places": places}).url == SEARCH
+
+    assert find_traces() == set()
+    assert "No matching records" in officer.get(SEARCH, {"name": NAME}).text
+    assert not titles(page(client, q="O'Quernby"))
+    assert "Puffins" not in editor.get(reverse("admin_find"), {"q": "Quernby"}).text
+    listing.refresh_from_db()
+    public_page = client.get(listing.get_absolute_url()).text
+    assert "Run by [erased] from her home. Bring a towel." in public_page
+    assert "quernb" not in public_page.lower()
+    assert "quernb" not in str(oruk_feed.get(client, f"/services/{listing.pk}")).lower()
+    assert ModelLogEntry.objects.get(action="cms.erase_name").user == user
+    assert integrity.verify().is_whole
+
+
+def test_an_erased_name_comes_back_only_when_its_source_changes(officer, user, tmp_path):
+    apply(plan=plan_sheet(tmp_path), by=user)
+    erase(officer, tick_all=True)
+
+    apply(plan=plan_sheet(tmp_path), by=user)
+    assert find_traces() == set()
+
+    apply(plan=plan_sheet(tmp_path, description=f"{DESCRIPTION} All welcome."), by=user)
+    assert NAME in Service.objects.get(name="Puffins").description
+    assert search_by_name(NAME)
+
+
+def test_a_name_is_erased_only_from_the_result_that_was_opened(officer):
+    for name in ("Puffins", "Terns"):
+        add_listing(name, description=DESCRIPTION)
+
+    erase(officer)
+
+    assert {each.description for each in Service.objects.all()} == {DESCRIPTION, "Run by [erased] from her home."}
+
+
+def test_namesakes_in_imports_that_await_review_are_separate_results(officer, user):
+    plans = [plan_import(name, description=DESCRIPTION) for name in ("Gulls", "Auks")]
+
+    erase(officer)
+    for plan in plans:
+        apply(plan=plan, by=user)
+
+    assert {each.description for each in Service.objects.all()} == {DESCRIPTION, "Run by [erased] from her home."}
+
+
+@pytest.mark.parametrize(
+    ("name", "before", "after"),
+    [
+        ("will", "Will will meet Willow.", "[erased] will meet Willow."),
+        ("mcrae", "Ask McRae or MCRAE.", "Ask [erased] or [erased]."),
+        ("robin", "ask robin first", "ask [erased] first"),
+        ("Robin Lowe", "See https://example.org/robin-lowe, or ring.", "See [erased], or ring."),
+    ],
+)
+def test_a_name_is_erased_however_it_is_written(officer, name, before, after):
+    add_listing(description=before)
+
+    erase(officer, name)
+
+    assert Service.objects.get().description == after
+
+
+def test_erasing_a_name_deletes_a_contact_who_has_it(officer):
+    add_contact(add_listing(description="Ask O'Quernby on 07700 900461."))
+    url = search_by_name("O'Quernby")[-1].url
+    assert f"Contact to delete: {NAME}" in page(officer, url).text
+
+    officer.post(url, editors.form_of(officer, url))
+
+    assert find_traces() == set()
+    assert not Contact.objects.exists()
+
+
+def test_markup_in_a_listing_is_shown_as_text_before_erasure(officer):
+    add_listing("<i>Puffins</i>", description=f"<b>Ask</b> {NAME}")
+
+    form = page(officer, search_by_name(NAME)[0].url).select_one(".governance-form")
+
+    assert "<i>Puffins</i>" in form.text
+    assert "<b>Ask</b> [erased]" in form.text
 
 
 def test_restoring_a_version_leaves_the_contact_out(officer, user):
@@ -259,7 +382,7 @@ def test_a_safeguarding_comment_is_neither_shown_nor_changed(officer, values):
 
 
 def test_only_an_information_officer_can_erase():
-    contact = add_contact(add_listing())
+    contact = add_contact(add_listing(description=DESCRIPTION))
     comment = add_comment()
     auditor = officers.of_role("Auditor")
     outsider = registers.save_record(row=Person(name="Pat Lowe"), by=making.BY)
@@ -269,14 +392,19 @@ def test_only_an_information_officer_can_erase():
     with raises_code(ActionError, "not_data_protection_officer"):
         actions.erase_contact(names=["zoe o'quernby"], places=[str(contact.service_id)], by=outsider)
     with raises_code(ActionError, "not_data_protection_officer"):
+        actions.erase_name(name=NAME, places=[str(contact.service_id)], by=outsider)
+    with raises_code(ActionError, "not_data_protection_officer"):
         actions.erase_comment(comment=comment, by=outsider)
 
 
 def test_an_empty_form_erases_nothing(officer):
     add_contact(add_listing())
+    add_listing("Terns", description=DESCRIPTION)
 
-    assert officer.post(search_by_name(NAME)[0].url).status_code == 422
+    assert [officer.post(match.url).status_code for match in search_by_name(NAME)] == [422, 422]
+    assert officer.post(reverse("erase-name", args=["elsewhere"], query={"name": " "})).status_code == 404
     assert Contact.objects.exists()
+    assert Service.objects.get(name="Terns").description == DESCRIPTION
 
 
 def test_search_reads_a_document_that_was_already_in_force():
