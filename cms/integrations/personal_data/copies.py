@@ -3,7 +3,6 @@
 import re
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass
-from functools import lru_cache
 from typing import Any
 from urllib.parse import unquote
 
@@ -40,7 +39,6 @@ _OWNERS = (Service, Organization, Location, ServiceAtLocation, Patch)
 _IDENTIFIERS = ("source", "source_id", "merged_sources", "slug", "key", "token", "object_id")
 # Their senders are owed an answer.
 _REPLY_ADDRESSES = ((Claim, "email"), (Comment, "contact"))
-_CACHED_TEXTS = 20_000
 _URL_OR_EMAIL = re.compile(r"""\A/\S+\Z|(?:https?://|www\.)[^\s"<>]*[\w/]|(?<![\w.+'-])[\w.+'-]+@[\w.-]*\w""")
 
 
@@ -63,8 +61,6 @@ class Eraser:
         for name in sorted({*contact_names, *names}, key=len, reverse=True):
             if is_searchable(name):
                 self._names.append(TextMatcher(name, ERASED, frozenset()))
-        # Versions and imports repeat most texts.
-        self.clean_text = lru_cache(maxsize=_CACHED_TEXTS)(self._clean_text)
 
     def is_in_url(self, url: str) -> bool:
         slug = slugify(re.sub(r"[/._+=?&@]", " ", unquote(url)))
@@ -87,7 +83,7 @@ class Eraser:
                 return dict(self._clean_items(value))
         return value
 
-    def _clean_text(self, text: str) -> str:
+    def clean_text(self, text: str) -> str:
         """Replace each mention. A text that is only their URL, email address or phone number becomes empty."""
         for address in _URL_OR_EMAIL.findall(text):
             if self.is_in_url(address):

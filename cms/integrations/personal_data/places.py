@@ -44,7 +44,7 @@ class Places:
             "patch_id": dict(Patch.objects.values_list("pk", "service_id")),
         }
 
-    def _add(self, pk: UUID, label: str, source: str) -> None:
+    def _add(self, pk: Any, label: str, source: str) -> None:
         self.labels[str(pk)] = label
         if source:
             self.sources[str(get_current_listing_id(pk))].add(source)
