@@ -118,7 +118,7 @@ MIDDLEWARE = [
     "cms.accounts.sign_in.middleware.SecondFactorMiddleware",
     "governance.middleware.PublicReadingMiddleware",
     "governance.middleware.OfficerReadingMiddleware",
-    "governance.middleware.PreservePostMiddleware",
+    "cms.middleware.form_guard.FormGuardMiddleware",
     "django.contrib.messages.middleware.MessageMiddleware",
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "cms.middleware.headers.ContentSecurityPolicyMiddleware",

@@ -9,9 +9,10 @@ from django.views.decorators.csrf import requires_csrf_token
 from django.views.decorators.http import require_safe
 
 from cms import health
+from cms.middleware.form_tickets import has_ticket
 from cms.middleware.full_disk import is_disk_full, render_disk_full
+from cms.middleware.unsaved_forms import render_session_ended
 from cms.templating.environment import site_settings
-from governance import middleware
 from signpost.colours import BLACK, WHITE, mix
 from signpost.inputs.csrf import is_same_origin
 
@@ -68,9 +69,9 @@ def permission_denied(request: HttpRequest, exception: Exception) -> HttpRespons
 @requires_csrf_token
 def csrf_failure(request: HttpRequest, reason: str = "") -> HttpResponse:
     """Handle a form submitted from an expired page or without cookies."""
-    # Another site must not be able to prefill an officer's form.
-    if middleware.is_governance_post(request) and is_same_origin(request):
-        return middleware.session_expired(request)
+    # Signing in replaces the token. Another site must not be able to prefill a form.
+    if is_same_origin(request) and has_ticket(request):
+        return render_session_ended(request)
     return HttpResponse(loader.render_to_string("403_form.html", request=request), status=403)
 
 

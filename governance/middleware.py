@@ -1,17 +1,15 @@
-"""Middleware that applies redaction to every request, and preserves a POST across session expiry.
+"""Middleware that applies redaction to every request.
 
 Redaction is applied here so that it also covers views added later: admin requests read with the officer's rights, and
-all others read as the public. A form sent after the session ended is returned to the user to send again, and is not
-stored."""
+all others read as the public.
+"""
 
 from collections.abc import Callable
-from http import HTTPStatus
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import render
 from django.urls import reverse
-from django.views.decorators.cache import never_cache
 from wagtail.admin.auth import permission_denied
 from wagtail.documents import get_document_model
 from wagtail.images import get_image_model
@@ -21,46 +19,6 @@ from governance.public.slugs import GoneError
 from governance.redaction import permissions as redaction_permissions
 from governance.redaction.permissions import OfficerRedactor
 from signpost.blocks.choosers import is_private_file
-
-ADMIN_NAMESPACE = "governance_admin"
-_EXCLUDED_FIELDS = ("csrfmiddlewaretoken",)
-
-
-class PreservePostMiddleware:
-    """Return a signed-out user's governance form data to them, instead of losing it in the redirect to sign in."""
-
-    def __init__(self, get_response: Callable[[HttpRequest], HttpResponseBase]) -> None:
-        self.get_response = get_response
-
-    def __call__(self, request: HttpRequest) -> HttpResponseBase:
-        return self.get_response(request)
-
-    def process_view(self, request: HttpRequest, *view: Any) -> HttpResponse | None:
-        return session_expired(request) if is_governance_post(request) and not request.user.is_authenticated else None
-
-
-def is_governance_post(request: HttpRequest) -> bool:
-    match = request.resolver_match
-    if request.method != "POST" or match is None or not match.namespaces:
-        return False
-    return ADMIN_NAMESPACE in match.namespaces or match.func.__module__.startswith("governance.admin.")
-
-
-@never_cache
-def session_expired(request: HttpRequest) -> HttpResponse:
-    """Show the posted data, so that it can be copied or resubmitted."""
-    fields = [
-        (name, value) for name, values in request.POST.lists() for value in values if name not in _EXCLUDED_FIELDS
-    ]
-    # Only free text is displayed. The form carries every field.
-    text_fields = [(_label(name), value) for name, value in fields if " " in value.strip()]
-    context = {"sent": fields, "typed": text_fields, "files": bool(request.FILES), "address": request.get_full_path()}
-    return render(request, "governance/admin/session_expired.html", context, status=HTTPStatus.FORBIDDEN)
-
-
-def _label(name: str) -> str:
-    """Turn a field name into a label: `item-5-minute_number` becomes “Minute number”."""
-    return name.rpartition("-")[2].replace("_", " ").capitalize()
 
 
 class OfficerReadingMiddleware:

@@ -25,6 +25,7 @@ EVERYDAY = (
     "tests/cms/legal/",
     "tests/cms/links/test_references.py",
     "tests/cms/media/test_documents.py",
+    "tests/cms/middleware/test_form_guard.py",
     "tests/cms/middleware/test_headers.py",
     "tests/cms/onboarding/test_launch.py",
     "tests/cms/operations/backup/test_create.py",
@@ -127,6 +128,7 @@ EVERYDAY = (
 # The main journeys in a browser, and the privacy and sign-in rules that only a browser can show.
 CI_IN_A_BROWSER = (
     "tests/browser/editors/test_admin.py",
+    "tests/browser/editors/test_form_guard.py",
     "tests/browser/editors/test_single_sign_on.py",
     "tests/browser/families/",
     "tests/browser/officers/test_approval.py",

@@ -40,13 +40,15 @@ class BusyDatabaseMiddleware:
         return response
 
     def process_exception(self, request: HttpRequest, exception: Exception) -> HttpResponse | None:
-        if not is_database_busy(exception):
-            return None
-        logger.warning("The database was too busy to complete a request.")
-        response = render(request, "503_busy.html", describe_form(request), status=HTTPStatus.SERVICE_UNAVAILABLE)
-        response["Retry-After"] = str(RETRY_AFTER_SECONDS)
-        add_never_cache_headers(response)
-        return response
+        return render_busy(request) if is_database_busy(exception) else None
+
+
+def render_busy(request: HttpRequest) -> HttpResponse:
+    logger.warning("The database was too busy to complete a request.")
+    response = render(request, "503_busy.html", describe_form(request), status=HTTPStatus.SERVICE_UNAVAILABLE)
+    response["Retry-After"] = str(RETRY_AFTER_SECONDS)
+    add_never_cache_headers(response)
+    return response
 
 
 def is_database_busy(error: BaseException | None) -> bool:

@@ -1,4 +1,4 @@
-"""Detect a form that was submitted twice, by a double click or the back button."""
+"""Refuse a register entry that is identical to an existing one, whether it comes from a form or a script."""
 
 from django.db.models import DateTimeField, Model
 

@@ -5,6 +5,7 @@ from functools import partial, wraps
 from typing import Any, Concatenate, ParamSpec
 
 from django.conf import settings
+from django.contrib.auth.decorators import login_not_required
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import QuerySet
@@ -99,6 +100,7 @@ def landing_page(request: HttpRequest) -> HttpResponse:
     return render(request, "localoffer/providers/listings.html", context)
 
 
+@login_not_required
 @require_POST
 @never_cache
 @require_same_origin
@@ -120,6 +122,7 @@ def link_sent(request: HttpRequest) -> HttpResponse:
     return render(request, "localoffer/providers/link_sent.html")
 
 
+@login_not_required
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
 @same_origin_on_post
@@ -139,6 +142,7 @@ def sign_in(request: HttpRequest, token: str) -> HttpResponse:
     return render(request, "localoffer/providers/link.html", context, status=200 if link else 410)
 
 
+@login_not_required
 @require_POST
 @never_cache
 @require_same_origin

@@ -235,11 +235,11 @@ def test_form_input_survives_session_expiry(live_demonstration, officer, current
     clerk.context.clear_cookies(name="sessionid")
 
     press(form.get_by_role("button", name="Save and finish"))
-    clerk.get_by_role("heading", name="Your session has expired").wait_for()
+    clerk.get_by_role("heading", name="Sign in again to save your form").wait_for()
     expect(clerk.get_by_text("Resolved: that the budget be noted.")).to_be_visible()
     checks.assert_accessible_after_animation(clerk)
     clerk.context.add_cookies([cookie for cookie in session if cookie["name"] == "sessionid"])
-    press(clerk.get_by_role("button", name="Resubmit changes"))
+    press(clerk.get_by_role("button", name="Send again"))
     clerk.get_by_text("Decision recorded").first.wait_for()
 
     assert Decision.objects.get(agenda_item=item).wording == "Resolved: that the budget be noted."

@@ -3,11 +3,12 @@
 import re
 from collections.abc import Callable
 
+from django.contrib.sessions.models import Session
 from django.core import mail
 from playwright.sync_api import Page, expect
 
 from cms.demo.localoffer.providers import EMAIL
-from localoffer.models import Service
+from localoffer.models import PatchRow, Service
 from tests.browser.support import checks
 from tests.browser.support.navigation import follow
 from tests.browser.support.screenshots import take_screenshot
@@ -25,6 +26,22 @@ def sign_in(page: Page, site: str) -> None:
     page.goto(site + match[0])
     page.reload()  # a mail scanner may already have opened the link
     follow(page.get_by_role("button", name="Sign in"))
+
+
+def test_a_change_survives_the_end_of_the_session(live_demonstration: str, open_page: Callable[..., Page]) -> None:
+    provider = open_page("phone", java_script_enabled=False, base_url=live_demonstration)
+    sign_in(provider, live_demonstration)
+    follow(provider.get_by_role("button", name=re.compile(f"Change something.*{SWIM}")))
+    follow(provider.get_by_role("link", name="About this service"))
+    provider.get_by_label("Important notice for families").fill("Bring a towel of your own.")
+    Session.objects.all().delete()
+    follow(provider.get_by_role("button", name="Save", exact=True))
+    take_screenshot(provider, "provider-session-ended")
+
+    sign_in(provider.context.new_page(), live_demonstration)
+    follow(provider.get_by_role("button", name="Send again"))
+
+    assert PatchRow.objects.get(patch__service__name=SWIM, patch__sent_at=None).proposed == "Bring a towel of your own."
 
 
 def test_partly_accepted_change_is_published(

@@ -2,6 +2,7 @@
 
 import sqlite3
 from contextlib import closing, contextmanager
+from unittest.mock import ANY
 
 import pytest
 from allauth.account.models import EmailAddress
@@ -13,9 +14,11 @@ from django.test import Client
 from django.urls import reverse
 
 from cms.middleware.busy_database import is_database_busy
+from cms.middleware.form_tickets import TICKET_FIELD
 from cms.models import User
 from localoffer.lib import antispam
-from localoffer.models import Comment
+from localoffer.models import Comment, Service
+from tests.localoffer.support.editors import form_of
 
 pytestmark = pytest.mark.only_on("sqlite", reason="only SQLite has a single write lock")
 
@@ -82,8 +85,29 @@ def test_an_admin_form_keeps_its_text_and_asks_for_its_file_again(user, client):
         response = client.post(reverse("wagtaildocs:add"), form)
 
     page = busy_page(response)
-    assert fields_of(page) == {"title": "Short breaks statement", "file": ""}
+    assert fields_of(page) == {"title": "Short breaks statement", "file": "", TICKET_FIELD: ANY}
     assert page.select_one("#send-again")["enctype"] == "multipart/form-data"
+
+
+def test_a_form_with_a_ticket_comes_back_and_can_be_resent(user, client):
+    client.force_login(user)
+    url = reverse("service:add")
+    form = form_of(client, url) | {"name": "Drumming", "kind": "activity", "action-preview": "1"}
+    with locked_database():
+        response = client.post(url, form)
+
+    client.post(url, fields_of(busy_page(response)))
+    assert Service.objects.get().name == "Drumming"
+
+
+def test_a_second_factor_code_is_asked_for_again(user, client, password):
+    EmailAddress.objects.get_or_create(user=user, email=user.email, defaults={"primary": True, "verified": True})
+    TOTP.activate(user, "JBSWY3DPEHPK3PXP")
+    client.post(reverse("account_login"), {"login": user.email, "password": password})
+    with locked_database():
+        response = client.post(reverse("mfa_authenticate"), {"code": "123456"})
+
+    assert fields_of(busy_page(response)) == {"code": ""}
 
 
 def test_other_database_errors_are_not_reported_as_busy(db):

@@ -3,10 +3,12 @@
 import re
 from typing import Any
 
+from bs4 import BeautifulSoup
 from django.contrib.auth import get_user_model
 from django.contrib.auth.models import Group
 from django.test import Client
 
+from cms.middleware.form_tickets import TICKET_FIELD
 from governance.bodies.actions import appointments, memberships, registers, terms
 from governance.models import Body, LedgerEntry, LegalKind, Membership, Person, Seat, Terms
 from tests.governance.support import approval_rounds
@@ -77,6 +79,12 @@ def text(response) -> str:
 def words(response) -> str:
     """Return the response's text without tags."""
     return " ".join(re.sub("<[^>]+>", " ", response.content.decode()).split())
+
+
+def get_ticket(client, url):
+    """Open a page, and return the hidden field that its form would send."""
+    field = BeautifulSoup(client.get(url, follow=True).content, "html.parser").select_one(f"[name={TICKET_FIELD}]")
+    return {TICKET_FIELD: field["value"]}
 
 
 def confirm_import(client, preview):

@@ -75,6 +75,14 @@ def add_child_url():
     return reverse("wagtailadmin_pages:add", args=["cms", "strategypage", approval_rounds.strategies_page().pk])
 
 
+def test_a_repeated_start_goes_to_the_draft_that_it_made(editor, details):
+    form = details | officers.get_ticket(editor, START)
+
+    destinations = {editor.post(START, form).url for _ in range(2)}
+
+    assert destinations == {reverse("wagtailadmin_pages:edit", args=[Edition.objects.get(title=TITLE).page_id])}
+
+
 def test_home_page_and_add_child_page_lead_to_one_screen(editor):
     assert START in editor.get("/admin/").text
     assert editor.get(add_child_url()).url == f"{START}?kind=strategy"

@@ -3,6 +3,7 @@
 import os
 
 import pytest
+from bs4 import BeautifulSoup
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
@@ -11,6 +12,7 @@ from cms.operations.jobs.schedule import JOBS
 from governance.models import Decision
 from signpost.inputs import pending_uploads
 from tests.governance.support import approval_rounds, officers
+from tests.journeys.support import read_form
 
 pytestmark = pytest.mark.django_db
 URL = "/admin/governance/imports/decisions/"
@@ -60,10 +62,12 @@ def test_an_upload_belongs_to_its_user(cast, clerk):
 
 def test_a_confirmation_survives_signing_in_again(cast, clerk):
     previewed = preview(clerk)
+    url = previewed.context["view"].action_url
+    confirmation = {"confirm": previewed.context["choices"]} | officers.get_ticket(clerk, URL)
     clerk.logout()
 
-    expired = officers.confirm_import(clerk, previewed)
-    officers.signed_in(cast.clerk).post(expired.context["address"], dict(expired.context["sent"]))
+    expired = BeautifulSoup(clerk.post(url, confirmation).content, "html.parser")
+    officers.signed_in(cast.clerk).post(url, read_form(expired.select_one("#send-again")))
 
     assert Decision.objects.exists()
 

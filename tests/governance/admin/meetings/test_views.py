@@ -116,7 +116,8 @@ def test_auditor_sees_no_buttons(item):
 @pytest.mark.slow
 def test_what_is_sent_after_the_session_ended_can_be_sent_again(cast, item):
     url = reverse("governance_admin:item", args=[item.pk])
-    sent = decision_data(item, wording="Resolved: that it be approved as amended.")
+    ticket = officers.get_ticket(officers.signed_in(cast.clerk), get_item_url(item))
+    sent = decision_data(item, wording="Resolved: that it be approved as amended.") | ticket
 
     signed_out = Client().post(url, sent)
     assert signed_out.status_code == 403
@@ -135,7 +136,7 @@ def test_stale_csrf_token_preserves_input_for_same_origin(cast, item, origin, is
 
     response = clerk.post(
         reverse("governance_admin:item", args=[item.pk]),
-        decision_data(item, wording="As I heard it."),
+        decision_data(item, wording="As I heard it.") | officers.get_ticket(clerk, get_item_url(item)),
         HTTP_ORIGIN=origin,
     )
 

@@ -1,0 +1,79 @@
+"""Remember the outcome of each submission, so that every server process gives a repeat the same one."""
+
+import base64
+import json
+import logging
+import time
+
+from cryptography.fernet import Fernet
+from django.core.cache import caches
+from django.db import DatabaseError
+from django.http import HttpRequest, HttpResponse, HttpResponseBase, HttpResponseRedirect
+from django.shortcuts import render
+from django.utils.cache import add_never_cache_headers
+from django.utils.crypto import salted_hmac
+
+REMEMBER_SECONDS = 5 * 60
+WAIT_SECONDS = 30
+_POLL_SECONDS = 0.1
+_IN_PROGRESS = b""
+
+logger = logging.getLogger(__name__)
+
+
+class Submission:
+    """One opening of a form, sent with one set of answers.
+
+    The outcome's message can quote the answers, so it is encrypted with a key that only the same request can give.
+    """
+
+    def __init__(self, request: HttpRequest) -> None:
+        self._request = request
+        self._session_key = request.session.session_key
+        files = [(name, file.name, file.size) for name, files in request.FILES.lists() for file in files]
+        content = json.dumps([request.get_full_path(), list(request.POST.lists()), files])
+        self._cache_key = salted_hmac("signpost.submission", content, algorithm="sha256").hexdigest()
+        secret = salted_hmac("signpost.submission-outcome", content, algorithm="sha256").digest()
+        self._cipher = Fernet(base64.urlsafe_b64encode(secret))
+
+    def claim(self) -> HttpResponse | None:
+        """Return None if this request is to run the view. A repeat waits for the first request's response instead."""
+        cache = caches["shared"]
+        deadline = time.monotonic() + WAIT_SECONDS
+        while True:
+            outcome = cache.get(self._cache_key)
+            if outcome is None and cache.add(self._cache_key, _IN_PROGRESS, REMEMBER_SECONDS):
+                return None
+            if outcome:
+                return self._decrypt(outcome)
+            if time.monotonic() >= deadline:
+                response = render(self._request, "409_still_saving.html", status=409)
+                add_never_cache_headers(response)
+                return response
+            time.sleep(_POLL_SECONDS)
+
+    def finish(self, response: HttpResponseBase) -> None:
+        """Remember a redirect, which is how a form reports that it is done. Any other form can be sent again."""
+        cache = caches["shared"]
+        # A repeat must not be told that it has signed in, because it would not get the session's cookie.
+        is_same_session = self._request.session.session_key == self._session_key
+        try:
+            if isinstance(response, HttpResponseRedirect) and is_same_session:
+                cache.set(self._cache_key, self._encrypt(response), REMEMBER_SECONDS)
+            else:
+                cache.delete(self._cache_key)
+        except DatabaseError:
+            # The user still needs the view's response. The claim expires by itself.
+            logger.warning("The outcome of a form could not be recorded.")
+
+    def _encrypt(self, response: HttpResponseRedirect) -> bytes:
+        # A browser drops the first response to a double click, and with it the cookie that holds the message.
+        cookies = [cookie.OutputString() for cookie in response.cookies.values()]
+        return self._cipher.encrypt(json.dumps([response.url, cookies]).encode())
+
+    def _decrypt(self, outcome: bytes) -> HttpResponseRedirect:
+        url, cookies = json.loads(self._cipher.decrypt(outcome))
+        response = HttpResponseRedirect(url)
+        for cookie in cookies:
+            response.cookies.load(cookie)
+        return response
