@@ -1,6 +1,8 @@
-"""An adapter for an officer's task."""
+"""Adapters for the governance admin: an officer's task, and recognising its forms."""
 
 from typing import Any
+
+from django.http import HttpRequest
 
 from cms.compat.members import OldConstructor
 from governance.admin.dashboard import base
@@ -13,3 +15,10 @@ class Task(base.Task, metaclass=OldConstructor):
         if "sentence" in kwargs:
             kwargs["title"] = kwargs.pop("sentence")
         return base.Task(*args, **kwargs)
+
+
+def is_governance_post(request: HttpRequest) -> bool:
+    match = request.resolver_match
+    if request.method != "POST" or match is None or not match.namespaces:
+        return False
+    return "governance_admin" in match.namespaces or match.func.__module__.startswith("governance.admin.")

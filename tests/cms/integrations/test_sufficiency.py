@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 
 from cms.integrations.sufficiency.actions import record_places
+from cms.middleware.form_tickets import TICKET_FIELD
 from cms.models import SiteSettings
 from governance.exceptions import ActionError
 from governance.models import Indicator, LedgerEntry, Reading
@@ -81,6 +82,7 @@ def test_editor_reads_the_report_but_cannot_record():
 def test_pressing_the_button_twice_adds_one_dated_reading():
     officer = officers.signed_in(approval_rounds.boards().lead)
     form = form_of(officer, REPORT)
+    del form[TICKET_FIELD]  # so that both requests reach the view, as from two tabs
 
     for _ in range(2):
         response = officer.post(f"{REPORT}record/", form, follow=True)
