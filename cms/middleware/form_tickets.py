@@ -45,6 +45,8 @@ def add_tickets(request: HttpRequest, response: HttpResponse) -> None:
         return form_tag[0] + field.encode()
 
     response.content = _FORM_TAG.sub(add_ticket, response.content)
+    # A page's preview has already been through the middleware, which measured it.
+    response["Content-Length"] = len(response.content)
 
 
 def has_ticket(request: HttpRequest) -> bool:

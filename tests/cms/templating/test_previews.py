@@ -2,6 +2,8 @@
 
 from wagtail.models import Page, get_page_models
 
+from localoffer.models import GuideIndexPage, GuidePage
+
 USER_BAR = "<wagtail-userbar>"
 
 
@@ -20,6 +22,17 @@ def test_every_page_type_has_the_user_bar_in_the_editors_preview(client, adminis
 
         assert USER_BAR in preview.text, type(page)
         assert preview.text.count("<main") == 1, "The word count reads this element, or else the menus too"
+
+
+def test_a_preview_with_a_form_is_not_cut_short(client, administrator, home):
+    guide = GuideIndexPage.objects.get().add_child(instance=GuidePage(title="Bedtime", summary="Sleep.", body="Hush."))
+    url = f"/admin/pages/{guide.pk}/view_draft/"
+    client.force_login(administrator)
+
+    preview = client.get(url)
+
+    assert 'method="post"' in preview.text
+    assert int(preview["Content-Length"]) == len(preview.content)
 
 
 def test_a_public_page_has_no_user_bar_even_for_staff(client, administrator):
