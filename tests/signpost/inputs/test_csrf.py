@@ -27,7 +27,9 @@ def test_a_request_must_come_from_this_host_or_the_site_url(rf, settings, header
 def test_an_officers_expired_form_is_returned_when_the_browser_sends_only_a_referer():
     client = Client(enforce_csrf_checks=True, headers={"Referer": "http://testserver/admin/"})
 
-    response = client.post(reverse("governance_admin:item", args=[1]), {"wording": "As I heard it."})
+    response = client.post(
+        reverse("governance_admin:item", args=[1]), {"wording": "As I heard it.", "form_ticket": "1:a"}
+    )
 
     assert response.status_code == 403
     assert "As I heard it." in response.text
