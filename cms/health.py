@@ -6,7 +6,7 @@ from functools import lru_cache
 
 from django.db import connection
 
-from cms.operations import lost_files
+from cms import lost_files
 from governance.ledger import triggers
 from search.backends import engine
 from search.query import SearchRequest

@@ -18,6 +18,7 @@ import governance.bootstrap
 import localoffer.bootstrap
 import search.bootstrap
 import search.indexing.actions
+from cms import lost_files
 from cms.accounts.groups import create_roles
 from cms.bootstrap import schema, static_files
 from cms.bootstrap.legal_pages import create_legal_pages
@@ -25,7 +26,6 @@ from cms.bootstrap.migration_order import get_early_targets
 from cms.integrations.kept_files.actions import queue_unread_files
 from cms.links.actions import index_links
 from cms.models import HomePage, StrategiesPage
-from cms.operations import lost_files
 from cms.safety_advice.actions import correct_safety_advice
 from cms.starter.review_dates import set_missing_review_dates
 from localoffer.reviews.actions.date_conflicts import flag_date_conflicts

@@ -8,7 +8,7 @@ from django.core.files.base import ContentFile
 from django.core.management import CommandError, call_command
 from wagtail.documents.models import Document
 
-from cms.operations import lost_files
+from cms import lost_files
 from cms.operations.status.report import get_site_statuses
 from governance.files import storage
 from governance.files.actions import store_file
