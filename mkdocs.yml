@@ -25,6 +25,7 @@ nav:
       - guides/old-website.md
       - guides/listings.md
       - guides/check-times.md
+      - guides/check-access.md
       - guides/places-to-go.md
       - guides/statutory-duties.md
       - guides/providers-and-moderators.md

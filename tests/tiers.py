@@ -79,6 +79,7 @@ EVERYDAY = (
     "tests/governance/scrutiny/test_questions.py",
     "tests/governance/test_states.py",
     # The Local Offer.
+    "tests/localoffer/admin/test_check_access.py",
     "tests/localoffer/admin/test_check_times.py",
     "tests/localoffer/admin/test_listing_form.py",
     "tests/localoffer/admin/test_sessions.py",

@@ -22,9 +22,13 @@ class PrivacyWarningMixin:
 
     def form_valid(self, form: Any) -> HttpResponse:
         response: HttpResponse = super().form_valid(form)  # type: ignore[misc]  # a mixin
-        for warning in get_privacy_warnings(self.object)[:MAX_WARNINGS]:
-            messages.warning(self.request, f"{warning}. This is hidden from the public, but you should remove it.")
+        warn_about_privacy(self.request, self.object)
         return response
+
+
+def warn_about_privacy(request: HttpRequest, record: Service | Location) -> None:
+    for warning in get_privacy_warnings(record)[:MAX_WARNINGS]:
+        messages.warning(request, f"{warning}. This is hidden from the public, but you should remove it.")
 
 
 def get_privacy_warnings(record: Service | Location) -> list[str]:

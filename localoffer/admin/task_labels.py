@@ -36,6 +36,7 @@ LABELS = {
     "listing:danger": (Group.URGENT, "Identify crisis services", "Check listings"),
     "listing:flagged": (Group.DUE_SOON, "Check reported problems", "Check listings"),
     "listing:times": (Group.DUE_SOON, "Give clubs their dates", "Check times"),
+    "listing:access": (Group.DUE_SOON, "Confirm venues’ facilities", "Check access"),
     "listing:links": (Group.HOUSEKEEPING, "Fix links in listings", "Fix links"),
     "listing:hidden": (Group.DUE_SOON, "Restore hidden listings", "Check listings"),
     "listing:unconfirmed": (Group.HOUSEKEEPING, "Recheck older listings", "Check listings"),

@@ -15,6 +15,7 @@ from wagtail.admin.viewsets.pages import PageListingViewSet
 from wagtail.permissions import policy_registry
 
 from localoffer.admin import todo
+from localoffer.admin.check_access.panels import AccessLinksPanel
 from localoffer.admin.listing_form.layout import PARTS
 from localoffer.admin.listings import TaskFilter
 from localoffer.admin.privacy_warnings import PrivacyWarningMixin
@@ -106,17 +107,7 @@ class LocationViewSet(ListViewSet):
             FieldRowPanel([FieldPanel("latitude"), FieldPanel("longitude")]),
             FieldPanel("description"),
             FieldPanel("organization"),
-            InlinePanel(
-                "accessibility",
-                heading="Accessibility",
-                label="accessibility feature",
-                panels=[
-                    FieldRowPanel([FieldPanel("point"), FieldPanel("answer")]),
-                    FieldPanel("description"),
-                    FieldPanel("details"),
-                    FieldPanel("url"),
-                ],
-            ),
+            AccessLinksPanel(heading="Accessibility"),
         ],
         base_form_class=ConcurrentEditForm,
     )

@@ -23,6 +23,9 @@ from search.documents import Point
 # A list of sessions labels dozens of venues, and an address is slow to parse.
 _read_public_towns = lru_cache(maxsize=1024)(read_towns)
 
+# The code of an access term that describes a venue, but says nothing about how accessible it is.
+INDOORS = "indoors"
+
 OUTCODE = re.compile(r"^\s*([A-Za-z]{1,2}[0-9][A-Za-z0-9]?)(?:\s*[0-9][A-Za-z]{2})?\s*$")
 FULL_POSTCODE = re.compile(r"[A-Z]{1,2}[0-9][A-Z0-9]?[0-9][A-Z]{2}")
 
@@ -106,6 +109,8 @@ class Location(PreDeleteMixin, Tracked, ClusterableModel):
     )
     source = models.CharField(max_length=255, blank=True, editable=False)
     extra = models.JSONField("additional imported data", default=dict, blank=True, editable=False)
+    # Hashes of the sentences that an editor has answered in Check access. Null until the first answer.
+    access_read = models.JSONField("access checked", null=True, blank=True, editable=False)
 
     objects = LocationQuerySet.as_manager()
     history = History()

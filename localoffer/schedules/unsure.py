@@ -15,6 +15,10 @@ def get_unsure_sessions() -> QuerySet[Schedule]:
     return _with_listing(_get_unanswered()).filter(listing_id__in=Service.objects.filter(_MAY_RUN).values("pk"))
 
 
+def find_next_session(after: int | None = None, **filters: Any) -> int | None:
+    return get_unsure_sessions().filter(pk__gt=after or 0, **filters).values_list("pk", flat=True).first()
+
+
 def match_unsure_listings() -> Q:
     return _MAY_RUN & match_sessions(_get_unanswered())
 

@@ -14,7 +14,8 @@ from search.registry import Term
 # Facets that are recognised by their terms' names.
 NAMED_FACETS = ("need", "access", "language")
 # English is the default language, and in a query it usually means the school subject.
-IGNORED_TERMS = frozenset({("language", "en")})
+# "Indoors" is a search term, and not an access need that a venue could fail to meet.
+IGNORED_TERMS = frozenset({("language", "en"), ("access", "indoors")})
 MAX_NAME_WORDS = 6
 
 

@@ -129,7 +129,7 @@ def test_editors(sign_in: SignIn, save: Save) -> None:
 
 def test_check_times(sign_in: SignIn, save: Save) -> None:
     editor = sign_in("editor")
-    menu(editor, "Settings > Import settings > Check times")
+    menu(editor, "Settings > Import settings > Check times and access")
     select(editor, "Check times")
     expect(heading(editor, "Puppet makers")).to_be_visible()
     save("check-times.png", crop(editor.locator(".check-times")))

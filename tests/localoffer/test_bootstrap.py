@@ -29,6 +29,7 @@ TOPICS = [
 POINTS_OF_ACCESS = [
     "step_free", "accessible_toilet", "changing_places", "hoist", "lift", "parking_blue_badge", "quiet_space", "low_sensory_times",
     "hearing_loop", "bsl", "makaton", "medication_trained", "one_to_one", "secure_site", "assistance_dogs", "bus_near",
+    "indoors",
 ]  # fmt: skip
 
 

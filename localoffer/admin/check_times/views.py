@@ -1,8 +1,7 @@
-"""The Check times screens."""
+"""The Check times screens, and the index and URLs that Check access shares."""
 
 from functools import cached_property
 from typing import Any
-from uuid import UUID
 
 from django.core.paginator import Paginator
 from django.db import transaction
@@ -17,34 +16,28 @@ from wagtail.admin.views.generic import WagtailAdminTemplateMixin
 from wagtail.admin.viewsets.base import ViewSet
 
 from localoffer.admin.bulk_actions import report_change
+from localoffer.admin.check_access.views import AccessView
 from localoffer.admin.check_times.actions import save_answer
 from localoffer.admin.check_times.clubs import find_clubs, list_possible_clubs
 from localoffer.admin.check_times.forms import AnswerFormSet
 from localoffer.admin.check_times.questions import Question
+from localoffer.admin.queues import ACCESS, INDEX_TITLE, TIMES, QuestionView
 from localoffer.exceptions import ActionError
 from localoffer.imports.diff import format_schedules
 from localoffer.imports.edits.actions import set_field
 from localoffer.models import Kind, Schedule
-from localoffer.schedules.unsure import count_unsure_listings, get_unsure_sessions
 from localoffer.whats_on.visibility import get_visibility
 
-_PERMISSION = "localoffer.change_service"
 _PAGE_SIZE = 50
 
 
-class _Screen(WagtailAdminTemplateMixin, TemplateView):
-    page_title = "Check times"
+class _IndexView(WagtailAdminTemplateMixin, TemplateView):
+    page_title = INDEX_TITLE
     header_icon = "time"
+    template_name = "localoffer/admin/check_times/index.html"
 
     def get_breadcrumbs_items(self) -> list[dict[str, str]]:
-        return [*self.breadcrumbs_items, {"url": reverse("check_times:index"), "label": self.page_title}]
-
-    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        return super().get_context_data(waiting=count_unsure_listings(), **kwargs)
-
-
-class _IndexView(_Screen):
-    template_name = "localoffer/admin/check_times/index.html"
+        return [*self.breadcrumbs_items, {"url": "", "label": self.page_title}]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         answered = Schedule.objects.filter(time_check__isnull=False, is_unsure=False)
@@ -69,7 +62,8 @@ class _IndexView(_Screen):
         return redirect(request.path)
 
 
-class _QuestionView(_Screen):
+class _QuestionView(QuestionView):
+    queue = TIMES
     template_name = "localoffer/admin/check_times/question.html"
 
     @cached_property
@@ -79,18 +73,14 @@ class _QuestionView(_Screen):
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         if "formset" not in kwargs:
             kwargs["formset"] = AnswerFormSet(None, self.question)
-        return super().get_context_data(
-            question=self.question,
-            skip_url=_get_next_url(after=self.kwargs["pk"]),
-            **kwargs,
-        )
+        return super().get_context_data(question=self.question, **kwargs)
 
     @transaction.atomic
     def post(self, request: Any, pk: int) -> HttpResponse:
         is_asked = Schedule.objects.select_for_update().filter(pk=pk, time_check__isnull=False).first()
         if not is_asked or request.POST.get("version") != self.question.version:
             messages.error(request, "These times changed after you opened the page, so your answer was not saved.")
-            return redirect(request.path if is_asked else _get_next_url(after=pk))
+            return redirect(request.path if is_asked else self.get_next_url())
         if "no-set-times" in request.POST:
             sessions = [self.question.build_undated()]
         else:
@@ -100,47 +90,36 @@ class _QuestionView(_Screen):
             sessions = formset.sessions
         save_answer(question=self.question, sessions=sessions, by=request.user)
         self._report_saved(sessions)
-        return redirect(_get_next_url(after=pk))
+        return redirect(self.get_next_url())
 
     def _report_saved(self, sessions: list[Schedule]) -> None:
         listing = self.question.listing
         visibility = get_visibility(listing)
-        buttons = [
-            messages.button(reverse("check_times:question", args=[sessions[0].pk]), "Change answer"),
-            messages.button(reverse("service:edit", args=[listing.pk]), "Edit listing"),
-        ]
         times = format_schedules(sessions).rstrip(".")
-        messages.success(self.request, f"Saved “{listing}”: {times}. {visibility.label}", buttons=buttons)
-
-
-def _get_next_url(*, after: int = 0, **filters: Any) -> str:
-    """Return the URL of the next question. The last one leads to the index, which counts any that were skipped."""
-    if session := get_unsure_sessions().filter(pk__gt=after, **filters).first():
-        return reverse("check_times:question", args=[session.pk])
-    return reverse("check_times:index")
-
-
-def _start(request: HttpRequest, **filters: UUID) -> HttpResponse:
-    return redirect(_get_next_url(after=0, **filters))
+        edit_url = reverse("service:edit", args=[listing.pk])
+        self.report_saved(f"Saved “{listing}”: {times}. {visibility.label}", key=sessions[0].pk, edit_url=edit_url)
 
 
 class _EditorMenuItem(MenuItem):
     def is_shown(self, request: HttpRequest) -> bool:
-        return request.user.has_perm(_PERMISSION)
+        return request.user.has_perm(TIMES.permission)
 
 
 class CheckTimesViewSet(ViewSet):
     name = "check_times"
     url_prefix = "check-times"
-    menu_label = "Check times"
+    menu_label = INDEX_TITLE
     icon = "time"
     menu_item_class = _EditorMenuItem
 
     def get_urlpatterns(self) -> list[URLPattern]:
-        for_editors = permission_required(_PERMISSION)
+        for_editors = permission_required(TIMES.permission)
+        for_venue_editors = permission_required(ACCESS.permission)
         return [
             path("", for_editors(_IndexView.as_view()), name="index"),
-            path("start/", for_editors(_start), name="start"),
-            path("listing/<uuid:listing_id>/", for_editors(_start), name="listing"),
+            path("start/", for_editors(TIMES.start), name="start"),
+            path("listing/<uuid:listing_id>/", for_editors(TIMES.start), name="listing"),
             path("<int:pk>/", for_editors(_QuestionView.as_view()), name="question"),
+            path("access/", for_venue_editors(ACCESS.start), name="start_access"),
+            path("access/<uuid:pk>/", for_venue_editors(AccessView.as_view()), name="access"),
         ]

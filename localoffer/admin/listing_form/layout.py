@@ -2,6 +2,7 @@
 
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, HelpPanel, InlinePanel, MultiFieldPanel, ObjectList, Panel
 
+from localoffer.admin.check_access.panels import AccessLinksPanel
 from localoffer.admin.listing_form.forms import ListingEditForm
 from localoffer.admin.listing_form.panels import FoldedPanel, WhatsOnPanel, show_if_any
 from localoffer.admin.privacy_warnings import ProvenancePanel
@@ -74,6 +75,7 @@ _ESSENTIALS = [
     _SESSION_ROWS,
     WhatsOnPanel(),
     InlinePanel("places", panels=_VENUES, heading="Venues", label="venue"),
+    AccessLinksPanel(),
     *section_panels("ages"),
     _PRICE_ROWS,
     *section_panels("contact"),

@@ -23,7 +23,6 @@ from localoffer.imports.preview.presenters import FIGURES, Headline, present_row
 from localoffer.imports.sections import Section, describe_outcomes, get_sections, summarize_schools
 from localoffer.models import Choice, ImportPlan, Outcome, PlanRow, PlanState, RowKind
 from localoffer.models.imports import PlanRowQuerySet
-from localoffer.schedules.unsure import count_unsure_listings
 from signpost.transactions import batch_transaction, batched, update_in_batches
 
 PAGE_SIZE = 25
@@ -70,8 +69,6 @@ class PlanView(ProgressView):
             kwargs["duplicate_count"] = counts["duplicates"]
             if "form" not in kwargs:
                 kwargs["form"] = DecisionsForm(plan=self.object)
-        if self.object.state == PlanState.APPLIED:
-            kwargs["unsure_count"] = count_unsure_listings(self.object.source.name)
         tabs = [(code, self.sections[code].label, count, code == show) for code, count in counts.items() if count]
         return super().get_context_data(
             rows=page,

@@ -6,37 +6,16 @@ A phrase is a feature only if every word is understood, because a wrong “step-
 import re
 from typing import NamedTuple
 
+from localoffer.imports.access.features import FEATURES
 from localoffer.imports.values.contacts import MAX_LENGTH, PLACEHOLDERS
 from localoffer.models import Answer
 
-WHEELCHAIR = r"wheel ?chairs?"
-# By access term code. These are true of a building, whoever uses it.
-BUILDING_FEATURES = {
-    "step_free": (
-        rf"(?:{WHEELCHAIR} (?:access|accessible|friendly|ramp)|step free(?: access)?|(?:level|ramp|ramped) (?:access|entrance)"
-        rf"|ramps?|(?:access|accessible|suitable) (?:for|to|by) {WHEELCHAIR}(?: users)?)"
-        r"(?: (?:to )?(?:the )?(?:building|entrance|venue|premises)| throughout)?"
-    ),
-    "accessible_toilet": rf"(?:{WHEELCHAIR} access(?:ible| to)?|accessible|disabled) (?:toilet|wc|loo)s?",
-    "changing_places": r"changing places?(?: toilets?)?",
-    "hoist": r"(?:(?:pool|ceiling|mobile|tracking) )?hoists?",
-    "lift": r"(?:passenger )?lift(?: access)?|lifts? to all floors",
-    "parking_blue_badge": r"(?:blue badge|disabled|accessible) (?:(?:car )?parking(?: (?:bay|space)s?)?|bays?)",
-    "hearing_loop": r"(?:hearing|induction|hearing induction) loops?(?: system)?|loop system",
-    "quiet_space": r"(?:quiet|calm) (?:room|space|area)s?",
-    "bus_near": r"bus stop near ?by|near a bus stop",
-}
-FEATURES = BUILDING_FEATURES | {
-    "bsl": r"(?:bsl|british sign language)(?: interpreters?)?",
-    "makaton": r"makaton(?: signing)?",
-    "assistance_dogs": r"(?:assistance|guide) dogs?",
-    "one_to_one": r"(?:one to one|1 1|1 to 1) support",
-}
+_LABELS = {code: feature.label for code, feature in FEATURES.items() if feature.label}
 PRESENT = r"(?:available|provided|fitted|installed|welcome|allowed|used|on ?site)"
 PHRASE = re.compile(
     r"(?:(?:there|we|it|(?:the )?(?:building|venue)) )?(?:(?:is|are|has|have) )?"
     r"(?:(?P<partly>partial|partially|partly|limited|not fully) |(?P<no>no|not|non|without) |(?:an?|full|fully) )?"
-    rf"(?:{'|'.join(f'(?P<{code}>{words})' for code, words in FEATURES.items())})"
+    rf"(?:{'|'.join(f'(?P<{code}>{words})' for code, words in _LABELS.items())})"
     rf"(?: facilit(?:y|ies))?(?: is| are)?(?: {PRESENT})?"
     rf"(?: yes| y| true| (?P<partly_after>partial|partly|limited)| (?P<no_after>no|n|false|none|unavailable|not {PRESENT}))?"
 )
@@ -112,7 +91,7 @@ def parse_feature(text: str) -> Statement:
     match = PHRASE.fullmatch(words)
     if match is None:
         return Statement(text)
-    point = next(code for code in FEATURES if match[code])
+    point = next(code for code in _LABELS if match[code])
     modifiers = [name for name in ("no", "no_after", "partly", "partly_after") if match[name]]
     if not modifiers:
         return Statement(text, point, Answer.YES.value)

@@ -8,9 +8,12 @@ from localoffer.listings.presenters.confirmations import Confirmed, present_conf
 from localoffer.listings.presenters.contacts import ContactMethod, present_contacts
 from localoffer.listings.presenters.prices import Price, present_prices
 from localoffer.listings.presenters.schedules import Time, present_times
-from localoffer.models import AccessFact, Confirmation, ServiceAtLocation, Term
+from localoffer.models import AccessFact, Answer, Confirmation, ServiceAtLocation, Term
+from localoffer.models.locations import INDOORS
 from search.documents import Point
 from signpost.caching.lookups import cache_until_changed
+
+_SETTINGS = {Answer.YES.value: "Indoors.", Answer.PARTLY.value: "Partly indoors.", Answer.NO.value: "Outdoors."}
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,11 +46,12 @@ class Place:
     not_asked: tuple[str, ...]
     confirmed: Confirmed | None  # set only if the venue was confirmed more recently than the listing
     name_and_area: str = ""
+    setting: str = ""  # whether it is indoors
 
 
 @cache_until_changed
 def get_access_features() -> list[Term]:
-    return list(Term.objects.of("access"))
+    return list(Term.objects.of("access").exclude(code=INDOORS))
 
 
 def _get_venue_confirmation(venue: ServiceAtLocation, listing_checked_on: date | None) -> Confirmed | None:
@@ -60,7 +64,8 @@ def _get_venue_confirmation(venue: ServiceAtLocation, listing_checked_on: date |
 def present_place(at: ServiceAtLocation, whole: date | None, today: date, points: Iterable[Term]) -> Place:
     location = at.location
     facts = [fact for fact in location.accessibility.all() if fact.point or fact.description]
-    known = [fact for fact in facts if fact.is_known or not fact.point]
+    indoors = [fact for fact in facts if fact.point and fact.point.code == INDOORS]
+    known = [fact for fact in facts if (fact.is_known or not fact.point) and fact not in indoors]
     answered = {fact.point for fact in known}
     access = tuple(_present_access(fact) for fact in known)
     confirmations = {row.confirmed for row in access}
@@ -80,7 +85,12 @@ def present_place(at: ServiceAtLocation, whole: date | None, today: date, points
         not_asked=tuple(point.public_name for point in points if point not in answered),
         confirmed=_get_venue_confirmation(at, whole),
         name_and_area=location.name_and_label,
+        setting=" ".join(_describe_setting(fact) for fact in indoors if fact.is_known),
     )
+
+
+def _describe_setting(fact: AccessFact) -> str:
+    return " ".join(filter(None, (_SETTINGS[fact.answer], fact.description, fact.details)))
 
 
 def _present_access(fact: AccessFact) -> Access:

@@ -125,7 +125,7 @@ def test_an_editor_finds_imports_in_the_sidebar_and_rare_screens_under_settings(
     assert list_under(links, "Media") == ["Images", "Documents"]
     assert list_under(links, "Local Offer") == ["Listings", "Guides", "Imports", "Crisis contacts"]
     assert "Local Offer > Comments and alerts > Alert banners" in links
-    assert list_under(links, "Settings > Import settings") == ["Sources", "Import mappings", "Check times"]
+    assert list_under(links, "Settings > Import settings") == ["Sources", "Import mappings", "Check times and access"]
     assert list_under(links, "Settings > Search") == [
         "Synonyms",
         "Publish synonyms",

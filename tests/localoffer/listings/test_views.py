@@ -143,7 +143,7 @@ def test_accessibility_table_distinguishes_not_asked_from_no(client):
     assert facts["Hoist"] == ["Partly", "A ceiling hoist."]
     assert facts["Lift"] == ["No", ""]
     assert len(facts) == 2
-    assert len(soup.select(".listing__not-asked li")) == Term.objects.of("access").count() - 2
+    assert len(soup.select(".listing__not-asked li")) == Term.objects.of("access").exclude(code="indoors").count() - 2
 
 
 def test_contact_details_are_links(client):

@@ -292,7 +292,7 @@ def test_custom_access_point_appears_on_page_and_forms(client: Client, editor: C
 
     assert SAND in page(client, listing.get_absolute_url()).select_one(".listing__not-asked").text
     assert SAND in [change.label for change in get_page_fields("access", load_listing(listing.pk))]
-    form = editor.get(reverse("location:edit", args=[listing.places.get().location_id])).content.decode()
+    form = editor.get(reverse("check_times:access", args=[listing.places.get().location_id])).content.decode()
     assert SAND in form
     assert "Autism" not in form
 

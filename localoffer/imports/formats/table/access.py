@@ -5,9 +5,10 @@ from collections import defaultdict
 from typing import Any
 from uuid import UUID, uuid5
 
+from localoffer.imports.access.features import BUILDING_FEATURES
 from localoffer.imports.formats.table.entry import Entry
 from localoffer.imports.formats.table.venues import Address, venue_key
-from localoffer.imports.values.access import BUILDING_FEATURES, Statement
+from localoffer.imports.values.access import Statement
 from localoffer.models import Answer
 
 MOST_CAUTIOUS_FIRST = (Answer.NO, Answer.PARTLY, Answer.YES)

@@ -1,0 +1,1 @@
+"""Check access: a venue’s accessibility on one grid, with suggestions from its listings’ text."""
