@@ -135,6 +135,15 @@ def test_check_times(sign_in: SignIn, save: Save) -> None:
     save("check-times.png", crop(editor.locator(".check-times")))
 
 
+def test_check_access(sign_in: SignIn, save: Save) -> None:
+    editor = sign_in("editor")
+    menu(editor, "Settings > Import settings > Check times and access")
+    select(editor, "Check access")
+    expect(editor.get_by_text("A quiet room is planned.”")).to_be_visible()
+    editor.set_viewport_size({"width": 1280, "height": 800})
+    save("check-access.png", capture(editor))
+
+
 def test_page_editor(sign_in: SignIn, save: Save) -> None:
     editor = sign_in("editor")
     visit(editor, "/admin/guides/?q=young+carers")

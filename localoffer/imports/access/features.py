@@ -55,7 +55,8 @@ FEATURES = {
         r"|ramps? (?:at|to) (?:the )?(?:\w+ )?(?:entrance|door)"
         rf"|(?:accessible|suitable) (?:for|to) \w+ and {_WHEELCHAIR}|{_WHEELCHAIR} and \w+ (?:access|accessible|friendly)",
         no=r"(?:stairs|steps) only|only (?:be )?(?:\w+ )?(?:by|via|up) (?:\w+ ){0,3}(?:stairs|steps)"
-        rf"|(?:unsuitable|inaccessible) (?:for|to|by) {_WHEELCHAIR}",
+        rf"|(?:unsuitable|inaccessible) (?:for|to|by) {_WHEELCHAIR}"
+        rf"|(?:cannot|can't|unable to) accommodate {_WHEELCHAIR}",
         warning=r"(?:portable|temporary) ramps?|stairs|staircase|(?:\d+|two|three|four|several|some|steep|few|of|are) steps"
         r"|not accessible|inaccessible",
         hint=r"ramps?|fully accessible|disabled access|(?:flat|level|tarmac|surfaced) paths"
@@ -71,15 +72,16 @@ FEATURES = {
         label=rf"(?:{_WHEELCHAIR} access(?:ible| to)?|accessible|disabled) {_TOILET}",
         yes=rf"(?:{_WHEELCHAIR} friendly|adapted|disabled access|radar(?: key)?|fully accessible) {_TOILET}"
         rf"|(?:accessible|disabled) (?:\w+ (?:\w+ )?and|unisex|public) {_TOILET}"
-        rf"|{_TOILET} (?:is|are) (?:fully |{_WHEELCHAIR} )?accessible|{_TOILET} for (?:disabled|{_WHEELCHAIR})"
-        rf"|{_TOILET},? \(?including (?:an? )?(?:accessible|disabled)(?: {_TOILET})?",
-        no=rf"no (?:public )?{_TOILET}|{_TOILET} (?:is|are)(?: not|n't) (?:{_WHEELCHAIR} )?accessible",
+        rf"|{_TOILET} (?:is|are) (?:fully |{_WHEELCHAIR} )?accessible|{_TOILET} for (?:disabled|{_WHEELCHAIR}) \w+"
+        rf"|{_TOILET},? \(?including (?:an? )?(?:accessible|disabled)(?: {_TOILET}| ones?)?",
+        no=rf"no (?:public )?{_TOILET}|{_TOILET}: no(?:ne)?|{_TOILET} (?:is|are)(?: not|n't) (?:{_WHEELCHAIR} )?accessible",
         is_of_building=True,
     ),
     "changing_places": Feature(
         cues=("chang",),
         label=r"changing places?(?: toilets?)?",
-        hint=r"(?:adult|adult sized?|height adjustable) changing|changing (?:bench|bed)|space to change|changing place",
+        hint=r"(?:adult|adult sized?|height adjustable) changing(?: bench| bed| table)?"
+        r"|changing (?:bench|bed)|space to change|changing place",
         is_of_building=True,
     ),
     "hoist": Feature(
@@ -104,7 +106,7 @@ FEATURES = {
         cues=("park", "badge", "bay", "disabled"),
         label=r"(?:blue badge|disabled|accessible) (?:(?:car )?parking(?: (?:bay|space)s?)?|bays?)",
         yes=r"blue badge (?:holders? )?(?:parking|spaces?)|disabled (?:car park )?spaces"
-        r"|(?:parking|bays?|spaces?) (?:\w+ ){0,2}for (?:blue badges?|disabled (?:visitors|drivers))",
+        r"|(?:parking|bays?|spaces?) (?:\w+ ){0,2}for (?:blue badges?(?: holders)?|disabled (?:visitors|drivers))",
         no=r"no (?:car )?(?:parking|car park)(?! (?:charge|fee))",
         hint=r"blue badge holders",
         is_of_building=True,
@@ -160,7 +162,7 @@ FEATURES = {
         cues=("medic", "meds"),
         yes=rf"(?:trained|qualified|able) (?:to|in) (?:give|giving|administer\w*) (?:\w+ )?{_MEDICINE}"
         rf"|(?:{_STAFF}|we|nurses?) (?:can )?(?:gives?|administers?) (?:\w+ )?{_MEDICINE}|{_MEDICINE} trained"
-        rf"|trained in {_MEDICINE}",
+        rf"|trained in {_MEDICINE}|can (?:give|administer) {_MEDICINE}",
         no=rf"(?:cannot|can't|not|don't|unable to|not (?:able|trained) to) (?:give|administer) (?:any )?{_MEDICINE}",
         hint=rf"(?:give|giving|administer\w*) {_MEDICINE}|{_MEDICINE} (?:can be|is) (?:given|administered)",
     ),

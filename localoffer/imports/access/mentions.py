@@ -23,7 +23,7 @@ _CLAUSE_END = re.compile(r";|\b(?:but|although|though|however|whereas)\b")
 _HARMLESS = re.compile(
     r"\bno (?:need to \w+|(?:booking|diagnosis|referral|key)(?: is)?(?: needed| required)?|(?:extra )?(?:charge|cost))"
     r"|\bradar key(?: is)? (?:needed|required)|\bneeds? a radar key|\b(?:additional|special|complex|sensory) needs"
-    r"|\byou(?: will|'ll) find|\bnot only|\bif (?:it (?:all )?gets|things get) too \w+|\b(?:who|if \w+(?: child)?) needs? (?:a break|time out)"
+    r"|\byou(?: will|'ll) find|\bnot only|\bif you need (?:anything|help)|\bif (?:it (?:all )?gets|things get) too \w+|\b(?:who|if \w+(?: child)?) needs? (?:a break|time out)"
     rf"|\bfor (?:\w+ ){{1,2}}who [^,;{_MARK}]*|\bbring (?:your |an? )?own slings?"
 )
 _MONTH = r"(?:jan|febr)uary|march|april|may|june|july|august|(?:septem|octo|novem|decem)ber"
@@ -42,12 +42,12 @@ _DOUBT = re.compile(
     r"|spring|summer|autumn|winter)"
     # Somewhere else
     r"|nearest|closest|near ?by|next door|across the|(?:over|down|up|along) the (?:road|street)|a?round the corner|opposite|away|off ?site"
-    r"|neighbouring|adjacent|elsewhere|other (?:site|venue|branch|centre)s?|sister|(?:minutes?'?|short) (?:walk|drive)"
-    r"|(?:miles?|metres|\d+m|yards|minutes?) from|in (?:the )?(?:town|village|city)|high street|at home|your home"
+    r"|neighbouring|adjacent|elsewhere|other (?:site|venue|branch|centre)s?|sister|(?:min(?:ute)?s?'?|short) (?:walk|drive)"
+    r"|(?:miles?|metres|\d+m|yards|minutes?) from|next to .* has|in (?:the )?(?:town|village|city)|high street|at home|your home"
     r"|(?:at|in|from) the (?:\w+ ){0,2}(?:library|station|leisure centre|shopping centre|supermarket|pub|town hall)"
     # On request, or not for everyone
     r"|request\w*|arrang\w+|ask|enquire|notice|in advance|ahead|pre ?book\w*|be booked|bookable|subject to|depend\w*"
-    r"|if|unless|(?:when|where) (?:possible|available|needed)|sometimes|occasional\w*|usually|staff (?:use )?only"
+    r"|if|once (?!a )\w+|unless|(?:when|where) (?:possible|available|needed)|sometimes|occasional\w*|usually|staff (?:use )?only"
     r"|own|bring|needs?|needed|needing|requir\w+|must|(?:call|phone|ring|contact) (?:us|to|first)"
     # Uncertain
     r"|may|maybe|might|could|should|possibl\w+|probabl\w+|perhaps|think|believe\w*|apparently|reported\w*|says?|said|told"
@@ -55,6 +55,26 @@ _DOUBT = re.compile(
     # A subject, not a facility
     r"|learn\w*(?! (?:disab|diffic))|teach(?:es|ing)?|(?:course|workshop)s? (?:in|on)|training|advice|advise\w*|apply\w*|assess\w*"
     rf"|lends?|loans?|borrow\w*|hire|suppl(?:y|ies)|grants?|who uses?)\b|\?|{_MARK} (?:course|class|lesson|workshop|level|user)"
+)
+# No list of doubts is complete, so a Yes also needs the words on each side to be of a known, plain kind.
+_REST_OF_LIST = re.compile(
+    rf"(?:(?:,|,? and|,? &) (?:an? )?{_MARK})*"
+    r"(?: (?:facilit(?:y|ies)|system|room|unit|signs|access|spaces|bays|users))?"
+)
+_PRESENT = (
+    r"available|provided|fitted|installed|welcomed?|allowed|permitted|used|offered|included|located|situated|held|open"
+    r"|free|here|too|there|inside|outside|(?:up|down)stairs|throughout|everywhere|onsite|daily|weekly|monthly|each|every"
+    r"|on(?! (?:its|the|their) way)|in|into|by|near|next|beside|behind|close|to|for|from|with|and|&|plus|as well|via|through|over"
+    r"|during|between|where|which|that|so|once|twice|at (?:the|our|reception|all|each|every|both|weekends|\d\w*)"
+    r"|runs?|takes?|serves?|goes|reaches|covers?|helps?|gives?|\w+days?|first|last|\d\w*"
+)
+_PLAIN_AFTER = re.compile(
+    rf" *(?:$|[^\w ]|(?:(?:is|are|can be) )?(?:(?:also|always|very|now|all|just) )?(?:{_PRESENT})\b)"
+)
+_VERB_AFTER = re.compile(r" (?:is|are|has|have)\b")
+# The feature is the object of something other than having it, as in “agreed to install a hoist”.
+_ACTION_BEFORE = re.compile(
+    r"\b(?:to \w+|(?:is|are|'re) \w+ing|\w+(?:ed|ing) for|wants?|about) (?:an?|the|some) (?:new )?$"
 )
 _NEGATION = re.compile(
     r"\b(?:no|not|non|none|nobody|nowhere|nothing|never|nor|neither|without|cannot|unable|lacks?|lacking|instead)\b|n't\b"
@@ -236,9 +256,19 @@ def _judge(match: _Match, earlier: str, later: str) -> str:
         return Answer.PARTLY
 
     own_item = _NEXT_DENIAL.split(after)[0]
-    if _NEGATION.search(f"{before} {own_item} {remarks}"):
+    if _NEGATION.search(f"{before} {own_item} {remarks}") or not _is_plain(match, before, after):
         return UNCLEAR
     return _judge_extent(match, earlier + later, is_limited=is_limited, has_remarks=bool(remarks))
+
+
+def _is_plain(match: _Match, before: str, after: str) -> bool:
+    if _ACTION_BEFORE.search(before):
+        return False
+    rest = _REST_OF_LIST.sub("", after, count=1)
+    # “Indoor”, “fenced” and “step-free” can come before any noun.
+    if FEATURES[match.code].has_extent and not _VERB_AFTER.match(rest):
+        return True
+    return bool(_PLAIN_AFTER.match(rest))
 
 
 def _judge_extent(match: _Match, sentence: str, *, is_limited: bool, has_remarks: bool) -> str:

@@ -4,6 +4,7 @@ import csv
 
 import pytest
 from django.contrib.auth.models import Permission
+from django.http import QueryDict
 from django.urls import reverse
 
 from cms.models import User
@@ -12,6 +13,7 @@ from localoffer.imports.actions.run import import_services
 from localoffer.imports.sources import rows
 from localoffer.models import AccessFact, CheckedBy, ImportPlan, Location, Service, ServiceAtLocation, Term, Way
 from localoffer.reviews.actions.confirm import Confirmer, confirm_access
+from search.pipeline.parameters import read_parameters
 from tests.localoffer.support.editors import dashboard_links, form_of, signed_in
 
 pytestmark = pytest.mark.django_db
@@ -208,3 +210,8 @@ def test_indoors_is_not_accessibility_on_the_public_page(editor, client, load):
     page = client.get(Service.objects.get().get_absolute_url()).text
     assert "Indoors." in page
     assert "We do not know how accessible this venue is" in page
+
+
+def test_typing_indoors_is_not_an_access_need():
+    request = read_parameters(QueryDict("q=play indoors with a hoist")).request
+    assert request.access_needs == (("hoist",),)
