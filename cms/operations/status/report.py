@@ -15,8 +15,9 @@ from django.utils.text import get_text_list
 from django_tasks import TaskResultStatus
 from django_tasks_db.models import DBTaskResult
 
+from cms import lost_files
 from cms.models import JobRun
-from cms.operations import backup, lost_files
+from cms.operations import backup
 from cms.operations.jobs import heartbeats
 from cms.operations.jobs.queue import FAILED_RETENTION
 from cms.operations.jobs.schedule import Job, get_schedule
