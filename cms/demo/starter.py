@@ -14,6 +14,7 @@ from cms.demo.dates import resolve_text
 from cms.demo.images import illustration
 from cms.starter import actions
 from cms.starter.files import StarterFile, read_files
+from cms.starter.local_details import answers
 from cms.starter.selectors import get_progress
 from localoffer.models import GuidePage, GuideService, Service
 from signpost.blocks.media import IMAGE_RENDITIONS
@@ -22,6 +23,10 @@ from signpost.resources import package_path
 
 # This guide is added as if from an earlier release, so that the editor has an update to check.
 OUTDATED_GUIDE = "blue-badge"
+# The other questions on the form for local details are left for the editor to try.
+LOCAL_DETAILS = {
+    "Say how to reach school nurses.": "<p>Ask your school’s office for its nurse, or call 01632 960417 (invented).</p>",
+}
 
 
 def publish(files: list[StarterFile], customise: Callable[[Page], None] = lambda page: None) -> None:
@@ -59,6 +64,7 @@ def _get_demo_version(file: StarterFile) -> StarterFile:
 
 
 def _add_local_details(details: dict[str, Any], guide: GuidePage) -> None:
+    _add_answers(guide)
     local = details[guide.slug]
     guide.reviewed_on = date.fromisoformat(local["reviewed_on"])
     guide.looked_after_by = local["owner"]
@@ -67,3 +73,11 @@ def _add_local_details(details: dict[str, Any], guide: GuidePage) -> None:
     guide.key_services = [
         GuideService(service=services[slug], sort_order=position) for position, slug in enumerate(local["services"])
     ]
+
+
+def _add_answers(guide: GuidePage) -> None:
+    body = list(guide.body.raw_data)
+    asked = {question for block in body for question in answers.get_questions(block)}
+    for question in asked & LOCAL_DETAILS.keys():
+        answers.set_answer(body, question, LOCAL_DETAILS[question])
+        guide.body = body

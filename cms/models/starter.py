@@ -9,7 +9,7 @@ class StarterRecord(models.Model):
 
     key = models.CharField(max_length=255, unique=True)
     page = models.ForeignKey(Page, null=True, on_delete=models.SET_NULL, related_name="+")
-    # The latest revision that holds nothing but starter text and documents attached by a website import.
+    # The latest revision that holds nothing but starter text, local details and documents attached by a website import.
     revision = models.ForeignKey(Revision, null=True, on_delete=models.SET_NULL, related_name="+")
     # The file as it was when the page was added or last updated, and a later version that the editor turned down.
     text = models.TextField(blank=True)

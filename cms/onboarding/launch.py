@@ -10,12 +10,13 @@ from cms.models import SiteSettings, User
 from cms.models.approval import get_editors
 from cms.onboarding.checklist import Step, get_council_step, get_urgent_steps
 from cms.onboarding.questions import Question
+from cms.starter.local_details.selectors import get_local_details
 from cms.starter.permissions import can_manage as can_manage_pages
-from cms.starter.selectors import get_progress
+from cms.starter.selectors import Progress, get_progress
 from localoffer.admin.check_times.clubs import find_clubs
 from localoffer.coverage.selectors import REPORT_ROWS, STATEMENT_ROWS, CoverageStatus, get_checklist
 from localoffer.feedback.safeguarding import has_safeguarding_mailbox
-from localoffer.models import Service
+from localoffer.models import ReviewSettings, Service
 from localoffer.schedules.unsure import count_unsure_listings
 from localoffer.schools.selectors import has_schools
 from localoffer.shared_contacts.selectors import get_missing_contacts
@@ -27,19 +28,22 @@ NAMES_SHOWN = 5
 
 def get_launch_steps(request: Any, questions: list[Question]) -> list[Step]:
     user = request.user
-    starter_step = _get_starter_step(user)
+    progress = get_progress()
+    starter_step = _get_starter_step(user, progress)
     return [
         *_get_staff_steps(user),
         get_council_step(request),
         *get_urgent_steps(user),
         _get_contacts_step(user, SiteSettings.for_request(request)),
         starter_step,
+        _get_local_details_step(user, progress),
         _get_unreachable_step(request),
         *_get_legal_steps(user),
         *_get_directory_steps(user),
         *_get_whats_on_steps(user),
         _get_questions_step(questions, starter_step),
         *_get_statutory_steps(user),
+        _get_review_step(user),
     ]
 
 
@@ -87,8 +91,7 @@ def _get_contacts_step(user: User, site: SiteSettings) -> Step:
     )
 
 
-def _get_starter_step(user: User) -> Step:
-    progress = get_progress()
+def _get_starter_step(user: User, progress: Progress) -> Step:
     waiting = [starter for starter in progress.pages if starter.is_awaiting_approval]
     counts = {"To add": len(progress.to_add), "To read": len(progress.to_read), "Awaiting approval": len(waiting)}
     outstanding = [f"{label}: {count}." for label, count in counts.items() if count]
@@ -98,6 +101,24 @@ def _get_starter_step(user: User) -> Step:
         " ".join(["Ready-made guides and topic pages.", *outstanding]),
         reverse("starter:index"),
         is_done=not outstanding,
+        can_open=can_manage_pages(user),
+    )
+
+
+def _get_local_details_step(user: User, progress: Progress) -> Step:
+    """One answer is enough, because many questions do not apply to every council. The label shows how many are left."""
+    details = get_local_details(progress)
+    answered = sum(bool(detail.answer) for detail in details)
+    label = "Enter local details for the guides"
+    if details:
+        label += f" ({answered} of {len(details)})"
+    has_nothing_to_ask = not details and not progress.to_add
+    return Step(
+        "local_details",
+        label,
+        "One form asks for them all. Answer the questions that apply, before you read and publish the starter pages.",
+        reverse("starter:local-details"),
+        is_done=answered > 0 or has_nothing_to_ask,
         can_open=can_manage_pages(user),
     )
 
@@ -224,6 +245,17 @@ def _get_statutory_steps(user: User) -> list[Step]:
             can_open=user.has_perm("localoffer.view_coveragerow"),
         ),
     ]
+
+
+def _get_review_step(user: User) -> Step:
+    return Step(
+        "review_emails",
+        "Ask providers to check their listings",
+        "Turn on the review emails once providers can reach this site. Each gets a link to confirm their own details.",
+        reverse("wagtailsettings:edit", args=["localoffer", "reviewsettings"]),
+        is_done=ReviewSettings.objects.filter(is_on=True).exists(),
+        can_open=user.has_perm("localoffer.change_reviewsettings"),
+    )
 
 
 def _summarise(names: list[str]) -> str:

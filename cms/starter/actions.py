@@ -12,6 +12,7 @@ from wagtail.models import Page
 from cms.models import StarterRecord
 from cms.starter import builder, documents, permissions
 from cms.starter.files import LANGUAGE_HELP, StarterFile, read_age_guides
+from cms.starter.local_details.answers import copy_answers
 from cms.starter.selectors import StarterPage, get_progress
 from localoffer.imports.term_mapping import Terms
 from localoffer.models import AgePage
@@ -151,7 +152,9 @@ def _save_update(starter: StarterPage, by: Any) -> None:
     changed = {builder.PAGE_FIELDS.get(name, name) for name in starter.get_changes()}
     draft = starter.page.get_latest_revision_as_object()
     attachments = documents.get_imported_attachments(draft)
-    for name, value in builder.read_values(starter.file, Terms()).items():
+    values = builder.read_values(starter.file, Terms())
+    copy_answers(list(draft.body.raw_data), values["body"])
+    for name, value in values.items():
         if name in changed:
             setattr(draft, name, value)
     documents.add_attachments(draft, attachments)

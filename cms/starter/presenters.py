@@ -3,6 +3,7 @@
 import re
 from typing import Any
 
+from cms.starter.local_details.answers import get_answer, get_questions
 from cms.starter.selectors import StarterPage
 from signpost.text.word_diff import Piece, diff_words
 
@@ -17,8 +18,13 @@ _MARKUP = {
 
 
 def get_prompts(starter: StarterPage) -> list[str]:
-    draft = starter.page.get_latest_revision_as_object()
-    return [block["value"] for block in draft.body.raw_data if block["type"] == "editor_note"]
+    """Return the page's reminders and unanswered questions."""
+    body = list(starter.page.get_latest_revision_as_object().body.raw_data)
+    prompts = []
+    for block in body:
+        if block["type"] == "editor_note":
+            prompts += get_questions(block) or [block["value"]]
+    return [prompt for prompt in prompts if not get_answer(body, prompt)]
 
 
 def compare_versions(starter: StarterPage) -> list[tuple[str, list[Piece]]]:

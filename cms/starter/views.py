@@ -1,5 +1,7 @@
 """The admin screens for adding, reading and updating starter pages."""
 
+from collections import Counter
+
 from django.core.exceptions import ValidationError
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseRedirect
 from django.shortcuts import redirect, render
@@ -12,7 +14,11 @@ from wagtail.models import Page
 from cms.admin.page_approval import warn_if_no_approver
 from cms.starter import actions, builder, permissions, presenters
 from cms.starter.files import KINDS, LANGUAGE_HELP, NOTICE, StarterFile
+from cms.starter.local_details.actions import save_answers
+from cms.starter.local_details.forms import LocalDetailsForm
+from cms.starter.local_details.selectors import get_local_details
 from cms.starter.selectors import Progress, StarterPage, get_progress
+from signpost.pages.approval import is_approval_required
 
 TITLE = "Starter pages"
 SECONDS_PER_REQUEST = 10
@@ -75,6 +81,30 @@ def _describe_clash(file: StarterFile, clash: Page) -> str:
     if clash.slug == file.name:
         return f"{page} already has the web address “{clash.slug}”. Keep your page, or change its web address and try again."
     return f"{page} already covers the same topic. Keep your page, or change its topic and try again."
+
+
+@_editors_only
+def local_details(request: HttpRequest) -> HttpResponse:
+    progress = get_progress()
+    form = LocalDetailsForm(request.POST or None, details=get_local_details(progress), user=request.user)
+    if form.is_valid():
+        _report_saved_pages(request, save_answers(form.changes, by=request.user))
+        return redirect("starter:index")
+    return _render(
+        request, "local_details", "Local details", progress, form=form, needs_approval=is_approval_required()
+    )
+
+
+def _report_saved_pages(request: HttpRequest, page_ids: set[int]) -> None:
+    saved = [starter for starter in get_progress().pages if starter.page.pk in page_ids]
+    if not saved:
+        messages.info(request, "You did not change any local details.")
+        return
+    statuses = Counter(starter.status for starter in saved)
+    counts = " ".join(f"{status}: {count}." for status, count in statuses.items())
+    messages.success(request, f"The local details have been saved in their pages. {counts}")
+    if submitted := [starter for starter in saved if starter.is_awaiting_approval]:
+        warn_if_no_approver(request, submitted[0].page)
 
 
 @_editors_only

@@ -1,0 +1,1 @@
+"""One form for the local details that the starter pages prompt for."""

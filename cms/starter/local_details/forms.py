@@ -1,0 +1,122 @@
+"""The form for local details."""
+
+import re
+from hashlib import sha256
+from typing import Any
+
+from django import forms
+from django.utils.html import strip_tags
+from wagtail.admin.rich_text import get_rich_text_editor_widget
+
+from cms.starter.local_details.answers import get_answer_id
+from cms.starter.local_details.selectors import LocalDetail
+from signpost.blocks.text import DOCUMENT_FEATURE, PARAGRAPH_FEATURES, ParagraphBlock
+
+# An h2 would have to become a block of its own.
+_FEATURES = [*(name for name in PARAGRAPH_FEATURES if name != "h2"), DOCUMENT_FEATURE]
+_BLOCK_KEY = re.compile(r' data-block-key="[^"]*"')
+
+
+class LocalDetailsForm(forms.Form):
+    """Each answer has a hidden digest of the one that was shown, so that two editors can fill in different parts."""
+
+    def __init__(self, data: Any = None, *, details: list[LocalDetail], user: Any) -> None:
+        super().__init__(data)
+        self.details = {get_answer_id(detail.question): detail for detail in details}
+        self.changes: list[tuple[LocalDetail, str]] = []
+        self._widget = get_rich_text_editor_widget(features=_FEATURES)
+        self._blockers = {name: _describe_blocker(detail, user) for name, detail in self.details.items()}
+        for name, detail in self.details.items():
+            if self._blockers[name] and name not in self.data:
+                continue
+            self.fields[name] = forms.CharField(
+                label=detail.question,
+                help_text=_describe_places(detail),
+                initial=detail.answer,
+                required=False,
+                widget=self._widget,
+            )
+            # The label belongs to a hidden input, so screen readers would not announce it for the editor.
+            self.fields[name].widget.options = self._widget.options | {"ariaLabel": detail.question}
+            self.fields[f"{name}-shown"] = forms.CharField(
+                initial=self._digest(detail.answer), required=False, widget=forms.HiddenInput
+            )
+
+    def get_groups(self) -> dict[str, list[dict[str, Any]]]:
+        """Return the questions under their page's first topic, so that one team can answer each group."""
+        groups: dict[str, list[dict[str, Any]]] = {}
+        for name, detail in self.details.items():
+            row: dict[str, Any] = {"question": detail.question, "blocker": self._blockers[name]}
+            if name in self.fields:
+                row["field"] = self[name]
+            topics = detail.places[0].starter.file.fields.get("topics") or ["Other pages"]
+            groups.setdefault(topics[0], []).append(row)
+        return dict(sorted(groups.items()))
+
+    def clean(self) -> None:
+        self.data = self.data.copy()  # type: ignore[attr-defined]  # a QueryDict
+        for name, detail in self.details.items():
+            if name in self.data and name in self.cleaned_data:
+                try:
+                    self._clean_answer(name, detail)
+                except forms.ValidationError as error:
+                    self.add_error(name, error)
+
+    def _clean_answer(self, name: str, detail: LocalDetail) -> None:
+        html = self.cleaned_data[name]
+        shown = self.cleaned_data.get(f"{name}-shown")
+        stored = self._digest(detail.answer)
+        if self._digest(html) in (shown, stored):
+            return
+        if self._blockers[name]:
+            message = f"{self._blockers[name]} Copy your answer for later, then undo your change to save the others."
+            raise forms.ValidationError(message, code="locked")
+        if shown != stored:
+            self.data[f"{name}-shown"] = stored  # type: ignore[index]  # a copy, so mutable
+            theirs = strip_tags(detail.answer)
+            message = f"Someone else has changed this answer to “{theirs}”. Save again to replace it with yours."
+            raise forms.ValidationError(message, code="changed")
+        self.changes.append((detail, _clean_text(html)))
+
+    def _digest(self, html: str) -> str:
+        """Ignore the differences that come from opening the text in the editor."""
+        normalised = ""
+        if _has_text(html):
+            converter = self._widget.converter
+            normalised = converter.to_database_format(converter.from_database_format(html))
+        return sha256(_BLOCK_KEY.sub("", normalised).encode()).hexdigest()
+
+
+def _has_text(html: str) -> bool:
+    return bool(strip_tags(html).strip())
+
+
+def _clean_text(html: str) -> str:
+    if not _has_text(html):
+        return ""
+    block = ParagraphBlock()
+    return str(block.clean(block.value_from_form(html)).source)
+
+
+def _describe_places(detail: LocalDetail) -> str:
+    places = []
+    for place in detail.places:
+        text = f"“{place.starter.page.draft_title}”"
+        if place.heading:
+            text += f", under “{place.heading}”"
+        places.append(text)
+    description = f"Goes in {'; '.join(places)}."
+    if detail.pages_differ:
+        description += " These pages now have different answers. A change here replaces them all."
+    return description
+
+
+def _describe_blocker(detail: LocalDetail, user: Any) -> str:
+    for place in detail.places:
+        page = place.starter.page
+        if place.starter.is_awaiting_approval:
+            return f"You cannot change this while “{page.draft_title}” is awaiting approval."
+        lock = page.specific.get_lock()
+        if lock and lock.for_user(user):
+            return f"You cannot change this while “{page.draft_title}” is locked or scheduled."
+    return ""
