@@ -19,6 +19,9 @@ from search.backends.duplicates import short_name
 MIN_NAME_SIMILARITY = 0.5
 MAX_DUPLICATES = 5
 _START_FIELDS = ("byday", "valid_from", "opens_at")
+_CONTACTS = frozenset({"phone", "email", "web address"})
+# Two copies of one listing often differ in these. Any other difference can mean another session or venue.
+_MINOR_DIFFERENCES = _CONTACTS | {"name", "description", "organisation"}
 
 MatchKeys = dict[str, frozenset[str]]
 
@@ -113,7 +116,7 @@ class DuplicateFinder:
                 "id": str(pk),
                 "name": names[pk],
                 "signs": common,
-                "differs": self._find_differences(pk, listing, match_keys["postcode"], common),
+                "differs": self._find_differences(pk, listing, match_keys["postcode"], starts, common),
             }
             for _, pk, common in matches[:MAX_DUPLICATES]
         ]
@@ -127,8 +130,10 @@ class DuplicateFinder:
             signs.append("email")
         return signs if "phone" in signs or "email" in signs else []
 
-    def _find_differences(self, pk: UUID, listing: Listing, postcodes: frozenset[str], signs: list[str]) -> list[str]:
-        """Return the signs that `listing` is another club, or the same one at another venue or on another day."""
+    def _find_differences(
+        self, pk: UUID, listing: Listing, postcodes: frozenset[str], starts: frozenset[str], signs: list[str]
+    ) -> list[str]:
+        """Return the signs that `listing` is another club, or the same one at another venue or another time."""
         differs = []
         if "name" not in signs and "similar name" not in signs:
             differs.append("name")
@@ -137,7 +142,22 @@ class DuplicateFinder:
         days = {day for row in listing.get_all_parts("schedules") for day in weekdays(row.get("byday", ""))}
         if pk in self.days and days - self.days[pk]:
             differs.append("days")
+        elif self._starts.get(pk) and starts - self._starts[pk]:
+            differs.append("times")
         return differs
+
+
+def is_near_certain(duplicate: dict[str, Any]) -> bool:
+    """Return whether an entry of `PlanRow.duplicates` is likely enough for its row to be skipped by default."""
+    differs = set(duplicate.get("differs", ()))
+    if not differs:
+        return True
+    signs = set(duplicate["signs"])
+    if "postcode" not in signs or not differs <= _MINOR_DIFFERENCES:
+        return False
+    if "times" in signs:
+        return "name" in signs or "similar name" in signs
+    return "name" in signs and not signs.isdisjoint(_CONTACTS)
 
 
 def get_match_keys(listing: Listing) -> MatchKeys:

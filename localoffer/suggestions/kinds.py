@@ -47,7 +47,11 @@ _WEEKEND = frozenset({"SA", "SU"})
 
 def suggest_kind(evidence: Evidence, clues: Clues) -> str:
     """Return the likely type, which is a service unless something shows otherwise."""
-    kind = _kind_from_name(clues) or _kind_from_context(evidence, clues)
+    named_kind = _kind_from_name(clues)
+    # A support group is often named after what its members do together, such as a walk.
+    if named_kind in ("", Kind.ACTIVITY) and _is_filed_as_support_group(evidence, clues):
+        return Kind.SUPPORT_GROUP.value
+    kind = named_kind or _kind_from_context(evidence, clues)
     if kind == Kind.ACTIVITY and _has_office_hours(evidence.schedules):
         return Kind.SERVICE.value
     is_one_off = bool(evidence.schedules) and all(map(_is_one_off, evidence.schedules))
@@ -61,6 +65,13 @@ def suggest_kind(evidence: Evidence, clues: Clues) -> str:
 
 def is_filed_as_event(evidence: Evidence) -> bool:
     return any(map(EVENT_CATEGORY.fullmatch, evidence.categories))
+
+
+def _is_filed_as_support_group(evidence: Evidence, clues: Clues) -> bool:
+    if THINGS_TO_DO in clues.source_topics:
+        return False
+    in_matched = find_subjects("\n".join(evidence.matched_categories), "category")
+    return any(subject.kind == Kind.SUPPORT_GROUP for subject in (*clues.in_categories, *in_matched))
 
 
 def are_sessions(schedules: Sequence[Mapping[str, Any]]) -> bool:

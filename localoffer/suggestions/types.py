@@ -22,6 +22,8 @@ class Evidence:
     schedules: Sequence[Mapping[str, Any]] = ()
     minimum_age: float | None = None
     needs: Sequence[str] = ()
+    # The source's own names for its other categories.
+    matched_categories: Sequence[str] = ()
 
 
 @dataclass(frozen=True, slots=True)

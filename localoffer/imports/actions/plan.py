@@ -16,7 +16,7 @@ from django.utils import timezone
 
 from localoffer.imports.actions.hide import hide_before_review
 from localoffer.imports.diff import format_value
-from localoffer.imports.duplicates import DuplicateFinder
+from localoffer.imports.duplicates import DuplicateFinder, is_near_certain
 from localoffer.imports.edits.spreadsheet import read_spreadsheet
 from localoffer.imports.feeds.client import FeedClient
 from localoffer.imports.formats.csv_table import UnmappedColumnsError
@@ -271,7 +271,7 @@ class _PlanBuilder:
     def _exclude_skipped(self, planned: list[PlanRow]) -> list[PlanRow]:
         """Drop additions that an editor skipped before and that have not changed since.
 
-        Probable duplicates default to being skipped, unless they differ in a way that families would miss.
+        Near-certain duplicates default to being skipped.
         """
         skipped = set(
             PlanRow.objects.filter(
@@ -282,7 +282,7 @@ class _PlanBuilder:
             ).values_list("source_id", "digest")
         )
         for row in planned:
-            if any(not duplicate.get("differs") for duplicate in row.duplicates):
+            if any(map(is_near_certain, row.duplicates)):
                 row.choice = Choice.LEAVE
         return [row for row in planned if (row.source_id, row.digest) not in skipped]
 

@@ -225,6 +225,8 @@ class Row:
         name = collapse_whitespace(self.text("name") or "")
         if not name:
             raise InvalidRowError(self.at("name"), "is missing", code="required")
+        if not any(map(str.isalnum, name)):
+            raise InvalidRowError(self.at("name"), "has no letter or digit", code="not_a_name")
         if len(name) > MAX_NAME_LENGTH:
             raise InvalidRowError(self.at("name"), f"is longer than {MAX_NAME_LENGTH} characters", code="too_long")
         return name

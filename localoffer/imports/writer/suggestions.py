@@ -38,6 +38,7 @@ def suggest_for(listing: Listing, suggester: Suggester, *, ignored: Container[st
         schedules=get_likely_schedules(listing),
         needs=[code for vocabulary, code in terms if vocabulary == "need"],
         minimum_age=listing.values.get("minimum_age"),
+        matched_categories=listing.matched_categories,
     )
     return suggester.suggest(evidence)
 

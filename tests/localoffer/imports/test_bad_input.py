@@ -13,6 +13,7 @@ from localoffer.imports.actions.run import import_services
 from localoffer.imports.formats.row import InvalidRowError, sanitize_json
 from localoffer.imports.term_mapping import Terms
 from localoffer.models import Organization, Service
+from tests.localoffer.imports.support import import_csv
 from tests.localoffer.support.feeds import a_service, at_a_place, run, write_feed
 from tests.properties import examples
 
@@ -232,3 +233,11 @@ def test_counts_are_printed_on_failure(capsys: pytest.CaptureFixture[str]) -> No
         call_command("import_services", "/nowhere/feed.json")
 
     assert capsys.readouterr().out == "0 added, 0 changed, 0 unchanged, 0 gone, 0 refused\n"
+
+
+@pytest.mark.django_db
+def test_a_name_with_no_letter_or_digit_is_not_a_listing():
+    plan = import_csv("Name,Description\n321,A club\nمرحبا,A group\n```\n")
+
+    assert (plan.added, plan.refused) == (2, 1)
+    assert plan.rows.get(kind="refused").reason == "name: has no letter or digit"

@@ -154,6 +154,8 @@ FIRST = "1,Otter Swim,CV1 1AA,Pool,Monday 4pm-5pm,01632 960680,5-11"
     [
         ("Otter Swim", "OTTER SWIM", Choice.LEAVE),
         ("01632 960680", "", Choice.LEAVE),
+        ("01632 960680", "01632 960999", Choice.LEAVE),
+        ("Otter Swim", "Otter Swim Club", Choice.LEAVE),
         ("CV1 1AA", "CV6 1AA", Choice.TAKE),
         ("Pool", "Lido", Choice.TAKE),
         ("Monday", "Friday", Choice.TAKE),
@@ -161,14 +163,14 @@ FIRST = "1,Otter Swim,CV1 1AA,Pool,Monday 4pm-5pm,01632 960680,5-11"
         ("5-11", "12-16", Choice.TAKE),
     ],
 )
-def test_a_repeated_row_is_skipped_only_if_it_adds_nothing(old, new, choice):
+def test_a_repeated_row_is_skipped_unless_it_is_another_session_or_venue(old, new, choice):
     plan = plan_table(f"{FIRST}\n2{FIRST.replace(old, new)}")
 
     assert [row.choice for row in plan.rows.all()] == [Choice.TAKE, choice]
 
 
-@pytest.mark.parametrize(("old", "new"), [("CV1 1AA", "CV6 1AA"), ("Monday", "Friday")])
-def test_a_listed_club_at_another_venue_or_on_another_day_is_added(old, new):
+@pytest.mark.parametrize(("old", "new"), [("CV1 1AA", "CV6 1AA"), ("Monday", "Friday"), ("4pm-5pm", "5pm-6pm")])
+def test_a_listed_club_at_another_venue_or_time_is_added(old, new):
     apply(plan=plan_table(FIRST, source="Ours"), by=None)
 
     row = plan_table(FIRST.replace(old, new)).rows.probable_duplicates().get()

@@ -86,3 +86,19 @@ def test_a_duplicate_that_is_added_later_takes_back_its_old_address(client):
     import_csv(table.format("Seals"))
 
     assert client.get("/b.html").url == get_listing("Seals").get_absolute_url()
+
+
+@pytest.mark.parametrize(
+    ("name", "phone", "choice"),
+    [
+        ("Autism Help", "01632 960111", Choice.LEAVE),
+        ("Autism Help", "01632 960222", Choice.TAKE),
+        ("Autism Help Group", "01632 960111", Choice.TAKE),
+    ],
+)
+def test_without_times_a_reworded_row_is_skipped_only_for_the_same_name_and_contact(name, phone, choice):
+    first = "ID,Name,Postcode,Phone,Description\n1,Autism Help,SY8 2PG,01632 960111,Advice\n"
+
+    plan = import_csv(f"{first}2,{name},SY8 2PG,{phone},Free advice\n")
+
+    assert plan.rows.probable_duplicates().get().choice == choice

@@ -170,3 +170,18 @@ def test_sessions_that_get_no_suggested_type_give_a_warning() -> None:
     import_services([row], source="Feed", warn=warnings.append, accept_suggestions=True)
 
     assert [line.split(": ")[:2] for line in warnings] == [["warning Oaks", "Type"]]
+
+
+@pytest.mark.parametrize(
+    ("name", "categories", "kind"),
+    [
+        ("Dads’ walking club", ["Support group"], "support_group"),
+        ("Dads’ walking club", ["Peer support"], "support_group"),
+        ("Dads’ walking club", ["Support group", "Things to do"], "activity"),
+        ("Carers’ helpline", ["Support group"], "helpline"),
+    ],
+)
+def test_a_sources_support_group_stays_one(name: str, categories: list[str], kind: str) -> None:
+    _import(_row(*categories, name=name, schedules=[EVENING]))
+
+    assert _stored()[0] == kind
