@@ -10,10 +10,9 @@ from localoffer.listings import views as listing_views
 from localoffer.maps import views as map_views
 from localoffer.places_to_go import views as place_views
 from localoffer.print_packs import views as print_pack_views
-from localoffer.providers import claim_views
+from localoffer.providers import claim_views, review_views
 from localoffer.providers import views as provider_views
 from localoffer.reports import views as report_views
-from localoffer.reviews import views as review_views
 from localoffer.schools import views as school_views
 from localoffer.search import views as search_views
 from localoffer.shortlist import views as shortlist_views

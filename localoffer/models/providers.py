@@ -282,6 +282,8 @@ class Patch(models.Model):
 
     service = models.ForeignKey(Service, on_delete=models.CASCADE, related_name="patches", verbose_name="listing")
     provider = models.ForeignKey(Provider, on_delete=models.SET_NULL, null=True, related_name="patches")
+    # The sender used the link in a review email, and so has no account.
+    is_from_review_email = models.BooleanField(default=False)
     role = models.CharField(max_length=200, blank=True)
     begun_at = models.DateTimeField(default=timezone.now)
     sent_at = models.DateTimeField("sent", null=True)
@@ -306,6 +308,12 @@ class Patch(models.Model):
 
     def __str__(self) -> str:
         return str(self.service)
+
+    @property
+    def sender(self) -> str:
+        if self.is_from_review_email:
+            return "the recipient of a review email"
+        return str(self.provider or "a deleted provider account")
 
     def in_state(self, *states: RowState) -> "models.QuerySet[PatchRow]":
         return self.rows.filter(state__in=states)

@@ -21,6 +21,7 @@ from localoffer.listings.link_checker import get_broken_links
 from localoffer.listings.presenters.listing import present_listing
 from localoffer.models import Flag, Patch, PatchRow, Provider, RowState, Service
 from localoffer.providers import auth, editable_fields, quick_updates
+from localoffer.providers.access_questions import AccessQuestions
 from localoffer.providers.actions import changes
 from localoffer.providers.forms.change import PageForm, get_page_fields
 from localoffer.providers.forms.claim import EmailForm
@@ -202,11 +203,15 @@ def still_right(request: HttpRequest, provider: Provider, slug: str) -> HttpResp
     service = _get_listing(provider, slug)
     _check_is_active(service)
     role, access, error = provider.role_for(service), "access" in request.POST, ""
+    questions = AccessQuestions([editable_fields.load_listing(service.pk)], request.POST)
     if request.method == "POST":
         role = request.POST.get("role", "")
         error = validate_confirmation([service], opened=request.POST.get("opened", ""))
         if not error:
-            changes.confirm_as_provider(service=service, role=role if role in ROLES else "", access=access)
+            role = role if role in ROLES else ""
+            with transaction.atomic():
+                changes.confirm_as_provider(service=service, role=role, access=access)
+                questions.submit(provider=provider, role=role)
             return _redirect_to_listing(service, "right")
     context = {
         "service": service,
@@ -216,6 +221,7 @@ def still_right(request: HttpRequest, provider: Provider, slug: str) -> HttpResp
         "role": role,
         "access": access,
         "has_own_access": has_own_access(service),
+        "access_questions": questions,
         "problem": error,
         "today": dates.today(),
     }

@@ -153,12 +153,16 @@ def submit_draft(*, patch: Patch, role: str, says_right: bool = False) -> Patch:
 
 
 @transaction.atomic
-def apply_quick_update(*, service: Service, provider: Provider, values: Mapping[str, Value], role: str) -> Patch:
-    """Apply a quick update, such as cancelling a date, or queue it if the rules require review. Raises ActionError."""
+def apply_quick_update(*, service: Service, provider: Provider | None, values: Mapping[str, Value], role: str) -> Patch:
+    """Apply a quick update, such as cancelling a date, or queue it if the rules require review. Raises ActionError.
+
+    `provider` is None for someone who used the link in a review email, which needs no account.
+    """
     current = lock_listing(service.pk)
     if current.suspended_on or current.status not in OPEN_OR_CLOSED:
         raise ActionError("This listing is not published, so you cannot update it here.", code="listing_inactive")
     patch = Patch(service=current, provider=provider, role=role, sent_at=timezone.now())
+    patch.is_from_review_email = provider is None
     patch.harm = min(editable_fields.get_field(key).harm for key in values)
     patch.save()
     for key, value in values.items():

@@ -223,9 +223,10 @@ class ChangeView(ChangeRequestMixin, TemplateView):
             except ActionError as error:
                 self.problem = str(error)
             else:
-                messages.success(
-                    request, "Decisions saved. We will email the provider when all their changes have been reviewed."
-                )
+                text = "Decisions saved."
+                if self.object.provider:
+                    text += " We will email the provider when all their changes have been reviewed."
+                messages.success(request, text)
                 has_pending = self.object.in_state(RowState.WAITING).exists()
                 return redirect(
                     reverse(self.detail_url_name, args=(self.object.pk,))
@@ -315,7 +316,7 @@ class ChangeViewSet(WorkListViewSet):
             TitleColumn("service", label="Listing", url_name=self.get_url_name("detail")),
             Column("what", label="Fields", accessor=_format_fields),
             Column("state", label="Status", accessor=_format_status),
-            Column("provider", label="Provider", classname="on-wide-screens"),
+            Column("sender", label="From", classname="on-wide-screens"),
             DayColumn("sent_at", label="Sent", sort_key="sent_at"),
         ]
 

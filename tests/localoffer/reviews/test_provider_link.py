@@ -11,10 +11,12 @@ from django.core import mail
 from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
+from django.urls import reverse
 from django.utils import timezone
 
 from localoffer.models import (
     AccessFact,
+    ChangeRule,
     Flag,
     Organization,
     Patch,
@@ -29,6 +31,7 @@ from localoffer.reviews.actions.request import send_review_requests
 from localoffer.reviews.tokens import LINK_LIFETIME_DAYS, make_token
 from tests.form_messages import EMERGENCY, TO_READ_TODAY
 from tests.localoffer.support.council import TODAY, access_term
+from tests.localoffer.support.editors import signed_in
 
 SAME_ORIGIN = {"HTTP_ORIGIN": "http://testserver"}
 
@@ -367,3 +370,20 @@ def test_a_flagged_reply_shows_help_and_raises_an_alert(
 
     assert all(BeautifulSoup(item.content, "html.parser").select(help_selector) for item in (invalid, valid))
     assert SafeguardingAlert.objects.get().text == text
+
+
+def test_access_answers_go_to_a_moderator_and_the_listings_are_confirmed(client: Client, pool: Organization) -> None:
+    ChangeRule.objects.update_or_create(code="access", defaults={"at_once": True})
+    page = BeautifulSoup(client.get(get_link_path()).content, "html.parser")
+    question = page.select("input[type=radio][name^=access-]")[0]["name"]
+    data = get_confirm_all_data(client) | {question: "partly"}
+
+    client.post(f"{get_link_path()}send/", data, **SAME_ORIGIN)
+    client.post(f"{get_link_path()}send/", data, **SAME_ORIGIN)
+
+    patch = Patch.objects.get()
+    assert list(patch.rows.values_list("key", "state")) == [(question, "waiting")]
+    assert set(Service.objects.filter(organization=pool).values_list("checked_on", flat=True)) == {TODAY}
+    review = signed_in("Moderator").get(reverse("changes:detail", args=[patch.pk])).text
+    assert "From the recipient of a review email" in review
+    assert "no longer manages" not in review

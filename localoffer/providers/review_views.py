@@ -4,6 +4,7 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from types import MappingProxyType
 
+from django.db import transaction
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.shortcuts import render
 from django.urls import reverse
@@ -15,6 +16,7 @@ from localoffer.feedback.safeguarding import alert_if_flagged
 from localoffer.lib.screening.messages import build_receipt_url, parse_receipt_query, screen_message
 from localoffer.listings.presenters.listing import present_listing
 from localoffer.models import ReviewLink, Service
+from localoffer.providers.access_questions import AccessQuestions
 from localoffer.reviews.actions.answer import REASONS, LinkExpiredError, record_replies
 from localoffer.reviews.actions.confirm import get_last_provider_role, has_own_access, validate_confirmation
 from localoffer.reviews.forms import AnswerForm
@@ -52,8 +54,9 @@ def send_answer(request: HttpRequest, token: str) -> HttpResponse:
         form.problem = validate_confirmation(form.said_right, opened=request.POST.get("opened", ""))
     if not form.is_valid:
         return _render_form(request, token, link, form)
-    with suppress(LinkExpiredError):  # submitted twice
+    with suppress(LinkExpiredError), transaction.atomic():  # the error means that it was submitted twice
         record_replies(link=link, replies=form.replies, role=form.role)
+        AccessQuestions(listings, request.POST).submit(provider=None, role=form.role)
     names = ", ".join(field.service.name for field in form.fields if field.words)
     screening = alert_if_flagged(
         text=form.free_text, source=f"Reply to a listing check: {names}", contact=link.request.name
@@ -71,6 +74,7 @@ def _render_form(request: HttpRequest, token: str, link: ReviewLink, form: Answe
     ]
     context = {"form": form, "said": entries, "token": token, "asked": link.request, "today": dates.today()}
     context |= {"has_own_access": has_own_access, "opened": timezone.now().isoformat()}
+    context["access_questions"] = AccessQuestions([field.service for field in form.fields], request.POST)
     context["screening"] = screen_message(form.free_text)
     return render(request, "localoffer/reviews/still_right.html", context)
 
