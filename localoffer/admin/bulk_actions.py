@@ -13,6 +13,7 @@ from django.db.models import Exists, OuterRef, prefetch_related_objects
 from django.http import Http404, HttpRequest, HttpResponse
 from django.template.defaultfilters import pluralize
 from django.urls import reverse
+from django.utils import timezone
 from wagtail.admin import messages
 from wagtail.admin.views.bulk_action import BulkAction
 from wagtail.admin.widgets import AdminDateInput
@@ -25,8 +26,10 @@ from localoffer.exceptions import ActionError
 from localoffer.imports.actions.consent import MAX_BASIS_LENGTH, contacts_without_consent
 from localoffer.imports.edits import actions
 from localoffer.listings.actions.suspend import suspend
-from localoffer.models import Contact, Flag, ImportPlan, Kind, Service, Status, Term
+from localoffer.models import Contact, Flag, ImportPlan, Kind, Service, Status, Term, Way
+from localoffer.reviews.actions.confirm import confirm, find_bulk_blockers, get_last_staff_role
 from localoffer.reviews.actions.flag import flag
+from localoffer.reviews.admin.confirm import CONFIRM, ConfirmerForm
 from localoffer.reviews.admin.flag import FLAG_LABEL, FlagForm
 from search.lib import dates
 from signpost.transactions import batched
@@ -76,6 +79,10 @@ class ConsentForm(forms.Form):
         help_text="For example, “Each agreed to publication on the directory’s sign-up form”. This is not published.",
     )
     on = forms.DateField(label="Date of consent", initial=dates.today, widget=AdminDateInput)
+
+
+class BulkConfirmForm(ConfirmerForm):
+    opened = forms.CharField(widget=forms.HiddenInput, required=False)
 
 
 class ListingBulkAction(BulkAction):
@@ -276,6 +283,45 @@ class ChangeStatus(UndoableBulkAction):
         return actions.set_field(name="status", value=data["status"], reason=data["reason"], **selection)
 
 
+class ConfirmDetails(ListingBulkAction):
+    display_name = CONFIRM
+    aria_label = "Confirm details of the selected listings"
+    action_type = "confirm"
+    form_class = BulkConfirmForm
+    hint = "Each listing will tell families that its details were confirmed today. Include only those that you checked."
+
+    def get_initial(self) -> dict[str, Any]:
+        # No method is chosen in advance, so that one click cannot claim a check that nobody made.
+        return {"role": get_last_staff_role(self.request.user), "way": None, "opened": timezone.now().isoformat()}
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        context = super().get_context_data(**kwargs)
+        blockers = find_bulk_blockers([each["item"] for each in context["items"]])
+        for each in context["items"]:
+            if reason := blockers.get(each["item"]):
+                each["note"] = f"will not be confirmed, because {reason}"
+        return context
+
+    def execute_action(  # type: ignore[override]  # Wagtail calls it on the instance
+        self, objects: list[Service], *, by: AbstractBaseUser, data: dict[str, Any], **kwargs: Any
+    ) -> tuple[int, int]:
+        blockers = find_bulk_blockers(objects, opened=data["opened"])
+        confirmer = self.cleaned_form.get_confirmer(by)
+        for service in objects:
+            if service not in blockers:
+                confirm(service=service, confirmer=confirmer)
+        if blockers:
+            reasons = " ".join(f"“{service}”: {reason}." for service, reason in blockers.items())
+            messages.warning(self.request, f"Not confirmed. {reasons}")
+        return len(objects) - len(blockers), 0
+
+    def get_success_message(self, num_parent_objects: int, num_child_objects: int) -> str | None:
+        if not num_parent_objects:
+            return None
+        method = Way(self.cleaned_form.cleaned_data["way"]).label
+        return f"{num_parent_objects} listing{pluralize(num_parent_objects)} confirmed {method}."
+
+
 class FlagForChecking(ListingBulkAction):
     display_name = FLAG_LABEL
     aria_label = "Flag the selected listings for checking"
@@ -310,6 +356,7 @@ BULK_ACTIONS = (
     RecordConsent,
     WithdrawConsent,
     ChangeStatus,
+    ConfirmDetails,
     FlagForChecking,
     SuspendNow,
 )

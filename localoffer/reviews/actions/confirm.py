@@ -163,15 +163,36 @@ def validate_confirmation(services: Collection[Service], *, opened: str) -> str:
     They cannot if one has a change request awaiting review, or has changed since `opened`, the ISO 8601 time when
     the page was loaded. Another confirmation does not count as a change.
     """
-    if pending := Service.objects.with_pending_change().filter(pk__in=[service.pk for service in services]).first():
+    if pending := _find_pending(services):
         return (
-            f"A change request is awaiting review: {pending.name}. The listing can be confirmed after we "
+            f"A change request is awaiting review: {pending[0].name}. The listing can be confirmed after we "
             "have reviewed it."
         )
+    if changed := _find_changed(services, opened):
+        return f"{changed[0].name} changed after you opened this page. Check it again, then send your answer."
+    return ""
+
+
+def find_bulk_blockers(services: Collection[Service], *, opened: str = "") -> dict[Service, str]:
+    """Return the reason for each listing that cannot be confirmed along with others.
+
+    Confirming resolves a listing's flags, so someone must read them on the listing first.
+    """
+    reasons = dict.fromkeys(_find_changed(services, opened), "it changed after you opened the page")
+    flagged = [service for service in services if service.flagged_on]
+    reasons |= dict.fromkeys(flagged, "it is flagged, so confirm it on its own")
+    reasons |= dict.fromkeys(_find_pending(services), "a change request is awaiting review")
+    return reasons
+
+
+def _find_pending(services: Collection[Service]) -> list[Service]:
+    return list(Service.objects.with_pending_change().filter(pk__in=[service.pk for service in services]))
+
+
+def _find_changed(services: Collection[Service], opened: str) -> list[Service]:
     try:
         opened_at = datetime.fromisoformat(opened)
         changes = last_changes(services, but=CONFIRMED)
-        changed = next((service.name for service in services if changes.get(service.pk, opened_at) > opened_at), "")
+        return [service for service in services if changes.get(service.pk, opened_at) > opened_at]
     except (ValueError, TypeError):  # missing or naive, so not from one of our pages
-        return ""
-    return f"{changed} changed after you opened this page. Check it again, then send your answer." if changed else ""
+        return []

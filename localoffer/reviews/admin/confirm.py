@@ -30,10 +30,9 @@ WAYS = {
 }
 
 
-class ConfirmForm(forms.Form):
-    """Record what was confirmed, by whom and how."""
+class ConfirmerForm(forms.Form):
+    """Record who confirmed something, and how."""
 
-    what = forms.ChoiceField(label="Details checked", widget=forms.RadioSelect, initial=ALL)
     by = forms.ChoiceField(
         label="Confirmed by",
         choices=[(CheckedBy.COUNCIL, "The council"), (CheckedBy.PROVIDER, "The provider")],
@@ -46,6 +45,17 @@ class ConfirmForm(forms.Form):
         max_length=200,
         help_text="For example, “Local Offer officer” or “pool manager”. The role is published, so do not enter a name.",
     )
+
+    def get_confirmer(self, user: Any) -> Confirmer:
+        data = self.cleaned_data
+        return Confirmer(CheckedBy(data["by"]), data["role"], Way(data["way"]), recorded_by=user)
+
+
+class ConfirmForm(ConfirmerForm):
+    """Record what was confirmed of one listing."""
+
+    what = forms.ChoiceField(label="Details checked", widget=forms.RadioSelect, initial=ALL)
+    field_order = ["what"]
 
     def __init__(self, *args: Any, service: Service, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -62,9 +72,8 @@ class ConfirmForm(forms.Form):
 
     def save(self, *, service: Service, user: Any) -> None:
         """Save the confirmation, recorded by `user`."""
-        data = self.cleaned_data
-        confirmer = Confirmer(CheckedBy(data["by"]), data["role"], Way(data["way"]), recorded_by=user)
-        scope, _, key = data["what"].partition("-")
+        confirmer = self.get_confirmer(user)
+        scope, _, key = self.cleaned_data["what"].partition("-")
         if scope == "place":
             confirm_place(place=self.places[key], confirmer=confirmer)
         elif scope == "access":

@@ -183,6 +183,7 @@ def test_bulk_actions_follow_permissions(editor: Client, sunbeams: Service) -> N
         "Record consent",
         "Withdraw consent",
         "Change status",
+        "Confirm details",
         "Flag for checking",
     ]
     assert bulk_action_labels(signed_in("Moderator")) == ["Suspend now"]
