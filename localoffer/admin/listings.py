@@ -27,7 +27,7 @@ from localoffer.admin.privacy_warnings import PrivacyWarningMixin
 from localoffer.admin.publishing import PublishingMixin
 from localoffer.admin.sessions.preview import preview_session
 from localoffer.admin.suspensions import SUSPEND, SUSPENDED, SuspendView
-from localoffer.admin.versions import VERSIONS, VersionsView
+from localoffer.admin.versions import VersionsView
 from localoffer.admin_base.listing_filters import MissingFilter, SourceFilter, TermFilter
 from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.views import (
@@ -107,7 +107,6 @@ class ServiceEditView(
             HeaderButton(CONFIRM, self.confirm_url(), icon_name="check"),
             HeaderButton(FLAG_LABEL, reverse("service:flag", args=(quote(self.object.pk),)), icon_name="warning"),
             HeaderButton(MERGE, reverse("service:merge", args=(quote(self.object.pk),)), icon_name="copy"),
-            HeaderButton(VERSIONS, reverse("service:versions", args=(quote(self.object.pk),)), icon_name="history"),
             HeaderButton("View live", self.object.get_absolute_url(), icon_name="view")
             if self.object.is_public
             else HeaderButton("Preview", preview_url(self.object), icon_name="view"),
@@ -244,6 +243,12 @@ class ServiceViewSet(ListViewSet):
         names = {"index_url_name": self.get_url_name("index"), "edit_url_name": self.get_url_name("edit")}
         return self.construct_view(view, **names)
 
+    @property
+    def history_view(self) -> Any:
+        return self._construct_listing_view(VersionsView)
+
+    history_results_view = history_view
+
     def get_index_view_kwargs(self, **kwargs: Any) -> dict[str, Any]:
         return super().get_index_view_kwargs(confirm_url_name=self.get_url_name("confirm"), **kwargs)
 
@@ -261,6 +266,6 @@ class ServiceViewSet(ListViewSet):
             path("preview-session/", preview_session, name="preview_session"),
             path("flag/<uuid:pk>/", self._construct_listing_view(FlagView), name="flag"),
             path("merge/<uuid:pk>/", self._construct_listing_view(MergeView), name="merge"),
-            path("versions/<uuid:pk>/", self._construct_listing_view(VersionsView), name="versions"),
+            path("versions/<uuid:pk>/", self.history_view, name="versions"),
             path("suspend/<uuid:pk>/", self._construct_listing_view(SuspendView), name="suspend"),
         ]

@@ -1,4 +1,4 @@
-"""The admin view for listing, previewing and restoring a listing's versions."""
+"""The history screens of listings, venues and organisations. Wagtail's own log misses imports and providers' changes."""
 
 from datetime import datetime
 from typing import Any
@@ -10,15 +10,57 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.dateparse import parse_datetime
+from django.utils.text import capfirst
+from django.views.generic import TemplateView
+from modelcluster.models import get_all_child_relations
 from wagtail.admin import messages
+from wagtail.admin.views.generic.base import BaseObjectMixin
 
-from localoffer.admin_base.views import ListingFormView
+from localoffer.admin_base.views import BaseAdminView, ListingFormView
 from localoffer.exceptions import ActionError
 from localoffer.listings.actions import restore
 from localoffer.providers.editable_fields import load_listing
 from localoffer.providers.preview import preview_page
 
-VERSIONS = "Versions"
+VERSIONS = "History"
+
+
+class RecordHistoryView(BaseObjectMixin, BaseAdminView, TemplateView):
+    """List the changes to a record and to the rows that are edited with it."""
+
+    any_permission_required = ["add", "change", "delete"]
+    template_name = "localoffer/admin/base/history.html"
+    page_title = VERSIONS
+    header_icon = "history"
+    index_url_name = ""
+    edit_url_name = ""
+
+    def get_page_subtitle(self) -> str:
+        return str(self.object)
+
+    def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
+        return [
+            (reverse(self.index_url_name), capfirst(self.model._meta.verbose_name_plural)),
+            (reverse(self.edit_url_name, args=(self.object.pk,)), str(self.object)),
+        ]
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        histories = [(self.model, self.object.history.all())]
+        for relation in get_all_child_relations(self.model):
+            child = relation.related_model
+            histories.append((child, child.history.filter(**{relation.field.attname: self.object.pk})))
+        rows = _add_users(restore.group_revisions(histories))
+        return super().get_context_data(object=self.object, rows=rows, **kwargs)
+
+
+class RecordHistoryMixin:
+    """Give a viewset `RecordHistoryView` in place of Wagtail's log."""
+
+    @property
+    def history_view(self: Any) -> Any:
+        return self.construct_view(RecordHistoryView, header_icon="history")
+
+    history_results_view = history_view
 
 
 class VersionForm(forms.Form):
@@ -48,11 +90,7 @@ class VersionsView(ListingFormView):
         return preview_page(request, restore.preview(load_listing(self.object.pk), version), base="version")
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        revisions = restore.list_revisions(self.object)
-        users = get_user_model().objects.in_bulk([revision.by for revision in revisions if revision.by])
-        rows = [
-            (revision, users.get(revision.by) if revision.by else "", revision.at.isoformat()) for revision in revisions
-        ]
+        rows = _add_users(restore.list_revisions(self.object))
         return super().get_context_data(rows=rows, **kwargs)
 
     def form_valid(self, form: VersionForm) -> HttpResponse:
@@ -64,7 +102,12 @@ class VersionsView(ListingFormView):
             messages.error(self.request, str(error))
         else:
             messages.success(self.request, f"“{self.object}” has been restored. Check that the details are correct.")
-        return redirect(reverse("service:versions", args=(self.object.pk,)))
+        return redirect(reverse("service:history", args=(self.object.pk,)))
+
+
+def _add_users(revisions: list[restore.Revision]) -> list[tuple[restore.Revision, Any]]:
+    users: dict[Any, Any] = get_user_model().objects.in_bulk([revision.by for revision in revisions if revision.by])
+    return [(revision, users.get(revision.by)) for revision in revisions]
 
 
 def _parse_timestamp(value: str) -> datetime:

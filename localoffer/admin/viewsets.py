@@ -19,6 +19,7 @@ from localoffer.admin.check_access.panels import AccessLinksPanel
 from localoffer.admin.listing_form.layout import PARTS
 from localoffer.admin.listings import TaskFilter
 from localoffer.admin.privacy_warnings import PrivacyWarningMixin
+from localoffer.admin.versions import RecordHistoryMixin
 from localoffer.admin_base.concurrent_edits import ConcurrentEditForm
 from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.usage import DeleteView, UsageEditView, UsageView
@@ -31,7 +32,7 @@ class ServiceAtLocationIndexView(generic.IndexView):
         return super().get_base_queryset().filter(service__merged_into=None)
 
 
-class ServiceAtLocationViewSet(ListViewSet):
+class ServiceAtLocationViewSet(RecordHistoryMixin, ListViewSet):
     index_view_class = ServiceAtLocationIndexView
     model = ServiceAtLocation
     icon = "site"
@@ -47,7 +48,7 @@ class ServiceAtLocationViewSet(ListViewSet):
     )
 
 
-class OrganizationViewSet(ListViewSet):
+class OrganizationViewSet(RecordHistoryMixin, ListViewSet):
     model = Organization
     edit_view_class = UsageEditView
     delete_view_class = DeleteView
@@ -85,7 +86,7 @@ class LocationEditView(PrivacyWarningMixin, UsageEditView):
     """Edit a venue."""
 
 
-class LocationViewSet(ListViewSet):
+class LocationViewSet(RecordHistoryMixin, ListViewSet):
     model = Location
     add_view_class = LocationCreateView
     edit_view_class = LocationEditView

@@ -84,9 +84,13 @@ class Version:
 
 
 def list_revisions(service: Service) -> list[Revision]:
-    """Return the listing's revisions, newest first. Changes with the same second, user and reason are grouped."""
+    return group_revisions(_histories(service))
+
+
+def group_revisions(histories: Iterable[tuple[type[models.Model], Any]]) -> list[Revision]:
+    """Return revisions from each model's history rows, newest first, grouped by second, user and reason."""
     changes: dict[tuple[datetime, int | None, str], dict[str, None]] = {}
-    for model, rows in _histories(service):
+    for model, rows in histories:
         entries = rows.order_by("-history_date").values_list("history_date", "history_user_id", "history_change_reason")
         for at, by, reason in entries[:MAX_REVISIONS]:
             key = (at.replace(microsecond=0), by, reason or "")
