@@ -50,7 +50,7 @@ def test_a_page_and_its_children_are_served_at_a_free_url(add_page, client, slug
 
 
 def test_set_up_reports_the_move_once(add_page, monkeypatch):
-    monkeypatch.setattr("cms.management.commands.set_up.set_up", lambda report: None)
+    monkeypatch.setattr("cms.management.commands.set_up.set_up", lambda report, **_: None)
     add_page("plan-page")
     add_page("plan")
 

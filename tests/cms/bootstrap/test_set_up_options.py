@@ -30,7 +30,7 @@ ROWS = [
 @pytest.fixture
 def set_up(monkeypatch):
     """Run the command without the steps that the test database has had already."""
-    monkeypatch.setattr("cms.management.commands.set_up.set_up", lambda report: bootstrap.load_postcodes())
+    monkeypatch.setattr("cms.management.commands.set_up.set_up", lambda report, **_: bootstrap.load_postcodes())
     monkeypatch.setattr("search.indexing.actions.rebuild", lambda: None)
 
     def run(*arguments):
@@ -193,7 +193,7 @@ class TestAdministrator:
 
 @pytest.mark.parametrize(("verbosity", "steps"), [("1", ""), ("2", "Setting up: pages\n")])
 def test_steps_are_listed_on_standard_error_when_verbose(set_up, monkeypatch, capsys, verbosity, steps):
-    monkeypatch.setattr("cms.management.commands.set_up.set_up", lambda report: report("pages"))
+    monkeypatch.setattr("cms.management.commands.set_up.set_up", lambda report, **_: report("pages"))
 
     assert set_up("--verbosity", verbosity).startswith("The site is set up.\n")
     assert capsys.readouterr().err == steps

@@ -80,6 +80,6 @@ def test_an_auditor_reads_the_record_and_changes_nothing(edition, theme):
 
 
 def test_a_form_sent_after_the_session_ended_is_handed_back(client, theme):
-    response = client.post(admin_url("theme-respond", theme.pk), {"response": "A long answer."})
+    response = client.post(admin_url("theme-respond", theme.pk), {"response": "A long answer.", "form_ticket": "1:a"})
 
     assert "A long answer." in response.text
