@@ -14,6 +14,7 @@ from cms.starter.local_details.selectors import get_local_details
 from cms.starter.permissions import can_manage as can_manage_pages
 from cms.starter.selectors import Progress, get_progress
 from localoffer.admin.check_times.clubs import find_clubs
+from localoffer.admin.queues import ACCESS
 from localoffer.coverage.selectors import REPORT_ROWS, STATEMENT_ROWS, CoverageStatus, get_checklist
 from localoffer.feedback.safeguarding import has_safeguarding_mailbox
 from localoffer.models import ReviewSettings, Service
@@ -41,6 +42,7 @@ def get_launch_steps(request: Any, questions: list[Question]) -> list[Step]:
         *_get_legal_steps(user),
         *_get_directory_steps(user),
         *_get_whats_on_steps(user),
+        _get_access_step(user),
         _get_questions_step(questions, starter_step),
         *_get_statutory_steps(user),
         _get_review_step(user),
@@ -203,6 +205,18 @@ def _get_whats_on_steps(user: User) -> list[Step]:
             can_open=can_edit,
         ),
     ]
+
+
+def _get_access_step(user: User) -> Step:
+    waiting = ACCESS.count()
+    return Step(
+        "access",
+        ACCESS.title,
+        f"Venues to check: {waiting}. Families see no suggested facility until you confirm it.",
+        reverse(ACCESS.start_url_name),
+        is_done=not waiting,
+        can_open=user.has_perm(ACCESS.permission),
+    )
 
 
 def _get_questions_step(questions: list[Question], starter_step: Step) -> Step:

@@ -215,3 +215,16 @@ def test_indoors_is_not_accessibility_on_the_public_page(editor, client, load):
 def test_typing_indoors_is_not_an_access_need():
     request = read_parameters(QueryDict("q=play indoors with a hoist")).request
     assert request.access_needs == (("hoist",),)
+
+
+def test_checking_access_is_a_launch_step(editor, load):
+    def get_step():
+        steps = editor.get(reverse("onboarding:launch")).context["steps"]
+        return next(step for step in steps if step.code == "access")
+
+    load(PARK)
+    assert not get_step().is_done
+    assert editor.get(get_step().url).url == grid()
+
+    answer(editor)
+    assert get_step().is_done
