@@ -300,6 +300,8 @@ class Phone(Part):
     extension = models.CharField(max_length=20, blank=True)
     type = models.CharField(max_length=30, blank=True, help_text="voice, text, textphone, fax")
     description = models.CharField(max_length=255, blank=True)
+    # Its source gave it as a contact with nothing but a number. The API lists it among the contacts too.
+    is_from_contact = models.BooleanField(default=False, editable=False)
 
     history = History()
 

@@ -195,10 +195,12 @@ def serialize_attributes(service: Service) -> list[Values]:
 def serialize_parts(of: Part) -> Values:
     """Serialise the schedules, costs, contacts and phones of a listing or venue."""
     owner = {"service_id": of.pk} if isinstance(of, Service) else {"service_at_location_id": of.oruk_id}
+    contacts = list(of.contacts.all())
+    contacts += [Contact(oruk_id=item.oruk_id, phone=item.number) for item in of.phones.all() if item.is_from_contact]
     return {
         "schedules": [owner | serialize_schedule(item) for item in of.schedules.all()],
         "cost_options": [owner | serialize_cost_option(item) for item in of.cost_options.all()],
-        "contacts": [owner | serialize_contact(item) for item in of.contacts.all()],
+        "contacts": [owner | serialize_contact(item) for item in contacts],
         "phones": [owner | serialize_phone(item) for item in of.phones.all()],
     }
 

@@ -13,6 +13,7 @@ from localoffer.imports.formats.base import derive_uuid
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import VISIBLE_TO, Listing, PlaceRow, Values, digest
 from localoffer.imports.writer.change_set import EDITED_LOCALLY, ChangeSet
+from localoffer.imports.writer.nameless_contacts import is_nameless, sync_numbers
 from localoffer.imports.writer.results import ComparisonResult
 from localoffer.imports.writer.school_facts import compare_school
 from localoffer.imports.writer.stored_rows import StoredRows, group_by
@@ -115,6 +116,10 @@ class Comparison:
             for contact in [row for row in contacts if (row.name, row.email, row.phone) in hidden]:
                 contacts.remove(contact)
                 self.changes.remove(contact)
+            phones = self.stored.children["phones"].get(listing.id, [])
+            for phone in [row for row in phones if row.is_from_contact and ("", "", row.number) in hidden]:
+                phones.remove(phone)
+                self.changes.remove(phone)
 
     def _confirm(self, service: Service, on: date) -> None:
         """Record the confirmation that the source reports."""
@@ -134,9 +139,15 @@ class Comparison:
         """Sync the child rows that changed in the source."""
         answers = TimeAnswers(listing, self.stored)
         parts = answers.apply(listing.parts)
+        if "parts.contacts" in changed:
+            contacts = parts.get("contacts", [])
+            sync_numbers(service, contacts, self.changes)
+            parts = parts | {"contacts": [contact for contact in contacts if not is_nameless(contact)]}
         for name, model in PARTS.items():
             if f"parts.{name}" in changed:
                 stored_rows = self.stored.children[name].get(listing.id, [])
+                if name == "phones":
+                    stored_rows = [phone for phone in stored_rows if not phone.is_from_contact]
                 self.changes.sync(model, ("service", service), stored_rows, parts.get(name, []), under=f"parts.{name}")
         if "terms" in changed:
             self._terms(listing, service)

@@ -7,8 +7,9 @@ from django.db.models import Q
 
 from localoffer.imports.diff import Difference
 from localoffer.imports.types import HIDDEN_ADDRESSES, Listing, digest
+from localoffer.imports.writer.nameless_contacts import is_nameless
 from localoffer.imports.writer.privacy import hide_confidential_addresses
-from localoffer.models import Contact, Flag, ListingMerge, Service, SourceRecord, Status
+from localoffer.models import Contact, Flag, ListingMerge, Phone, Service, SourceRecord, Status
 from localoffer.models.services.choices import PUBLIC_STATUSES
 from localoffer.reviews.actions.flag import flag
 
@@ -69,3 +70,8 @@ def _hide_contacts(listing: Listing, services: set[UUID], *, by: Any, reason: st
             contact._history_user = by
             contact._change_reason = reason
             contact.save()
+    numbers = [row["phone"] for row in listing.hidden_contacts if is_nameless(row)]
+    for phone in Phone.objects.filter(service__in=services, is_from_contact=True, number__in=numbers):
+        phone._history_user = by
+        phone._change_reason = reason
+        phone.delete()

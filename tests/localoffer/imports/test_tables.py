@@ -61,7 +61,7 @@ def test_recognised_headings_are_mapped_automatically(tmp_path: Path, directory:
     assert (service.name, service.organization.name, service.fees) == ("Sunbeams, Saturday", "The club", "£3")
     assert (service.minimum_age, service.maximum_age) == (5, 11)
     assert service.places.get().location.postal_code == "CV1 1AA"
-    assert service.contacts.get().phone == "01632 960001"
+    assert service.phones.get().number == "01632 960001"
     times = service.schedules.get()
     assert (times.freq, times.byday, times.opens_at, times.closes_at) == ("WEEKLY", "SA,SU", time(10), time(11, 30))
     assert [link.term.code for link in service.terms.all()] == ["autism"]
@@ -202,8 +202,8 @@ def test_spreadsheet_prices_and_phone_numbers_are_corrected(tmp_path: Path) -> N
     )
 
     priced, free = Service.objects.order_by("-name")
-    assert (priced.fees, priced.contacts.get().phone) == ("£3.50", "01632 960777")
-    assert (free.fees, free.contacts.count()) == ("Free", 0)
+    assert (priced.fees, priced.phones.get().number) == ("£3.50", "01632 960777")
+    assert (free.fees, free.contacts.count() + free.phones.count()) == ("Free", 0)
     assert [service.places.get().location.postal_code for service in (priced, free)] == ["CV6 1AA", "CV6"]
 
 
@@ -278,6 +278,7 @@ def test_invalid_age_range_and_phone_are_not_published(tmp_path: Path) -> None:
     assert (service.minimum_age, service.maximum_age, service.extra["minimum_age"]) == (None, None, 14)
     assert not service.phones.exists()
     assert not any(contact.phone for contact in service.contacts.all())
+    assert not service.phones.exists()
 
 
 def test_invalid_row_is_reported_by_its_own_id(tmp_path: Path) -> None:
