@@ -13,7 +13,7 @@ from localoffer.imports.formats.base import derive_uuid
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import VISIBLE_TO, Listing, PlaceRow, Values, digest
 from localoffer.imports.writer.change_set import EDITED_LOCALLY, ChangeSet
-from localoffer.imports.writer.nameless_contacts import is_nameless, sync_numbers
+from localoffer.imports.writer.nameless_contacts import split_numbers, sync_numbers
 from localoffer.imports.writer.results import ComparisonResult
 from localoffer.imports.writer.school_facts import compare_school
 from localoffer.imports.writer.stored_rows import StoredRows, group_by
@@ -138,11 +138,9 @@ class Comparison:
     def _parts(self, listing: Listing, service: Service, changed: set[str]) -> None:
         """Sync the child rows that changed in the source."""
         answers = TimeAnswers(listing, self.stored)
-        parts = answers.apply(listing.parts)
-        if "parts.contacts" in changed:
-            contacts = parts.get("contacts", [])
-            sync_numbers(service, contacts, self.changes)
-            parts = parts | {"contacts": [contact for contact in contacts if not is_nameless(contact)]}
+        numbers, parts = split_numbers(answers.apply(listing.parts))
+        if "parts.contacts" in changed or (numbers and "parts.phones" in changed):
+            sync_numbers(service, numbers, self.changes)
         for name, model in PARTS.items():
             if f"parts.{name}" in changed:
                 stored_rows = self.stored.children[name].get(listing.id, [])

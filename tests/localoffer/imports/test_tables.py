@@ -61,7 +61,7 @@ def test_recognised_headings_are_mapped_automatically(tmp_path: Path, directory:
     assert (service.name, service.organization.name, service.fees) == ("Sunbeams, Saturday", "The club", "£3")
     assert (service.minimum_age, service.maximum_age) == (5, 11)
     assert service.places.get().location.postal_code == "CV1 1AA"
-    assert service.phones.get().number == "01632 960001"
+    assert [phone.number for phone in service.phones.all()] == ["01632 960001", "01632 960002"]
     times = service.schedules.get()
     assert (times.freq, times.byday, times.opens_at, times.closes_at) == ("WEEKLY", "SA,SU", time(10), time(11, 30))
     assert [link.term.code for link in service.terms.all()] == ["autism"]
