@@ -18,7 +18,7 @@ from signpost.dates import format_date
 
 Section = Literal[
     "summary", "ages", "contact",  # always open
-    "cost", "status", "places_to_go", "eligibility", "referral", "admissions", "waiting", "delivery", "about", "other",
+    "status", "places_to_go", "eligibility", "referral", "admissions", "waiting", "delivery", "about", "other",
 ]  # fmt: skip
 Page = Literal["about", "for", "asking", "where", "times", "cost", "access", "contact", "questions"]
 # Risk ranks for a wrong value, highest first. They order the moderators' queue.
@@ -212,7 +212,7 @@ FIELDS = (
     ),
     ListingField("delivery", "delivery", question=Question("times", "Where does it happen?", SELECT_ALL, at_once=True)),
     ListingField("reach", "delivery", api_help="city: anyone in the area, wherever it is delivered."),
-    ListingField("fees", "cost", api=STANDARD, question=Question("cost", "Information about costs", harm=COST)),
+    ListingField("fees", None, api=STANDARD),
     ListingField("url", "contact", api=STANDARD, exported=True, question=Question("contact", "Your website")),
     ListingField("email", "contact", same_row=True, api=STANDARD, exported=True, question=Question("contact", "Email address for families")),
     ListingField("interpretation_services", "other", api=STANDARD),

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date, time
 from decimal import Decimal
 
-from localoffer.lib.values.prices import FREE_FOR_ALL
+from localoffer.lib.values.prices import FREE_FOR_ALL, parse_price
 from localoffer.models import (
     Answer,
     Carer,
@@ -219,6 +219,8 @@ def classify_prices(service: Service, current: list[CostOption]) -> set[str]:
         price for price in priced if price.payer == Payer.SIBLING
     ]
     amounts = [price.amount for price in own]
+    if not amounts and (stated := parse_price(service.fees)):
+        amounts = [stated]
     if not any(amounts) and (amounts or FREE_FOR_ALL.match(service.fees)):
         codes |= FREE_CODES
     elif amounts:

@@ -4,7 +4,7 @@ from wagtail.admin.panels import FieldPanel, FieldRowPanel, HelpPanel, InlinePan
 
 from localoffer.admin.check_access.panels import AccessLinksPanel
 from localoffer.admin.listing_form.forms import ListingEditForm
-from localoffer.admin.listing_form.panels import FoldedPanel, WhatsOnPanel, show_if_any
+from localoffer.admin.listing_form.panels import FoldedPanel, StatedPricePanel, WhatsOnPanel, show_if_any
 from localoffer.admin.privacy_warnings import ProvenancePanel
 from localoffer.admin.sessions.panels import SessionPanel, SessionsPanel
 from localoffer.listing_fields import FIELDS, Section
@@ -28,7 +28,14 @@ def _fold(heading: str, *panels: Panel) -> ObjectList:
 
 
 PRICES = [
-    FieldRowPanel([FieldPanel("amount", heading="Pounds (0 if free)"), FieldPanel("amount_description")]),
+    FieldRowPanel(
+        [
+            FieldPanel("amount", heading="Pounds (0 if free)"),
+            FieldPanel(
+                "amount_description", help_text="For example, “a session”. With no amount, give the price in words."
+            ),
+        ]
+    ),
     _fold(
         "Who pays this price, and when",
         FieldRowPanel([FieldPanel("option"), FieldPanel("payer")]),
@@ -77,6 +84,7 @@ _ESSENTIALS = [
     InlinePanel("places", panels=_VENUES, heading="Venues", label="venue"),
     AccessLinksPanel(),
     *section_panels("ages"),
+    StatedPricePanel("fees", heading="Price", help_text="An amount, or words such as “£30 a term”."),
     _PRICE_ROWS,
     *section_panels("contact"),
     _PHONE_ROWS,
@@ -110,7 +118,6 @@ LISTING_PANELS = ObjectList(
         FoldedPanel(section_panels("referral"), heading="Referrals", attrs=_MAY_NEED_REFERRAL),
         FoldedPanel(section_panels("admissions"), heading="Admissions", attrs=show_if_any(kind=[Kind.SETTING])),
         FoldedPanel(section_panels("waiting"), heading="Booking and waiting list"),
-        FoldedPanel(section_panels("cost"), heading="Funding and help with costs"),
         FoldedPanel([_CONTACT_ROWS], heading="Named contacts"),
         FoldedPanel([*section_panels("delivery"), _AREA_ROWS], heading="Delivery and area"),
         FoldedPanel([FieldPanel("photo"), FieldPanel("photo_alt"), FieldPanel("logo")], heading="Images"),

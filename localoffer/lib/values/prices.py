@@ -3,6 +3,8 @@
 import re
 from decimal import Decimal
 
+from localoffer.lib.formatting import format_price
+
 POUNDS = re.compile(r"£?\s*(\d{1,5}|\d{1,2},\d{3})(?:[.,](\d{1,2}))?")
 PENCE = re.compile(r"(\d{1,2})p")
 FREE = {"free", "free of charge", "no charge", "no cost"}
@@ -21,3 +23,16 @@ def parse_price(text: str) -> Decimal | None:
     if match := PENCE.fullmatch(text):
         return Decimal(match[1]) / 100
     return Decimal(0) if text in FREE else None
+
+
+def format_cost(text: str) -> str:
+    """Format a bare amount, such as “3.5”, as a price, and spell out “FOC”. Other text is unchanged."""
+    if text.casefold() == "foc":
+        return "Free"
+    price = parse_price(text) if text[:1].isdigit() else None
+    return text if price is None else format_price(float(price))
+
+
+def states_price(text: str) -> bool:
+    """Return whether text gives a price, as “£30 a term” does and “Bursaries are available” does not."""
+    return "£" in text or parse_price(text) is not None or bool(FREE_FOR_ALL.match(text))

@@ -6,6 +6,8 @@ from datetime import date
 from decimal import Decimal
 
 from localoffer.lib.formatting import format_price_label
+from localoffer.lib.values.prices import parse_price
+from localoffer.listings.presenters.text import paragraphs
 from localoffer.models import CostOption, Payer
 
 
@@ -33,6 +35,14 @@ def present_prices(options: Iterable[CostOption], today: date) -> tuple[Price, .
         )
         for option in shown
     )
+
+
+def present_price_words(words: str, prices: tuple[Price, ...]) -> tuple[str, ...]:
+    """Return the paragraphs of a price in words. A bare amount gives way to a listed price, as it does on cards."""
+    has_full_price = any(price.amount is not None and not price.whose for price in prices)
+    if has_full_price and parse_price(words) is not None:
+        return ()
+    return tuple(text for text in paragraphs(words) if not (prices and text.lower().rstrip(".") == "free"))
 
 
 def _format_label(price: CostOption, *, names_payer: bool) -> str:

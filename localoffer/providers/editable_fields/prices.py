@@ -1,6 +1,6 @@
 """The field for prices."""
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from decimal import Decimal
 from typing import Any
 
@@ -8,9 +8,10 @@ from django import forms
 from django.core.exceptions import ValidationError
 
 from localoffer.lib.formatting import format_price_label
+from localoffer.lib.values.prices import states_price
 from localoffer.listing_fields import COST
-from localoffer.models import CostOption, Payer
-from localoffer.providers.editable_fields.base import Input, Value, clean_text
+from localoffer.models import CostOption, Payer, Service
+from localoffer.providers.editable_fields.base import Change, Input, Value, clean_text
 from localoffer.providers.editable_fields.parts import RelatedField
 from localoffer.providers.form_fields import PoundsField
 
@@ -18,6 +19,11 @@ from localoffer.providers.form_fields import PoundsField
 class PricesField(RelatedField):
     model, relation, noun = CostOption, "cost_options", "price"
     ignored_when_empty = ("payer",)
+
+    def changes(self, service: Service) -> Iterator[Change]:
+        """Offer no second price if the listing's only one is in its source's words."""
+        if self.parts(service) or not states_price(service.fees):
+            yield from super().changes(service)
 
     def serialize(self, part: CostOption) -> dict[str, Any]:
         amount = None if part.amount is None else f"{part.amount:.2f}"

@@ -102,10 +102,10 @@ def test_a_listing_keeps_a_code_that_came_with_its_feed(editor: Client) -> None:
     Service.objects.filter(pk=service.pk).update(statutory=["SEND 7"])
     url = f"/admin/service/edit/{quote(service.pk)}/"
 
-    editor.post(url, form_of(editor, url) | {"fees": "£4"})
+    editor.post(url, form_of(editor, url) | {"fees": "Ask about bursaries"})
 
     service.refresh_from_db()
-    assert (service.fees, service.statutory) == ("£4", ["SEND 7"])
+    assert (service.fees, service.statutory) == ("Ask about bursaries", ["SEND 7"])
 
 
 @pytest.mark.slow

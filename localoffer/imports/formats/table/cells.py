@@ -10,9 +10,8 @@ from localoffer.imports.formats.table.entry import AGES, PLACE, Entry
 from localoffer.imports.values import age_dates
 from localoffer.imports.values.contacts import Contacts, parse_contacts, split_email_note
 from localoffer.lib.contacts import is_named_after, is_personal_name
-from localoffer.lib.formatting import format_price
 from localoffer.lib.values.ages import AgeRange, parse_age, parse_age_groups, parse_age_range
-from localoffer.lib.values.prices import parse_price
+from localoffer.lib.values.prices import format_cost, parse_price
 from localoffer.listing_fields import ListingField
 from localoffer.match_keys import phone_keys
 from localoffer.models.locations import FULL_POSTCODE, format_postcode, outcode_of
@@ -91,14 +90,6 @@ def parse_value(text: str, field: ListingField) -> Any:
 def split_list(text: str) -> list[str]:
     """Split a list as directories export it: “Monday;Friday;”."""
     return [item.strip() for item in re.split(r"[;|\n]", text) if item.strip()]
-
-
-def format_cost(text: str) -> str:
-    """Format a bare amount, such as “3.5”, as a price, and spell out “FOC”. Other text is unchanged."""
-    if text.casefold() == "foc":
-        return "Free"
-    price = parse_price(text) if text[0].isdigit() else None
-    return text if price is None else format_price(float(price))
 
 
 def read_cost(entry: Entry) -> str:
