@@ -16,6 +16,7 @@ from localoffer.exceptions import ActionError
 from localoffer.imports.actions.apply import PlanStateError
 from localoffer.imports.actions.consent import record_consent_changes
 from localoffer.imports.edits.actions import is_unaffected_by_later_edits
+from localoffer.imports.edits.venues import find_affected_listings
 from localoffer.imports.preview.categories import delete_mappings
 from localoffer.imports.writer.bulk_history import create_with_history, delete_with_history, update_with_history
 from localoffer.imports.writer.tables import PARTS, PLACE_PARTS, WRITE_ORDER
@@ -54,6 +55,7 @@ from signpost.transactions import batch_transaction, batched, update_in_batches
 # Rows undone in one transaction. Undoing works row by row, so it is slower than importing.
 CHUNK_SIZE = 5
 CHANGED_SINCE = "It has been edited since the import."
+VENUE_CONFIRMED = "Its venue details have been confirmed."
 # Records that stop a listing being deleted: (queryset, lookup to the listing, message).
 DEPENDENT_RECORDS: tuple[tuple[models.QuerySet[Any], str, str], ...] = (
     (Comment.objects.all(), "service", "A family commented on it."),
@@ -61,7 +63,7 @@ DEPENDENT_RECORDS: tuple[tuple[models.QuerySet[Any], str, str], ...] = (
     (Claim.objects.all(), "service", "A provider has claimed it."),
     (ProviderAccess.objects.all(), "service", "A provider manages it."),
     (Patch.objects.all(), "service", "A provider has sent or drafted a change request for it."),
-    (Confirmation.objects.exclude(way=Way.IMPORT), "place__service", "Its venue details have been confirmed."),
+    (Confirmation.objects.exclude(way=Way.IMPORT), "place__service", VENUE_CONFIRMED),
 )
 SHARED_MODELS: tuple[type[models.Model], ...] = (Organization, Location)
 # Child rows of the shared models, with their foreign key. Edits are tracked for each parent's set as a whole.
@@ -148,6 +150,8 @@ class _PlanUndoer:
             with_contacts = {row.service_id for row in undone if row not in adds and _changes_contact_details(row)}
             record_consent_changes(with_contacts)
             record_changes(row.service_id for row in undone if row.service_id not in with_contacts)
+            if self.plan.is_bulk_change:
+                record_changes(find_affected_listings(row.journal for row in undone))
             PlanRow.objects.bulk_update(rows, ["outcome", "reason"], batch_size=CHUNK_SIZE)
         return bool(rows)
 
@@ -158,6 +162,8 @@ class _PlanUndoer:
         is_edited = any(at > row.done_at for key in keys if (at := changed.get(key)) is not None)
         if is_edited and not (self.plan.is_bulk_change and is_unaffected_by_later_edits(row)):
             row.reason = CHANGED_SINCE
+        elif self.plan.is_bulk_change and _has_confirmed_additions(row):
+            row.reason = VENUE_CONFIRMED
         return not row.reason
 
     def _changed_since(self, rows: list[PlanRow]) -> dict[Any, datetime]:
@@ -346,6 +352,12 @@ def _missing_links(links: list[Any]) -> list[models.Model]:
     existing = ServiceTerm.objects.filter(service__in=[link.service_id for link in links]).order_by()
     pairs = set(existing.values_list("service", "term"))
     return [link for link in resolve_merged_links(links) if (link.service_id, link.term_id) not in pairs]
+
+
+def _has_confirmed_additions(row: PlanRow) -> bool:
+    places = [entry[2] for entry in row.journal if entry[:2] == ["made", "serviceatlocation"]]
+    facts = [entry[2] for entry in row.journal if entry[:2] == ["made", "accessfact"]]
+    return Confirmation.objects.filter(Q(place__in=places) | Q(access_fact__in=facts)).exists()
 
 
 def _changes_contact_details(row: PlanRow) -> bool:

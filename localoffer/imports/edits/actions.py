@@ -15,7 +15,8 @@ from django.utils import timezone
 
 from localoffer.imports.actions.consent import record_consent, record_consent_changes
 from localoffer.imports.diff import Difference
-from localoffer.imports.edits.columns import Column, FieldColumn, TermsColumn, get_columns
+from localoffer.imports.edits.base import Column
+from localoffer.imports.edits.columns import FieldColumn, TermsColumn, get_columns
 from localoffer.imports.edits.writer import EditWriter
 from localoffer.listings.change_log import record_changes
 from localoffer.listings.provenance import bulk_change_reason
@@ -38,6 +39,8 @@ from signpost.transactions import batched
 BATCH_SIZE = 500
 CONTACT_RELATIONS = ("contacts", "places__contacts")
 VOCABULARIES = {"topic": "Topics", "need": "Needs"}
+# Later edits may have added to these rows without changing the spreadsheet's cells.
+_DEPENDED_ON = ("location", "serviceatlocation", "accessfact", "schedule")
 
 Journals = dict[UUID, list[Any]]
 
@@ -183,6 +186,8 @@ def is_unaffected_by_later_edits(row: PlanRow) -> bool:
     """
     service = Service.objects.unmerged().filter(pk=row.service_id).first() if row.service_id else None
     if service is None:
+        return False
+    if any(entry[1] in _DEPENDED_ON for entry in row.journal):
         return False
     has_text = bool(row.taken_keys - {"kind", "status", _CONSENT.key, *VOCABULARIES})
     if has_text and _has_newer_contacts_or_venues(row):

@@ -10,6 +10,10 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 
+from localoffer.imports.edits.base import Column, choose
+from localoffer.imports.edits.price_column import PriceColumn
+from localoffer.imports.edits.times_column import TimesColumn
+from localoffer.imports.edits.venue_columns import get_venue_columns
 from localoffer.imports.edits.writer import EditWriter
 from localoffer.imports.values.phones import correct_phones
 from localoffer.listing_fields import BY_NAME, FIELDS
@@ -18,28 +22,6 @@ from signpost.tables.dates import parse_uk_date
 from signpost.tables.headings import heading_key
 
 BOOLEANS = {"yes": True, "y": True, "true": True, "no": False, "n": False, "false": False}
-
-
-class Column:
-    """A value of a listing. `parse()` reads what `format()` returns, and raises ValidationError."""
-
-    is_editable = True
-
-    def __init__(self, key: str, heading: str) -> None:
-        self.key = key
-        self.heading = heading
-
-    def read(self, service: Service) -> str:
-        raise NotImplementedError
-
-    def format(self, value: Any) -> str:
-        return str(value)
-
-    def parse(self, text: str, service: Service) -> Any:
-        return text
-
-    def save(self, value: Any, service: Service, writer: EditWriter) -> None:
-        raise NotImplementedError
 
 
 class _ReadOnlyColumn(Column):
@@ -86,11 +68,11 @@ class FieldColumn(Column):
         advice = f"Use: {'; '.join(self.field.choices.values())}."
         match self.field.type:
             case "choice":
-                return _choose(text, codes, advice)
+                return choose(text, codes, advice)
             case "choices":
                 return _choose_several(text, codes, advice)
             case "boolean":
-                return _choose(text, BOOLEANS, "Use Yes or No.")
+                return choose(text, BOOLEANS, "Use Yes or No.")
             case "text":
                 return " ".join(text.split())
             case "lines":
@@ -227,6 +209,9 @@ def get_columns() -> dict[str, Column]:
         TermsColumn("topic", "Topics"),
         TermsColumn("need", "Needs"),
         _PhonesColumn("phones", "Phone numbers"),
+        PriceColumn("fees", "Cost details"),
+        TimesColumn("times", "Times"),
+        *get_venue_columns(),
         FieldColumn("description"),
         _StatutoryColumn("statutory"),
     ]
@@ -240,12 +225,6 @@ def _split(text: str, separator: str) -> list[str]:
     return [item.strip() for item in re.split(separator, text) if item.strip()]
 
 
-def _choose(text: str, options: Mapping[str, Any], advice: str) -> Any:
-    if heading_key(text) not in options:
-        raise ValidationError(f"“{text[:100]}” is not recognised. {advice}", code="invalid_choice")
-    return options[heading_key(text)]
-
-
 def _choose_several(text: str, options: Mapping[str, Any], advice: str) -> list[Any]:
     names = []
     for item in _split(text, "[;\n]"):
@@ -253,7 +232,7 @@ def _choose_several(text: str, options: Mapping[str, Any], advice: str) -> list[
             names.append(item)
         else:
             names += _split(item, ",")
-    return list(dict.fromkeys(_choose(name, options, advice) for name in names))
+    return list(dict.fromkeys(choose(name, options, advice) for name in names))
 
 
 def _parse_date(text: str) -> date:

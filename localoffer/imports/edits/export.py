@@ -6,7 +6,8 @@ The last column has a fingerprint of each cell, so that an import can tell an ed
 from collections.abc import Callable, Collection, Iterator
 from typing import IO, Any
 
-from localoffer.imports.edits.columns import Column, FieldColumn, TermsColumn, get_columns
+from localoffer.imports.edits.base import Column
+from localoffer.imports.edits.columns import FieldColumn, TermsColumn, get_columns
 from localoffer.imports.formats.csv_table import VERSION_HEADING
 from localoffer.imports.types import digest
 from localoffer.models import Service
@@ -25,7 +26,14 @@ GUIDE_SHEET = "How to edit"
 
 def with_columns(services: ServiceQuerySet) -> ServiceQuerySet:
     """Prefetch everything that the columns read."""
-    return services.with_secrets().prefetch_related("terms")
+    return services.with_secrets().prefetch_related(
+        "terms",
+        "schedules",
+        "cost_options",
+        "places__schedules",
+        "places__cost_options",
+        "places__location__accessibility",
+    )
 
 
 def export_cell(column: Column, service: Service, mask: Callable[[str], str]) -> str:
@@ -89,11 +97,14 @@ def _guide_rows(columns: Collection[Column]) -> Iterator[list[str]]:
     yield ["Edit the cells, then choose “Import edited spreadsheet” from the … menu above the list of listings."]
     yield ["Emptying a cell clears its value. Deleting a row or column changes nothing."]
     yield [f"Keep the “Identifier” and “{VERSION_HEADING}” columns. Put semicolons between topics, needs or numbers."]
+    yield ["A change to a venue’s address or access applies to every listing at that venue."]
     yield []
     yield ["Column", "Allowed values"]
     for column in columns:
         if not column.is_editable:
             yield [column.heading, "Cannot be changed here"]
+        elif column.advice:
+            yield [column.heading, column.advice]
         elif isinstance(column, TermsColumn):
             yield from ([column.heading, term.name] for term in column.terms.values())
         elif isinstance(column, FieldColumn):

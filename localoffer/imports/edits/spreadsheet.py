@@ -11,8 +11,11 @@ from django.core.exceptions import ValidationError
 
 from localoffer.imports.actions.consent import record_consent_changes
 from localoffer.imports.diff import Difference
-from localoffer.imports.edits.columns import Column, FieldColumn, get_columns
+from localoffer.imports.edits.base import Column
+from localoffer.imports.edits.columns import FieldColumn, get_columns
 from localoffer.imports.edits.export import GUIDE_SHEET, TOO_LONG, export_cell, fingerprint, with_columns
+from localoffer.imports.edits.venue_columns import AddressColumn, VenueColumn, get_venue
+from localoffer.imports.edits.venues import VenueEdit, Venues, find_affected_listings, save_edit
 from localoffer.imports.edits.writer import EditWriter
 from localoffer.imports.formats.csv_table import VERSION_HEADING
 from localoffer.listings.change_log import record_changes
@@ -40,6 +43,7 @@ CHANGED_SINCE_GUARD = "Changed here since the spreadsheet was downloaded"
 NO_VERSION_GUARD = "The row’s version is missing or belongs to another listing, so this value may be out of date"
 PRIVATE_GUARD = "This would publish a private contact’s details"
 PUBLISH_GUARD = "This would publish the listing"
+SHARED_VENUE_GUARD = "This would change the address of other listings at the same venue"
 
 
 def read_spreadsheet(plan: ImportPlan, file: IO[bytes]) -> None:
@@ -62,12 +66,15 @@ class _SheetReader:
         self.columns = {position: columns[key] for key, position in table.positions.items() if key in columns}
         self.seen: set[UUID] = set()
         self.warnings: dict[str, set[int]] = defaultdict(set)
+        self.venues = Venues()
+        # For each venue and column: the row number, listing and value of each edit.
+        self.venue_edits: dict[tuple[UUID, Column], list[tuple[int, UUID, Any]]] = defaultdict(list)
 
     def read(self) -> None:
         self.plan.rows_read = 0
         # People filter a sheet as they work through it, so edits in hidden rows count.
         for rows in batched(self.table.with_hidden_rows(), BATCH_SIZE):
-            listings = with_columns(Service.objects.unmerged()).prefetch_related("schedules", "places__schedules")
+            listings = with_columns(Service.objects.unmerged())
             services = listings.in_bulk(list(filter(None, map(_read_id, rows))))
             planned = [each for row in rows if (each := self._plan_row(row, services))]
             self.plan.rows_read += len(rows)
@@ -75,10 +82,30 @@ class _SheetReader:
                 if not ImportPlan.objects.filter(pk=self.plan.pk).update(rows_read=self.plan.rows_read):
                     raise UnreadableInputError("This import was discarded.", code="superseded")
                 PlanRow.objects.bulk_create(planned)
+        self._refuse_disagreements()
         self.table.skipped_sheets = [name for name in self.table.skipped_sheets if name != GUIDE_SHEET]
         lines = self.table.describe_ignored([*self.columns, self.table.positions.get(VERSION, -1)])
         lines += [f"{text} Rows: {format_lines(sorted(numbers))}." for text, numbers in self.warnings.items()]
         self.plan.trouble = "\n".join(lines)
+
+    def _refuse_disagreements(self) -> None:
+        """Refuse all the rows that give one venue different values, because none is more likely to be right."""
+        for (_, column), edits in self.venue_edits.items():
+            numbers, service_ids, values = zip(*edits, strict=True)
+            if len(set(values)) == 1:
+                continue
+            reason = (
+                f"Rows {format_lines(list(numbers))} are at the same venue, but disagree about “{column.heading}”. "
+                "Make them the same, or edit only one."
+            )
+            rows = self.plan.rows.filter(kind=RowKind.CHANGE, service_id__in=service_ids)
+            count = rows.update(kind=RowKind.REFUSED, reason=reason, differences=[], problems=0, is_guarded=False)
+            self.plan.changed -= count
+            self.plan.refused += count
+
+    def _note_venue_edit(self, row: Row, service: Service, edit: VenueEdit) -> None:
+        for column, value in edit.values.items():
+            self.venue_edits[edit.venue.pk, column].append((row.number, service.pk, value))
 
     def _plan_row(self, row: Row, services: Mapping[Any, Service]) -> PlanRow | None:
         try:
@@ -93,7 +120,6 @@ class _SheetReader:
             self.plan.unchanged += 1
             return None
         self.plan.changed += 1
-        self._check_sessions(row, service, differences)
         return PlanRow(
             plan=self.plan,
             kind=RowKind.CHANGE,
@@ -104,14 +130,16 @@ class _SheetReader:
             is_guarded=any(difference.guard for difference in differences),
         )
 
-    def _check_sessions(self, row: Row, service: Service, differences: list[Difference]) -> None:
-        """Warn if new text contradicts the sessions, which a spreadsheet cannot change."""
-        texts = {each.key: each.new for each in differences if each.key in ("name", "description")}
-        if not texts:
+    def _check_sessions(self, row: Row, service: Service, values: Mapping[Column, Any]) -> None:
+        """Warn if the listing's text and sessions would contradict each other."""
+        edits = {column.key: value for column, value in values.items()}
+        if edits.keys().isdisjoint(("name", "description", "times")):
             return
         edited = copy(service)
-        for name, text in texts.items():
-            setattr(edited, name, text)
+        edited.name = edits.get("name", service.name)
+        edited.description = edits.get("description", service.description)
+        if "times" in edits:
+            edits["times"].preview(edited)
         if phrases := find_conflicting_phrases(edited, dates.today()):
             self.warnings[describe_conflict(phrases[0])].add(row.number)
 
@@ -157,6 +185,9 @@ class _SheetReader:
             values[column] = value
             differences.append(Difference(column.key, column.heading, column.read(service), new, guard))
         _validate_together(service, values)
+        if edit := self.venues.find_edit(service, values):
+            self._note_venue_edit(row, service, edit)
+        self._check_sessions(row, service, values)
         return differences
 
     def _is_edited(self, row: Row, cell: str, current: str, exported: set[str]) -> bool:
@@ -188,10 +219,17 @@ def _parse(column: Column, text: str, service: Service) -> Any:
 def _get_publishing_guard(column: Column, value: Any, service: Service) -> str:
     if column.key == "status" and value in PUBLIC_STATUSES and service.status not in PUBLIC_STATUSES:
         return PUBLISH_GUARD
+    if isinstance(column, AddressColumn) and column.read(service) and _shares_venue(service):
+        return SHARED_VENUE_GUARD
     text = column.format(value)
     if column.key in CONTACT_COLUMNS and get_text_masker(service)(text) != text:
         return PRIVATE_GUARD
     return ""
+
+
+def _shares_venue(service: Service) -> bool:
+    venue = get_venue(service)
+    return venue is not None and venue.services.exclude(service=service).exists()
 
 
 def _validate_together(service: Service, values: Mapping[Column, Any]) -> None:
@@ -209,12 +247,13 @@ def apply_rows(plan: ImportPlan, rows: list[PlanRow], *, by: AbstractBaseUser | 
     locked = with_columns(Service.objects.unmerged().select_for_update(of=("self",)))
     services = locked.in_bulk([row.service_id for row in rows])
     writer = EditWriter()
+    venues = Venues(services.values())
     for row in rows:
         row.outcome = Outcome.LEFT
         if row.choice == Choice.LEAVE:
             continue
         try:
-            _queue_row(row, services.get(row.service_id), columns, writer)
+            _queue_row(row, services.get(row.service_id), columns, venues, writer)
         except ValidationError as error:
             row.outcome = Outcome.REFUSED
             row.reason = " ".join(error.messages)
@@ -225,26 +264,45 @@ def apply_rows(plan: ImportPlan, rows: list[PlanRow], *, by: AbstractBaseUser | 
             row.journal = journals[row.service_id]
     with_contacts = {row.service_id for row in rows if row.journal and row.taken_keys & CONTACT_COLUMNS}
     record_consent_changes(with_contacts)
-    record_changes(journals.keys() - with_contacts)
+    changed = journals.keys() | find_affected_listings(journals.values())
+    record_changes(changed - with_contacts)
 
 
-def _queue_row(row: PlanRow, service: Service | None, columns: Mapping[str, Column], writer: EditWriter) -> None:
+def _queue_row(
+    row: PlanRow, service: Service | None, columns: Mapping[str, Column], venues: Venues, writer: EditWriter
+) -> None:
     if service is None:
         raise ValidationError("This listing has been deleted or merged.", code="deleted")
+    values, stale = _read_accepted(row, service, columns)
+    _validate_together(service, values)
+    if edit := venues.find_edit(service, values):
+        save_edit(edit, service, writer)
+    for column, value in values.items():
+        if not isinstance(column, VenueColumn):
+            column.save(value, service, writer)
+    if stale:
+        row.reason = f"Skipped because these were edited after the preview: {', '.join(stale)}."
+
+
+def _read_accepted(
+    row: PlanRow, service: Service, columns: Mapping[str, Column]
+) -> tuple[dict[Column, Any], list[str]]:
+    """Return the accepted values, and the headings of those that have been edited since the preview."""
     values = {}
     stale = []
     for difference in row.differences:
         if not difference["taken"]:
             continue
-        column = columns[difference["key"]]
+        column = columns.get(difference["key"])
+        if column is None:  # an access feature that has been merged into another
+            stale.append(difference["label"])
+            continue
+        if isinstance(column, VenueColumn) and column.read(service) == difference["new"]:
+            continue  # Another row at this venue has made the change.
         value = _parse(column, difference["new"], service)
         has_new_guard = _get_publishing_guard(column, value, service) not in ("", difference["guard"])
         if has_new_guard or column.read(service) != difference["old"]:
             stale.append(column.heading)
         else:
             values[column] = value
-    _validate_together(service, values)
-    for column, value in values.items():
-        column.save(value, service, writer)
-    if stale:
-        row.reason = f"Skipped because these were edited after the preview: {', '.join(stale)}."
+    return values, stale

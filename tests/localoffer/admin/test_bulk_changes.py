@@ -201,7 +201,7 @@ def test_edits_are_applied_kept_by_the_source_and_undone(editor):
 
     edited = otter()
     assert (edited.description, edited.kind, edited.maximum_age, edited.source) == ("=Swim", "activity", None, "table")
-    assert edited.contacts.get().phone == "01632 960999"
+    assert edited.phones.get().number == "01632 960999"
     assert edited.terms.get().term.code == "adhd"
     assert edited.places.exists()
     assert SourceRecord.objects.listed().count() == 2

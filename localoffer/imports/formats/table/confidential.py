@@ -39,6 +39,10 @@ def mark_confidential(entries: list[Entry]) -> None:
             )
 
 
+def suggests_confidential(*, name: str, description: str, place: str) -> bool:
+    return _find_evidence(Entry(0, {"name": name, "description": description, "place": place})) is not None
+
+
 def _find_evidence(entry: Entry) -> re.Match[str] | None:
     for text in (*entry.fields.values(), *entry.rest.values()):
         if statement := STATEMENT.search(text):
