@@ -12,6 +12,7 @@ from wagtail.api.v2.utils import BadRequestError, get_full_url, parse_boolean
 from wagtail.api.v2.views import PagesAPIViewSet
 from wagtail.models import Page
 from wagtail.permissions import policy_registry
+from wagtail.query import PageQuerySet
 
 _SUMMARY_META_FIELDS = ["type", "detail_url", "html_url", "locale"]
 _SUMMARY_FIELDS = ["id", *_SUMMARY_META_FIELDS, "title", "admin_display_title"]
@@ -89,7 +90,7 @@ class ExplorablePagesAPIViewSet(PagesAPIViewSet):
     def get_root_page(self) -> Page:
         return Page.get_first_root_node()
 
-    def get_base_queryset(self) -> QuerySet:
+    def get_base_queryset(self) -> PageQuerySet:
         return policy_registry.get_by_type(Page).explorable_instances(self.request.user)
 
     def get_queryset(self) -> QuerySet:

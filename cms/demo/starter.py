@@ -75,7 +75,7 @@ def _add_local_details(details: dict[str, Any], guide: GuidePage) -> None:
     ]
 
 
-def _add_answers(guide: GuidePage) -> None:
+def _add_answers(guide: Page) -> None:
     body = list(guide.body.raw_data)
     asked = {question for block in body for question in answers.get_questions(block)}
     for question in asked & LOCAL_DETAILS.keys():

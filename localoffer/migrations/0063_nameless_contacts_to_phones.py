@@ -86,7 +86,7 @@ def convert_entry(entry, phone_ids):
 
 
 class Migration(migrations.Migration):
-    dependencies = [("localoffer", "0060_short_break_and_masking_indexes")]
+    dependencies = [("localoffer", "0061_venue_access_read")]
 
     operations = [
         migrations.AddField(
