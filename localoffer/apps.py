@@ -7,11 +7,13 @@ class LocalOfferConfig(AppConfig):
 
     def ready(self) -> None:
         from localoffer import signal_handlers
+        from localoffer.admin.date_fields import register_date_field
         from localoffer.admin_base.forms import GuideForm
         from localoffer.models import GuidePage
         from localoffer.search import documents, towns
         from search.areas.towns import register_venues
 
+        register_date_field()
         GuidePage.base_form_class = GuideForm
         documents.register()
         register_venues(towns.load_venues)

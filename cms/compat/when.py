@@ -1,5 +1,6 @@
 """Adapters for the readers of days and times in releases 3 and 4."""
 
+from calendar import monthrange
 from collections.abc import Collection, Sequence
 from datetime import date, time
 
@@ -7,6 +8,7 @@ from localoffer.when.dates import resolve_dates
 from localoffer.when.grammar import find_parts
 from localoffer.when.reader import read_when
 from localoffer.when.types import Kind, Session
+from search.lib.dates import today
 from signpost.dates import format_date
 
 
@@ -56,3 +58,11 @@ def spell_out_dates(text: str, other_dates: Collection[date]) -> list[str]:
         return []
     written = [format_date(day) for day in days]
     return [" to ".join(written)] if parts[0].kind == Kind.PERIOD else written
+
+
+def find_next_months(first_month: int, last_month: int) -> tuple[date, date]:
+    """Return the first and last days of the current or next run of these months."""
+    last_year = today().year + (last_month < today().month)
+    first_year = last_year - (first_month > last_month)
+    _, last_day = monthrange(last_year, last_month)
+    return date(first_year, first_month, 1), date(last_year, last_month, last_day)

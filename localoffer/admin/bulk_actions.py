@@ -16,10 +16,10 @@ from django.urls import reverse
 from django.utils import timezone
 from wagtail.admin import messages
 from wagtail.admin.views.bulk_action import BulkAction
-from wagtail.admin.widgets import AdminDateInput
 from wagtail.admin.widgets.button import ListingButton
 from wagtail.permissions import policy_registry
 
+from localoffer.admin.date_fields import DatePicker
 from localoffer.admin.suspensions import SUSPEND, PrivateReasonForm
 from localoffer.admin_base.forms import TermsField
 from localoffer.exceptions import ActionError
@@ -27,6 +27,7 @@ from localoffer.imports.actions.consent import MAX_BASIS_LENGTH, contacts_withou
 from localoffer.imports.edits import actions
 from localoffer.listings.actions.suspend import suspend
 from localoffer.models import Contact, Flag, ImportPlan, Kind, Service, Status, Term, Way
+from localoffer.providers.form_fields import DayField
 from localoffer.reviews.actions.confirm import confirm, find_bulk_blockers, get_last_staff_role
 from localoffer.reviews.actions.flag import flag
 from localoffer.reviews.admin.confirm import CONFIRM, ConfirmerForm
@@ -78,7 +79,7 @@ class ConsentForm(forms.Form):
         max_length=MAX_BASIS_LENGTH,
         help_text="For example, “Each agreed to publication on the directory’s sign-up form”. This is not published.",
     )
-    on = forms.DateField(label="Date of consent", initial=dates.today, widget=AdminDateInput)
+    on = DayField(label="Date of consent", initial=dates.today, widget=DatePicker)
 
 
 class BulkConfirmForm(ConfirmerForm):

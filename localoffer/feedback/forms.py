@@ -6,7 +6,7 @@ from typing import Any
 from django import forms
 from django.contrib.auth import get_user_model
 from django.core.validators import validate_email
-from wagtail.admin.widgets import AdminAutoHeightTextInput, AdminDateInput
+from wagtail.admin.widgets import AdminAutoHeightTextInput
 
 from localoffer.admin_base.concurrent_edits import ConcurrentEditForm
 from localoffer.lib import antispam
@@ -68,7 +68,6 @@ class AnswerForm(ConcurrentEditForm):
             "public_words": AdminAutoHeightTextInput,
             "response": AdminAutoHeightTextInput,
             "action": AdminAutoHeightTextInput,
-            "act_by": AdminDateInput,
         }
         help_texts = {
             "public_words": ANONYMISE_HELP,

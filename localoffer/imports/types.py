@@ -8,6 +8,7 @@ from typing import Any
 from uuid import UUID
 
 from localoffer.schedules.session_notes import embed_details
+from localoffer.schedules.yearly_limits import LIMIT_FIELDS
 from localoffer.suggestions.types import Suggestion
 
 Values = dict[str, Any]
@@ -127,8 +128,16 @@ def _as_published(parts: dict[str, list[Values]]) -> dict[str, list[Values]]:
     """Write each session's details into its text, so that digests from releases 1 to 4 still match."""
     if "schedules" not in parts:
         return parts
-    return parts | {"schedules": [embed_details(schedule) for schedule in parts["schedules"]]}
+    return parts | {"schedules": [embed_details(_drop_unstated(schedule)) for schedule in parts["schedules"]]}
 
 
 def digest(value: Any) -> str:
     return hashlib.blake2b(_JSON.encode(value).encode("utf-8", "replace"), digest_size=6).hexdigest()
+
+
+def _drop_unstated(schedule: Values) -> Values:
+    """Leave out what earlier releases did not have, so that an unchanged source keeps its digest."""
+    unstated = {name for name in LIMIT_FIELDS if not schedule.get(name)}
+    if not schedule.get("is_unsure"):
+        unstated.add("time_check")
+    return {name: value for name, value in schedule.items() if name not in unstated}

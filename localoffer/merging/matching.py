@@ -68,6 +68,8 @@ def is_same_session(one: Schedule, other: Schedule) -> bool:
     """Return whether both have the same days and start time, in periods that overlap."""
     if {one.season, other.season} == {Season.TERM_TIME, Season.SCHOOL_HOLIDAYS}:
         return False
+    if one.months and other.months and set(one.months).isdisjoint(other.months):
+        return False
     if one.valid_to != other.valid_to and (_ends_before(one, other) or _ends_before(other, one)):
         return False
     return bool(get_match_key(one) == get_match_key(other))

@@ -11,7 +11,7 @@ from modelcluster.fields import ParentalKey
 
 from localoffer.lib.contacts import is_personal_name
 from localoffer.models.base import History, PreDeleteMixin, PreDeleteQuerySet, Tracked
-from localoffer.models.fields import Dates
+from localoffer.models.fields import Dates, Ticks
 from localoffer.models.services.listing import AGE, Service
 from localoffer.models.services.parts import ServiceAtLocation
 from localoffer.models.services.time_checks import TimeChecked
@@ -89,6 +89,8 @@ class Schedule(TimeChecked, Part):
     opens_at = models.TimeField("starts", null=True, blank=True)
     closes_at = models.TimeField("ends", null=True, blank=True)
     season = models.CharField(max_length=20, choices=Season, default=Season.ALL_YEAR)
+    months = Ticks("months it runs")
+    skips_bank_holidays = models.BooleanField("not on bank holidays", default=False)
     except_dates = Dates("cancelled dates")
     description = models.TextField("description", blank=True)
     schedule_link = models.URLField("timetable", max_length=500, blank=True)

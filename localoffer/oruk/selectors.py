@@ -116,7 +116,7 @@ def of_organization(key: UUID) -> Q:
 
 def schedules(*, day: str, starts: time | None, ends: time | None) -> QuerySet[Schedule]:
     """Return schedules that fall on `day` (MO to SU) and within `starts` and `ends`."""
-    queryset = Schedule.objects.all()
+    queryset = Schedule.objects.exclude(is_unsure=True, time_check__has_key="is_extra")
     if day:
         anchor = Coalesce("dtstart", "valid_from")
         queryset = queryset.annotate(anchor=anchor)

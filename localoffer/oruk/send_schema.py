@@ -34,7 +34,14 @@ def send_schema(address: str) -> Schema:
         },
         "$defs": {
             "service": _service_schema(),
-            "schedule": _object({"season": _one_of(Season), "except": _list(DAY)}),
+            "schedule": _object(
+                {
+                    "season": _one_of(Season),
+                    "except": _list(DAY),
+                    "months": _list({"type": "integer", "minimum": 1, "maximum": 12}),
+                    "skips_bank_holidays": BOOLEAN,
+                }
+            ),
             "cost_option": _object({"for": _one_of(Payer)}),
             "accessibility": _object({"point": _term_of("access"), "answer": _one_of(Answer), "checked_on": DAY}),
             "location": _object(

@@ -7,20 +7,27 @@ from collections.abc import Iterable
 from datetime import date
 
 from django.template.defaultfilters import pluralize
+from django.utils.text import capfirst
 
 from localoffer.models import Answer, Season
 from localoffer.schedules.descriptions import join_with_and
+from localoffer.schedules.yearly_limits import NO_LIMITS, YearlyLimits
 from signpost.dates import format_date
 
 SEASONS = {Season.TERM_TIME: "In term time only.", Season.SCHOOL_HOLIDAYS: "In the school holidays only."}
 
 
-def describe_schedule(season: str, cancelled: Iterable[str]) -> str:
+def describe_schedule(season: str, cancelled: Iterable[str], limits: YearlyLimits = NO_LIMITS) -> str:
     """Return text such as `In term time only. Not on 9 January 2027.`, or an empty string if there are no
     exceptions.
     """
     days = [format_date(day) for day in map(date.fromisoformat, sorted(cancelled))]
-    return " ".join(filter(None, (SEASONS.get(Season(season), ""), f"Not on {join_with_and(days)}." if days else "")))
+    sentences = [SEASONS.get(Season(season), "")]
+    if yearly := limits.describe():
+        sentences.append(f"{capfirst(yearly)}.")
+    if days:
+        sentences.append(f"Not on {join_with_and(days)}.")
+    return " ".join(filter(None, sentences))
 
 
 def describe_access(point: str, answer: str) -> str:

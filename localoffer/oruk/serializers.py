@@ -29,6 +29,7 @@ from localoffer.oruk.selectors import organizations
 from localoffer.oruk.send_text import append_generated_text, describe_access, describe_schedule
 from localoffer.privacy.masking import get_text_masker, masked, masked_organization
 from localoffer.schedules.session_notes import get_full_texts
+from localoffer.schedules.yearly_limits import YearlyLimits
 from localoffer.taxonomy.identifiers import EXPORTED, serialize_term, term_id
 
 Values = dict[str, Any]
@@ -198,7 +199,7 @@ def serialize_parts(of: Part) -> Values:
     contacts = list(of.contacts.all())
     contacts += [Contact(oruk_id=item.oruk_id, phone=item.number) for item in of.phones.all() if item.is_from_contact]
     return {
-        "schedules": [owner | serialize_schedule(item) for item in of.schedules.all()],
+        "schedules": [owner | serialize_schedule(item) for item in of.schedules.all() if not item.is_offer],
         "cost_options": [owner | serialize_cost_option(item) for item in of.cost_options.all()],
         "contacts": [owner | serialize_contact(item) for item in contacts],
         "phones": [owner | serialize_phone(item) for item in of.phones.all()],
@@ -207,6 +208,9 @@ def serialize_parts(of: Part) -> Values:
 
 def serialize_schedule(schedule: Schedule) -> Values:
     texts = get_full_texts(schedule)
+    limits = YearlyLimits(schedule.months, schedule.skips_bank_holidays)
+    generated = describe_schedule(schedule.season, schedule.except_dates or (), limits)
+    stated_limits = {name: value for name, value in limits._asdict().items() if value}
     return {
         "id": schedule.oruk_id,
         "valid_from": schedule.valid_from,
@@ -221,8 +225,8 @@ def serialize_schedule(schedule: Schedule) -> Values:
         "description": texts["description"],
         "schedule_link": schedule.schedule_link,
         "attending_type": texts["attending_type"],
-        "notes": append_generated_text(schedule.notes, describe_schedule(schedule.season, schedule.except_dates or ())),
-        "send": {"season": schedule.season, "except": schedule.except_dates},
+        "notes": append_generated_text(schedule.notes, generated),
+        "send": {"season": schedule.season, "except": schedule.except_dates, **stated_limits},
     }
 
 

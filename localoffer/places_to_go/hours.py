@@ -6,7 +6,7 @@ from datetime import date, datetime, timedelta
 from localoffer.listings.cards import SCHOOL_DATES, summarise
 from localoffer.models import Schedule
 from localoffer.schedules.descriptions import is_upcoming, join_with_and
-from localoffer.schedules.occurrences import Occurrence, SchoolCalendar, occurrences_of
+from localoffer.schedules.occurrences import Occurrence, SchoolCalendar, get_horizon, occurrences_of
 from signpost.caching.expiry import has_passed
 from signpost.dates import format_hours, format_time, format_weekday_day_month
 
@@ -17,7 +17,7 @@ def describe_hours(schedules: Sequence[Schedule], now: datetime, calendar: Schoo
     current = [schedule for schedule in schedules if is_upcoming(schedule, today)]
     sessions = []
     for schedule in current:
-        sessions += occurrences_of(schedule, on=today, calendar=calendar)
+        sessions += occurrences_of(schedule, on=today, calendar=calendar, days=get_horizon([schedule], today))
     upcoming = [session for session in sessions if not _has_closed(session, now)]
     if not upcoming:
         written = "; ".join(schedule.description for schedule in current if schedule.description)

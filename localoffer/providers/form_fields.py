@@ -1,29 +1,40 @@
 """Lenient form fields for dates, times, ages and money."""
 
 import re
-from datetime import time
+from datetime import date, time
 from typing import Any
 
 from django import forms
 
-from localoffer.when.reader import parse_time
+from localoffer.when.reader import parse_time, read_date
+from localoffer.when.types import Doubt
 
 # A comma before exactly three digits separates thousands (1,250). Any other is a decimal point (1,50).
 _THOUSANDS_SEPARATOR = re.compile(r"(?<=\d),(?=\d{3}(?!\d))")
 # A bare hour, or a time at which a club could meet in either half of the day.
 _AMBIGUOUS_TIME = re.compile(r"[1-9]|1[0-2]|[1-8][:.]?[0-5]\d")
 _YEARS = re.compile(r"(?<=\d) ?(years?|yrs?|y)\.?( old)?$", re.IGNORECASE)
+_DATE_ERRORS = {Doubt.NO_YEAR: "no_year", Doubt.DISAGREE: "wrong_weekday"}
 INVALID_PRICE = "Enter the price as a number, such as 4 or 4.50."
 
 
 class DayField(forms.DateField):
-    """A date field that accepts common UK formats."""
+    """A date field that accepts what an import does, such as 28/11/2026 and Saturday 28 November."""
 
-    default_error_messages = {"invalid": "Enter a date, such as 28/11/2026."}
+    default_error_messages = {
+        "invalid": "Enter a date, such as 28/11/2026.",
+        "no_year": "Add the year, such as 28 November 2026.",
+        "wrong_weekday": "The day of the week does not match the date. Check both, and include the year.",
+    }
 
-    def __init__(self, **kwargs: Any) -> None:
-        formats = ("%d/%m/%Y", "%d/%m/%y", "%d.%m.%Y", "%d-%m-%Y", "%d %B %Y", "%d %b %Y", "%Y-%m-%d")
-        super().__init__(input_formats=formats, **kwargs)
+    def to_python(self, value: Any) -> date | None:
+        if not isinstance(value, str) or not value:
+            return super().to_python(value)
+        day, doubt = read_date(value.strip())
+        if doubt:
+            code = _DATE_ERRORS.get(doubt, "invalid")
+            raise forms.ValidationError(self.error_messages[code], code=code)
+        return day
 
 
 class ClockField(forms.TimeField):

@@ -4,6 +4,7 @@ import re
 from datetime import date
 
 from localoffer.schedules.occurrences import DAYS, Timetable, get_earliest_start
+from localoffer.schedules.yearly_limits import get_yearly_limits
 from signpost.dates import format_date
 
 DAY_NAMES = ("Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday")
@@ -22,8 +23,9 @@ def describe_pattern(schedule: Timetable) -> str:
 
 
 def describe_season(schedule: Timetable) -> str:
-    """Return `in term time`, `in the school holidays`, or an empty string for all year."""
-    return SEASONS.get(schedule.season, "")
+    """Return text such as `in term time` or `April to October`, or an empty string for all year."""
+    phrases = (SEASONS.get(schedule.season, ""), get_yearly_limits(schedule).describe())
+    return ", ".join(filter(None, phrases))
 
 
 def one_off_day(schedule: Timetable) -> date | None:
@@ -37,7 +39,9 @@ def future_start(schedule: Timetable, on: date) -> date | None:
 
 
 def is_upcoming(schedule: Timetable, on: date) -> bool:
-    """Return whether the schedule has not ended by `on` and is not a cancelled one-off."""
+    """Return whether the schedule has not ended by `on`, and is not a cancelled one-off or an unaccepted offer."""
+    if getattr(schedule, "is_offer", False):
+        return False
     once = one_off_day(schedule)
     is_cancelled = once is not None and once.isoformat() in (schedule.except_dates or ())
     return not is_cancelled and (schedule.valid_to is None or schedule.valid_to >= get_earliest_start(schedule, on))

@@ -11,6 +11,7 @@ from zoneinfo import ZoneInfo
 
 from dateutil import rrule
 
+from localoffer.schedules.yearly_limits import YearlyLimits, get_yearly_limits
 from signpost.dates import ends_next_day
 
 LONDON = ZoneInfo("Europe/London")
@@ -112,11 +113,18 @@ def get_horizon(timetable: Iterable[Timetable], on: date) -> int:
     """Return how many days of a listing's sessions to show, so that a schedule that starts later is included."""
     horizon = HORIZON
     for schedule in timetable:
+        horizon = max(horizon, _count_days_to_season(schedule, on))
         days_to_start = ((schedule.valid_from or schedule.dtstart or on) - on).days
         days_to_end = ((schedule.valid_to or date.max) - on).days
         if days_to_start <= MAX_DAYS_TO_START:
             horizon = max(horizon, min(days_to_start + HORIZON, days_to_end))
     return horizon
+
+
+def _count_days_to_season(schedule: Timetable, on: date) -> int:
+    """Return enough days to cover the next month in which a schedule runs."""
+    months_away = [(month - on.month) % 12 for month in get_yearly_limits(schedule).months]
+    return 31 * (min(months_away, default=0) + 1)
 
 
 def occurrences(
@@ -162,8 +170,16 @@ def _planned_days(schedule: Timetable, on: date, calendar: SchoolCalendar, days:
     # A single date is the provider's own, so it does not have to wait for the term dates.
     if _is_single_date(schedule) and calendar.is_term_time(first) is None:
         return list(planned_days)
+    limits = get_yearly_limits(schedule)
     in_season = (day for day in planned_days if calendar.allows(schedule.season, day))
-    return list(islice(in_season, MAX_OCCURRENCES))
+    running = (day for day in in_season if _is_within(limits, day, calendar))
+    return list(islice(running, MAX_OCCURRENCES))
+
+
+def _is_within(limits: YearlyLimits, day: date, calendar: SchoolCalendar) -> bool:
+    if limits.skips_bank_holidays and calendar.is_public_holiday(day):
+        return False
+    return not limits.months or day.month in limits.months
 
 
 def get_earliest_start(schedule: Timetable, on: date) -> date:

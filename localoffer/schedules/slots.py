@@ -21,12 +21,13 @@ from localoffer.schedules.session_notes import (
     describe_groups,
     get_full_description,
 )
+from localoffer.schedules.yearly_limits import LIMIT_FIELDS
 from search.documents import DAYS as DAY_CODES
 from signpost.caching.lookups import cache_until_changed
 
 TIMETABLE_FIELDS = (
     "valid_from", "valid_to", "dtstart", "freq", "interval", "byday", "bymonthday", "opens_at", "closes_at", "season",
-    "except_dates", "description", "notes", "attending_type", *DETAIL_FIELDS,
+    "except_dates", "description", "notes", "attending_type", *DETAIL_FIELDS, *LIMIT_FIELDS,
 )  # fmt: skip
 LOCATION_FIELDS = (
     "location_type", "name", "attention", "address_1", "city", "region", "state_province", "postal_code", "latitude",

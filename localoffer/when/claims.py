@@ -7,6 +7,7 @@ from itertools import groupby, pairwise, takewhile
 from typing import Any, NamedTuple
 
 from localoffer.when.grammar import find_parts, get_values
+from localoffer.when.remarks import is_deadline
 from localoffer.when.types import OTHER_SEASON, Kind, Part, Repeat
 from localoffer.when.words import WORDS
 
@@ -208,7 +209,9 @@ def _is_about_sessions(part: Part, context: _Context) -> bool:
         case Kind.VAGUE:
             return context.follows("dates", "days", "times", "day", "time") and not context.after
         case Kind.STOPPED | Kind.CLOSED:
-            return not _has(context.before, "if", "when", "who", "list", "bookings") and not context.precedes("to")
+            return not _has(
+                context.before, "if", "when", "who", "list", "waiting list", "bookings"
+            ) and not context.precedes("to")
         case Kind.REPEAT if part.value == Repeat("month"):
             return not context.follows(Kind.MONTHLY_DAYS)
     return part.kind < Kind.CLOCK and part.kind not in (Kind.PART_OF_DAY, Kind.BANK_HOLIDAY)
@@ -216,8 +219,10 @@ def _is_about_sessions(part: Part, context: _Context) -> bool:
 
 def _has_other_subject(phrase: Part, context: _Context) -> bool:
     """Detect “monthly fee”, “£30 per term”, “ring Mon-Fri” and “checked 10 Aug”."""
+    if phrase.kind in (Kind.DAY, Kind.DAYS, Kind.HOURS, Kind.DATES) and is_deadline(context.before):
+        return True
     if phrase.kind in (Kind.DAYS, Kind.HOURS):
-        return _has(context.before, "office", "ring", "call", "phone")
+        return _has(context.before, "office", "office hours", "ring", "call", "phone")
     if phrase.kind == Kind.MONTHLY_DAYS:
         return context.follows("your", "their")  # a first visit
     if phrase.kind not in (Kind.REPEAT, Kind.UNIT, Kind.DATES, Kind.MONTH) or phrase.value == Repeat("week", 2):

@@ -1,10 +1,9 @@
 """Work out the year of dates that leave it out."""
 
-from calendar import monthrange
 from collections.abc import Collection, Sequence
 from datetime import date, timedelta
 
-from localoffer.when.types import DAY_CODES, Doubt, WrittenDate
+from localoffer.when.types import DAY_CODES, Doubt, Kind, Part, WrittenDate
 from search.lib.dates import today
 
 # A date with no year is looked for in the twelve months that start this long ago.
@@ -42,12 +41,17 @@ def resolve_dates(
     return days, None if is_confirmed else Doubt.NO_YEAR
 
 
-def find_next_months(first_month: int, last_month: int) -> tuple[date, date]:
-    """Return the first and last days of the current or next run of these months."""
-    last_year = today().year + (last_month < today().month)
-    first_year = last_year - (first_month > last_month)
-    _, last_day = monthrange(last_year, last_month)
-    return date(first_year, first_month, 1), date(last_year, last_month, last_day)
+def list_months(first: int, last: int) -> list[int]:
+    """Return a range of months, which may span New Year, in calendar order."""
+    length = (last - first) % 12
+    return [month for month in range(1, 13) if (month - first) % 12 <= length]
+
+
+def list_months_off(left_out: Sequence[Part]) -> set[int]:
+    """Return the months among the parts of an exception."""
+    months = {part.value for part in left_out if part.kind == Kind.MONTH}
+    ranges = [list_months(*part.value) for part in left_out if part.kind == Kind.MONTH_RANGE]
+    return months.union(*ranges)
 
 
 def _add_years(written: Sequence[WrittenDate]) -> list[date]:

@@ -4,9 +4,9 @@ from datetime import date, time
 from typing import Any
 
 from localoffer.when.claims import Claim
-from localoffer.when.dates import find_next_months, get_day_code, resolve_dates
+from localoffer.when.dates import get_day_code, list_months, list_months_off, resolve_dates
 from localoffer.when.hours import find_exact_hours
-from localoffer.when.types import Clock, Kind, Part, Repeat, WrittenDate
+from localoffer.when.types import OTHER_SEASON, Clock, Kind, Part, Repeat, WrittenDate
 from search.lib.dates import today
 
 # A session keyed by the field names of `Schedule`. A stored guess has no empty fields, and ISO strings for dates.
@@ -73,7 +73,10 @@ def _fits_time_of_year(claim: Claim, session: Values) -> bool:
             return _fits_period(claim.value, session)
         case Kind.WORD if claim.words.lower() == "holiday":
             return is_short_run or get_season(session) == "school_holidays"
-        case Kind.HOLIDAY | Kind.MONTH | Kind.MONTH_RANGE | Kind.WORD | Kind.UNIT:
+        case Kind.MONTH_RANGE:
+            months = set(session.get("months") or ())
+            return is_short_run or (bool(months) and months <= set(list_months(*claim.value)))
+        case Kind.HOLIDAY | Kind.MONTH | Kind.WORD | Kind.UNIT:
             return is_short_run
     return False
 
@@ -114,17 +117,29 @@ def _get_changes(claim: Claim, session: Values) -> Values:
             first, last = _resolve_period(claim.value)
             return {field: day for field, day in (("valid_from", first), ("valid_to", last)) if day}
         case Kind.MONTH_RANGE if claim.value != _WHOLE_YEAR:
-            first, last = find_next_months(*claim.value)
-            return {"valid_from": first, "valid_to": last}
+            return {"months": list_months(*claim.value)}
         case Kind.DATES if len(claim.value) == 1 and claim.value[0].year:
             day = _resolve(claim.value[0])
             if day and get_day_code(day) in get_days(session):
                 return {"dtstart": day, "valid_from": day, "valid_to": day, "freq": "", "byday": ""}
         case Kind.EXCEPTION:
-            days_off = [_resolve(written) for part in claim.value if part.kind == Kind.DATES for written in part.value]
-            cancelled = {day.isoformat() for day in days_off if day}
-            return {"except_dates": sorted(cancelled.union(session.get("except_dates", ())))}
+            return _leave_out(claim.value, session)
     return {}
+
+
+def _leave_out(parts: tuple[Part, ...], session: Values) -> Values:
+    days_off = [_resolve(written) for part in parts if part.kind == Kind.DATES for written in part.value]
+    cancelled = {day.isoformat() for day in days_off if day}
+    changes: Values = {"except_dates": sorted(cancelled.union(session.get("except_dates", ())))}
+    if months_off := list_months_off(parts):
+        changes["months"] = sorted(_get_months(session) - months_off)
+    if any(part.kind == Kind.BANK_HOLIDAY for part in parts):
+        changes["skips_bank_holidays"] = True
+    return changes
+
+
+def _get_months(session: Values) -> set[int]:
+    return set(session.get("months") or list_months(*_WHOLE_YEAR))
 
 
 def _fits_hours(clocks: tuple[Clock, ...], session: Values) -> bool:
@@ -149,6 +164,12 @@ def _leaves_out(part: Part, session: Values) -> bool:
     match part.kind:
         case Kind.DAY | Kind.DAYS:
             return get_days(session).isdisjoint(part.value)
+        case Kind.MONTH | Kind.MONTH_RANGE:
+            return _get_months(session).isdisjoint(list_months_off([part]))
+        case Kind.BANK_HOLIDAY if session.get("skips_bank_holidays"):
+            return True
+        case Kind.SEASON:
+            return OTHER_SEASON.get(part.value) == get_season(session)
         case Kind.HOLIDAY | Kind.BANK_HOLIDAY:
             return get_season(session) == "term_time"
         case Kind.DATES:

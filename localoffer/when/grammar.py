@@ -4,6 +4,7 @@ A rule is a regular expression over the names of kinds. The rules apply once eac
 """
 
 import re
+from calendar import monthrange
 from collections.abc import Callable, Sequence
 from functools import lru_cache
 from typing import Any
@@ -54,6 +55,20 @@ def _date(parts: _Parts) -> tuple[WrittenDate]:
     (day,) = get_values(parts, Kind.NUMBER, Kind.ORDINAL)
     (month,) = _months(parts)
     return (WrittenDate(day, month, *get_values(parts, Kind.YEAR)),)
+
+
+def _whole_months(parts: _Parts) -> tuple[WrittenDate, WrittenDate]:
+    first, last = _months(parts)
+    *first_year, last_year = get_values(parts, Kind.YEAR)
+    _, last_day = monthrange(last_year, last)
+    return WrittenDate(1, first, *first_year), WrittenDate(last_day, last, last_year)
+
+
+def _later_days(parts: _Parts) -> tuple[WrittenDate, ...]:
+    """Read the days that follow one month, as in “Jan 9, 16 and 23”."""
+    (month,) = _months(parts)
+    years = get_values(parts, Kind.YEAR)
+    return tuple(WrittenDate(day, month, *years) for day in get_values(parts, Kind.NUMBER, Kind.ORDINAL))
 
 
 def _dates(parts: _Parts) -> tuple[WrittenDate, ...]:
@@ -111,6 +126,7 @@ _TO = "[TO UNTIL]"
 _AND = "[AND COMMA]{1,2}"
 _FILL = "FILLER{0,3}"
 _TIME_OFF = "[DAY DAYS MONTHLY_DAYS DATES PERIOD MONTH MONTH_RANGE SEASON HOLIDAY BANK_HOLIDAY]"
+_MORE_TIME_OFF = f"[AND OR] {_FILL} {_TIME_OFF} | COMMA [AND OR]? [MONTH HOLIDAY BANK_HOLIDAY] (?! HOURS)"
 
 _RULES: tuple[tuple[Kind, str, Callable[[_Parts], Any]], ...] = (
     # ages 8-12; 8-12 yrs; years 7-9
@@ -120,12 +136,18 @@ _RULES: tuple[tuple[Kind, str, Callable[[_Parts], Any]], ...] = (
     (Kind.DAYS, f"{_DAY} (TO {_DAY}){{2,}}", _day_list),
     (Kind.DAYS, f"{_DAY} {_TO} {_DAY}", _day_range),
     (Kind.DAYS, f"{_DAY} (({_AND})? {_DAY})+ | ^ {_DAY} (BREAK {_DAY})+ BREAK? $", _day_list),
-    # April to October; February half term
+    # Mon-Fri 10-3 February half term
+    (Kind.HOURS, f"(?<= {_DAY}) NUMBER TO NUMBER (?= MONTH HOLIDAY) (?! .* TO {_TIME})", get_clocks),
+    # January to March 2027; April to October; February half term
+    (Kind.PERIOD, f"(?<! ORDINAL) MONTH YEAR? {_TO} MONTH YEAR (?! TO [CLOCK YEAR] (?! TO))", _whole_months),
     (Kind.MONTH_RANGE, f"MONTH {_TO} MONTH | BETWEEN MONTH AND MONTH", _months),
-    (Kind.HOLIDAY, f"((?<! {_NTH}) MONTH)? HOLIDAY SEASON?", _no_value),
+    (Kind.HOLIDAY, f"((?<! {_NTH}) MONTH)? HOLIDAY SEASON? | (?<! {_NTH}) MONTH BANK_HOLIDAY", _no_value),
     # term time and holidays
     (Kind.SEASON, f"SEASON AND {_FILL} SEASON (?! {_FILL} [DAY DAYS CLOCK NUMBER])", _season),
-    # 16 Feb 2027; Feb 16th
+    # Feb 15-19 2027; Feb 15th-19th
+    (Kind.PERIOD, f"(?<! {_NTH}) MONTH ({_NTH} TO {_NTH} COMMA? YEAR | ORDINAL TO ORDINAL (?! MONTH))", _later_days),
+    # Jan 9, 16 and 23; 16 Feb 2027; Feb 16th
+    (Kind.DATES, f"(?<! {_NTH}) MONTH {_NTH} ({_AND} {_NTH} (?! [TO UNTIL MONTH DAY]))+ (COMMA? YEAR)?", _later_days),
     (Kind.DATES, f"({_NTH} MONTH | MONTH {_NTH} (?! TO {_TIME})) (COMMA? YEAR)?", _date),
     # 1st and 3rd Saturday; every Saturday
     (Kind.MONTHLY_DAYS, f"ORDINAL (({_AND})? ORDINAL){{0,4}} {_DAY}", _monthly_days),
@@ -142,6 +164,7 @@ _RULES: tuple[tuple[Kind, str, Callable[[_Parts], Any]], ...] = (
     (Kind.PERIOD, "FROM FILLER? DATES | DATES ONWARDS", lambda parts: (*_dates(parts), None)),
     (Kind.PERIOD, "(UNTIL | ^ TO) FILLER? DATES", lambda parts: (None, *_dates(parts))),
     (Kind.DATES, f"((DATES | DAY? {_NTH}) {_AND}){{1,50}} DATES", _dates),
+    (Kind.DATES, "(^ | (?<= ^ HOURS) | (?<= ^ HOURS COMMA)) DATES (BREAK? DATES)+", _dates),
     # six-weekly
     (Kind.REPEAT, "NUMBER TO REPEAT", lambda parts: Repeat(parts[-1].value.unit, parts[0].value)),
     # every 2 weeks; alternate; (first Saturday) of the month
@@ -149,8 +172,9 @@ _RULES: tuple[tuple[Kind, str, Callable[[_Parts], Any]], ...] = (
     (Kind.REPEAT, "((?<= MONTHLY_DAYS) | (?<= MONTHLY_DAYS PART_OF_DAY)) FILLER? UNIT", _repeat),
     # not in August or at Christmas; Sunday closed
     (Kind.EXCEPTION, f"DAY TO? CLOSED (?= {_DAY} TO? [HOURS CLOSED])", _left_out),
-    (Kind.EXCEPTION, f"[EXCEPT CLOSED] {_FILL} {_TIME_OFF} (AND {_FILL} {_TIME_OFF})*", _left_out),
-    (Kind.EXCEPTION, f"{_TIME_OFF} TO? CLOSED", _left_out),
+    (Kind.EXCEPTION, f"[EXCEPT CLOSED] {_FILL} FROM? {_TIME_OFF} ({_MORE_TIME_OFF})*", _left_out),
+    (Kind.EXCEPTION, f"{_TIME_OFF} TO? CLOSED (?! FILLER? [VAGUE WORD])", _left_out),
+    (Kind.WORD, "OR", _no_value),
 )
 
 # Each kind stands for one letter that has no special meaning in a regular expression.

@@ -1,17 +1,19 @@
 """Divide the parts of one or more cells into a group for each session."""
 
 from collections.abc import Iterator, Sequence
-from itertools import groupby, pairwise
+from itertools import groupby, pairwise, takewhile
 
 from localoffer.when.grammar import find_parts, get_values
+from localoffer.when.remarks import is_harmless_remark
 from localoffer.when.types import DAY_KINDS, Doubt, Kind, Part, Repeat
+from localoffer.when.words import BY_APPOINTMENT
 
 Group = list[Part]
 
 _DAYS_OR_DATES = (*DAY_KINDS, Kind.DATES)
 # A session has at most one of each, so a second one starts another session.
 _SLOTS = (DAY_KINDS, (Kind.DATES,), (Kind.HOURS,))
-_LIMITS = (Kind.SEASON, Kind.PERIOD, Kind.REPEAT, Kind.EXCEPTION)
+_LIMITS = (Kind.SEASON, Kind.PERIOD, Kind.REPEAT, Kind.EXCEPTION, Kind.MONTH_RANGE)
 _PUNCTUATION = (Kind.BREAK, Kind.COMMA, Kind.BRACKET)
 _PROSE = (Kind.WORD, Kind.REMARK, Kind.AGE, Kind.YEARS)
 _WORKING_WEEK = 5
@@ -64,6 +66,8 @@ def _group_cell(text: str, doubts: list[Doubt]) -> list[Group]:
             parts[at] = part._replace(kind=Kind.VAGUE)
         elif previous.kind == Kind.TO and previous.text[0].isalpha() and part.kind == Kind.DATES:
             parts[at] = part._replace(kind=Kind.PERIOD, value=(None, part.value[-1]))
+    if _may_limit_something_else(parts):
+        doubts.append(Doubt.WHICH_SESSION)
     groups = _split(parts)
     if len(groups) > 1:
         _share_limits(groups, doubts)
@@ -72,11 +76,34 @@ def _group_cell(text: str, doubts: list[Doubt]) -> list[Group]:
     return groups
 
 
+def _may_limit_something_else(parts: Group) -> bool:
+    """Detect “online Nov-Feb” and “closed Mondays Nov-Feb”, where the months are not those of the session."""
+    parts = [part for part in parts if part.kind != Kind.FROM]
+    kinds = [part.kind for part in parts]
+    for at, kind in enumerate(kinds):
+        before = kinds[:at][::-1]
+        after = kinds[at + 1 : at + 2]
+        if kind == Kind.EXCEPTION and before[:1] == [Kind.LABEL] and not _only_closes_days(parts[at]):
+            return True
+        if kind != Kind.MONTH_RANGE:
+            continue
+        if Kind.EXCEPTION in takewhile(lambda each: each not in (Kind.BREAK, Kind.HOURS), before):
+            return True
+        if before[:1] in ([Kind.LABEL], [Kind.AND]) or before[:2] == [Kind.BRACKET, Kind.LABEL]:
+            return True
+        starts_clause = bool(before) and before[0] in _PUNCTUATION
+        if starts_clause and after in ([Kind.LABEL], [Kind.EXCEPTION]):
+            return True
+    return False
+
+
 def _join_prose(text: str, doubts: list[Doubt]) -> Iterator[Part]:
     """Yield a cell's parts, with prose as one part: a LABEL if it is a harmless remark, or else a WORD."""
     has_hours = False
     for _, run in groupby(find_parts(text), lambda part: part.kind in _PUNCTUATION):
         phrase = list(run)
+        if has_hours or select(phrase, Kind.HOURS):
+            phrase = [part._replace(kind=Kind.REMARK) if part.value == BY_APPOINTMENT else part for part in phrase]
         start = next((at for at, part in enumerate(phrase) if part.kind in _PROSE), len(phrase))
         while 0 < start < len(phrase) and phrase[start - 1].kind in (Kind.FILLER, Kind.LABEL, Kind.EXCEPT):
             start -= 1
@@ -86,9 +113,11 @@ def _join_prose(text: str, doubts: list[Doubt]) -> Iterator[Part]:
         if not prose:
             continue
         is_about_time = any(part.kind.is_about_time for part in prose)
+        if has_hours and is_harmless_remark(prose):
+            is_about_time = False
         if is_about_time:
             doubts.append(Doubt.UNREAD)
-        # The day in “Saturdays 10-12, book by Thursday” is no part of the guess.
+        # The day in “Saturdays 10-12, book for Thursday” is no part of the guess.
         if is_about_time and not (has_hours and select(prose, Kind.REMARK)):
             yield from (part for part in prose if part.kind not in _PROSE)
         else:
@@ -141,7 +170,7 @@ def _share_limits(groups: list[Group], doubts: list[Doubt]) -> None:
         if len(limited) > 1 or not is_outside:
             doubts.append(Doubt.WHICH_SESSION)
             continue
-        is_heading = kind == Kind.SEASON and limits[0] == groups[0][0]
+        is_heading = kind in (Kind.SEASON, Kind.MONTH_RANGE) and limits[0] == groups[0][0]
         if not (limits[0] in closing or is_heading or have_same_days or _only_closes_days(limits[0])):
             doubts.append(Doubt.WHICH_SESSION)
         for group in groups:
@@ -155,7 +184,7 @@ def _get_limits(group: Group, kind: Kind) -> Group:
 
 
 def _only_closes_days(limit: Part) -> bool:
-    return limit.kind == Kind.EXCEPTION and all(part.kind in DAY_KINDS for part in limit.value)
+    return limit.kind == Kind.EXCEPTION and all(part.kind in (*DAY_KINDS, Kind.BANK_HOLIDAY) for part in limit.value)
 
 
 def _share_days(groups: list[Group], doubts: list[Doubt]) -> None:

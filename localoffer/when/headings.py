@@ -83,7 +83,7 @@ def _join(heading: str, words: frozenset[str], cell: str) -> str:
 
 def _add_lead_in(words: frozenset[str], cell: str) -> str:
     opening = find_parts(cell)[0]
-    if opening.kind in (Kind.HOURS, Kind.REPEAT, Kind.WORD):
+    if opening.kind in (Kind.HOURS, Kind.REPEAT, Kind.WORD, Kind.REMARK):
         return cell
     for lead_in, cues in _LEAD_INS.items():
         if words & cues:

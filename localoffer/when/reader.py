@@ -1,16 +1,19 @@
 """Read days and times as people write them in spreadsheets, feeds and forms."""
 
 from collections.abc import Collection
+from contextlib import suppress
 from datetime import date, time
 
 from django.utils.text import capfirst
 
-from localoffer.when.grammar import get_clocks
+from localoffer.when.dates import resolve_dates
+from localoffer.when.grammar import find_parts, get_clocks
 from localoffer.when.groups import group_cells, select
 from localoffer.when.hours import list_times
 from localoffer.when.sessions import SessionBuilder
 from localoffer.when.tokens import tokenise
 from localoffer.when.types import Doubt, Kind, Part, Reading
+from signpost.tables.dates import parse_uk_date
 
 MAX_LENGTH = 1_000
 _DOUBT_IF_UNUSED = {
@@ -54,6 +57,19 @@ def parse_days(text: str) -> tuple[str, str] | None:
     if reading.is_sure and [session.keys() for session in reading.sessions] == [{"freq", "byday"}]:
         return reading.sessions[0]["freq"], reading.sessions[0]["byday"]
     return None
+
+
+def read_date(text: str) -> tuple[date | None, Doubt | None]:
+    """Read a field that holds one date, such as “2 Jan 2027” or “Saturday 30 January”. Return it, or else a doubt."""
+    with suppress(ValueError):
+        return parse_uk_date(text), None
+    parts = find_parts(text[:MAX_LENGTH].removesuffix("."))
+    if len(parts) != 1 or parts[0].kind != Kind.DATES or len(parts[0].value) != 1:
+        return None, Doubt.UNREAD
+    days, doubt = resolve_dates(parts[0].value)
+    if doubt:
+        return None, doubt
+    return days[0], None
 
 
 def parse_time(text: str) -> time | None:

@@ -1,11 +1,12 @@
 """Turn one group of parts into a repeating session, or into a session for each of its dates."""
 
+from calendar import FRIDAY, MONDAY, TUESDAY
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any
 
-from localoffer.when.dates import find_next_months, get_day_code, resolve_dates
+from localoffer.when.dates import get_day_code, list_months, list_months_off, resolve_dates
 from localoffer.when.grammar import get_values
 from localoffer.when.groups import Group, get_weekdays, select
 from localoffer.when.hours import resolve_hours
@@ -14,6 +15,9 @@ from localoffer.when.types import DAY_CODES, DAY_KINDS, OTHER_SEASON, Doubt, Kin
 _SHORT_RUN = timedelta(weeks=8)
 _ONCE = Repeat("once")
 _DAILY = Repeat("day")
+_WEEKEND = {"SA", "SU"}
+# The first and last days of a run of working weeks, which may start after a bank holiday.
+_WORKING_WEEKS = ((MONDAY, FRIDAY), (TUESDAY, FRIDAY))
 _WEEKS_OF_MONTH = {-1, 1, 2, 3, 4, 5}
 
 
@@ -33,6 +37,7 @@ class SessionBuilder:
         hours = self._read_hours()
         if dates := self._read_dates():
             self._take(*DAY_KINDS, Kind.HOLIDAY)
+            self.parts = [part for part in self.parts if part.text.lower() not in ("date", "dates")]
             if self._take(Kind.SEASON) and self.weekdays and len(dates) == 1:
                 self.doubts.append(Doubt.NO_END)
             return [dict.fromkeys(("dtstart", "valid_from", "valid_to"), str(day)) | hours for day in dates]
@@ -117,12 +122,9 @@ class SessionBuilder:
         return self.last - self.first <= _SHORT_RUN and all(self.first <= day <= self.last for day in including)
 
     def _guess_period(self) -> None:
-        """Give dates to “April to October” and “for 6 weeks”. Their words stay unused, so they are only a guess."""
-        months = get_values(self.parts, Kind.MONTH_RANGE)
+        """Give dates to “for 6 weeks”. Its words stay unused, so they are only a guess."""
         counts = get_values(self.parts, Kind.NUMBER)
-        if months and not (self.first or self.last):
-            self.first, self.last = find_next_months(*months[0])
-        elif self.first and not self.last and counts and "week" in get_values(self.parts, Kind.UNIT):
+        if self.first and not self.last and counts and "week" in get_values(self.parts, Kind.UNIT):
             self.last = self.first + timedelta(weeks=counts[0], days=-1)
             if self.repeat != _DAILY:
                 self.weekdays = self.weekdays or [get_day_code(self.first)]
@@ -161,10 +163,19 @@ class SessionBuilder:
             if not self.repeat:
                 self.doubts.append(Doubt.NO_DAYS)
             return [get_day_code(self.first)]
-        is_within_week = 0 < length < 7
-        if not (is_within_week and self.repeat == _DAILY):
-            self.doubts.append(Doubt.NO_DAYS)
-        return (2 * DAY_CODES)[self.first.weekday() :][: length + 1] if is_within_week else DAY_CODES[:5]
+        ends = {get_day_code(self.first), get_day_code(self.last or self.first)}
+        is_daily = self.repeat == _DAILY
+        if 0 < length < 7:
+            days = (2 * DAY_CODES)[self.first.weekday() :][: length + 1]
+            spans_weekend = set(days) - ends >= _WEEKEND
+            if (spans_weekend or self.repeat) and not is_daily:
+                self.doubts.append(Doubt.NO_DAYS)
+            return days
+        # A holiday club that is “daily” from a Monday to a later Friday may not run at weekends.
+        if is_daily and self.last and (self.first.weekday(), self.last.weekday()) not in _WORKING_WEEKS:
+            return DAY_CODES
+        self.doubts.append(Doubt.NO_DAYS)
+        return DAY_CODES[:5]
 
     def _read_monthly_days(self, days: Sequence[str]) -> Sequence[str]:
         is_monthly = self.repeat is not None and self.repeat.unit == "month"
@@ -201,8 +212,19 @@ class SessionBuilder:
 
     def _read_limits(self) -> Session:
         cancelled = [str(day) for part in self._take_exceptions(Kind.DATES) for day in self._resolve(part.value)]
-        extension = _drop_blanks({"season": self._read_season(), "except": cancelled})
+        extension = {"season": self._read_season(), "except": cancelled, "months": self._read_months()}
+        extension["skips_bank_holidays"] = bool(self._take_exceptions(Kind.BANK_HOLIDAY))
+        extension = _drop_blanks(extension)
         return _drop_blanks({"valid_from": str(self.first or ""), "valid_to": str(self.last or ""), "send": extension})
+
+    def _read_months(self) -> list[int]:
+        """Return the months in which the session runs, or none if it runs in them all."""
+        first, last = self._agree(self._take(Kind.MONTH_RANGE)) or (1, 12)
+        off = list_months_off(self._take_exceptions(Kind.MONTH, Kind.MONTH_RANGE))
+        months = [month for month in list_months(first, last) if month not in off]
+        if not months:
+            self.doubts.append(Doubt.DISAGREE)
+        return months if len(months) < 12 else []
 
     def _read_season(self) -> str | None:
         opposites = [OTHER_SEASON.get(part.value) for part in self._take_exceptions(Kind.SEASON)]

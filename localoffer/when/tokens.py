@@ -9,7 +9,8 @@ from localoffer.when.words import IGNORED, WORDS, squash
 
 _TOKEN = re.compile(
     r"""
-      (?P<link>    (?:https?://|www\.)\S+ | 0\d{2,4}\ ?\d{3,4}\ ?\d{3,4} )
+      (?P<link>    (?:https?://|www\.)\S+ | 0\d{2,4}\ ?\d{3,4}\ ?\d{3,4}
+                 | [\w.]{1,40}@[a-z][\w-]*(?:\.[a-z]+)+ )
     | (?P<price>   £\ ?\d+(?:\.\d\d)? (?:(?:\ per\ |\ a\ |/)[a-z]+)? )
     | (?P<age>     \d\d?\+(?!\ ?\d) )
     | (?P<date>    \d{4}-\d\d-\d\d
@@ -72,6 +73,8 @@ def _read_figures(match: re.Match[str]) -> tuple[Kind, Any]:
     match match.lastgroup:
         case "price" | "age":
             return Kind.LABEL, None
+        case "link":
+            return Kind.REMARK, None
         case "date":
             return Kind.DATES, (_read_date(match[0]),)
         case "ordinal":

@@ -48,6 +48,7 @@ class Kind(IntEnum):
     TO = auto()
     UNTIL = auto()
     AND = auto()
+    OR = auto()
     COMMA = auto()
     BRACKET = auto()
     BREAK = auto()  # the end of a sentence or line

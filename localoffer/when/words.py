@@ -8,6 +8,7 @@ from search.lib.calendar_words import DAY_WORDS, MONTH_WORDS, ORDINALS
 
 MORNING = range(5, 12)
 EVENING = range(16, 24)
+BY_APPOINTMENT = "by appointment"
 IGNORED = {"the", "of", ":", "*", '"', "“", "”"}
 
 _MORNING_NAMES = ("breakfast", "morning")
@@ -33,6 +34,7 @@ _TABLE: tuple[tuple[Kind, Any, str], ...] = (
     (Kind.SEASON, "all_year", "all year, all year round, year round, throughout the year"),
     (Kind.HOLIDAY, None, "half term, half terms, summer, easter, christmas, xmas"),
     (Kind.BANK_HOLIDAY, None, "bank holiday, bank holidays, bank hols, public holidays, bh"),
+    (Kind.BANK_HOLIDAY, None, "bank hol, b/h, b/hols, bhs, public holiday, bank holiday mondays"),
     (Kind.REPEAT, Repeat("once"), "one off, once only, one day only, single session"),
     (Kind.REPEAT, Repeat("day"), "daily, every day"),
     (Kind.REPEAT, Repeat("week"), "weekly, wkly, twice weekly, twice a week, 2x week, 2x a week"),
@@ -49,7 +51,10 @@ _TABLE: tuple[tuple[Kind, Any, str], ...] = (
     (Kind.UNIT, "term", "term, terms"),
     (Kind.NO_TIMES, None, "various, various times, varies, variable, times vary, days vary, dates vary, flexible"),
     (Kind.NO_TIMES, None, "ad hoc, occasional, occasionally, as required, as needed, on request, see website"),
-    (Kind.NO_TIMES, None, "by appointment, appointment only, by arrangement, any time, 24/7, 24 hours"),
+    (Kind.NO_TIMES, None, "any time, 24/7, 24 hours, 24 hrs, 365 days, always open, open all hours, all hours"),
+    (Kind.NO_TIMES, None, "office hours, working hours, business hours, school hours, daylight hours"),
+    (Kind.NO_TIMES, None, "dawn to dusk, dawn till dusk, dawn until dusk, sunrise to sunset"),
+    (Kind.NO_TIMES, BY_APPOINTMENT, "by appointment, appointment only, by arrangement, by prior arrangement"),
     (Kind.VAGUE, None, "usually, normally, mostly, most, sometimes, some, selected, certain, vary, tbc, tba, ?"),
     (Kind.VAGUE, None, "late, next, soon, was, moved, moving, change, changes, spring, autumn, winter, season"),
     (Kind.VAGUE, None, "second last, 2nd last, penultimate"),
@@ -61,6 +66,7 @@ _TABLE: tuple[tuple[Kind, Any, str], ...] = (
         None,
         "except, except for, excluding, excl, exc, ex, not, no, apart from, outside, out of, non, but not",
     ),
+    (Kind.EXCEPT, None, "does not, do not, doesn't, don't, there is no, there are no, other than"),
     (Kind.CLOSED, None, "closed, shut"),
     (Kind.EVERY, None, "every, each, once a, once per, once every, twice a, twice per"),
     (Kind.FROM, None, "from, starts, start, starting, begins, beginning, commencing"),
@@ -69,6 +75,7 @@ _TABLE: tuple[tuple[Kind, Any, str], ...] = (
     (Kind.TO, None, "-, to, through, through to, thru"),
     (Kind.UNTIL, None, "until, untill, till, til, ends, ending, finishes"),
     (Kind.AND, None, "and, &, +, /, plus, also, then, including, incl, inc"),
+    (Kind.OR, None, "or, nor"),
     (Kind.BRACKET, None, "(, ), [, ]"),
     (Kind.BREAK, None, "., !, ;, |, •, \n"),
     (
@@ -77,6 +84,7 @@ _TABLE: tuple[tuple[Kind, Any, str], ...] = (
         "on, at, @, in, during, a, only, we, is, are, it, o'clock, for, approx, ish, open, held, ongoing",
     ),
     (Kind.FILLER, None, "run, runs, running, meet, meets, meeting, session, sessions, class, club, group, event"),
+    (Kind.FILLER, None, "classes, meetings, throughout, inclusive"),
     (Kind.MINUTES, 1, "minutes, mins, min"),
     (Kind.MINUTES, 60, "hour, hours, hr, hrs"),
     (Kind.AGE, None, "age, ages, aged, under, over, u, year, yr, ks, key stage"),
@@ -85,6 +93,10 @@ _TABLE: tuple[tuple[Kind, Any, str], ...] = (
     (Kind.LABEL, None, "girls, boys, free, online, zoom, drop in"),
     (Kind.REMARK, None, "book, booking, bookings, booked, pre-book, no booking, no need, turn up, register, referral"),
     (Kind.REMARK, None, "places, spaces, welcome, bring, provided, parents, carers, siblings, members"),
+    (Kind.REMARK, None, "call, ring, phone, tel, email, text, contact, message, enquire, reserve, sign up, rsvp"),
+    (Kind.REMARK, None, "pre-booking, pre-booked, registration, ticket, tickets, eventbrite, pay, limited"),
+    (Kind.REMARK, None, "required, needed, necessary, essential, first come, first served, first visit, let us know"),
+    (Kind.REMARK, None, "max, maximum, limited to, waiting list, arrive"),
     (Kind.WORD, None, "may be, may not, may need, may stay, may bring, may attend"),
 )
 

@@ -14,6 +14,10 @@ _MAX_SESSIONS = 50
 
 
 class _AnswerForm(SessionForm):
+    def __init__(self, *args: Any, is_incomplete: bool = False, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.is_incomplete = is_incomplete
+
     @property
     def with_preview(self) -> str:
         return render_to_string("localoffer/admin/listings/session.html", {"form": self, **present_preview(self)})
@@ -24,7 +28,7 @@ class _AnswerForm(SessionForm):
 
     @property
     def has_option_errors(self) -> bool:
-        return self.needs_first_date or super().has_option_errors
+        return self.is_incomplete or self.needs_first_date or super().has_option_errors
 
 
 class _BaseAnswerFormSet(forms.BaseFormSet):
@@ -35,7 +39,7 @@ class _BaseAnswerFormSet(forms.BaseFormSet):
 
     def get_form_kwargs(self, index: int | None) -> dict[str, Any]:
         if index is not None and index < len(self.suggested):
-            return {"instance": self.suggested[index]}
+            return {"instance": self.suggested[index], "is_incomplete": bool(self.question.unused_restrictions)}
         return {"instance": self.question.build_session({})}
 
     @property
@@ -49,6 +53,9 @@ class _BaseAnswerFormSet(forms.BaseFormSet):
         if not self.sessions or not all(session.has_set_times for session in self.sessions):
             message = "Enter the days and a start time for each session, or select “No set times”."
             raise forms.ValidationError(message, code="times_required")
+        if self.question.unused_restrictions and not (self.has_changed() or "dates-are-right" in self.data):
+            message = "Change the dates to fit the source’s words, or tick that they are right."
+            raise forms.ValidationError(message, code="restriction_unused")
 
 
 AnswerFormSet: Any = forms.formset_factory(

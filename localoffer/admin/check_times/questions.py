@@ -13,9 +13,11 @@ from localoffer.imports.types import Values, digest
 from localoffer.imports.writer.time_answers import get_imported_values
 from localoffer.imports.writer.undo_log import parse_values
 from localoffer.models import Schedule, Service
-from localoffer.models.services.time_checks import NO_DATES, remove_words, serialize_session
+from localoffer.models.services.time_checks import NO_DATES, get_quotes, remove_words, serialize_session
 from localoffer.schedules.descriptions import describe_pattern
+from localoffer.schedules.yearly_limits import LIMIT_FIELDS
 from localoffer.when.reader import read_when
+from localoffer.when.restrictions import find_unused_restrictions
 from localoffer.when.types import Reading
 
 
@@ -36,6 +38,19 @@ class Question:
         return not self.sessions[0].is_unsure
 
     @property
+    def is_extra(self) -> bool:
+        """Whether it offers a session from an unpublished note."""
+        return "is_extra" in self.stored
+
+    @cached_property
+    def unused_restrictions(self) -> list[str]:
+        """The phrases, such as “not at Christmas”, that make the best guess wrong as it is."""
+        if self.sessions[0].has_set_times:
+            return []
+        guesses = [field_values(session) for session in self.suggest_sessions()]
+        return find_unused_restrictions([self.stored["words"], *get_quotes(self.stored)], guesses)
+
+    @property
     def is_from_earlier_release(self) -> bool:
         """Those imports stored no reason or guess, and not always the source's own words."""
         return not self.stored["reason"]
@@ -49,6 +64,8 @@ class Question:
     @property
     def words(self) -> str:
         """The source's times, without the caution that Signpost adds for families."""
+        if self.is_extra:
+            return str(self.stored["words"])
         session = self.build_undated()
         if self.is_from_earlier_release:
             return format_schedules([session])
@@ -70,9 +87,13 @@ class Question:
         session.pk = None
         if session.has_set_times:
             imported = get_imported_values(self.stored)
-            for name in (*NO_DATES, "valid_to", "season", "description"):
+            for name in (*NO_DATES, *LIMIT_FIELDS, "valid_to", "season", "description"):
                 setattr(session, name, imported[name])
         return session
+
+    def build_no_set_times(self) -> list[Schedule]:
+        """Return the answer that adds no dates. An extra session has no public words to keep."""
+        return [] if self.is_extra else [self.build_undated()]
 
     def build_session(self, guess: Values) -> Schedule:
         """Return an unsaved session with the guess in place of the words. It keeps details such as ages and price."""

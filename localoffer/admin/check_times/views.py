@@ -82,7 +82,7 @@ class _QuestionView(QuestionView):
             messages.error(request, "These times changed after you opened the page, so your answer was not saved.")
             return redirect(request.path if is_asked else self.get_next_url())
         if "no-set-times" in request.POST:
-            sessions = [self.question.build_undated()]
+            sessions = self.question.build_no_set_times()
         else:
             formset = AnswerFormSet(request.POST, self.question)
             if not formset.is_valid():
@@ -94,6 +94,9 @@ class _QuestionView(QuestionView):
 
     def _report_saved(self, sessions: list[Schedule]) -> None:
         listing = self.question.listing
+        if not sessions:
+            messages.success(self.request, f"No session was added to “{listing}”.")
+            return
         visibility = get_visibility(listing)
         times = format_schedules(sessions).rstrip(".")
         edit_url = reverse("service:edit", args=[listing.pk])

@@ -8,14 +8,15 @@ from wagtail.admin.forms import WagtailAdminModelForm
 
 from localoffer.models import Frequency, Schedule
 from localoffer.models.fields import LinesFormField
-from localoffer.providers.editable_fields.schedules import TIMES, WEEKS, check_end, is_overnight
+from localoffer.providers.editable_fields.schedules import TIMES, WEEKS, build_limit_inputs, check_end, is_overnight
 from localoffer.providers.editable_fields.session_details import build_detail_inputs, clean_details
 from localoffer.providers.form_fields import DayField
 from localoffer.schedules.descriptions import describe_pattern
 from localoffer.schedules.details import DETAIL_FIELDS
 from localoffer.schedules.occurrences import DAYS
+from localoffer.schedules.yearly_limits import LIMIT_FIELDS
 
-PROVIDER_FIELDS = TIMES.get_row_inputs(None) | build_detail_inputs()
+PROVIDER_FIELDS = TIMES.get_row_inputs(None) | build_detail_inputs() | build_limit_inputs()
 MORE_OPTIONS = [
     *DETAIL_FIELDS,
     "interval", "dtstart", "bymonthday", "valid_from", "valid_to", "except_dates",
@@ -39,6 +40,8 @@ class SessionForm(WagtailAdminModelForm):
     closes_at = PROVIDER_FIELDS["closes"]
     overnight = PROVIDER_FIELDS["overnight"]
     season = PROVIDER_FIELDS["season"]
+    months = PROVIDER_FIELDS["months"]
+    skips_bank_holidays = PROVIDER_FIELDS["skips_bank_holidays"]
     minimum_age = PROVIDER_FIELDS["minimum_age"]
     maximum_age = PROVIDER_FIELDS["maximum_age"]
     age_description = PROVIDER_FIELDS["age_description"]
@@ -60,7 +63,7 @@ class SessionForm(WagtailAdminModelForm):
 
     class Meta(WagtailAdminModelForm.Meta):
         model = Schedule
-        fields = ["byday", "weeks", "day", "opens_at", "closes_at", "overnight", "season", *MORE_OPTIONS]
+        fields = ["byday", "weeks", "day", "opens_at", "closes_at", "overnight", "season", *LIMIT_FIELDS, *MORE_OPTIONS]
         labels = {"interval": "Every how many weeks or months?", "schedule_link": "Link to a timetable"}
         help_texts = {"interval": "Enter 2 for a fortnightly session.", "bymonthday": "For example, 1, 15"}
 
@@ -83,7 +86,7 @@ class SessionForm(WagtailAdminModelForm):
                 self.initial[name] = at.replace(second=0)
         if self.is_bound and not any(self.add_prefix(name) in self.data for name in DETAIL_FIELDS):
             # A form from release 4 does not have these inputs, and must not clear them.
-            for name in DETAIL_FIELDS:
+            for name in (*DETAIL_FIELDS, *LIMIT_FIELDS):
                 self.fields[name].disabled = True
 
     @property

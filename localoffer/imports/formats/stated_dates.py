@@ -5,7 +5,7 @@ import re
 from django.utils.text import capfirst
 
 from localoffer.imports.formats.recurrence import as_timetable, describe_hours, describe_period
-from localoffer.imports.formats.unsure import mark_unsure
+from localoffer.imports.formats.unsure import is_offer, mark_unsure
 from localoffer.imports.formats.warnings import warn
 from localoffer.imports.types import Listing, Values
 from localoffer.models.services.time_checks import build_time_check
@@ -58,6 +58,8 @@ def _check_hours(schedule: Values) -> Values:
 
 
 def _get_sessions(schedule: Values) -> list[Values]:
+    if is_offer(schedule):
+        return []
     return schedule["time_check"]["guesses"] if schedule.get("is_unsure") else [schedule]
 
 

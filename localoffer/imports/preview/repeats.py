@@ -12,7 +12,7 @@ from search.backends.duplicates import MEETING_WORDS, short_name
 
 # Limits the comparisons when very many rows share a name.
 MAX_NAMESAKES = 200
-TIME_FIELDS = ("byday", "bymonthday", "opens_at", "valid_from", "dtstart", "season")
+TIME_FIELDS = ("byday", "bymonthday", "opens_at", "valid_from", "dtstart", "season", "months")
 # Rows that both state one of these, and disagree, are usually separate listings.
 SEPARATING = ("postcode", "times")
 # Rows that share all of these may be one club, even at different times.

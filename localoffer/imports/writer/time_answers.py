@@ -7,11 +7,14 @@ from operator import itemgetter
 from uuid import UUID, uuid5
 
 from localoffer.imports.diff import field_values
+from localoffer.imports.formats.unsure import is_offer
 from localoffer.imports.types import Listing, Values
 from localoffer.imports.writer.stored_rows import StoredRows
 from localoffer.imports.writer.undo_log import parse_values
+from localoffer.listings.provenance import TIMES_CHECKED
 from localoffer.models import Schedule
-from localoffer.models.services.time_checks import NO_CHECK, remove_words, serialize_session
+from localoffer.models.services.time_checks import NO_CHECK, get_quotes, remove_words, serialize_session
+from localoffer.schedules.details import DETAIL_FIELDS
 
 _KEYS = ("id", "oruk_id", "service_id", "service_at_location_id")
 
@@ -44,7 +47,8 @@ class TimeAnswers:
 
     def apply(self, parts: dict[str, list[Values]], location_id: UUID | None = None) -> dict[str, list[Values]]:
         """Return the incoming child rows of the listing or a venue, with answers in place of their questions."""
-        schedules = [_prepare(incoming) for incoming in parts.get("schedules", ())]
+        incoming = [schedule for schedule in parts.get("schedules", ()) if not _was_declined(schedule)]
+        schedules = self._restore_questions(incoming, location_id)
         answers = self._match(schedules, location_id)
         resolved: list[Values] = []
         for index, schedule in enumerate(schedules):
@@ -53,6 +57,23 @@ class TimeAnswers:
             else:
                 resolved.append(schedule)
         return parts | {"schedules": resolved}
+
+    def _restore_questions(self, incoming: list[Values], location_id: UUID | None) -> list[Values]:
+        """Prepare the rows. Where the reader is now sure of words that an editor has answered, ask the old question."""
+        answered = [each.question for each in self._answers if each.location_id == location_id]
+        answered = [question for question in answered if not get_quotes(question)]
+        answered_words = {question["words"] for question in answered}
+        schedules = []
+        for schedule in incoming:
+            words = (schedule.get("time_check") or {}).get("words")
+            if schedule.get("is_unsure") or words not in answered_words:
+                schedules.append(_prepare(schedule))
+            elif question := next((each for each in answered if each["words"] == words), None):
+                answered.remove(question)
+                details = {name: schedule.get(name) for name in DETAIL_FIELDS}
+                imported = serialize_session(question["imported"] | details)
+                schedules.append(schedule | {"time_check": question | {"imported": imported}})
+        return schedules
 
     def _match(self, schedules: list[Values], location_id: UUID | None) -> dict[int, _Answer]:
         """Return answers by their question's index. Two age groups can have the same words, so the closest go first."""
@@ -66,6 +87,16 @@ class TimeAnswers:
             if index not in matched and answer not in matched.values():
                 matched[index] = answer
         return matched
+
+
+def _was_declined(incoming: Values) -> bool:
+    """Declining an extra session deletes its row, so only the history remembers."""
+    if not is_offer(incoming):
+        return False
+    deleted = Schedule.history.filter(
+        history_type="-", history_change_reason=TIMES_CHECKED, oruk_id=incoming["oruk_id"]
+    )
+    return deleted.filter(time_check__words=incoming["time_check"]["words"]).exists()
 
 
 def _prepare(incoming: Values) -> Values:
@@ -99,7 +130,7 @@ def get_imported_values(question: Values) -> Values:
 
 def _is_same(before: Values, now: Values) -> bool:
     """The reason quotes any other text that raised the doubt, so a change there asks again too."""
-    return all(before[name] == now[name] for name in ("words", "reason"))
+    return before["words"] == now["words"] and get_quotes(before) == get_quotes(now)
 
 
 def _find_changes(before: Values, now: Values) -> Values:

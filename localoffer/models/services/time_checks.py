@@ -1,6 +1,7 @@
 """The columns that hold an import's question about a session's times."""
 
 import json
+import re
 from collections.abc import Iterable
 from typing import Any
 
@@ -13,11 +14,13 @@ NO_DATES: dict[str, Any] = {
     "interval": 1,
 }
 NO_CHECK: dict[str, Any] = {"time_check": None, "is_unsure": False}
+_QUOTE = re.compile("says “(.*?)”", re.DOTALL)
 
 
 class TimeChecked(models.Model):
     """`time_check` is for editors only. It holds the source's `words`, the `guesses`, the `reason` for asking and the
     session as `imported`. Every session of the answer keeps a copy, by which a later import recognises them.
+    It has `is_extra` if the words are from an unpublished note.
     """
 
     time_check = models.JSONField(null=True, blank=True, editable=False)
@@ -39,6 +42,11 @@ class TimeChecked(models.Model):
         return self.time_check or {}
 
     @property
+    def is_offer(self) -> bool:
+        """Whether this is an extra session that no editor has accepted, and that nobody else may see."""
+        return self.is_unsure and "is_extra" in self.question
+
+    @property
     def has_set_times(self: Any) -> bool:
         """Whether there is enough to work out dates."""
         has_first_day = self.dtstart or self.valid_from
@@ -51,8 +59,15 @@ def build_time_check(words: str, guesses: Iterable[dict[str, Any]], reason: str)
     return {"words": words, "guesses": [serialize_session(guess) for guess in guesses], "reason": reason}
 
 
+def get_quotes(question: dict[str, Any]) -> list[str]:
+    """Return the other text that raised a question, which its reason quotes."""
+    return _QUOTE.findall(question["reason"])
+
+
 def serialize_session(values: dict[str, Any]) -> dict[str, Any]:
     stated = {name: value for name, value in values.items() if value not in (None, "", []) and name not in NO_CHECK}
+    if not stated.get("skips_bank_holidays"):
+        stated.pop("skips_bank_holidays", None)  # so that a question from an earlier release still compares equal
     serialized: dict[str, Any] = json.loads(json.dumps(stated, default=str))
     return serialized
 

@@ -16,6 +16,7 @@ from localoffer.providers.form_fields import ClockField, DayField
 from localoffer.schedules.descriptions import DAY_NAMES, describe_pattern, join_with_and
 from localoffer.schedules.occurrences import DAYS
 from localoffer.schedules.session_notes import get_full_description
+from localoffer.schedules.yearly_limits import LIMIT_FIELDS, MONTH_CHOICES, YearlyLimits, get_yearly_limits
 from search.lib import dates
 from signpost.dates import format_date, format_hours, format_time, format_weekday_date
 
@@ -34,6 +35,9 @@ class SchedulesField(RelatedField):
     model, relation, noun = Schedule, "schedules", "time"
     ignored_when_empty = ("season", "week")
 
+    def parts(self, service: Service) -> list[Schedule]:
+        return [schedule for schedule in super().parts(service) if not schedule.is_offer]
+
     def serialize(self, part: Schedule) -> dict[str, Any]:
         value: dict[str, Any] = {}
         if part.is_one_off:
@@ -42,6 +46,9 @@ class SchedulesField(RelatedField):
             value |= ticks
         else:
             value["words"] = describe_pattern(part) or get_full_description(part)  # for display only
+        limits = get_yearly_limits(part)
+        if any(limits):
+            value |= limits._asdict()
         return value | {
             "opens": _serialize_time(part.opens_at),
             "closes": _serialize_time(part.closes_at),
@@ -55,6 +62,8 @@ class SchedulesField(RelatedField):
             part.valid_from = part.valid_to = date.fromisoformat(value["day"])
         part.opens_at, part.closes_at = _parse_hours(value)
         part.season = value["season"]
+        for name in value.keys() & LIMIT_FIELDS:
+            setattr(part, name, value[name])
 
     def get_row_inputs(self, value: Value) -> Input:
         days: Input = {}
@@ -79,7 +88,7 @@ class SchedulesField(RelatedField):
         if value is None or "day" in value:
             label = "Or is it on one day only?" if value is None else "Which day?"
             days["day"] = DayField(label=label, help_text="For example, 28/11/2026", required=False)
-        return days | {
+        inputs = days | {
             "opens": ClockField(label="Starts at", help_text="For example, 10:00 or 10am", required=False),
             "closes": ClockField(
                 label="Ends at", help_text="For example, 16:30 or 4:30pm. All day is 00:00 to 23:59", required=False
@@ -89,6 +98,9 @@ class SchedulesField(RelatedField):
                 label="When in the year?", choices=Season.choices, widget=forms.RadioSelect, initial=Season.ALL_YEAR
             ),
         }
+        if value and "months" in value:
+            inputs |= build_limit_inputs()
+        return inputs
 
     def initial(self, value: Value) -> dict[str, Any]:
         initial = super().initial(value) | {"overnight": value is not None and is_overnight(*_parse_hours(value))}
@@ -115,6 +127,8 @@ class SchedulesField(RelatedField):
         value |= {"opens": _serialize_time(cleaned.get("opens")), "closes": _serialize_time(cleaned.get("closes"))}
         if error := check_end(cleaned.get("opens"), cleaned.get("closes"), is_ticked=bool(cleaned.get("overnight"))):
             raise ValidationError({"closes": error})
+        if old and "months" in old:
+            value |= {name: cleaned[name] for name in LIMIT_FIELDS}
         return value | {"season": cleaned.get("season") or Season.ALL_YEAR.value}
 
     def validate(self, value: dict[str, Any]) -> None:
@@ -149,7 +163,8 @@ class SchedulesField(RelatedField):
             days = f"the {WEEKS[value['week']]} {days} of the month"
         hours = format_hours(*_parse_hours(value))
         season = dict(Season.choices).get(value["season"], "") if value["season"] != Season.ALL_YEAR else ""
-        return ", ".join(filter(None, (day or days or value.get("words", ""), hours, str(season).lower())))
+        limits = YearlyLimits(value.get("months", ()), value.get("skips_bank_holidays", False)).describe()
+        return ", ".join(filter(None, (day or days or value.get("words", ""), hours, str(season).lower(), limits)))
 
     def get_label(self, key: str, value: Value) -> str:
         return f"Time: {self.format(value)}" if value else "A new time"
@@ -200,6 +215,20 @@ class CancelledDatesField(Field):
 
     def format(self, value: Value) -> str:
         return ", ".join(format_weekday_date(date.fromisoformat(day)) for day in value or [])
+
+
+def build_limit_inputs() -> Input:
+    return {
+        "months": forms.TypedMultipleChoiceField(
+            label="Which months?",
+            help_text="Leave blank if it runs in every month.",
+            choices=MONTH_CHOICES,
+            coerce=int,
+            widget=forms.CheckboxSelectMultiple,
+            required=False,
+        ),
+        "skips_bank_holidays": forms.BooleanField(label="It does not run on bank holidays", required=False),
+    }
 
 
 def is_overnight(opens: time | None, closes: time | None) -> bool:

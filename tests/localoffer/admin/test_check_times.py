@@ -1,6 +1,6 @@
 """Check times: answering, correcting, importing again and counting what families can reach."""
 
-from datetime import time
+from datetime import date, time
 from importlib import import_module
 from types import SimpleNamespace
 
@@ -15,10 +15,16 @@ from localoffer.admin.check_times.clubs import find_clubs
 from localoffer.imports.actions.run import import_services
 from localoffer.imports.actions.undo import undo
 from localoffer.imports.formats.unsure import unsure_session
+from localoffer.listings.presenters.schedules import present_times
 from localoffer.models import Contact, ImportPlan, Schedule, Service
 from localoffer.models.services.time_checks import NO_CHECK
+from localoffer.oruk.serializers import serialize_parts
+from localoffer.providers.editable_fields.schedules import TIMES
 from localoffer.reviews.actions.date_conflicts import flag_date_conflicts
+from localoffer.schedules.timetable import get_timetable
 from localoffer.schedules.unsure import count_unsure_listings
+from localoffer.when.types import Reading
+from tests.localoffer.imports.support import import_csv
 from tests.localoffer.support.editors import dashboard_links, form_of, signed_in
 
 pytestmark = pytest.mark.django_db
@@ -26,7 +32,7 @@ pytestmark = pytest.mark.django_db
 START = "/admin/check-times/start/"
 INDEX = "/admin/check-times/"
 WORDS = "Most Thursdays at teatime"
-REASON = "The Notes column says “Zebedee is away in May”."
+REASON = "The Notes column says “Zebedee is often away”."
 THURSDAY = {"freq": "WEEKLY", "byday": "TH", "opens_at": "16:07"}
 FRIDAY = {"freq": "WEEKLY", "byday": "FR", "opens_at": "18:00"}
 UNSURE = unsure_session(WORDS, [THURSDAY], REASON)
@@ -261,3 +267,73 @@ def test_a_paused_club_shows_its_note_and_can_be_closed(editor):
 
     assert response.resolver_match.view_name == "check_times:question"
     assert Service.objects.get().status == "temporarily closed"
+
+
+@pytest.mark.parametrize(
+    ("words", "unused"),
+    [
+        ("Mon-Fri 10-3 Feb half term", "Feb half term"),
+        ("Mondays 4-6pm, not at Christmas", "not at Christmas"),
+        ("Selected Saturdays 10-12", "Selected Saturdays"),
+        ("Saturdays 10-12, outdoors April to October", "April to October"),
+    ],
+)
+def test_guess_that_leaves_out_a_restriction_takes_more_than_one_click(editor, words, unused):
+    import_csv(f'Name,When\nOtters,"{words}"\n')
+
+    refused = answer(editor)
+
+    assert refused.context["question"].unused_restrictions == [unused]
+    assert refused.context["formset"].non_form_errors().as_data()[0].code == "restriction_unused"
+    assert "<details open>" in refused.text
+    assert answer(editor, {"dates-are-right": "on"}).url == INDEX
+
+
+def test_guess_with_yearly_limits_takes_one_click(editor):
+    import_csv("Name,When,Notes\nOtters,Mondays 4-6pm,Not August or bank holidays\n")
+
+    answer(editor)
+
+    session = Schedule.objects.get()
+    assert (session.months, session.skips_bank_holidays) == ([1, 2, 3, 4, 5, 6, 7, 9, 10, 11, 12], True)
+
+
+def test_answer_stays_when_the_reader_becomes_sure_of_its_words(editor, monkeypatch):
+    table = "Name,When,Description\nOtters,Sat 10-12 April to October,{}\n"
+    with monkeypatch.context() as earlier_release:
+        earlier_release.setattr(Reading, "is_sure", False)
+        import_csv(table.format("Swimming"))
+    answer(editor, {"sessions-0-byday": "SU"})
+
+    import_csv(table.format("Diving"))
+
+    assert stored() == [("SU", "", False)]
+
+
+MUSEUM = (
+    "Name,When,Notes,Description\nMuseum,Tue-Sun 10am-4pm,Ask for Jo. Quiet hour first Sunday of the month 9-10am,{}\n"
+)
+OPENING_HOURS = ("TU,WE,TH,FR,SA,SU", "", False)
+
+
+def test_quiet_hour_in_a_note_is_unpublished_until_it_is_accepted(editor):
+    import_csv(MUSEUM.format("Clocks"))
+    museum = Service.objects.get()
+    assert stored() == [("", "", True), OPENING_HOURS]
+    assert len(serialize_parts(museum)["schedules"]) == len(present_times(get_timetable(museum), date.min)) == 1
+    assert len(TIMES.parts(museum)) == 1
+
+    answer(editor)
+    import_csv(MUSEUM.format("Watches"))
+
+    assert stored() == [("1SU", "Quiet hour", False), OPENING_HOURS]
+
+
+def test_declined_session_leaves_no_row_and_is_not_offered_again(editor):
+    import_csv(MUSEUM.format("Clocks"))
+
+    answer(editor, NO_SET_TIMES)
+    assert stored() == [OPENING_HOURS]
+
+    import_csv(MUSEUM.format("Watches"))
+    assert stored() == [OPENING_HOURS]

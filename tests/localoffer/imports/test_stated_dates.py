@@ -3,7 +3,7 @@
 from datetime import date
 from pathlib import Path
 from typing import Any
-from unittest.mock import patch
+from unittest.mock import ANY, patch
 from uuid import uuid4
 
 import pytest
@@ -16,6 +16,7 @@ from localoffer.imports.formats.recurrence import NO_DATES
 from localoffer.imports.formats.stated_dates import apply_stated_dates
 from localoffer.imports.formats.table.entry import Entry
 from localoffer.imports.formats.table.schedules import read_schedules
+from localoffer.imports.formats.unsure import SOURCE_WORDS
 from localoffer.imports.types import Listing
 from localoffer.models import Flag, ImportPlan, PlanRow, Schedule, Service
 from localoffer.oruk.serializers import serialize_schedule
@@ -200,7 +201,7 @@ def test_long_description_must_be_about_the_sessions() -> None:
 def test_date_in_a_table_is_a_one_off(fields: dict[str, str]) -> None:
     dates = dict.fromkeys(("dtstart", "valid_from", "valid_to"), "2026-12-12")
 
-    assert read_schedules(Entry(2, fields)) == [dates | {"opens_at": "14:00", "closes_at": "16:00"}]
+    assert read_schedules(Entry(2, fields)) == [dates | {"opens_at": "14:00", "closes_at": "16:00", SOURCE_WORDS: ANY}]
 
 
 @pytest.mark.parametrize(

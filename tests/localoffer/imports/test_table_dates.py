@@ -254,7 +254,7 @@ def test_unclear_hours_beside_a_date_ask_for_am_or_pm(load):
     assert warning.endswith(Doubt.AM_OR_PM)
 
 
-@pytest.mark.parametrize("words", ["15-19 February 2027, 10am-3pm", "Saturdays 10am-1pm, March to October"])
+@pytest.mark.parametrize("words", ["15-26 February 2027, 10am-3pm", "Saturdays 10am-1pm, Easter to October"])
 def test_a_card_shows_an_unsure_period_once(load, words):
     load(f'Name,When\nClub,"{words}"\n')
 

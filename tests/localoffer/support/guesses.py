@@ -14,5 +14,7 @@ def summarise(schedule: dict[str, Any]) -> str:
     for label, field in (("every ", "interval"), ("", "season"), ("from ", "valid_from"), ("to ", "valid_to")):
         if schedule.get(field) not in (None, 1, "all_year"):
             words.append(f"{label}{schedule[field]}")
+    if schedule.get("months"):
+        words.append(f"months {','.join(map(str, schedule['months']))}")
     words += [f"not {day}" for day in schedule.get("except_dates", ())]
     return " ".join(words)

@@ -10,7 +10,19 @@ from localoffer.when.types import Doubt
 from localoffer.when.words import WORDS
 
 WEEKDAYS = "MO,TU,WE,TH,FR"
-SHOWN = ("freq", "byday", "opens_at", "closes_at", "interval", "valid_from", "valid_to", "season", "description")
+SHOWN = (
+    "freq",
+    "byday",
+    "opens_at",
+    "closes_at",
+    "interval",
+    "valid_from",
+    "valid_to",
+    "season",
+    "months",
+    "skips_bank_holidays",
+    "description",
+)
 FIGURES = ("4", "0", "99", "4pm", "10.30", "25:61", "2027", "31st", "29/02", "12/12/2026", "31/12/9999", "²", "£3")
 
 
@@ -78,6 +90,21 @@ def describe(schedule):
         ("Tue 4-6pm to 23 March 2027", ["TU 16:00 18:00 2027-03-23"]),
         ("Mon 15 - Wed 17 Feb 10-3", ["MO,TU,WE 10:00 15:00 2027-02-15 2027-02-17"]),
         ("Mondays 7 Dec - 11 Jan 4pm", ["MO 16:00 2026-12-07 2027-01-11"]),
+        ("Sat 10-12. Book by 5pm Thursday.", ["SA 10:00 12:00 Book by 5pm Thursday"]),
+        ("Sat 10-12. Please book 48 hours ahead", ["SA 10:00 12:00 Please book 48 hours ahead"]),
+        ("Sat 10-12. Email jo@example.org.uk first", ["SA 10:00 12:00 Email jo@example.org.uk first"]),
+        ("Sat 10-12. Booking is not required", ["SA 10:00 12:00 Booking is not required"]),
+        ("Sat 10-12 by appointment", ["SA 10:00 12:00 By appointment"]),
+        ("Sat 10-12 Nov-Feb only", ["SA 10:00 12:00 [1, 2, 11, 12]"]),
+        ("Sat 10-12 May to September except August", ["SA 10:00 12:00 [5, 6, 7, 9]"]),
+        ("Sat 10-4 May-June, 10-2 July-Aug", ["SA 10:00 16:00 [5, 6]", "SA 10:00 14:00 [7, 8]"]),
+        ("Mon 4pm, not July, August or bank holidays", ["MO 16:00 [1, 2, 3, 4, 5, 6, 9, 10, 11, 12] True"]),
+        ("Mon 9-5, Fri 10-1, closed bank holidays", ["MO 09:00 17:00 True", "FR 10:00 13:00 True"]),
+        ("Mondays 4pm January to March 2027", ["MO 16:00 2027-01-01 2027-03-31"]),
+        ("Jan 9 and 16 2027, 2pm", ["14:00 2027-01-09 2027-01-09", "14:00 2027-01-16 2027-01-16"]),
+        ("9/1/27; 16/1/27 2pm", ["14:00 2027-01-09 2027-01-09", "14:00 2027-01-16 2027-01-16"]),
+        ("Feb 15-17 2027, 10am-3pm", ["MO,TU,WE 10:00 15:00 2027-02-15 2027-02-17"]),
+        ("Daily 10-4, 27 March to 11 April 2027", [f"{WEEKDAYS},SA,SU 10:00 16:00 2027-03-27 2027-04-11"]),
         ("Sat (1st & 3rd) 10-12", ["MONTHLY 1SA,3SA 10:00 12:00"]),
     ],
 )
@@ -95,7 +122,7 @@ def test_schedules_use_open_referral_names():
     "text",
     [
         *("", "Fortnightly on Tuesdays 4-6pm", "Every second Tuesday 4-6pm", "Monthly, Saturday 10-12", "Mon -"),
-        *("Alternate Tuesdays from 6 January 2027", "Mon-Fri 9-5 except bank holidays", "Mondays by appointment"),
+        *("Alternate Tuesdays from 6 January 2027", "Mondays by appointment"),
         *(
             "Fri 5pm - Sun 2pm",
             "5pm Friday-2pm Sunday",
@@ -108,6 +135,10 @@ def test_schedules_use_open_referral_names():
         *("Mon 4-6pm; Sat 10-12 term time", "Mondays in the summer holidays"),
         *("Mondays and first Saturday 10-12", "Mon 4-6pm and Thu", "4-6pm and 7-9pm"),
         *("Last weekend of the month", "Saturday mornings", "Term time", "Sat 2-4pm, 10am-12pm in holidays"),
+        *("Daily 10-4, closed Mondays Nov-March", "Sat 10-12, online Nov-Feb", "Sat 10-12 mid April to October"),
+        *("Mon 4-6; Sat 10-12 April to October", "Mon 4-6 except August bank holiday", "Mon-Fri 10-3 Feb half term"),
+        *("Mon 4-6. Call for dates", "Mon 4-6. Booking closed", "Sat 10-12. Book for 6 weeks", "Tue or Thu 4-6pm"),
+        *("26 July - 6 August 2027, 9am-3pm daily", "18-23 Feb 2027 10-3", "Tue 10-12; Thursday by appointment"),
         *("2nd last Friday 7pm", "Weekends and holidays 10-4", "Fri 4-5pm (9-12)", "Mon 4-6pm, hall being rebuilt"),
     ],
 )
@@ -129,12 +160,12 @@ def test_unclear_text_gives_no_schedule(text):
         ("Fri 00:00-06:00", Doubt.AM_OR_PM, "FR 00:00 06:00"),
         ("Sat 10am-midnight", Doubt.AM_OR_PM, "SA 10:00 00:00"),
         ("Every 3rd Sunday 2-4", Doubt.WHICH_WEEKS, "MONTHLY 3SU 14:00 16:00"),
-        ("Sat 10-12, book by Thursday", Doubt.UNREAD, "SA 10:00 12:00 Book by Thursday"),
+        ("Sat 10-12, book for Thursday", Doubt.UNREAD, "SA 10:00 12:00 Book for Thursday"),
         ("Tue 4-5pm including school holidays", Doubt.UNREAD, "TU 16:00 17:00"),
         ("6 weeks from 12 Jan 2027, 10-12", Doubt.UNREAD, "TU 10:00 12:00 2027-01-12 2027-02-22"),
         ("Tuesdays 10-12 for 6 weeks from 12 Jan", Doubt.UNREAD, "TU 10:00 12:00 2027-01-12 2027-02-22"),
-        ("Sat 10-12 Apr-Oct", Doubt.PART_OF_YEAR, "SA 10:00 12:00 2027-04-01 2027-10-31 Apr-Oct"),
-        ("Mon 4pm, not in August", Doubt.DAYS_OFF, "MO 16:00 Not in August"),
+        ("Sat 10-12 in August", Doubt.PART_OF_YEAR, "SA 10:00 12:00"),
+        ("Mon 4pm, not at Christmas", Doubt.DAYS_OFF, "MO 16:00 Not at Christmas"),
         ("4 Aug 2pm", Doubt.NO_YEAR, "14:00 2027-08-04 2027-08-04"),
     ],
 )

@@ -5,9 +5,9 @@ from uuid import UUID, uuid5
 
 from localoffer.imports.formats.base import Mapper
 from localoffer.imports.formats.recurrence import read_rule
-from localoffer.imports.formats.row import Row
+from localoffer.imports.formats.row import InvalidRowError, Row
 from localoffer.imports.formats.stated_dates import OTHER_CELLS
-from localoffer.imports.formats.unsure import mark_unsure
+from localoffer.imports.formats.unsure import SOURCE_WORDS, mark_offer, mark_unsure
 from localoffer.imports.formats.warnings import ImportWarnings
 from localoffer.imports.types import Values
 from localoffer.lib.contacts import is_personal_name
@@ -18,6 +18,7 @@ from localoffer.oruk.send_text import (
     strip_generated_text,
 )
 from localoffer.schedules.session_notes import extract_details, read_cost
+from localoffer.schedules.yearly_limits import MONTHS, YearlyLimits
 from signpost.phones.recogniser import normalize_numbers
 
 # Where a table's session holds its own ages and cost. Open Referral UK has no such fields.
@@ -58,6 +59,7 @@ class PartsMapper(Mapper):
     def schedule(self, row: Row) -> Values:
         send = row.object("send") or Row({}, row.at("send"))
         season, cancelled = send.choice("season", Season) or Season.ALL_YEAR.value, send.days("except")
+        limits = YearlyLimits(_read_months(send), bool(send.boolean("skips_bank_holidays")))
         values: Values = {
             "oruk_id": self.part_id(row),
             "valid_from": row.day("valid_from"),
@@ -67,16 +69,21 @@ class PartsMapper(Mapper):
             "closes_at": row.clock("closes_at"),
             "season": season,
             "except_dates": cancelled,
+            **limits._asdict(),
             "description": row.text("description") or "",
             "schedule_link": row.url("schedule_link") or "",
             "attending_type": row.text("attending_type", 255) or "",
-            "notes": strip_generated_text(row.text("notes") or "", describe_schedule(season, cancelled)),
+            "notes": strip_generated_text(row.text("notes") or "", describe_schedule(season, cancelled, limits)),
         }
         values = read_rule(row, values)
         if check := row.object("time_check"):
             with ImportWarnings():  # discarded, because the reason covers them
                 guesses = [self.schedule(guess) for guess in check.objects("guesses")]
             values = mark_unsure(values, check.text("words") or "", guesses, check.text("reason") or "")
+            if check.boolean("is_extra"):
+                values = mark_offer(values)
+        elif words := row.text(SOURCE_WORDS):
+            values["time_check"] = {"words": words}
         if cells := row.objects(OTHER_CELLS):
             values[OTHER_CELLS] = {cell.text("heading") or "": cell.text("text") or "" for cell in cells}
         self.store_extra(send)
@@ -185,3 +192,10 @@ def _add_details(row: Row, schedule: Values) -> Values:
     if columns.raw("is_online") is True:
         values["is_online"] = True
     return values
+
+
+def _read_months(send: Row) -> list[int]:
+    months = send.raw("months") or []
+    if not isinstance(months, list) or not all(month in MONTHS for month in months):
+        raise InvalidRowError(send.at("months"), "must be a list of numbers from 1 to 12", code="invalid_choice")
+    return [month for month in MONTHS if month in months]

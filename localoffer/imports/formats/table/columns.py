@@ -41,6 +41,7 @@ FIELDS = (
     Field("maximum_age", "Maximum age", ("max age", "maximum age", "age to", "to age", "oldest age", "statutory high age")),
     Field("fees", "Cost", ("cost", "costs", "price", "fee", "fees", "charges", "what it costs")),
     Field("times", "Opening times (text)", ("when", "times", "opening times", "opening hours", "time", "session times", "sessions", "day and time", "days and times", "hours", "when in words")),
+    Field("day_hours", "Hours on the day in the heading"),
     Field("day", "Day of the week", ("day", "days", "weekday", "day of week")),
     Field("date", "Session dates", ("event date", "date of event", "session date", "date of session", "activity date")),
     Field("start_date", "Start date", ("start date", "date from", "from date", "first date", "first day", "first session", "starts on", "event start date")),
@@ -83,11 +84,11 @@ CODES = {field.code for field in FIELDS}
 KEEP, SKIP = "", "skip"
 # The fields that say when a session runs.
 DATES = ("date", "start_date", "end_date")
-SESSION = ("times", "day", *DATES, "opens", "closes", "frequency")
+SESSION = ("times", "day_hours", "day", *DATES, "opens", "closes", "frequency")
 # Headings that may mean when a session runs, or when the row was added.
 PLAIN_DATES = {"date", "dates"}
 # Fields that are often spread over several columns.
-REPEATABLE = {"address", "phone", "email", "status", "accessibility", "old_url"}
+REPEATABLE = {"address", "phone", "email", "status", "accessibility", "old_url", "day_hours"}
 # Headings that help to find the heading row. The words left out are also common values, under “Type” or “Status”.
 KNOWN_HEADINGS = {heading for field in FIELDS for heading in field.headings}.union(*OTHER_HEADINGS.values()) - {
     "accessible",

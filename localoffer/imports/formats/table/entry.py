@@ -8,6 +8,7 @@ from typing import Self
 from uuid import UUID
 
 from localoffer.imports.formats.table.columns import CODES, SKIP
+from localoffer.imports.formats.table.day_columns import find_day, read_day_cell
 from localoffer.imports.formats.warnings import warn
 from localoffer.imports.term_mapping import key
 from localoffer.imports.values.access import Statement, parse_access, parse_column
@@ -72,6 +73,8 @@ class Entry:
                 entry.warn(heading, f"“{cell}” is a person’s title. Map another column to Name")
             elif code == "accessibility" or (code == "application" and _is_physical_access(heading, cell)):
                 entry.access += parse_column(heading, cell)
+            elif code == "day_hours" or (code == "times" and find_day(heading)):
+                entry._add("day_hours", read_day_cell(heading, cell))
             elif cell and code in CODES:
                 is_months = code in AGES and "month" in f"{heading} {units.get(heading)}".lower()
                 text = f"{cell} months" if is_months and BARE_AGES.fullmatch(cell) else cell
@@ -81,10 +84,14 @@ class Entry:
                     text = BOOKING_ANSWERS.get(cell.casefold(), cell)
                 if code == "status" and CLOSED_HEADING.match(heading):
                     text = entry._read_closed(heading, cell)
-                entry.fields[code] = f"{entry.fields[code]}\n{text}" if code in entry.fields else text
+                entry._add(code, text)
             elif cell and code != SKIP:
                 entry.rest[heading + COLUMN_SUFFIX] = cell
         return entry
+
+    def _add(self, code: str, text: str) -> None:
+        if text:
+            self.fields[code] = f"{self.fields[code]}\n{text}" if code in self.fields else text
 
     def _read_closed(self, heading: str, cell: str) -> str:
         """Return the status that a cell under a heading such as “Closed?” gives."""

@@ -13,6 +13,7 @@ from localoffer.imports.formats.table.columns import (
     SESSION,
     SKIP,
 )
+from localoffer.imports.formats.table.day_columns import find_day
 from localoffer.imports.values.access import parse_feature, tidy_question
 from signpost.tables.headings import heading_key
 
@@ -134,6 +135,8 @@ def _key(heading: str) -> str:
 def _guess_field(heading: str) -> str:
     if SERVICE_NAME.fullmatch(_key(heading)):
         return "name"
+    if find_day(heading):
+        return "day_hours"
     if parse_feature(tidy_question(heading)).point:
         return "accessibility"
     # “School years” and “Age (school years)” are not ages, and match nothing.

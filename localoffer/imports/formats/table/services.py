@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator
+from itertools import filterfalse
 from typing import Any
 from uuid import NAMESPACE_URL, uuid5
 
@@ -17,6 +18,7 @@ from localoffer.imports.formats.table.entry import AGES, PLACE, Entry
 from localoffer.imports.formats.table.schedules import read_schedules
 from localoffer.imports.formats.table.status import select_by_status
 from localoffer.imports.formats.table.venues import Address
+from localoffer.imports.formats.unsure import is_offer
 from localoffer.imports.term_mapping import key
 from localoffer.imports.types import OLD_URLS_KEY
 from localoffer.imports.values.access import Statement
@@ -106,7 +108,7 @@ def _build_service(entries: list[Entry], source: str, status: str) -> TableRow:
 
 def _has_only_short_runs(service: TableRow) -> bool:
     owners = (service, *service.get("service_at_locations", ()))
-    schedules = [schedule for owner in owners for schedule in owner.get("schedules", ())]
+    schedules = [schedule for owner in owners for schedule in owner.get("schedules", ()) if not is_offer(schedule)]
     return bool(schedules) and all(map(is_short_run, schedules))
 
 
@@ -181,7 +183,8 @@ def _add_sessions(service: TableRow, entries: list[Entry], ages: list[cells.Ages
             shared_values["attending_type"] = "Online"
         if details:
             shared_values[DETAILS_KEY] = details
-        place["schedules"] += [schedule | shared_values for schedule in schedules]
+        place["schedules"] += [schedule | shared_values for schedule in filterfalse(is_offer, schedules)]
+        place["schedules"] += [offer for offer in filter(is_offer, schedules) if offer not in place["schedules"]]
         if cells.has_venue(entry) and place_key not in online and "location" not in place:
             place["location"] = _build_location(entry, source)
             venue_access[place["location"]["id"]] = entry.venue_access or []

@@ -1,0 +1,49 @@
+from datetime import date
+
+import pytest
+from django.core.exceptions import ValidationError
+from django.urls import reverse
+
+from localoffer.admin.date_fields import DatePicker
+from localoffer.models import SchoolTerm
+from localoffer.providers.form_fields import DayField
+from tests.localoffer.support.editors import signed_in
+
+
+@pytest.fixture(autouse=True)
+def today(settings):
+    settings.TODAY = date(2026, 11, 2)
+
+
+@pytest.mark.parametrize("text", ["Saturday 30 January", "30 Jan 2027", "Sat 30th Jan.", "30.1.27", "2027-01-30"])
+def test_date_is_read_as_an_import_reads_it(text):
+    assert DayField().clean(text) == date(2027, 1, 30)
+
+
+@pytest.mark.parametrize(
+    ("text", "code"),
+    [
+        ("Friday 30 January", "wrong_weekday"),
+        ("Friday 30 January 2027", "wrong_weekday"),
+        ("30 January", "no_year"),
+        ("30 February 2027", "invalid"),
+        ("9 and 16 January 2027", "invalid"),
+    ],
+)
+def test_unclear_date_is_an_error(text, code):
+    with pytest.raises(ValidationError) as raised:
+        DayField().clean(text)
+
+    assert raised.value.code == code
+
+
+@pytest.mark.django_db
+def test_admin_forms_use_the_field():
+    editor = signed_in("Editor")
+    term = {"name": "Test", "starts_on": "Monday 4 January", "ends_on": "12 Feb 2027"}
+
+    editor.post(reverse("schoolterm:add"), term)
+
+    assert SchoolTerm.objects.get(name="Test").starts_on == date(2027, 1, 4)
+    field = editor.get(reverse("service:add")).context["form"].fields["waiting_as_of"]
+    assert (type(field), type(field.widget)) == (DayField, DatePicker)
