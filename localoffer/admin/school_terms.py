@@ -7,6 +7,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.urls import URLPattern, path, reverse
 from django.views.generic import TemplateView
+from wagtail.admin.panels import FieldPanel
 from wagtail.admin.viewsets.model import ModelViewSet
 
 from localoffer.admin_base.views import BaseAdminView
@@ -39,7 +40,7 @@ class SchoolTermViewSet(ModelViewSet):
     icon = "calendar"
     menu_label = "School terms"
     list_display = ["name", "starts_on", "ends_on", "note"]
-    form_fields = ["name", "starts_on", "ends_on", "note"]
+    panels = [FieldPanel(name) for name in list_display]
 
     def get_urlpatterns(self) -> list[URLPattern]:
         return [*super().get_urlpatterns(), path("confirm/", self.construct_view(ConfirmTermsView), name="confirm")]

@@ -154,5 +154,5 @@ class BankHolidayViewSet(ModelViewSet):
     icon = "calendar"
     menu_label = "Bank holidays"
     list_display = ["name", "on", "instead_of"]
-    form_fields = ["name", "on", "instead_of"]
+    panels = [FieldPanel(name) for name in list_display]
     index_template_name = "localoffer/admin/sessions/bank_holidays.html"

@@ -15,6 +15,7 @@ from localoffer.listings.provenance import TIMES_CHECKED
 from localoffer.models import Schedule
 from localoffer.models.services.time_checks import NO_CHECK, get_quotes, remove_words, serialize_session
 from localoffer.schedules.details import DETAIL_FIELDS
+from signpost.dates import format_hours
 
 _KEYS = ("id", "oruk_id", "service_id", "service_at_location_id")
 
@@ -48,7 +49,8 @@ class TimeAnswers:
     def apply(self, parts: dict[str, list[Values]], location_id: UUID | None = None) -> dict[str, list[Values]]:
         """Return the incoming child rows of the listing or a venue, with answers in place of their questions."""
         incoming = [schedule for schedule in parts.get("schedules", ()) if not _was_declined(schedule)]
-        schedules = self._restore_questions(incoming, location_id)
+        answered = [each.question for each in self._answers if each.location_id == location_id]
+        schedules = _restore_questions(_restore_notes(incoming, answered), answered)
         answers = self._match(schedules, location_id)
         resolved: list[Values] = []
         for index, schedule in enumerate(schedules):
@@ -57,23 +59,6 @@ class TimeAnswers:
             else:
                 resolved.append(schedule)
         return parts | {"schedules": resolved}
-
-    def _restore_questions(self, incoming: list[Values], location_id: UUID | None) -> list[Values]:
-        """Prepare the rows. Where the reader is now sure of words that an editor has answered, ask the old question."""
-        answered = [each.question for each in self._answers if each.location_id == location_id]
-        answered = [question for question in answered if not get_quotes(question)]
-        answered_words = {question["words"] for question in answered}
-        schedules = []
-        for schedule in incoming:
-            words = (schedule.get("time_check") or {}).get("words")
-            if schedule.get("is_unsure") or words not in answered_words:
-                schedules.append(_prepare(schedule))
-            elif question := next((each for each in answered if each["words"] == words), None):
-                answered.remove(question)
-                details = {name: schedule.get(name) for name in DETAIL_FIELDS}
-                imported = serialize_session(question["imported"] | details)
-                schedules.append(schedule | {"time_check": question | {"imported": imported}})
-        return schedules
 
     def _match(self, schedules: list[Values], location_id: UUID | None) -> dict[int, _Answer]:
         """Return answers by their question's index. Two age groups can have the same words, so the closest go first."""
@@ -87,6 +72,47 @@ class TimeAnswers:
             if index not in matched and answer not in matched.values():
                 matched[index] = answer
         return matched
+
+
+def _restore_questions(incoming: list[Values], answered: list[Values]) -> list[Values]:
+    """Prepare the rows. Where the reader is now sure of words that an editor has answered, ask the old question."""
+    unused = [question for question in answered if not get_quotes(question)]
+    answered_words = {question["words"] for question in unused}
+    schedules = []
+    for schedule in incoming:
+        words = (schedule.get("time_check") or {}).get("words")
+        if schedule.get("is_unsure") or words not in answered_words:
+            schedules.append(_prepare(schedule))
+        elif question := next((each for each in unused if each["words"] == words), None):
+            unused.remove(question)
+            schedules.append(_ask_again(schedule, question))
+    return schedules
+
+
+def _restore_notes(incoming: list[Values], answered: list[Values]) -> list[Values]:
+    """Drop an offer whose note an editor has already answered, as a doubt about the row's own session."""
+    for question, offer in product(answered, filter(is_offer, incoming)):
+        quotes = get_quotes(question)
+        if not quotes or not all(quote in offer["time_check"]["words"] for quote in quotes):
+            continue
+        incoming = [schedule for schedule in incoming if schedule is not offer]
+        for position, schedule in enumerate(incoming):
+            is_same_row = str(schedule["oruk_id"]) == question["imported"]["oruk_id"]
+            if is_same_row and _has_same_hours(schedule, question):
+                incoming[position] = _ask_again(schedule, question)
+    return incoming
+
+
+def _has_same_hours(schedule: Values, question: Values) -> bool:
+    hours = (schedule["opens_at"], schedule["closes_at"])
+    return bool(hours[0]) and format_hours(*hours) in question["words"]
+
+
+def _ask_again(schedule: Values, question: Values) -> Values:
+    """Return the row as it was when it was unsure, with any new ages or price."""
+    details = {name: schedule.get(name) for name in DETAIL_FIELDS}
+    imported = serialize_session(question["imported"] | details)
+    return parse_values(Schedule, imported) | {"time_check": question | {"imported": imported}, "is_unsure": True}
 
 
 def _was_declined(incoming: Values) -> bool:

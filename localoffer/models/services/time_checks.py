@@ -61,7 +61,8 @@ def build_time_check(words: str, guesses: Iterable[dict[str, Any]], reason: str)
 
 def get_quotes(question: dict[str, Any]) -> list[str]:
     """Return the other text that raised a question, which its reason quotes."""
-    return _QUOTE.findall(question["reason"])
+    words = question["words"].casefold()
+    return [quote for quote in _QUOTE.findall(question["reason"]) if quote.casefold() not in words]
 
 
 def serialize_session(values: dict[str, Any]) -> dict[str, Any]:

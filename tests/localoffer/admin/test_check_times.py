@@ -14,6 +14,7 @@ from cms.models import User
 from localoffer.admin.check_times.clubs import find_clubs
 from localoffer.imports.actions.run import import_services
 from localoffer.imports.actions.undo import undo
+from localoffer.imports.formats.table import schedules
 from localoffer.imports.formats.unsure import unsure_session
 from localoffer.listings.presenters.schedules import present_times
 from localoffer.models import Contact, ImportPlan, Schedule, Service
@@ -337,3 +338,16 @@ def test_declined_session_leaves_no_row_and_is_not_offered_again(editor):
 
     import_csv(MUSEUM.format("Watches"))
     assert stored() == [OPENING_HOURS]
+
+
+def test_earlier_answer_about_a_note_is_not_replaced_by_an_offer(editor, monkeypatch):
+    with monkeypatch.context() as earlier_release:
+        earlier_release.setattr(schedules, "split_extra_sessions", lambda entry, own: ([], entry))
+        import_csv(MUSEUM.format("Clocks"))
+    answer(editor, {"sessions-0-byday": "SA"})
+    expected = stored()
+
+    import_csv(MUSEUM.format("Watches"))
+
+    assert stored() == expected
+    assert count_unsure_listings() == 0

@@ -16,7 +16,9 @@ def list_sessions():
 
 
 @pytest.mark.django_db
-@pytest.mark.parametrize("columns", [{}, dict.fromkeys(("Monday hours", "Tuesday hours", "Wed"), "times")])
+@pytest.mark.parametrize(
+    "columns", [{}, {"Name": "name", "Monday hours": "times", "Tuesday hours": "times", "Wed": "times"}]
+)
 def test_each_day_keeps_its_hours(columns):
     import_csv(DAYS, columns)
 
