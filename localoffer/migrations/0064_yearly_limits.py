@@ -7,7 +7,7 @@ import localoffer.models.fields
 
 class Migration(migrations.Migration):
     dependencies = [
-        ("localoffer", "0060_short_break_and_masking_indexes"),
+        ("localoffer", "0063_nameless_contacts_to_phones"),
     ]
 
     operations = [
