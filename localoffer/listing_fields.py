@@ -18,7 +18,7 @@ from signpost.dates import format_date
 
 Section = Literal[
     "summary", "ages", "contact",  # always open
-    "status", "places_to_go", "eligibility", "referral", "admissions", "waiting", "delivery", "about", "other",
+    "status", "eligibility", "referral", "admissions", "waiting", "delivery", "about", "other",
 ]  # fmt: skip
 Page = Literal["about", "for", "asking", "where", "times", "cost", "access", "contact", "questions"]
 # Risk ranks for a wrong value, highest first. They order the moderators' queue.
@@ -138,7 +138,8 @@ FIELDS = (
     ListingField("kind", "summary", same_row=True, api_help="How results are grouped.", columns=("listing type", "kind")),
     ListingField("status", "status", api=STANDARD),
     ListingField("is_about_danger", "status", api=None),
-    ListingField("is_place_to_go", "places_to_go", api=None),
+    ListingField("is_place_to_go", None, api=None),
+    ListingField("drawing", None, api=None),
     ListingField(
         "description", "summary", api=STANDARD, columns=("description", "about", "details", "summary", "what we do", "what happens there"),
         question=Question("about", "Description", "Describe it as you would to a parent on the phone. Short sentences are best."),

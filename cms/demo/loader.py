@@ -43,7 +43,8 @@ from cms.demo.localoffer import (
     feedback,
     imports,
     links,
-    pictures,
+    logos,
+    places_to_go,
     print_packs,
     providers,
     reports,
@@ -123,7 +124,8 @@ def _load_area() -> None:
 
 def _load_directory() -> None:
     _load_listings(today())
-    pictures.load()
+    places_to_go.load()
+    logos.load()
     reviews.load(today())
     taxonomy.load()
     contacts.load()

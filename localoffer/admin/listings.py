@@ -228,7 +228,7 @@ class ServiceViewSet(ListViewSet):
     list_display = [
         "name",
         Column("organization", label="Organisation", sort_key="organization__name", classname="on-wide-screens"),
-        Column("get_kind_display", label="Type", sort_key="kind", classname="on-wide-screens"),
+        Column("type_name", label="Type", sort_key="kind", classname="on-wide-screens"),
         Column("public_status", label="Status", sort_key="status"),
         DayColumn("checked_on", label="Confirmed", sort_key="checked_on", otherwise="Not yet"),
     ]

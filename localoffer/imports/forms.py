@@ -18,7 +18,7 @@ from signpost.inputs.uploads import FileSizeValidator
 from signpost.tables.mapping import ColumnMappingForm
 from signpost.tables.reader import open_table
 
-SUGGESTIONS_LABEL = "Suggest missing types, topics, needs and statutory requirements"
+SUGGESTIONS_LABEL = "Suggest missing types, topics, needs, statutory requirements and places to go"
 ALLOWED_EXTENSIONS = (*csv_table.JSON_EXTENSIONS, *csv_table.EXTENSIONS)
 
 

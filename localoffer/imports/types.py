@@ -79,8 +79,8 @@ class Listing:
     suggestion: Suggestion = field(default_factory=Suggestion)
     # Values in its row that were not read, as “field: reason”. Set by `ListingReader`.
     warnings: list[str] = field(default_factory=list)
-    # The source's own names for `terms`.
-    matched_categories: list[str] = field(default_factory=list)
+    # The source's own category names, which are evidence for suggestions and are not stored.
+    categories: list[str] = field(default_factory=list)
 
     @property
     def name(self) -> str:

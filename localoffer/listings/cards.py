@@ -5,7 +5,6 @@ from collections.abc import Collection, Iterable, Mapping
 from datetime import date
 
 from django.template.defaultfilters import pluralize
-from django.urls import reverse
 from django.utils.text import capfirst, get_text_list
 
 from localoffer.lib.formatting import format_age_range, format_price
@@ -16,6 +15,7 @@ from localoffer.listings.facets import (
     get_current_prices,
     get_schedules,
 )
+from localoffer.listings.pictures import choose_picture
 from localoffer.listings.presenters.schools import present_school
 from localoffer.listings.presenters.text import opening_sentences
 from localoffer.listings.presenters.wording import choose_wording, needs_no_reassurance
@@ -68,10 +68,11 @@ SCHOOL_DATES = "School dates may differ. Call first"
 
 def build_card(service: Service, *, on: date) -> Mapping[str, str]:
     """Return the card text for a listing (fetched `with_parts`), omitting unknown values."""
-    has_photo = service.photo_id and service.kind in SESSION_KINDS
+    picture = choose_picture(service)
     fields = {
         "opening": opening_sentences(service.description),
-        "photo": reverse("localoffer:service-thumbnail", args=[service.slug]) if has_photo else "",
+        "photo": picture.photo,
+        "drawing": picture.drawing,
         "cost": format_cost(service, on),
         "ages": format_age_range(service.minimum_age, service.maximum_age, service.maximum_age_with_plan),
         "when": format_times(get_schedules(service), on),
@@ -87,7 +88,9 @@ def build_card(service: Service, *, on: date) -> Mapping[str, str]:
         "organisation": service.organization.name if service.organization else "",
         "contact": format_contact(service, service.places.all()),
     }
-    if service.kind == Kind.SERVICE and choose_wording(service).has_sessions:
+    if service.is_place_to_go:
+        fields["is_place"] = "yes"
+    elif service.kind == Kind.SERVICE and choose_wording(service).has_sessions:
         fields["runs_sessions"] = "yes"
     if school := present_school(service):
         fields |= {"school_type": school.type_name, "specialism": school.specialism}

@@ -4,11 +4,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
 
-from django.templatetags.static import static
-from django.urls import reverse
-
 from localoffer.listings.facets import VenueAccess
-from localoffer.models import Service
 from localoffer.places_to_go.filters import PlaceFilters
 from localoffer.places_to_go.hours import describe_hours
 from localoffer.places_to_go.selectors import Match, get_places
@@ -27,7 +23,6 @@ _MAIN_ACCESS = frozenset({"step_free", "changing_places", "low_sensory_times", "
 @dataclass(frozen=True, slots=True)
 class _PlaceCard:
     match: Match
-    picture: str
     hours: str
     access: list[tuple[str, str]]  # the text and colour of each tag
 
@@ -38,13 +33,7 @@ def present_place(match: Match, request: SearchRequest) -> _PlaceCard:
     if not place.listing.is_closed:
         hours = describe_hours(place.schedules, dates.now(), school_calendar())
     access = _iter_access_tags(place.access, request.filters.get("access", ()))
-    return _PlaceCard(match, _get_picture(place.listing), hours, list(access))
-
-
-def _get_picture(listing: Service) -> str:
-    if listing.photo_id:
-        return reverse("localoffer:service-thumbnail", args=[listing.slug])
-    return static("localoffer/illustrations/kite.svg")
+    return _PlaceCard(match, hours, list(access))
 
 
 def _iter_access_tags(access: VenueAccess, chosen: tuple[str, ...]) -> Iterator[tuple[str, str]]:

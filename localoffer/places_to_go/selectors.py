@@ -16,7 +16,6 @@ from localoffer.models import Flag, LocationType, Schedule, Service
 from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.privacy.masking import masked
 from localoffer.schedules.details import includes_age
-from localoffer.taxonomy.days_out import match_places_to_go
 from search.documents import Point
 from search.lib import dates
 from search.query import SearchRequest
@@ -110,7 +109,7 @@ def _get_rank(match: Match) -> tuple[bool, bool, float, str]:
 
 def _get_listings(today: date) -> ServiceQuerySet:
     ended = Flag.objects.reported_closed().values("service")
-    return Service.objects.published().filter(match_places_to_go()).not_over(today).exclude(pk__in=ended)
+    return Service.objects.published().filter(is_place_to_go=True).not_over(today).exclude(pk__in=ended)
 
 
 @cache_until_changed

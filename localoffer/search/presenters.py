@@ -15,6 +15,7 @@ from localoffer.listings.freshness import Freshness, Rules, freshness, load_rule
 from localoffer.listings.related import INFORMATION_KINDS
 from localoffer.listings.sessions import ACTIVITY_KINDS, has_sessions
 from localoffer.models import Kind, Reach
+from localoffer.models.services.choices import PLACE_TO_GO
 from localoffer.schedules.closures import with_requested_closures
 from localoffer.schedules.descriptions import describe_missing_terms
 from localoffer.schedules.occurrences import SchoolCalendar
@@ -309,7 +310,7 @@ def _build_card(
 ) -> Card:
     return Card(
         with_requested_closures(hit, asked.request),
-        _term_name(terms, "kind", hit.kind),
+        PLACE_TO_GO if "is_place" in hit.card else _term_name(terms, "kind", hit.kind),
         freshness(hit.confirmed_on, today=today, rule=review_rules.of(hit.kind), is_flagged="doubt" in hit.card),
         lacks=unmatched_filters(hit, asked),
         is_public_holiday=hit.next is not None and calendar.is_public_holiday(timezone.localdate(hit.next)),

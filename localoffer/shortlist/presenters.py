@@ -14,7 +14,7 @@ from localoffer.listings.presenters.schedules import Time, present_times
 from localoffer.listings.presenters.schools import SchoolFacts, present_school
 from localoffer.listings.presenters.text import opening_sentences
 from localoffer.listings.presenters.wording import Wording, choose_wording, is_about_danger
-from localoffer.models import GuidePage, Kind, Location, Service, ServiceSlug
+from localoffer.models import GuidePage, Location, Service, ServiceSlug
 from localoffer.privacy.masking import masked
 from localoffer.schedules.timetable import Cancellation, get_cancellations, get_timetable
 from localoffer.shortlist.cookie import MyList
@@ -87,7 +87,7 @@ def build_saved_listing(service: Service, review_rules: Rules, today: date) -> S
         summary=opening_sentences(service.description),
         href=service.get_absolute_url(),
         kind=service.kind,
-        kind_name=Kind(service.kind).label,
+        kind_name=service.type_name,
         school=present_school(service),
         is_about_danger=is_about_danger(service),
         is_closed=service.is_closed,

@@ -70,8 +70,8 @@ def is_filed_as_event(evidence: Evidence) -> bool:
 def _is_filed_as_support_group(evidence: Evidence, clues: Clues) -> bool:
     if THINGS_TO_DO in clues.source_topics:
         return False
-    in_matched = find_subjects("\n".join(evidence.matched_categories), "category")
-    return any(subject.kind == Kind.SUPPORT_GROUP for subject in (*clues.in_categories, *in_matched))
+    subjects = find_subjects("\n".join([*evidence.categories, *evidence.all_categories]), "category")
+    return any(subject.kind == Kind.SUPPORT_GROUP for subject in subjects)
 
 
 def are_sessions(schedules: Sequence[Mapping[str, Any]]) -> bool:
@@ -217,6 +217,8 @@ def _get_days(schedules: Sequence[Mapping[str, Any]]) -> set[str]:
 
 def _get_hours(schedule: Mapping[str, Any]) -> float:
     start: time = schedule["opens_at"]
+    if schedule.get("closes_at") == start:
+        return 24
     end: time = schedule.get("closes_at") or start
     return (end.hour - start.hour + (end.minute - start.minute) / 60) % 24
 

@@ -1,4 +1,4 @@
-"""Suggest a listing's type, topics, needs and statutory requirements.
+"""Suggest a listing's type, topics, needs and statutory requirements, and whether it is a place to go.
 
 Topics come from known phrases, and from similarity to the names and synonyms of the site's own topics, so they follow
 editors' changes.
@@ -12,6 +12,7 @@ import numpy as np
 from localoffer.coverage.selectors import get_row_names
 from localoffer.models import Kind
 from localoffer.suggestions.kinds import EARLY_YEARS, FAMILIES, SCHOOLS, THINGS_TO_DO, is_filed_as_event, suggest_kind
+from localoffer.suggestions.places import PLACE_KINDS, is_likely_place
 from localoffer.suggestions.statutory import ABOUT_OTHERS, suggest_statutory
 from localoffer.suggestions.types import Clues, Evidence, Suggestion
 from localoffer.taxonomy.subjects import SENTENCE_END, find_subjects
@@ -68,6 +69,9 @@ class Suggester:
         """Return the additions that are safe to accept without checking each one."""
         clues = self._find_clues(evidence)
         kind = evidence.kind or suggest_kind(evidence, clues)
+        is_place = is_likely_place(evidence, clues, kind)
+        if is_place and kind not in PLACE_KINDS:
+            kind = Kind.SERVICE.value
         topics = self._choose_topics(evidence, clues, kind)
         statutory = []
         if not evidence.statutory:
@@ -77,6 +81,7 @@ class Suggester:
             topics=tuple(code for code in topics if code not in evidence.topics),
             statutory=tuple(code for code in statutory if code in self._requirements),
             needs=self._choose_needs(evidence, clues),
+            is_place_to_go=is_place,
         )
 
     def suggest_for_review(self, evidence: Evidence) -> dict[str, list[str]]:

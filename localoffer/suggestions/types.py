@@ -22,8 +22,10 @@ class Evidence:
     schedules: Sequence[Mapping[str, Any]] = ()
     minimum_age: float | None = None
     needs: Sequence[str] = ()
-    # The source's own names for its other categories.
-    matched_categories: Sequence[str] = ()
+    # All of the source's category names, matched or not.
+    all_categories: Sequence[str] = ()
+    has_public_venue: bool = False
+    tier: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,6 +36,7 @@ class Suggestion:
     topics: tuple[str, ...] = ()
     statutory: tuple[str, ...] = ()
     needs: tuple[str, ...] = ()
+    is_place_to_go: bool = False
 
 
 @dataclass(frozen=True, slots=True)

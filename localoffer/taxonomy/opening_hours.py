@@ -1,14 +1,13 @@
 """Tell the opening hours of a place to go from the sessions that it holds."""
 
-from datetime import timedelta
+from datetime import date, datetime, timedelta
 from typing import Any
 from uuid import UUID
 
 from django.db.models import QuerySet
 
-from localoffer.models import Service
-from localoffer.schedules.slots import Recurrence, Slot
-from localoffer.taxonomy.days_out import match_places_to_go
+from localoffer.models import Frequency, Schedule, Service
+from localoffer.schedules.slots import MIN_DAILY_DAYS, Recurrence, Slot
 from signpost.database.compiled import cache_sql
 from signpost.database.prepared import fetch_prepared
 
@@ -24,9 +23,28 @@ def drop_opening_hours(slots: list[Slot]) -> list[Slot]:
     return [slot for slot in slots if not (slot.service_id in places and _may_be_opening_hours(slot))]
 
 
+def drop_daily_hours(timetable: list[Schedule]) -> list[Schedule]:
+    """Apply the rule of `drop_opening_hours()` to the schedules of a place that is not saved yet."""
+    days = set()
+    for schedule in timetable:
+        if schedule.freq == Frequency.WEEKLY:
+            days.update(schedule.byday.split(","))
+    if len(days) < MIN_DAILY_DAYS:
+        return timetable
+    return [schedule for schedule in timetable if not schedule.freq or _is_short_with_note(schedule)]
+
+
+def _is_short_with_note(schedule: Schedule) -> bool:
+    if not (schedule.description and schedule.opens_at):
+        return False
+    starts = datetime.combine(date.min, schedule.opens_at)
+    ends = datetime.combine(date.min, schedule.closes_at or schedule.opens_at)
+    return schedule.closes_at is None or timedelta(0) < ends - starts <= _LONGEST_SESSION
+
+
 @cache_sql
 def _select_places(ids: frozenset[UUID]) -> QuerySet[Service, Any]:
-    return Service.objects.filter(pk__in=ids).filter(match_places_to_go()).order_by().values("pk")
+    return Service.objects.filter(pk__in=ids, is_place_to_go=True).order_by().values("pk")
 
 
 def _may_be_opening_hours(slot: Slot) -> bool:

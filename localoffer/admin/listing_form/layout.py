@@ -1,12 +1,13 @@
 """The listing form: the essentials first, and the rest folded."""
 
+from django.forms import RadioSelect
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, HelpPanel, InlinePanel, MultiFieldPanel, ObjectList, Panel
 
 from localoffer.admin.check_access.panels import AccessLinksPanel
-from localoffer.admin.listing_form.forms import ListingEditForm
 from localoffer.admin.listing_form.panels import FoldedPanel, StatedPricePanel, WhatsOnPanel, show_if_any
 from localoffer.admin.privacy_warnings import ProvenancePanel
 from localoffer.admin.sessions.panels import SessionPanel, SessionsPanel
+from localoffer.admin_base.forms import ListingForm
 from localoffer.listing_fields import FIELDS, Section
 from localoffer.listings.questionnaire import SEN_REPORT_QUESTION
 from localoffer.models import Kind, Tier
@@ -78,6 +79,7 @@ PARTS = [_SESSION_ROWS, _PRICE_ROWS, _CONTACT_ROWS, _PHONE_ROWS]
 
 _ESSENTIALS = [
     *section_panels("summary"),
+    FieldPanel("is_place_to_go", widget=RadioSelect(choices=[(True, "Yes"), (False, "No")])),
     FieldPanel("organization"),
     _SESSION_ROWS,
     WhatsOnPanel(),
@@ -112,7 +114,6 @@ LISTING_PANELS = ObjectList(
         ProvenancePanel(template="localoffer/admin/listings/warnings.html"),
         MultiFieldPanel(_ESSENTIALS, heading="Essentials"),
         FoldedPanel(section_panels("status"), heading="Status and notice"),
-        FoldedPanel(section_panels("places_to_go"), heading="Places to go"),
         FoldedPanel([FieldPanel("needs"), FieldPanel("topics")], heading="Needs and topics"),
         FoldedPanel(section_panels("eligibility"), heading="Who it is for"),
         FoldedPanel(section_panels("referral"), heading="Referrals", attrs=_MAY_NEED_REFERRAL),
@@ -120,7 +121,9 @@ LISTING_PANELS = ObjectList(
         FoldedPanel(section_panels("waiting"), heading="Booking and waiting list"),
         FoldedPanel([_CONTACT_ROWS], heading="Named contacts"),
         FoldedPanel([*section_panels("delivery"), _AREA_ROWS], heading="Delivery and area"),
-        FoldedPanel([FieldPanel("photo"), FieldPanel("photo_alt"), FieldPanel("logo")], heading="Images"),
+        FoldedPanel(
+            [FieldPanel("photo"), FieldPanel("photo_alt"), FieldPanel("drawing"), FieldPanel("logo")], heading="Images"
+        ),
         FoldedPanel([*section_panels("about"), FieldPanel("old_urls")], heading="Other names and old web addresses"),
         FoldedPanel(
             [_LANGUAGE_ROWS, *section_panels("other"), _ANSWER_ROWS], heading="Languages, accreditations and answers"
@@ -129,6 +132,6 @@ LISTING_PANELS = ObjectList(
         FieldPanel("statutory", classname="collapsed"),
         ProvenancePanel(template="localoffer/admin/listings/provenance.html", heading="Checks and sources"),
     ],
-    base_form_class=ListingEditForm,
+    base_form_class=ListingForm,
     attrs={"data-listing-form": True, "data-controller": "w-rules", "data-action": "change->w-rules#resolve"},
 )

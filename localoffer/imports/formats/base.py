@@ -21,7 +21,7 @@ class Mapper:
         self.row = row
         self.id = key
         self.terms = terms
-        self.matched_categories: list[str] = []
+        self.categories: list[str] = []
         self.extra: Values = {}
 
     def store_extra(self, row: Row) -> None:

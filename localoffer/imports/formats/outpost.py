@@ -64,7 +64,7 @@ class _Mapper(Mapper):
             places=self.places() if "locations" in row.value else None,
             parts=self.parts(offer),
             terms=terms,
-            matched_categories=self.matched_categories,
+            categories=self.categories,
             visible_to=visible_to,
             hidden_contacts=self.hidden_contacts,
         )
@@ -135,10 +135,10 @@ class _Mapper(Mapper):
                 name = row.text("name", 255) or row.text("label", 255)
                 if not name:
                     continue
+                self.categories.append(name)
                 code = self.terms.find(name, vocabularies)
                 if code:
                     matched[code] = None
-                    self.matched_categories.append(name)
                 elif not self.terms.has_mapping(name):
                     unmapped.append({"vocabulary": vocabulary, "name": name})
         return list(matched), unmapped

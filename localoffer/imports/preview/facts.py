@@ -15,6 +15,7 @@ from localoffer.schedules.descriptions import future_start
 from localoffer.schedules.holiday_schemes import can_be_holiday_scheme, is_holiday_only
 from localoffer.schedules.occurrences import last_day, occurrences_of
 from localoffer.schedules.school_calendar import school_calendar
+from localoffer.taxonomy.opening_hours import drop_daily_hours
 from search.areas.current import area
 from search.geography import district_centroid
 from search.lib import dates
@@ -40,6 +41,11 @@ class Facts:
     is_hidden_by_type: bool = False
     # They redirect to the listing that this one repeats, if it is skipped or linked.
     old_urls: list[str] = field(default_factory=list)
+    is_place_to_go: bool = False
+
+    @property
+    def needs_dates(self) -> bool:
+        return self.kind in ACTIVITY_KINDS and not self.is_place_to_go
 
     def find_gaps(self, *, has_consent: bool = False) -> list[str]:
         """Return which of "topic", "place", "dates" and "contact" the listing lacks. Online counts as a place."""
@@ -54,7 +60,7 @@ class Facts:
     def count_problems(self) -> int:
         """Count the gaps that matter. Only activities and events need dates."""
         gaps = set(self.find_gaps())
-        if self.kind not in ACTIVITY_KINDS:
+        if not self.needs_dates:
             gaps.discard("dates")
         return len(gaps) + (not self.is_public)
 
@@ -80,7 +86,8 @@ class FactFinder:
         facts = Facts(
             is_public=status in PUBLIC_STATUSES and not is_over,
             kind=kind,
-            is_kind_suggested=bool(listing.suggestion.kind),
+            is_kind_suggested=bool(listing.suggestion.kind) or listing.suggestion.is_place_to_go,
+            is_place_to_go=listing.suggestion.is_place_to_go,
             topics=[names[term] for term in listing.terms or () if term[0] == "topic"],
             suggested_topics=[names["topic", code] for code in listing.suggestion.topics],
             suggested_needs=[names["need", code] for code in listing.suggestion.needs],
@@ -90,7 +97,10 @@ class FactFinder:
         )
         if status == Status.ACTIVE:
             facts.dates = self._describe_dates(timetable)
-        if facts.dates and (kind in ACTIVITY_KINDS or self._is_holiday_scheme(listing, kind, timetable)):
+        has_sessions = bool(facts.dates)
+        if facts.is_place_to_go:
+            has_sessions = has_sessions and bool(self._describe_dates(drop_daily_hours(timetable)))
+        if has_sessions and (kind in ACTIVITY_KINDS or self._is_holiday_scheme(listing, kind, timetable)):
             facts.is_in_whats_on = not self.area.codes or is_local(venues, self.area)
         facts.is_hidden_by_type = not facts.is_in_whats_on and is_hidden_by_type(listing)
         _add_contacts(facts, listing)

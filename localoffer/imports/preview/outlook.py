@@ -24,7 +24,7 @@ def is_hidden_by_type(listing: Listing) -> bool:
     if "kind" in listing.values or listing.values.get("status", Status.ACTIVE) != Status.ACTIVE:
         return False
     kind = listing.suggestion.kind or Kind.SERVICE
-    if kind in ACTIVITY_KINDS:
+    if kind in ACTIVITY_KINDS or listing.suggestion.is_place_to_go:
         return False
     schedules = get_likely_schedules(listing)
     if can_be_holiday_scheme(kind, listing.name, get_topics(listing)):

@@ -11,8 +11,8 @@ from localoffer.imports.preview.facts import Facts
 from localoffer.imports.reader import parse_listing
 from localoffer.imports.summary import summarize_listing
 from localoffer.imports.term_mapping import Terms
-from localoffer.listings.sessions import ACTIVITY_KINDS
 from localoffer.models import Choice, ImportPlan, Kind, Outcome, PlanRow, PlanState, RowKind, Service
+from localoffer.models.services.choices import PLACE_TO_GO
 from search.lib import dates
 
 FIGURES = {"topic": "a topic", "place": "a place", "dates": "dates", "contact": "a phone or email"}
@@ -32,6 +32,7 @@ class Headline:
         self.public = 0
         self.not_public = 0
         self.in_whats_on = 0
+        self.places_to_go = 0
         self.hidden_contacts = 0
         self.unreachable = 0
         # Row keys, by the code of a figure, "consent" or "type".
@@ -50,6 +51,7 @@ class Headline:
             return
         self.public += 1
         self.in_whats_on += facts.is_in_whats_on
+        self.places_to_go += facts.is_place_to_go
         if facts.is_hidden_by_type:
             self.lacking["type"].append(pk)
         self.unreachable += facts.has_contact_after_consent and not facts.has_contact
@@ -80,8 +82,9 @@ def present_rows(plan: ImportPlan, rows: Iterable[PlanRow]) -> list[TableRow]:
     for row in rows:
         item = TableRow(row, is_listed=row.service_id in listed)
         if row.facts:
-            item.kind = str(Kind(row.facts["kind"]).label)
-            item.needs_dates = row.facts["kind"] in ACTIVITY_KINDS
+            facts = Facts(**row.facts)
+            item.kind = PLACE_TO_GO if facts.is_place_to_go else str(Kind(facts.kind).label)
+            item.needs_dates = facts.needs_dates
         if row.kind == RowKind.ADD and row.row:
             with suppress(InvalidRowError):  # applying the row reports it
                 listing = parse_listing(row.row, terms=terms, source=source)

@@ -1,4 +1,4 @@
-"""Fill the gaps that a source leaves with a suggested type, topics, needs and statutory requirements.
+"""Fill the gaps that a source leaves with a suggested type, topics, needs, statutory requirements and places to go.
 
 Each suggestion is stored beside the source's digests, so it is made only once. It then stays until an editor changes it
 or the source states its own value.
@@ -9,16 +9,17 @@ from collections.abc import Container
 from localoffer.coverage.selectors import get_row_names
 from localoffer.imports.preview.outlook import get_likely_schedules
 from localoffer.imports.term_mapping import Terms, key
-from localoffer.imports.types import Listing
+from localoffer.imports.types import Listing, PlaceRow
 from localoffer.imports.writer.change_set import ChangeSet
 from localoffer.listings.provenance import WHOLE
-from localoffer.models import Kind, Service, ServiceTerm
+from localoffer.models import Kind, LocationType, Service, ServiceTerm
 from localoffer.suggestions.suggester import Suggester
 from localoffer.suggestions.types import Evidence, Suggestion
 
 SUGGESTED = "suggested."
 KIND = "suggested.kind"
 TOPICS = "suggested.topics"
+_PLACE = "suggested.is_place_to_go"
 _NEEDS = "suggested.needs"
 STATUTORY = "suggested.statutory"
 _TERM_DIFFERENCES = {"topic": (TOPICS, "Suggested: Topics"), "need": (_NEEDS, "Suggested: Needs")}
@@ -38,15 +39,24 @@ def suggest_for(listing: Listing, suggester: Suggester, *, ignored: Container[st
         schedules=get_likely_schedules(listing),
         needs=[code for vocabulary, code in terms if vocabulary == "need"],
         minimum_age=listing.values.get("minimum_age"),
-        matched_categories=listing.matched_categories,
+        all_categories=listing.categories,
+        has_public_venue=any(map(_is_public_venue, listing.places or ())),
+        tier=listing.values.get("tier", ""),
     )
     return suggester.suggest(evidence)
+
+
+def _is_public_venue(place: PlaceRow) -> bool:
+    if place.location is None or place.is_secret:
+        return False
+    return bool(place.location.get("location_type", LocationType.PHYSICAL) == LocationType.PHYSICAL)
 
 
 def build_suggestion_digests(suggestion: Suggestion, previous: dict[str, str]) -> dict[str, str]:
     """Return the suggestions to store among the digests. An earlier one is never replaced."""
     latest = {
         KIND: suggestion.kind,
+        _PLACE: "yes" if suggestion.is_place_to_go else "",
         TOPICS: " ".join(suggestion.topics),
         _NEEDS: " ".join(suggestion.needs),
         STATUTORY: " ".join(suggestion.statutory),
@@ -75,6 +85,9 @@ def compare_suggestions(service: Service, changed: set[str], changes: ChangeSet,
         changes.assign(service, {"kind": suggestion.kind}, under=SUGGESTED, about="Suggested: ")
     elif service.kind != (suggestion.kind or listing.values.get("kind", Kind.SERVICE)):
         return
+
+    if _PLACE in changed and service.is_place_to_go is None:
+        changes.assign(service, {"is_place_to_go": True}, under=SUGGESTED, about="Suggested: ")
 
     if WHOLE in changes.stored.edited_children[ServiceTerm, "service_id"].get(service.pk, ()):
         return

@@ -12,6 +12,7 @@ from localoffer.lib.formatting import format_age_range
 from localoffer.listing_fields import BY_NAME, FIELDS
 from localoffer.listings.cards import format_availability, format_outside_area
 from localoffer.listings.freshness import Freshness, load_rules
+from localoffer.listings.pictures import choose_picture
 from localoffer.listings.presenters.confirmations import Confirmed, present_listing_confirmation
 from localoffer.listings.presenters.contacts import ContactMethod, present_contacts
 from localoffer.listings.presenters.key_facts import KeyFacts, present_key_facts
@@ -124,6 +125,8 @@ class PublicListing:
     provenance: tuple[Provenance, ...]
     term_dates_notice: str = ""
     key_facts: KeyFacts | None = None
+    is_place_to_go: bool = False
+    drawing: str = ""
 
     @property
     def contact_methods(self) -> tuple[ContactMethod, ...]:
@@ -168,7 +171,9 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
         other_name=service.alternate_name,
         also_called=_other_names(service),
         kind=service.kind,
-        kind_name=Kind(service.kind).label,
+        kind_name=service.type_name,
+        is_place_to_go=bool(service.is_place_to_go),
+        drawing=choose_picture(service).drawing,
         school=present_school(service),
         photo=service.photo,
         photo_alt=service.photo_alt,

@@ -32,7 +32,7 @@ class Command(QuickStartCommand):
         parser.add_argument(
             "--accept-suggestions",
             action="store_true",
-            help="add suggested types, topics, needs and statutory requirements",
+            help="add suggested types, topics, needs, statutory requirements and places to go",
         )
 
     def handle(self, *args: Any, **options: Any) -> None:

@@ -24,6 +24,10 @@ class Kind(models.TextChoices):
     HELPLINE = "helpline", "Helpline"
 
 
+# Shown instead of the type.
+PLACE_TO_GO = "Place to go"
+
+
 class Tier(models.TextChoices):
     UNIVERSAL = "universal", "Anyone"
     TARGETED = "targeted", "Some children and young people"

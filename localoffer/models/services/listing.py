@@ -22,6 +22,7 @@ from localoffer.models.locations import Location, LocationType
 from localoffer.models.organisations import Organization
 from localoffer.models.services.choices import (
     NO_DIAGNOSIS,
+    PLACE_TO_GO,
     PUBLIC_STATUSES,
     WITHOUT_DIAGNOSIS,
     Carer,
@@ -36,6 +37,7 @@ from localoffer.models.services.choices import (
     Status,
     Tier,
 )
+from localoffer.models.services.scenes import Scene
 from localoffer.models.taxonomy import Term
 from search.query import oldest_at
 
@@ -309,8 +311,7 @@ class Service(PreDeleteMixin, Tracked, ClusterableModel):
         blank=True,
         default=None,  # so that a form post without the field keeps the answer
         help_text="For somewhere that a family can visit, such as a park, soft play, pool or museum. "
-        "Imports never change your answer. "
-        "If it is not shown there, an activity’s opening hours appear in What’s on.",
+        "Families see it labelled “Place to go”. Imports never change your answer.",
     )
     url = models.URLField("website", max_length=500, blank=True)
     email = models.EmailField(blank=True)
@@ -324,6 +325,14 @@ class Service(PreDeleteMixin, Tracked, ClusterableModel):
     )
     photo_alt = models.CharField(
         "photo alt text", max_length=255, blank=True, help_text="Describe the photo for people who cannot see it."
+    )
+    drawing = models.CharField(
+        max_length=20,
+        choices=Scene,
+        blank=True,
+        default="",
+        db_default="",
+        help_text="Shown if there is no photo. Leave blank for one that suits the name, description or topic.",
     )
     logo = models.ForeignKey(
         get_image_model_string(), on_delete=models.SET_NULL, null=True, blank=True, related_name="+"
@@ -466,6 +475,11 @@ class Service(PreDeleteMixin, Tracked, ClusterableModel):
         if self.hidden_on and self.status in PUBLIC_STATUSES:
             return "Hidden until confirmed"
         return str(self.get_status_display())
+
+    @property
+    def type_name(self) -> str:
+        """The label for its type. A place to go keeps its `kind`, which the API gives."""
+        return PLACE_TO_GO if self.is_place_to_go else str(self.get_kind_display())
 
     @property
     def is_closed(self) -> bool:

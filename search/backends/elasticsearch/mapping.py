@@ -35,7 +35,7 @@ from search.ranking import weights
 from search.semantic import embeddings
 
 # Increment this when the fields below change. Tokenisation is versioned separately.
-SCHEMA = 14
+SCHEMA = 15
 MAX_SORT_LENGTH = 500
 # The code point for 0 in an encoded embedding. No code point near it has a special meaning.
 ZERO = 0x180

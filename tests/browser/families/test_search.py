@@ -103,13 +103,14 @@ def test_filters_work_without_javascript(live_demonstration, open_page, size):
     follow(page.get_by_role("button", name="Apply filters"))
 
     expect(page.locator(".results-chosen")).to_contain_text("Activity")
-    assert {tags.strip() for tags in page.locator(".card__tags").all_inner_texts()} == {"Activity"}
+    labels = {tags.strip() for tags in page.locator(".card__tags").all_inner_texts()}
+    assert labels - {"Place to go"} == {"Activity"}
 
 
 def test_cards_show_their_photo_and_all_their_text(live_demonstration, phone):
     phone.goto(f"{live_demonstration}/local-offer/search/?q=swimming")
 
-    expect(phone.locator(".card__photo").first).to_have_js_property("naturalWidth", 480)
+    expect(phone.locator(".card__photo[src*='/scenes/']").first).to_have_js_property("naturalWidth", 480)
     assert phone.locator(".card__summary").evaluate_all("all => all.every(p => p.scrollHeight <= p.clientHeight + 1)")
 
 

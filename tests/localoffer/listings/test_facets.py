@@ -216,6 +216,7 @@ def test_card_text() -> None:
         "ages": "Ages 5 to 11",
         "cost": "£2.50 to £6",
         "diagnosis": "No diagnosis needed",
+        "drawing": "localoffer/illustrations/signpost.svg",
         "outside": "Outside Coventry",
         "waiting": "Full, with a wait of about 3 months (Nov 2026)",
         "when": "Every Saturday, 10am to midday, in term time",

@@ -1,8 +1,12 @@
 """Places to go, on a directory that was imported and never edited."""
 
 from datetime import datetime
+from importlib import import_module
+from types import SimpleNamespace
 
 import pytest
+from django.apps import apps
+from django.db import connection
 from django.urls import reverse
 
 from localoffer.imports.actions.run import import_services
@@ -36,7 +40,7 @@ def sheet(tmp_path):
         Postcode.objects.create(code=code, latitude=latitude, longitude=-1.5)
     path = tmp_path / "directory.csv"
     path.write_text(SHEET)
-    run("import_services", str(path))
+    run("import_services", str(path), "--accept-suggestions")
     return path
 
 
@@ -68,23 +72,49 @@ def test_a_search_for_any_outing_offers_the_page(client, sheet, query, is_offere
     assert bool(links) == is_offered
 
 
-@pytest.mark.parametrize(
-    ("name", "fields", "is_place"),
-    [
-        ("Jump Zone", {"schedules": EVERY_DAY, "attributes": topics("Things to do")}, True),
-        ("Walk-in Centre", {"schedules": EVERY_DAY}, False),
-        ("Oak Gardens", {"attributes": topics("Social care")}, False),
-        ("Hilltop Farm", {"send": {"tier": "specialist"}}, False),
-        ("Radford Park", {"send": {"kind": "setting"}}, False),
-        ("Cycling at Coombe Park", {}, False),
-        ("Memorial Park Tennis", {}, False),
-        ("Wanderers", {"description": "Trips to the zoo and more."}, False),
-    ],
-)
-def test_the_guess(client, name, fields, is_place):
-    import_services([a_service(name, service_at_locations=[at("CV6 1AA", 52.4, -1.5)], **fields)], source="feed")
-    assert Service.objects.published().exists()
-    assert (name in get_cards(client)) == is_place
+def test_a_place_is_labelled_as_one_and_keeps_its_kind(client, editor, sheet):
+    museum = Service.objects.get(name="Clock Museum")
+    assert text(page(client, museum.get_absolute_url()).select_one(".listing__tags .govuk-tag")) == "Place to go"
+    assert "Place to go" in text(page(editor, reverse("service:index"), q="Clock").select_one("table.listing"))
+    assert museum.kind in ("service", "activity")
+
+
+def test_a_search_card_gives_a_places_hours_and_not_its_next_start(client):
+    all_day = [EVERY_DAY[0] | {"opens_at": "00:00", "closes_at": "00:00"}]
+    park = a_service("Heron Park", service_at_locations=[at("CV6 1AA", 52.4, -1.5)], schedules=all_day)
+    import_services([park | {"send": {"kind": "activity"}}], source="feed", accept_suggestions=True)
+
+    card = page(client, "/local-offer/search/", q="heron park").select_one(".card__top")
+    assert text(card) == "Place to go Every day, all day"
+
+
+def test_each_place_has_its_own_drawing(client, sheet):
+    files = [image["src"].rpartition("/")[2] for image in page(client, PLACES).select(".place-card img")]
+    assert files == ["park.svg", "museum.svg", "pool.svg", "soft-play.svg"]
+
+
+def test_the_upgrade_stores_release_5s_guess():
+    cases = {
+        "Jump Zone": {"schedules": EVERY_DAY, "attributes": topics("Things to do")},
+        "Orchard Retail Park": {},
+        "Abbey Park": {},
+        "Walk-in Centre": {"schedules": EVERY_DAY},
+        "Oak Gardens": {"attributes": topics("Social care")},
+        "Hilltop Farm": {"send": {"tier": "specialist"}},
+        "Radford Park": {"send": {"kind": "setting"}},
+        "Cycling at Coombe Park": {},
+        "Memorial Park Tennis": {},
+        "Wanderers": {"description": "Trips to the zoo and more."},
+    }
+    venues = [at("CV6 1AA", 52.4, -1.5)]
+    import_services([a_service(name, service_at_locations=venues, **cases[name]) for name in cases], source="feed")
+    Service.objects.filter(name="Abbey Park").update(is_place_to_go=False)
+
+    migration = import_module("localoffer.migrations.0062_stored_places_and_drawings")
+    migration.store_places(apps, SimpleNamespace(connection=connection))
+
+    for rows in (Service.objects, Service.history):
+        assert {row.name for row in rows.filter(is_place_to_go=True)} == {"Jump Zone", "Orchard Retail Park"}
 
 
 def test_step_free_places_come_nearest_first_then_those_to_check(client, sheet):
@@ -109,21 +139,20 @@ def test_the_distance_is_to_the_venue_that_has_the_access(client, sheet):
 
 
 def test_an_editors_answer_wins_and_survives_an_import(client, editor, sheet):
-    for name, guess, answer in (("Abbey Park", "yes", "false"), ("Museum Lego Club", "no", "true")):
+    for name, before, answer in (("Abbey Park", "True", "False"), ("Museum Lego Club", None, "True")):
         url = reverse("service:edit", args=[Service.objects.get(name=name).pk])
-        assert f"Automatic (currently {guess})" in text(page(editor, url))
+        assert form_of(editor, url).get("is_place_to_go") in (before, [before])
         assert editor.post(url, form_of(editor, url) | {"is_place_to_go": answer}).status_code == 302
     sheet.write_text(SHEET.replace("Swings", "Slides").replace("Build", "Play"))
-    run("import_services", str(sheet))
+    run("import_services", str(sheet), "--accept-suggestions")
     cards = get_cards(client)
     assert "Abbey Park" not in cards
     assert "Play together" in cards["Museum Lego Club"]
 
 
-def test_a_confidential_venue_needs_an_editors_yes_and_is_masked(client, sheet):
+def test_a_confidential_venue_is_masked(client, sheet):
     Location.objects.filter(postal_code="CV3 2NQ").update(mask_exact_address=True, name="Rose Cottage")
-    assert "Abbey Park" not in get_cards(client)
-    Service.objects.filter(name="Abbey Park").update(is_place_to_go=True, alert="Come to CV3 2NQ.")
+    Service.objects.filter(name="Abbey Park").update(alert="Come to CV3 2NQ.")
     card = get_cards(client)["Abbey Park"]
     assert "Rose Cottage" not in card
     assert "2NQ" not in card

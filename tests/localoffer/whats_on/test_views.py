@@ -433,7 +433,7 @@ def test_a_place_to_go_has_its_quiet_hour_but_not_its_opening_hours(client: Clie
     museum = club("Toy Museum", "MO,TU,WE,TH,FR")
     hours = museum["service_at_locations"][0]["schedules"]
     hours.append(hours[0] | {"id": key("quiet"), "byday": "SU", "description": "Quiet hour"})
-    import_services([museum], source="clubs")
+    import_services([museum], source="clubs", accept_suggestions=True)
 
     soup = page(client, WHATS_ON)
 

@@ -70,7 +70,7 @@ class _Mapper(PlacesMapper):
             places=self.places() if "service_at_locations" in row.value else None,
             parts=self.parts(row),
             terms=terms,
-            matched_categories=self.matched_categories,
+            categories=self.categories,
         )
         self.apply_closures(result)
         for name, fields in (("languages", self.languages), ("service_areas", self.areas)):
@@ -182,10 +182,11 @@ class _Mapper(PlacesMapper):
             name = term.text("name", 255) or term.text("term", 255)
             taxonomy = term.text("taxonomy", 255) or term.text("vocabulary", 255) or ""
             key = self.shared_id(term, "id", "term") or term_id
+            if name:
+                self.categories.append(name)
             code = self.terms.find(name, vocabularies_for(taxonomy)) if name else None
-            if name and code:
+            if code:
                 matched[code] = None
-                self.matched_categories.append(name)
             elif (name and not self.terms.has_mapping(name)) or (key and not name):
                 unmapped.append(drop_empty({"vocabulary": taxonomy, "name": name, "id": str(key) if key else None}))
         return list(matched), unmapped

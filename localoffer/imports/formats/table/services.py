@@ -25,6 +25,7 @@ from localoffer.imports.values.access import Statement
 from localoffer.lib.values.prices import parse_price
 from localoffer.listing_fields import nest_by_api_path
 from localoffer.schedules.session_notes import build_age_values
+from localoffer.taxonomy.sorts import is_place_category
 
 LISTS = re.compile(r"\s*[;|]\s*|\s*,\s*|\n+")
 
@@ -97,7 +98,8 @@ def _build_service(entries: list[Entry], source: str, status: str) -> TableRow:
     for organisation in _distinct(entries, "organisation")[:1]:
         organisation_id = uuid5(NAMESPACE_URL, f"{source}/organisation/{key(organisation)}")
         service["organization"] = {"id": str(organisation_id), "name": organisation}
-    if terms := _split_list(entries, "terms"):
+    place_types = filter(is_place_category, _distinct(entries, "kind"))
+    if terms := [*_split_list(entries, "terms"), *place_types]:
         service["attributes"] = [{"taxonomy_term": {"name": term}} for term in terms]
     if languages := _split_list(entries, "languages"):
         service["languages"] = [{"name": language} for language in languages]
@@ -125,6 +127,8 @@ def _read_plain(entries: list[Entry], code: str) -> Any:
     if field.type == "long_text":
         return "\n".join(_distinct(entries, code)) or None
     text = _single(entries, code, field.label)
+    if code == "kind" and text and is_place_category(text):
+        return None  # a type such as "Days out" is read as a category
     try:
         return text and cells.parse_value(text, field)
     except (KeyError, ValueError, ValidationError):

@@ -1,0 +1,33 @@
+"""Adapters for the filters that chose the places to go."""
+
+from django.db.models import Q
+
+from localoffer.listings.facets import get_schedules
+from localoffer.models import Service
+from localoffer.suggestions.suggester import Suggester
+from localoffer.suggestions.types import Evidence
+
+
+def match_places_to_go() -> Q:
+    return Q(is_place_to_go=True)
+
+
+def match_likely_places() -> Q:
+    """Match the listings that an import would suggest, whatever an editor has answered."""
+    suggester = Suggester()
+    listings = Service.objects.with_parts()
+    return Q(pk__in=[each.pk for each in listings if suggester.suggest(_get_evidence(each)).is_place_to_go])
+
+
+def _get_evidence(listing: Service) -> Evidence:
+    terms = [link.term for link in listing.terms.all()]
+    venues = [place.location for place in listing.places.all()]
+    return Evidence(
+        name=listing.name,
+        description=listing.description,
+        kind=listing.kind,
+        topics=[term.code for term in terms if term.vocabulary.code == "topic"],
+        schedules=[vars(schedule) for schedule in get_schedules(listing)],
+        has_public_venue=any(venue.location_type == "physical" and not venue.mask_exact_address for venue in venues),
+        tier=listing.tier,
+    )
