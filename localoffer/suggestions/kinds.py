@@ -217,8 +217,6 @@ def _get_days(schedules: Sequence[Mapping[str, Any]]) -> set[str]:
 
 def _get_hours(schedule: Mapping[str, Any]) -> float:
     start: time = schedule["opens_at"]
-    if schedule.get("closes_at") == start:
-        return 24
     end: time = schedule.get("closes_at") or start
     return (end.hour - start.hour + (end.minute - start.minute) / 60) % 24
 

@@ -29,7 +29,8 @@ def open_fields(response):
 
 
 def test_a_blank_form_shows_only_the_essentials(editor):
-    assert open_fields(editor.get(ADD)) == {"name", "kind", "description", "minimum_age", "maximum_age", "url", "email"}
+    essentials = {"name", "kind", "description", "is_place_to_go", "minimum_age", "maximum_age", "url", "email"}
+    assert open_fields(editor.get(ADD)) == essentials
 
 
 def test_stored_answers_are_shown_whatever_the_type(editor):

@@ -80,7 +80,7 @@ def test_a_place_is_labelled_as_one_and_keeps_its_kind(client, editor, sheet):
 
 
 def test_a_search_card_gives_a_places_hours_and_not_its_next_start(client):
-    all_day = [EVERY_DAY[0] | {"opens_at": "00:00", "closes_at": "00:00"}]
+    all_day = [EVERY_DAY[0] | {"opens_at": "00:00", "closes_at": "23:59"}]
     park = a_service("Heron Park", service_at_locations=[at("CV6 1AA", 52.4, -1.5)], schedules=all_day)
     import_services([park | {"send": {"kind": "activity"}}], source="feed", accept_suggestions=True)
 
