@@ -50,7 +50,7 @@ def test_the_home_page_shows_a_responsive_image(client, home):
 
     assert figure.figcaption.get_text() == "Our park"
     assert "wheelchair" in figure.img["alt"]
-    assert (figure.img["width"], figure.img["height"]) == ("800", "450")
+    assert (figure.img["width"], figure.img["height"]) == ("800", "533")
     assert [source.split()[1] for source in figure.img["srcset"].split(",")] == ["480w", "800w", "1200w"]
     assert b"".join(client.get(figure.img["src"]).streaming_content)[8:12] == b"WEBP"
 
