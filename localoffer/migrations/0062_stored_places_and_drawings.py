@@ -73,7 +73,7 @@ def store_places(apps, schema_editor):
 class Migration(migrations.Migration):
 
     dependencies = [
-        ('localoffer', '0060_short_break_and_masking_indexes'),
+        ('localoffer', '0061_venue_access_read'),
     ]
 
     operations = [

@@ -86,7 +86,7 @@ def convert_entry(entry, phone_ids):
 
 
 class Migration(migrations.Migration):
-    dependencies = [("localoffer", "0061_venue_access_read")]
+    dependencies = [("localoffer", "0062_stored_places_and_drawings")]
 
     operations = [
         migrations.AddField(
