@@ -12,7 +12,7 @@ from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Values, digest
 from localoffer.imports.writer.time_answers import get_imported_values
 from localoffer.imports.writer.undo_log import parse_values
-from localoffer.models import Schedule, Service
+from localoffer.models import Schedule, Season, Service
 from localoffer.models.services.time_checks import NO_DATES, get_quotes, remove_words, serialize_session
 from localoffer.schedules.descriptions import describe_pattern
 from localoffer.schedules.yearly_limits import LIMIT_FIELDS
@@ -114,6 +114,9 @@ class Question:
         guesses = self.stored["guesses"]
         if self.is_from_earlier_release:
             guesses = self._read_words()
+        if self.listing.is_place_to_go and get_quotes(self.stored):
+            # What else a place says about the holidays is usually about its events, and not about when it is open.
+            guesses = [guess | {"season": Season.ALL_YEAR} for guess in guesses]
         return [self.build_session(guess) for guess in guesses or [{}]]
 
     def _read_words(self) -> list[Values]:

@@ -290,6 +290,17 @@ def test_guess_that_leaves_out_a_restriction_takes_more_than_one_click(editor, w
     assert answer(editor, {"dates-are-right": "on"}).url == INDEX
 
 
+def test_a_places_holiday_events_do_not_close_it_in_term_time(editor):
+    description = '"Hands-on exhibits, with quiet mornings in the holidays and a chill-out room."'
+    import_csv(f"Name,When,Description\nScience Centre,Wed-Sun 10am-5pm,{description}\n")
+    Service.objects.update(is_place_to_go=True)
+
+    assert answer(editor).context["question"].unused_restrictions == ["holidays"]
+    answer(editor, {"dates-are-right": "on"})
+
+    assert Schedule.objects.values_list("season", "is_unsure").get() == ("all_year", False)
+
+
 def test_guess_with_yearly_limits_takes_one_click(editor):
     import_csv("Name,When,Notes\nOtters,Mondays 4-6pm,Not August or bank holidays\n")
 
