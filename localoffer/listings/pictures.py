@@ -64,9 +64,9 @@ def _get_topics(service: Service) -> list[str]:
 
 
 def _choose_scene(service: Service, topics: list[str]) -> str:
-    """Return "" for a listing that is neither somewhere to go nor something to do."""
+    """Return "" if no scene is known to suit the listing."""
     if service.is_place_to_go:
-        return _find_sort(service, PLACE_ROLES) or _find_sort(service, (Role.ACTIVITY,)) or Scene.PARK
+        return _find_sort(service, PLACE_ROLES) or _find_sort(service, (Role.ACTIVITY,))
     if service.kind == Kind.SUPPORT_GROUP:
         return Scene.PARENTS_GROUP
     is_leisure = not topics or LEISURE_TOPIC in topics

@@ -23,6 +23,7 @@ pytestmark = pytest.mark.usefixtures("directory")
     [
         ("Castle Park", {"is_place_to_go": True}, "park"),
         ("Tumbles", {"is_place_to_go": True, "description": "A soft play beside the pool."}, "soft-play"),
+        ("Three Bridges Shopping Centre", {"is_place_to_go": True}, "signpost"),
         ("Cycling at Coombe Park", {"kind": "activity"}, "cycling"),
         ("Park Road Dancers", {"kind": "activity"}, "dance"),
         ("Otters", {"kind": "activity", "description": "Learn to swim."}, "pool"),
