@@ -8,7 +8,14 @@ from wagtail.admin.forms import WagtailAdminModelForm
 
 from localoffer.models import Frequency, Schedule
 from localoffer.models.fields import LinesFormField
-from localoffer.providers.editable_fields.schedules import TIMES, WEEKS, build_limit_inputs, check_end, is_overnight
+from localoffer.providers.editable_fields.schedules import (
+    TIMES,
+    WEEKS,
+    build_limit_inputs,
+    check_end,
+    check_weekday,
+    is_overnight,
+)
 from localoffer.providers.editable_fields.session_details import build_detail_inputs, clean_details
 from localoffer.providers.form_fields import DayField
 from localoffer.schedules.descriptions import describe_pattern
@@ -104,6 +111,8 @@ class SessionForm(WagtailAdminModelForm):
         self._keep_unchanged_values()
         if self._any_changed("byday", "weeks", "day", "bymonthday", "valid_from", "valid_to") or not self.instance.pk:
             self._validate_days(days)
+        if self._any_changed("byday", "interval", "dtstart"):
+            self._validate_first_date(days)
         self._set_days(days)
         if self._any_changed("opens_at", "closes_at", "overnight"):
             self._validate_times()
@@ -142,6 +151,12 @@ class SessionForm(WagtailAdminModelForm):
         alternatives = ("day", "bymonthday", "valid_from", "dtstart", "description", "notes", "schedule_link")
         if not days and (values["weeks"] or not (keeps_days or any(values[name] for name in alternatives))):
             raise _error("byday", "Select the days it runs, or enter one date.", "required")
+
+    def _validate_first_date(self, days: list[str]) -> None:
+        first = self.cleaned_data["dtstart"]
+        skips_weeks = days and self.cleaned_data["interval"] > 1
+        if first and skips_weeks and (error := check_weekday(first, days)):
+            raise forms.ValidationError({"dtstart": error})
 
     def _set_days(self, days: list[str]) -> None:
         values = self.cleaned_data

@@ -1,6 +1,6 @@
 """Fields for days and times, and for cancelled dates."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from datetime import date, time
 from typing import Any
@@ -264,10 +264,16 @@ def _validate_start(value: dict[str, Any]) -> None:
     if not value["start"]:
         message = "Enter the date of the next session, so that we show the right weeks."
         raise ValidationError({"start": ValidationError(message, code="required")})
-    weekday = date.fromisoformat(value["start"]).weekday()
-    if DAYS[weekday] not in value["byday"]:
-        message = f"That date is a {DAY_NAMES[weekday]}. Enter a date on which the session runs."
-        raise ValidationError({"start": ValidationError(message, code="wrong_weekday")})
+    if error := check_weekday(date.fromisoformat(value["start"]), value["byday"]):
+        raise ValidationError({"start": error})
+
+
+def check_weekday(day: date, day_codes: Collection[str]) -> ValidationError | None:
+    """Return an error unless the date that fixes a session's weeks is on one of its days."""
+    if DAYS[day.weekday()] in day_codes:
+        return None
+    message = f"That date is a {DAY_NAMES[day.weekday()]}. Enter a date on which the session runs."
+    return ValidationError(message, code="wrong_weekday")
 
 
 def _set_pattern(schedule: Schedule, value: dict[str, Any]) -> None:

@@ -138,3 +138,10 @@ def test_ages_and_price_are_saved_and_a_post_without_them_keeps_them():
     schedule = SessionForm(answers, instance=schedule).save(commit=False)
 
     assert (schedule.maximum_age, schedule.price, schedule.is_online) == (8, 3, True)
+
+
+def test_a_fortnightly_session_must_start_on_one_of_its_days():
+    fortnightly = ANSWERS | {"byday": ["TH"], "interval": "2"}
+
+    assert SessionForm(fortnightly | {"dtstart": "30 January 2027"}).has_error("dtstart", "wrong_weekday")
+    assert SessionForm(fortnightly | {"dtstart": "28 January 2027"}).is_valid()

@@ -3,6 +3,7 @@ import pytest
 from cms.compat.when import parse_start_and_end
 from localoffer.imports.formats.table.entry import Entry
 from localoffer.imports.formats.table.schedules import read_schedules
+from localoffer.imports.formats.unsure import SOURCE_WORDS
 
 
 def read_hours(written, name="Club"):
@@ -11,7 +12,7 @@ def read_hours(written, name="Club"):
     (schedule,) = read_schedules(Entry(2, {"name": name, "opens": opens, "closes": closes}))
     if "time_check" in schedule:
         return " ".join(("?", *schedule["time_check"]["guesses"][0].values()))
-    return " ".join(schedule.values())
+    return " ".join(value for name, value in schedule.items() if name != SOURCE_WORDS)
 
 
 @pytest.mark.parametrize(
