@@ -7,6 +7,7 @@ from django.db import transaction
 from wagtail.models import Page, Site
 
 from localoffer.imports.hours_upgrade import queue_misread_hours
+from localoffer.imports.price_upgrade import move_stated_prices
 from localoffer.imports.session_upgrade import convert_session_notes
 from localoffer.models import (
     AgePage,
@@ -47,6 +48,7 @@ def set_up() -> None:
     set_up_change_rules()
     set_up_pages()
     convert_session_notes()
+    move_stated_prices()
     queue_misread_hours()
 
 

@@ -18,7 +18,7 @@ from signpost.dates import format_date
 
 Section = Literal[
     "summary", "ages", "contact",  # always open
-    "status", "eligibility", "referral", "admissions", "waiting", "delivery", "about", "other",
+    "cost", "status", "eligibility", "referral", "admissions", "waiting", "delivery", "about", "other",
 ]  # fmt: skip
 Page = Literal["about", "for", "asking", "where", "times", "cost", "access", "contact", "questions"]
 # Risk ranks for a wrong value, highest first. They order the moderators' queue.
@@ -213,7 +213,7 @@ FIELDS = (
     ),
     ListingField("delivery", "delivery", question=Question("times", "Where does it happen?", SELECT_ALL, at_once=True)),
     ListingField("reach", "delivery", api_help="city: anyone in the area, wherever it is delivered."),
-    ListingField("fees", None, api=STANDARD),
+    ListingField("fees", "cost", api=STANDARD, question=Question("cost", "Is there any help with costs?", "For example, bursaries. Do not put a price here.", harm=COST)),
     ListingField("url", "contact", api=STANDARD, exported=True, question=Question("contact", "Your website")),
     ListingField("email", "contact", same_row=True, api=STANDARD, exported=True, question=Question("contact", "Email address for families")),
     ListingField("interpretation_services", "other", api=STANDARD),

@@ -15,7 +15,7 @@ from localoffer.schedules.session_notes import get_full_description, get_full_te
 from signpost.dates import format_date, format_hours
 
 MAX_DISPLAY_LENGTH = 2_000
-HIDDEN_FIELDS = ("oruk_id", "id", "time_check", "is_unsure", "is_from_contact")
+HIDDEN_FIELDS = ("oruk_id", "id", "time_check", "is_unsure", "is_from_contact", "stated_as")
 
 
 @dataclass(frozen=True, slots=True)

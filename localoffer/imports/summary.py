@@ -5,6 +5,7 @@ from datetime import date
 
 from localoffer.imports.diff import field_label, format_rows, format_value
 from localoffer.imports.types import Listing, PlaceRow, Values
+from localoffer.imports.writer.stated_price import get_stated_price
 from localoffer.lib.formatting import format_age_range
 from localoffer.listing_fields import FIELDS
 from localoffer.listings.cards import format_times
@@ -12,7 +13,7 @@ from localoffer.models import CostOption, Schedule, School, Status
 from localoffer.models.locations import get_postcode_error
 from localoffer.schedules.session_notes import get_full_description
 
-SHOWN_FIELDS = [field for field in FIELDS if field.columns or field.name in ("fees", "url", "email")]
+SHOWN_FIELDS = [field for field in FIELDS if field.columns or field.name in ("url", "email")]
 SCHOOL_FIELDS = ("urn", "establishment_type", "base", "needs", "specialist_places")
 MAX_LENGTH = 300
 
@@ -21,6 +22,7 @@ def summarize_listing(listing: Listing, *, today: date) -> Iterator[tuple[str, s
     """Yield (label, text) for each non-empty field."""
     values, places = listing.values, listing.places or []
     status = Status(values.get("status", Status.ACTIVE))
+    stated_price = get_stated_price(listing)
     fields = _summarize_school(listing.school or {}) | {
         "Status": "" if status == Status.ACTIVE else str(status.label),
         "Organisation": listing.organisation.values["name"] if listing.organisation else "",
@@ -29,7 +31,8 @@ def summarize_listing(listing: Listing, *, today: date) -> Iterator[tuple[str, s
         ),
         "Location": "\n".join(filter(None, map(_format_place, places))),
         "Times": _format_times([Schedule(**row) for row in listing.get_all_parts("schedules")], today),
-        "Prices": format_rows(CostOption, listing.get_all_parts("cost_options")),
+        "Prices": stated_price or format_rows(CostOption, listing.get_all_parts("cost_options")),
+        "Help with costs": "" if stated_price else values.get("fees", ""),
         "Contacts": "\n".join(map(_contact, [*listing.get_all_parts("contacts"), *listing.get_all_parts("phones")])),
     }
     fields |= {field.label: format_value(values.get(field.name), field.model_field) for field in SHOWN_FIELDS}

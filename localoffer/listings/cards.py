@@ -13,6 +13,7 @@ from localoffer.listings.facets import (
     SESSION_KINDS,
     classify_prices,
     get_current_prices,
+    get_price_words,
     get_schedules,
 )
 from localoffer.listings.pictures import choose_picture
@@ -161,7 +162,8 @@ def summarise_prices(service: Service, current: list[CostOption]) -> str:
     prices = [price for price in prices if price.payer in FULL_PRICE and price.amount is not None] or prices
     amounts = sorted({price.amount for price in prices if price.amount})
     if not amounts:
-        return service.fees if len(service.fees) <= 60 else ""
+        words = get_price_words(service, current)
+        return words if len(words) <= 60 else ""
     text = format_price(amounts[0]) + (f" to {format_price(amounts[-1])}" if len(amounts) > 1 else "")
     matches = [PRICE_PERIOD.match(price.amount_description) for price in prices if price.amount]
     periods = {f" {match[0]}" if match else "" for match in matches}

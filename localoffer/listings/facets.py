@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date, time
 from decimal import Decimal
 
-from localoffer.lib.values.prices import FREE_FOR_ALL, parse_price
+from localoffer.lib.values.prices import FREE_FOR_ALL, states_price
 from localoffer.models import (
     Answer,
     Carer,
@@ -211,6 +211,15 @@ def get_cost_codes(service: Service, on: date) -> set[str]:
     return classify_prices(service, get_current_prices(service, on))
 
 
+def get_price_words(service: Service, current: list[CostOption]) -> str:
+    """Return a price for everyone that has words but no amount, or else the listing's note about costs."""
+    for price in current:
+        is_in_words = price.amount is None and (price.stated_as or states_price(price.amount_description))
+        if is_in_words and price.is_unqualified:
+            return price.amount_description
+    return service.fees
+
+
 def classify_prices(service: Service, current: list[CostOption]) -> set[str]:
     """Return cost codes: "free" if no full price is above zero, otherwise bands by the lowest non-zero price."""
     codes: set[str] = set()
@@ -219,9 +228,7 @@ def classify_prices(service: Service, current: list[CostOption]) -> set[str]:
         price for price in priced if price.payer == Payer.SIBLING
     ]
     amounts = [price.amount for price in own]
-    if not amounts and (stated := parse_price(service.fees)):
-        amounts = [stated]
-    if not any(amounts) and (amounts or FREE_FOR_ALL.match(service.fees)):
+    if not any(amounts) and (amounts or FREE_FOR_ALL.match(get_price_words(service, current))):
         codes |= FREE_CODES
     elif amounts:
         lowest = min(amount for amount in amounts if amount)

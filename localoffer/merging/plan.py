@@ -6,6 +6,7 @@ Details are copied, not moved, which keeps each listing's versions whole.
 from typing import Any
 
 from localoffer.imports.diff import field_values
+from localoffer.lib.values.prices import is_price, states_price
 from localoffer.listing_fields import FIELDS
 from localoffer.listings.presenters.wording import is_about_danger
 from localoffer.listings.provenance import EMPTY_VALUES
@@ -76,12 +77,12 @@ class MergePlan:
         return values
 
     def _has_costs(self) -> bool:
-        return bool(self.kept.fees or get_rows(self.kept, "cost_options"))
+        return states_price(self.kept.fees) or bool(get_rows(self.kept, "cost_options"))
 
     def _fill_blanks(self) -> None:
         offered = self._get_safe_values(self.duplicate)
         skipped = {"is_about_danger", "old_urls"}.union(*FIELD_GROUPS)
-        if self._has_costs():
+        if self._has_costs() and is_price(offered["fees"]):
             skipped.add("fees")
         single_fields = [(field.name,) for field in FIELDS if field.name not in skipped]
         for names in (*FIELD_GROUPS, *single_fields):

@@ -3,6 +3,7 @@
 import re
 import uuid
 from datetime import date
+from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.core.validators import MinValueValidator
@@ -10,6 +11,8 @@ from django.db import models
 from modelcluster.fields import ParentalKey
 
 from localoffer.lib.contacts import is_personal_name
+from localoffer.lib.formatting import format_price, format_price_label
+from localoffer.lib.values.prices import split_price
 from localoffer.models.base import History, PreDeleteMixin, PreDeleteQuerySet, Tracked
 from localoffer.models.fields import Dates, Ticks
 from localoffer.models.services.listing import AGE, Service
@@ -204,10 +207,12 @@ class CostOption(Part):
     )
     option = models.CharField("description", max_length=255, blank=True)
     amount = models.DecimalField("pounds", max_digits=10, decimal_places=2, null=True, blank=True)
-    amount_description = models.CharField("per", max_length=255, blank=True)
+    amount_description = models.TextField("per", blank=True)
     payer = models.CharField("applies to", max_length=10, choices=Payer, blank=True)
     valid_from = models.DateField("from", null=True, blank=True)
     valid_to = models.DateField("to", null=True, blank=True)
+    # Set if the price was given as text, such as “£3.00”. The API gives it as text too.
+    stated_as = models.TextField("price as written", blank=True, editable=False)
 
     history = History()
 
@@ -219,6 +224,28 @@ class CostOption(Part):
         return " ".join(
             str(part) for part in (self.option, self.amount, self.amount_description) if part not in ("", None)
         )
+
+    def save(self, *args: Any, **kwargs: Any) -> None:
+        if self.stated_as:
+            self.stated_as = self.text
+        super().save(*args, **kwargs)
+
+    @property
+    def text(self) -> str:
+        """The amount and its words, as they were written unless they have since been changed."""
+        if self.stated_as and split_price(self.stated_as) == (self.amount, self.amount_description):
+            return self.stated_as
+        return f"{format_price(self.amount)} {self.amount_description}".strip()
+
+    @property
+    def labelled_text(self) -> str:
+        label = format_price_label(self.get_payer_display(), self.option)
+        return ": ".join(filter(None, (label, self.text)))
+
+    @property
+    def is_unqualified(self) -> bool:
+        """Whether it is the price for everyone, at every venue and on any date."""
+        return not (self.option or self.payer or self.valid_from or self.valid_to or self.service_at_location_id)
 
 
 class Contact(PreDeleteMixin, Part):

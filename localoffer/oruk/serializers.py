@@ -25,6 +25,7 @@ from localoffer.models import (
     Status,
 )
 from localoffer.oruk.last_modified import format_utc, last_changes
+from localoffer.oruk.price_text import get_cost_options, get_fees
 from localoffer.oruk.selectors import organizations
 from localoffer.oruk.send_text import append_generated_text, describe_access, describe_schedule
 from localoffer.privacy.masking import get_text_masker, masked, masked_organization
@@ -79,6 +80,7 @@ class ServiceSerializer:
         organization = self.organization_of(service)
         values = nest_by_api_path({field.name: getattr(service, field.name) for field in API_FIELDS})
         waiting = format_waiting(service.waiting_open, service.waiting_weeks, service.waiting_as_of)
+        values["fees"] = get_fees(service)
         values["wait_time"] = append_generated_text(service.wait_time, waiting)
         values["send"] |= {
             "answers": [{"question": answer.question, "answer": answer.answer} for answer in service.answers.all()],
@@ -200,7 +202,7 @@ def serialize_parts(of: Part) -> Values:
     contacts += [Contact(oruk_id=item.oruk_id, phone=item.number) for item in of.phones.all() if item.is_from_contact]
     return {
         "schedules": [owner | serialize_schedule(item) for item in of.schedules.all() if not item.is_offer],
-        "cost_options": [owner | serialize_cost_option(item) for item in of.cost_options.all()],
+        "cost_options": [owner | serialize_cost_option(item) for item in get_cost_options(of)],
         "contacts": [owner | serialize_contact(item) for item in contacts],
         "phones": [owner | serialize_phone(item) for item in of.phones.all()],
     }

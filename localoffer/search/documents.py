@@ -276,8 +276,9 @@ def _infer_codes(service: Service, terms: NamedTerms, *, exclude: Collection[str
 
     The kind "service" is the default, so it counts as unset.
     """
+    prices = _get_stated_prices(service)
     inferred = infer_codes(
-        _join_lines((service.name, service.description, service.eligibility_description, service.fees)), terms
+        _join_lines((service.name, service.description, service.eligibility_description, *prices, service.fees)), terms
     )
     result = {facet: values for facet, values in inferred.items() if facet not in exclude}
     if service.kind != Kind.SERVICE:
@@ -314,9 +315,14 @@ def _names(term: Term) -> Iterable[str]:
     return dict.fromkeys((term.name, term.public_name))
 
 
+def _get_stated_prices(service: Service) -> list[str]:
+    return [price.text for price in service.cost_options.all() if price.stated_as]
+
+
 def _body(service: Service) -> Iterator[str]:
     texts = (field.name for field in FIELDS if field.type in ("text", "long_text"))
     yield from (getattr(service, name) for name in texts if name not in ("name", "alternate_name"))
+    yield from _get_stated_prices(service)
     for place in service.places.all():
         location = place.location
         yield from (location.public_name, *location.public_address, location.public_description, place.description)

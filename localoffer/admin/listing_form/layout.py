@@ -4,7 +4,7 @@ from django.forms import RadioSelect
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, HelpPanel, InlinePanel, MultiFieldPanel, ObjectList, Panel
 
 from localoffer.admin.check_access.panels import AccessLinksPanel
-from localoffer.admin.listing_form.panels import FoldedPanel, StatedPricePanel, WhatsOnPanel, show_if_any
+from localoffer.admin.listing_form.panels import FoldedPanel, WhatsOnPanel, show_if_any
 from localoffer.admin.privacy_warnings import ProvenancePanel
 from localoffer.admin.sessions.panels import SessionPanel, SessionsPanel
 from localoffer.admin_base.forms import ListingForm
@@ -33,7 +33,9 @@ PRICES = [
         [
             FieldPanel("amount", heading="Pounds (0 if free)"),
             FieldPanel(
-                "amount_description", help_text="For example, “a session”. With no amount, give the price in words."
+                "amount_description",
+                heading="Per, or the price in words",
+                help_text="For example, “a session”. With no amount, give the whole price in words.",
             ),
         ]
     ),
@@ -86,7 +88,6 @@ _ESSENTIALS = [
     InlinePanel("places", panels=_VENUES, heading="Venues", label="venue"),
     AccessLinksPanel(),
     *section_panels("ages"),
-    StatedPricePanel("fees", heading="Price", help_text="An amount, or words such as “£30 a term”."),
     _PRICE_ROWS,
     *section_panels("contact"),
     _PHONE_ROWS,
@@ -119,6 +120,7 @@ LISTING_PANELS = ObjectList(
         FoldedPanel(section_panels("referral"), heading="Referrals", attrs=_MAY_NEED_REFERRAL),
         FoldedPanel(section_panels("admissions"), heading="Admissions", attrs=show_if_any(kind=[Kind.SETTING])),
         FoldedPanel(section_panels("waiting"), heading="Booking and waiting list"),
+        FoldedPanel(section_panels("cost"), heading="Funding and help with costs"),
         FoldedPanel([_CONTACT_ROWS], heading="Named contacts"),
         FoldedPanel([*section_panels("delivery"), _AREA_ROWS], heading="Delivery and area"),
         FoldedPanel(

@@ -5,7 +5,7 @@ from functools import cached_property
 from typing import Any
 
 from django.forms import BoundField
-from wagtail.admin.panels import FieldPanel, MultiFieldPanel, Panel
+from wagtail.admin.panels import MultiFieldPanel, Panel
 
 from localoffer.listings.sessions import ACTIVITY_KINDS
 from localoffer.models import Kind, Service, ServiceAtLocation
@@ -45,14 +45,6 @@ def _is_in_use(field: BoundField) -> bool:
     if field.errors or (field.form.is_bound and field.name in field.form.changed_data):
         return True
     return field.initial not in (*field.field.empty_values, field.field.initial)
-
-
-class StatedPricePanel(FieldPanel):
-    """The price as a source wrote it. A listing without one has only its list of prices."""
-
-    class BoundPanel(FieldPanel.BoundPanel):
-        def is_shown(self) -> bool:
-            return super().is_shown() and _is_in_use(self.bound_field)
 
 
 class WhatsOnPanel(Panel):

@@ -1,16 +1,15 @@
-"""The listings spreadsheet's one column for the price, whether that is in words or a list of prices."""
+"""The listings spreadsheet's one column for prices and the note about help with costs."""
 
 from django.core.exceptions import ValidationError
 
 from localoffer.imports.edits.base import Column
 from localoffer.imports.edits.writer import EditWriter
-from localoffer.lib.formatting import format_price, format_price_label
-from localoffer.lib.values.prices import format_cost, parse_price, states_price
+from localoffer.lib.values.prices import format_cost, is_price, read_price, states_price
 from localoffer.models import CostOption, Service
 
 
 class PriceColumn(Column):
-    """The listing's own words come first, then a line for each of its prices."""
+    """The note comes first, then a line for each price. Only a listing's single price can be changed here."""
 
     advice = "The price, such as £4.50, Free or £30 a term"
 
@@ -20,25 +19,52 @@ class PriceColumn(Column):
 
     def parse(self, text: str, service: Service) -> str:
         text = format_cost(text)
-        listed = set(map(_describe, _get_prices(service)))
-        if not listed or _is_new_amount(text, service):
+        if not _has_list(service):
             return text
-        is_list_kept = listed <= set(text.splitlines())
-        adds_price = states_price(_get_words(text, service)) and not states_price(service.fees)
+        is_list_kept = _get_price_lines(service) <= set(text.splitlines())
+        note, _ = _split(text, service)
+        adds_price = states_price(note) and not states_price(service.fees)
         if adds_price or not is_list_kept:
             raise ValidationError("This listing has a list of prices. Open it to change them.", code="price_list")
         return text
 
     def save(self, value: str, service: Service, writer: EditWriter) -> None:
-        if _is_new_amount(value, service):
-            writer.change(service, _get_prices(service)[0], "amount", parse_price(value))
+        note, price = _split(value, service)
+        if note != service.fees:
+            writer.change(service, service, "fees", note)
+        if not _has_list(service):
+            _save_price(format_cost(price), service, writer)
+
+
+def _save_price(text: str, service: Service, writer: EditWriter) -> None:
+    price = next(iter(service.cost_options.all()), None)
+    if price is None:
+        if text:
+            writer.create(service, CostOption(service=service, **read_price(text)))
+    elif not text:
+        writer.remove(service, price)
+    elif text != _describe(price):
+        values = read_price(text)
+        if not price.stated_as:
+            del values["stated_as"]  # The API goes on listing it among the cost options.
+        for name, value in values.items():
+            writer.change(service, price, name, value)
+
+
+def _split(text: str, service: Service) -> tuple[str, str]:
+    """Return a cell's note and its prices. A line that was there before stays what it was."""
+    price_lines = _get_price_lines(service)
+    note_lines = service.fees.splitlines()
+    has_list = _has_list(service)
+    note = []
+    prices = []
+    for line in text.splitlines():
+        is_new_price = not has_list and line not in note_lines and is_price(line)
+        if line in price_lines or is_new_price:
+            prices.append(line)
         else:
-            writer.change(service, service, "fees", _get_words(value, service))
-
-
-def _get_words(text: str, service: Service) -> str:
-    listed = set(map(_describe, _get_prices(service)))
-    return "\n".join(line for line in text.splitlines() if line not in listed)
+            note.append(line)
+    return "\n".join(note).strip(), "\n".join(prices).strip()
 
 
 def _get_prices(service: Service) -> list[CostOption]:
@@ -48,15 +74,14 @@ def _get_prices(service: Service) -> list[CostOption]:
     return prices
 
 
-def _is_new_amount(text: str, service: Service) -> bool:
-    """Return whether `text` is a plain amount, and so is the listing's only price."""
+def _get_price_lines(service: Service) -> set[str]:
+    return {line for price in _get_prices(service) for line in _describe(price).splitlines()}
+
+
+def _has_list(service: Service) -> bool:
     prices = _get_prices(service)
-    if service.fees or len(prices) != 1 or parse_price(text) is None:
-        return False
-    return _describe(prices[0]) == format_price(prices[0].amount)
+    return len(prices) > 1 or not all(price.is_unqualified for price in prices)
 
 
 def _describe(price: CostOption) -> str:
-    label = format_price_label(price.get_payer_display(), price.option)
-    amount = f"{format_price(price.amount)} {price.amount_description}".strip()
-    return ": ".join(filter(None, (label, amount))) or "Ask the provider"
+    return price.labelled_text or "Ask the provider"

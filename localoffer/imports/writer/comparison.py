@@ -16,6 +16,7 @@ from localoffer.imports.writer.change_set import EDITED_LOCALLY, ChangeSet
 from localoffer.imports.writer.nameless_contacts import split_numbers, sync_numbers
 from localoffer.imports.writer.results import ComparisonResult
 from localoffer.imports.writer.school_facts import compare_school
+from localoffer.imports.writer.stated_price import StatedPrice
 from localoffer.imports.writer.stored_rows import StoredRows, group_by
 from localoffer.imports.writer.suggestions import compare_suggestions, get_suggested_term_ids
 from localoffer.imports.writer.tables import LOCATION_FIELDS, PARTS, PLACE_PARTS
@@ -69,6 +70,9 @@ class Comparison:
             result.confirmed = result.confirmed or OWN_LISTING_GUARD
         changed = {name for name, digest in digests.items() if before.get(name) != digest}
         dropped = before.keys() - digests.keys()
+        remaining = StatedPrice(service, self.changes).compare(changed | dropped)
+        changed = remaining - dropped
+        dropped &= remaining
 
         values = {name: listing.values[name] for name in changed if name in listing.values}
         values |= {name: _default(Service, name) for name in dropped if name in _names(Service)}

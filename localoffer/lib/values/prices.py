@@ -2,6 +2,7 @@
 
 import re
 from decimal import Decimal
+from typing import Any
 
 from localoffer.lib.formatting import format_price
 
@@ -12,6 +13,12 @@ FREE = {"free", "free of charge", "no charge", "no cost"}
 FREE_FOR_ALL = re.compile(
     r"^\W*(?:(?:it|this|the service|everything|coming) is )?free(?: of charge| for families| for everyone| to use)?\W*(?:$|[.!;:\n])",
     re.IGNORECASE,
+)
+_WITH_UNIT = re.compile(
+    r"(£\S+) ((?:an?|per) (?:session|visit|class|lesson|child|person|hour|day|week|month|term|year))"
+)
+_HELP_WITH_COSTS = re.compile(
+    r"bursar|concession|discount|subsid|hardship|financial|help with|\bgrants\b", re.IGNORECASE
 )
 
 
@@ -36,3 +43,24 @@ def format_cost(text: str) -> str:
 def states_price(text: str) -> bool:
     """Return whether text gives a price, as “£30 a term” does and “Bursaries are available” does not."""
     return "£" in text or parse_price(text) is not None or bool(FREE_FOR_ALL.match(text))
+
+
+def is_price(text: str) -> bool:
+    """Return whether text about costs says what to pay, as “Donations” does, and is not only about help to pay."""
+    return bool(text.strip()) and (states_price(text) or not _HELP_WITH_COSTS.search(text))
+
+
+def split_price(text: str) -> tuple[Decimal | None, str]:
+    """Return the amount and unit of a plain price, such as “£2.50 per session”. Otherwise return None and the text."""
+    figure = text.strip().removesuffix(".")
+    unit = ""
+    if match := _WITH_UNIT.fullmatch(figure):
+        figure, unit = match.groups()
+    amount = parse_price(figure)
+    return (None, text) if amount is None else (amount, unit)
+
+
+def read_price(text: str) -> dict[str, Any]:
+    """Return the values of a `CostOption` for a price that was given as text."""
+    amount, words = split_price(text)
+    return {"amount": amount, "amount_description": words, "stated_as": text}

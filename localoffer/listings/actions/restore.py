@@ -18,6 +18,7 @@ from django.utils import timezone
 from localoffer.exceptions import ActionError
 from localoffer.lib import clusters
 from localoffer.lib.contacts import is_personal_name
+from localoffer.lib.values.prices import is_price, read_price
 from localoffer.models import (
     AccessFact,
     Contact,
@@ -114,6 +115,7 @@ def version_at(service: Service, at: datetime) -> Version:
         owners = {"service_id": [service.pk], "service_at_location_id": [place.pk for place in places]}
         parts[relation] = _as_of(model, owners, end)
     _apply_current_consent(parts["contacts"])
+    _list_stated_price(own[0], parts["cost_options"])
     access: dict[UUID, list[AccessFact]] = {key: [] for key in _get_unshared_location_ids(service, places)}
     for fact in resolve_merged_points(_as_of(AccessFact, {"location_id": list(access)}, end)):
         access[fact.location_id].append(fact)
@@ -221,6 +223,13 @@ def _get_unshared_location_ids(service: Service, places: Iterable[ServiceAtLocat
     keys = {place.location_id for place in places}
     others = ServiceAtLocation.objects.filter(location_id__in=keys).exclude(service=service)
     return sorted(keys - set(others.values_list("location_id", flat=True)))
+
+
+def _list_stated_price(service: Service, prices: list[CostOption]) -> None:
+    """Move a price from `fees`, where versions from releases 1 to 5 have it, into the list of prices."""
+    if not prices and is_price(service.fees):
+        prices.append(CostOption(service_id=service.pk, **read_price(service.fees)))
+        service.fees = ""
 
 
 def _apply_current_consent(contacts: list[Contact]) -> None:

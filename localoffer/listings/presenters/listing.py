@@ -17,7 +17,7 @@ from localoffer.listings.presenters.confirmations import Confirmed, present_list
 from localoffer.listings.presenters.contacts import ContactMethod, present_contacts
 from localoffer.listings.presenters.key_facts import KeyFacts, present_key_facts
 from localoffer.listings.presenters.places import Place, get_access_features, present_place
-from localoffer.listings.presenters.prices import Price, present_price_words, present_prices
+from localoffer.listings.presenters.prices import Price, present_cost_note, present_prices
 from localoffer.listings.presenters.registrations import Registration, find_charity_numbers, present_registrations
 from localoffer.listings.presenters.schedules import (
     Session,
@@ -192,7 +192,7 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
         is_for=paragraphs(service.eligibility_description),
         wording=wording,
         prices=prices,
-        fees=present_price_words(service.fees, prices),
+        fees=present_cost_note(service.fees, prices),
         times=present_times(times, today),
         last_day=last_day((row for row, _ in times), today, is_event=service.kind == Kind.EVENT),
         delivery=_format_choices("delivery", service.delivery),

@@ -6,7 +6,7 @@ from datetime import date
 from decimal import Decimal
 
 from localoffer.lib.formatting import format_price_label
-from localoffer.lib.values.prices import parse_price
+from localoffer.lib.values.prices import split_price
 from localoffer.listings.presenters.text import paragraphs
 from localoffer.models import CostOption, Payer
 
@@ -18,6 +18,10 @@ class Price:
     whose: str
     amount: Decimal | None
     per: str
+
+    @property
+    def paragraphs(self) -> tuple[str, ...]:
+        return paragraphs(self.per)
 
 
 def present_prices(options: Iterable[CostOption], today: date) -> tuple[Price, ...]:
@@ -37,12 +41,13 @@ def present_prices(options: Iterable[CostOption], today: date) -> tuple[Price, .
     )
 
 
-def present_price_words(words: str, prices: tuple[Price, ...]) -> tuple[str, ...]:
-    """Return the paragraphs of a price in words. A bare amount gives way to a listed price, as it does on cards."""
-    has_full_price = any(price.amount is not None and not price.whose for price in prices)
-    if has_full_price and parse_price(words) is not None:
+def present_cost_note(note: str, prices: tuple[Price, ...]) -> tuple[str, ...]:
+    """Return the paragraphs of the note about costs. A bare price there must not repeat or contradict the list."""
+    amount, _ = split_price(note)
+    has_full_price = any(not price.whose for price in prices)
+    if amount is not None and has_full_price:
         return ()
-    return tuple(text for text in paragraphs(words) if not (prices and text.lower().rstrip(".") == "free"))
+    return tuple(text for text in paragraphs(note) if not (prices and text.lower().rstrip(".") == "free"))
 
 
 def _format_label(price: CostOption, *, names_payer: bool) -> str:

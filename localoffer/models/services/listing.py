@@ -384,7 +384,9 @@ class Service(PreDeleteMixin, Tracked, ClusterableModel):
 
     delivery = Ticks("how it is delivered", among=Delivery.choices)
     reach = models.CharField("area covered", max_length=10, choices=Reach, default=Reach.PLACE)
-    fees = models.TextField("cost details", blank=True)
+    fees = models.TextField(
+        "help with costs", blank=True, help_text="For example, bursaries. Put what it costs under Prices."
+    )
 
     checked_on = models.DateField(null=True, blank=True, editable=False)
     checked_by = models.CharField(max_length=10, choices=CheckedBy, blank=True, editable=False)

@@ -7,7 +7,6 @@ from typing import Any
 
 from django import forms
 
-from localoffer.lib.values.prices import format_cost
 from localoffer.listing_fields import BY_NAME
 from localoffer.models import Kind, Service
 from localoffer.providers.editable_fields.base import (
@@ -91,18 +90,6 @@ class Column(Field):
             with suppress(TypeError, ValueError):
                 return date.fromisoformat(value)
         return value
-
-
-class StatedPriceColumn(Column):
-    """The price as a source wrote it. A listing without one has only its list of prices."""
-
-    def changes(self, service: Service) -> Iterator[Change]:
-        if service.fees:
-            yield from super().changes(service)
-
-    def value(self, cleaned: Mapping[str, Any], old: Value) -> Value:
-        words = super().value(cleaned, old)
-        return words if words == old else format_cost(words or "")
 
 
 class AvailabilityColumn(Column):

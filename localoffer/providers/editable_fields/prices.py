@@ -1,6 +1,6 @@
 """The field for prices."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from decimal import Decimal
 from typing import Any
 
@@ -8,22 +8,18 @@ from django import forms
 from django.core.exceptions import ValidationError
 
 from localoffer.lib.formatting import format_price_label
-from localoffer.lib.values.prices import states_price
 from localoffer.listing_fields import COST
-from localoffer.models import CostOption, Payer, Service
-from localoffer.providers.editable_fields.base import Change, Input, Value, clean_text
+from localoffer.models import CostOption, Payer
+from localoffer.providers.editable_fields.base import Input, Value, clean_text
 from localoffer.providers.editable_fields.parts import RelatedField
 from localoffer.providers.form_fields import PoundsField
+
+MAX_WORDS_LENGTH = 1_000
 
 
 class PricesField(RelatedField):
     model, relation, noun = CostOption, "cost_options", "price"
     ignored_when_empty = ("payer",)
-
-    def changes(self, service: Service) -> Iterator[Change]:
-        """Offer no second price if the listing's only one is in its source's words."""
-        if self.parts(service) or not states_price(service.fees):
-            yield from super().changes(service)
 
     def serialize(self, part: CostOption) -> dict[str, Any]:
         amount = None if part.amount is None else f"{part.amount:.2f}"
@@ -47,16 +43,27 @@ class PricesField(RelatedField):
                 decimal_places=2,
                 required=False,
             ),
-            "per": forms.CharField(
-                label="What does the price cover?",
-                help_text="For example, a session.",
-                max_length=255,
-                required=False,
-            ),
+            "per": self._get_words_input(value),
             "payer": forms.ChoiceField(
                 label="Who is this price for?", choices=payers, widget=forms.RadioSelect, required=False
             ),
         }
+
+    def _get_words_input(self, value: Value) -> forms.CharField:
+        if value and value["amount"] is None and value["per"]:
+            return forms.CharField(
+                label="Price in words",
+                help_text="If you enter a price in pounds, say here only what it covers. For example, a session.",
+                widget=forms.Textarea(attrs={"rows": 3}),
+                max_length=max(len(value["per"]) * 2, MAX_WORDS_LENGTH),
+                required=False,
+            )
+        return forms.CharField(
+            label="What does the price cover?",
+            help_text="For example, a session. If there is no single amount, give the price here in words.",
+            max_length=MAX_WORDS_LENGTH,
+            required=False,
+        )
 
     def clean_row(self, cleaned: Mapping[str, Any], old: Value) -> dict[str, Any]:
         amount = cleaned.get("amount")

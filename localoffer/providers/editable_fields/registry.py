@@ -3,10 +3,10 @@
 from dataclasses import asdict
 
 from localoffer import listing_fields
-from localoffer.listing_fields import CLOSED, COST, SAFETY
+from localoffer.listing_fields import CLOSED, SAFETY
 from localoffer.providers.editable_fields.base import Field
 from localoffer.providers.editable_fields.categories import NEEDS, TOPICS
-from localoffer.providers.editable_fields.columns import AvailabilityColumn, Column, StatedPriceColumn
+from localoffer.providers.editable_fields.columns import AvailabilityColumn, Column
 from localoffer.providers.editable_fields.contacts import PHONES, ContactsField, LanguagesField
 from localoffer.providers.editable_fields.photo import PhotoField
 from localoffer.providers.editable_fields.places import AccessibilityField, VenuesField
@@ -40,7 +40,6 @@ FIELDS: tuple[Field, ...] = (
     TOPICS,
     NEEDS,
     PhotoField("photo", "photo", "Photo"),
-    StatedPriceColumn("fees", "cost", "Price", harm=COST),
     PRICES,
     SESSION_DETAILS,
     PHONES,

@@ -9,6 +9,7 @@ from localoffer.models import Service
 from tests.browser.support import checks
 from tests.browser.support.navigation import follow
 from tests.databases import ROOT
+from tests.localoffer.support.prices import price_of
 
 
 def test_preview_apply_and_undo_import(editor: Page, tmp_path: Path) -> None:
@@ -31,7 +32,7 @@ def test_preview_apply_and_undo_import(editor: Page, tmp_path: Path) -> None:
     page.get_by_label("Description").uncheck()
     follow(page.get_by_role("button", name="Update preview"))
     follow(page.get_by_role("button", name="Conflicts with local edits"))
-    expect(page.get_by_label("Cost details")).not_to_be_checked()
+    expect(page.get_by_label("Price")).not_to_be_checked()
     follow(page.get_by_role("button", name="Possible duplicates"))
     page.get_by_text("name and web address").wait_for()
     checks.assert_accessible_after_animation(page)
@@ -43,8 +44,8 @@ def test_preview_apply_and_undo_import(editor: Page, tmp_path: Path) -> None:
     page.get_by_text("Import applied.").wait_for()
     checks.assert_accessible_after_animation(page)
     bells = Service.objects.get(name="Bell ringing for beginners")
-    assert (bells.fees, bells.description) == ("£1", "Learn to ring hand bells.")
-    assert Service.objects.get(name="Model railway evenings").fees == "£2 an evening"
+    assert (price_of(bells), bells.description) == ("£1", "Learn to ring hand bells.")
+    assert price_of(Service.objects.get(name="Model railway evenings")) == "£2 an evening"
     kites = Service.objects.get(name="Kite makers’ Sunday")
     page.goto(kites.get_absolute_url())
     page.get_by_role("link", name="Open Government Licence v3.0").first.wait_for()
@@ -54,5 +55,5 @@ def test_preview_apply_and_undo_import(editor: Page, tmp_path: Path) -> None:
 
     page.get_by_text("Import undone.").wait_for()
     bells.refresh_from_db()
-    assert bells.fees == "Free"
+    assert price_of(bells) == "Free"
     assert not Service.objects.filter(pk=kites.pk).exists()

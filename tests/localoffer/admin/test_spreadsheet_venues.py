@@ -106,7 +106,7 @@ def test_listings_are_completed_at_one_new_venue_and_undone(editor):
     assert set(venue.accessibility.values_list("point__code", "answer")) == {("hoist", "partly"), ("lift", "yes")}
     session = listing("Chess").schedules.get()
     assert (session.byday, session.opens_at, session.closes_at) == ("TU", time(16), time(17, 30))
-    assert (session.season, listing("Chess").fees) == ("term_time", "£4.50")
+    assert (session.season, price_of(listing("Chess"))) == ("term_time", "£4.50")
 
     undo(plan=plan, by=plan.made_by)
     assert download() == before
@@ -212,5 +212,5 @@ def test_a_price_is_changed_where_it_is_stored(editor):
 
     price.refresh_from_db()
     assert (price.amount, listing("Chess").fees) == (Decimal("2.50"), "")
-    assert listing("Otters").fees == "£30 a term"
+    assert price_of(listing("Otters")) == "£30 a term"
     assert listing("Drama").fees == "Ask about bursaries"

@@ -21,6 +21,7 @@ from signpost.inputs.exceptions import UnreadableInputError
 from tests.localoffer.imports.support import upload_file
 from tests.localoffer.support.editors import form_of, signed_in
 from tests.localoffer.support.feeds import a_service
+from tests.localoffer.support.prices import price_of
 
 pytestmark = pytest.mark.django_db
 
@@ -112,7 +113,7 @@ def test_fields_are_chosen_one_by_one(editor: Client, source: Source) -> None:
     editor.post(reverse("imports:apply", args=[plan.pk]))
 
     service = Service.objects.get()
-    assert (service.fees, service.description) == ("£4", "Music")
+    assert (price_of(service), service.description) == ("£4", "Music")
 
 
 def test_bulk_choice_does_not_overwrite_local_edits(editor: Client, source: Source) -> None:
@@ -127,7 +128,7 @@ def test_bulk_choice_does_not_overwrite_local_edits(editor: Client, source: Sour
     editor.post(url, {"show": "guarded", "all": "take"})
     editor.post(reverse("imports:apply", args=[plan.pk]))
 
-    assert [(each.name, each.fees) for each in Service.objects.all()] == [("Saturday Sunbeams", "£3.50")]
+    assert [(each.name, price_of(each)) for each in Service.objects.all()] == [("Saturday Sunbeams", "£3.50")]
 
 
 def test_duplicate_can_be_linked(editor: Client, source: Source) -> None:

@@ -46,6 +46,7 @@ from search.models import Note
 from tests.errors import raises_code
 from tests.localoffer.imports.support import count_rows_by_model
 from tests.localoffer.support.feeds import a_service, at_a_place
+from tests.localoffer.support.prices import edit_price, price_of
 
 pytestmark = pytest.mark.django_db
 CLUB = {"id": str(uuid5(NAMESPACE_URL, "the club")), "name": "The club", "website": "https://club.example.org"}
@@ -102,7 +103,7 @@ def test_plan_previews_changes_without_writing(editor: User) -> None:
     assert (plan.added, plan.changed, plan.unchanged, plan.gone, plan.refused) == (1, 1, 0, 1, 1)
     change = plan.rows.get(kind=RowKind.CHANGE)
     assert change.differences == [
-        {"key": "fees", "label": "Cost details", "old": "£3", "new": "£4", "guard": "", "taken": True}
+        {"key": "fees", "label": "Price", "old": "£3", "new": "£4", "guard": "", "taken": True}
     ]
     assert plan.rows.get(kind=RowKind.GONE).name == "Goes"
     assert plan.rows.get(kind=RowKind.REFUSED).reason.startswith("minimum_age: ")
@@ -115,7 +116,7 @@ def test_applying_writes_and_queues_reindexing(editor: User) -> None:
     plan = apply_rows([a_service(fees="£4"), a_service("Comes", service_at_locations=at_a_place())], editor)
 
     assert plan.state == PlanState.APPLIED
-    assert Service.objects.get(name="Saturday Sunbeams").fees == "£4"
+    assert price_of(Service.objects.get(name="Saturday Sunbeams")) == "£4"
     added = Service.objects.get(name="Comes")
     assert added.places.get().location.name == "Hall"
     assert added.history.get().history_user_id == editor.pk
@@ -138,7 +139,7 @@ def test_only_accepted_fields_are_written_and_skipped_ones_are_not_reoffered(
     apply(plan=plan, by=editor)
 
     service = Service.objects.get()
-    assert (service.fees, service.description) == ("£4", "Music")
+    assert (price_of(service), service.description) == ("£4", "Music")
     assert is_empty(make_plan(new))
 
 
@@ -185,7 +186,7 @@ def test_confirmed_values_are_guarded(editor: User) -> None:
     ]
     assert row.differences[0]["guard"].startswith("Details confirmed by the provider on ")
     apply(plan=plan, by=editor)
-    assert Service.objects.get().fees == "£3"
+    assert price_of(Service.objects.get()) == "£3"
     assert Schedule.objects.get().byday == "SA"
 
 
@@ -199,7 +200,7 @@ def test_editor_can_overwrite_confirmed_values(editor: User) -> None:
 
     apply(plan=plan, by=editor)
 
-    assert Service.objects.get().fees == "£4"
+    assert price_of(Service.objects.get()) == "£4"
 
 
 def test_unreviewed_import_keeps_confirmed_values_and_reoffers_them(editor: User) -> None:
@@ -209,18 +210,18 @@ def test_unreviewed_import_keeps_confirmed_values_and_reoffers_them(editor: User
     outcome = import_services([a_service(fees="£4")], source="feed")
 
     assert str(outcome) == "0 added, 0 changed, 1 unchanged, 0 gone, 0 refused"
-    assert Service.objects.get().fees == "£3"
+    assert price_of(Service.objects.get()) == "£3"
     assert make_plan([a_service(fees="£4")]).rows.get().is_guarded
 
 
 def test_only_locally_edited_fields_are_guarded(editor: User) -> None:
     import_services([a_service(fees="£3", description="Music")], source="feed")
-    edit_listing(Service.objects.get(), editor, fees="£3.50")
+    edit_price(Service.objects.get(), editor, "£3.50")
 
     import_services([a_service(fees="£4", description="Music and play")], source="feed")
 
     service = Service.objects.get()
-    assert (service.fees, service.description) == ("£3.50", "Music and play")
+    assert (price_of(service), service.description) == ("£3.50", "Music and play")
 
 
 def test_locally_edited_schedules_are_guarded(editor: User) -> None:
@@ -282,13 +283,13 @@ def test_applying_a_plan_is_not_a_local_edit(editor: User) -> None:
 def test_field_edited_after_preview_is_skipped(editor: User) -> None:
     import_services([a_service(fees="£3", description="Music")], source="feed")
     plan = make_plan([a_service(fees="£4", description="Music and play")])
-    edit_listing(Service.objects.get(), editor, fees="£3.50")
+    edit_price(Service.objects.get(), editor, "£3.50")
 
     apply(plan=plan, by=editor)
 
     service = Service.objects.get()
-    assert (service.fees, service.description) == ("£3.50", "Music and play")
-    assert plan.rows.get().reason == "Skipped because these were edited after the preview: Cost details."
+    assert (price_of(service), service.description) == ("£3.50", "Music and play")
+    assert plan.rows.get().reason == "Skipped because these were edited after the preview: Price."
 
 
 def test_listing_deleted_after_preview_is_not_recreated(editor: User) -> None:
@@ -394,7 +395,7 @@ def test_linked_duplicate_gets_later_source_changes(editor: User) -> None:
 
     apply(plan=plan, by=editor)
 
-    assert Service.objects.get().fees == "£3"
+    assert price_of(Service.objects.get()) == "£3"
     assert {record.source for record in ours.sources.all()} == {"ours", "feed"}
     later = make_plan([theirs | {"fees": "£6"}]).rows.get()
     assert (later.kind, later.service_id) == (RowKind.CHANGE, ours.pk)
@@ -458,7 +459,7 @@ def test_address_is_hidden_even_if_all_changes_are_skipped(editor: User) -> None
     plan = apply_skipping_all([a_service(fees="£4", service_at_locations=confidential(home()))], editor)
 
     assert service.places.get().location.mask_exact_address
-    assert Service.objects.get().fees == "£3"
+    assert price_of(Service.objects.get()) == "£3"
     assert plan.rows.get().reason == "The address is now confidential, as it is in the source."
 
 
@@ -771,8 +772,8 @@ def test_undo_skips_listings_edited_since(editor: User, what: str) -> None:
 
     undo(plan=plan, by=editor)
 
-    assert Service.objects.get(name="Saturday Sunbeams").fees == "£4"
-    assert Service.objects.get(name="Two").fees == "£3"
+    assert price_of(Service.objects.get(name="Saturday Sunbeams")) == "£4"
+    assert price_of(Service.objects.get(name="Two")) == "£3"
     skipped = plan.rows.get(outcome=Outcome.NOT_UNDONE)
     assert (skipped.name, skipped.reason) == ("Saturday Sunbeams", "It has been edited since the import.")
 
@@ -819,10 +820,10 @@ def test_undo_keeps_address_confidential(editor: User, is_another_place: bool) -
     service = Service.objects.get()
     assert service.places.get().location.mask_exact_address
     if is_another_place:
-        assert service.fees == "£4"
+        assert price_of(service) == "£4"
         assert plan.rows.get(outcome=Outcome.NOT_UNDONE).reason.startswith("The address is now confidential")
     else:
-        assert service.fees == "£3"
+        assert price_of(service) == "£3"
 
 
 def test_undo_keeps_listing_with_comments(editor: User) -> None:
@@ -886,7 +887,7 @@ def test_term_merge_does_not_block_undo(editor: User, merged: int, into: int) ->
 
     assert plan.rows.get().reason == ""
     listing = Service.objects.get()
-    assert listing.fees == "£3"
+    assert price_of(listing) == "£3"
     assert [link.term for link in listing.terms.all()] == [Term.everything.get(pk=terms[0].pk).current]
 
 
@@ -896,7 +897,7 @@ def test_undo_can_be_retried_after_later_import_is_undone(editor: User) -> None:
     second = apply_rows([a_service(fees="£4")], editor)
 
     undo(plan=first, by=editor)
-    assert Service.objects.get().fees == "£4"
+    assert price_of(Service.objects.get()) == "£4"
 
     undo(plan=second, by=editor)
     undo(plan=first, by=editor)
@@ -921,7 +922,7 @@ def test_an_import_that_was_not_applied_cannot_be_undone(editor: User) -> None:
 
 def test_undo_restores_local_edit_guard(editor: User) -> None:
     import_services([a_service(fees="£3")], source="feed")
-    edit_listing(Service.objects.get(), editor, fees="£3.50")
+    edit_price(Service.objects.get(), editor, "£3.50")
     plan = make_plan([a_service(fees="£4")])
     row = plan.rows.get()
     set_row_choice(row, choice=Choice.TAKE, taken={"fees"})
@@ -930,7 +931,7 @@ def test_undo_restores_local_edit_guard(editor: User) -> None:
 
     undo(plan=plan, by=editor)
 
-    assert Service.objects.get().fees == "£3.50"
+    assert price_of(Service.objects.get()) == "£3.50"
     assert make_plan([a_service(fees="£5")]).rows.get().is_guarded
 
 

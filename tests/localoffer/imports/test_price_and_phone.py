@@ -12,12 +12,8 @@ from django.urls import reverse
 from localoffer.imports.actions.run import import_services
 from localoffer.imports.formats import csv_table
 from localoffer.imports.writer.undo_log import Changed, Created
-from localoffer.listings.presenters.prices import present_price_words, present_prices
-from localoffer.models import Contact, CostOption, ImportPlan, Phone, PlanRow, RowKind, Service, Source
+from localoffer.models import Contact, ImportPlan, Phone, PlanRow, RowKind, Service, Source
 from localoffer.oruk.serializers import ServiceSerializer, serialize_parts
-from localoffer.providers.forms.change import get_page_fields
-from search.lib import dates
-from tests.localoffer.support.editors import form_of
 
 pytestmark = pytest.mark.django_db
 
@@ -38,44 +34,9 @@ def test_the_essentials_show_both(editor):
     page = BeautifulSoup(editor.get(reverse("service:edit", args=[load().pk])).text, "html.parser")
 
     essentials = page.find("input", attrs={"name": "name"}).find_parent("section")
-    assert essentials.find(attrs={"name": "fees"}).text.strip() == "£3"
+    assert essentials.find(attrs={"name": "cost_options-0-amount"})["value"] == "3.00"
     assert essentials.find(attrs={"name": "phones-0-number"})["value"] == NUMBER
     assert not Contact.objects.exists()
-
-
-def test_a_listed_price_must_replace_the_imported_one(editor):
-    url = reverse("service:edit", args=[load().pk])
-    form = form_of(editor, url) | {"cost_options-TOTAL_FORMS": "1", "cost_options-0-amount": "4.50"}
-
-    assert editor.post(url, form).context["form"].has_error("fees", "two_prices")
-    assert editor.post(url, form | {"fees": ""}).status_code == 302
-    assert "fees" not in form_of(editor, url)
-
-
-def test_a_bare_figure_gets_its_pound_sign(editor):
-    url = reverse("service:edit", args=[load().pk])
-
-    editor.post(url, form_of(editor, url) | {"fees": "4.5"})
-
-    assert Service.objects.get().fees == "£4.50"
-
-
-def test_a_provider_is_asked_for_the_price_once():
-    imported = load()
-    own = Service.objects.create(name="Chess")
-
-    assert [change.key for change in get_page_fields("cost", imported)] == ["fees"]
-    assert [change.key for change in get_page_fields("cost", own)] == ["price-new"]
-
-
-@pytest.mark.parametrize(
-    ("words", "option", "shown"),
-    [("£3", "", ()), ("£3", "Siblings", ("£3",)), ("£3 for kit", "", ("£3 for kit",))],
-)
-def test_a_bare_amount_gives_way_to_a_listed_price(words, option, shown):
-    prices = present_prices([CostOption(amount=4, option=option)], dates.today())
-
-    assert present_price_words(words, prices) == shown
 
 
 def test_the_api_still_lists_the_number_as_a_contact():

@@ -36,6 +36,7 @@ from localoffer.search.documents import service_document
 from search.models import Note
 from tests.localoffer.imports.support import count_rows_by_model
 from tests.localoffer.support.feeds import DATA, ORUK_EXAMPLE, a_service, at_a_place, run, write_feed
+from tests.localoffer.support.prices import price_of
 
 pytestmark = pytest.mark.django_db
 
@@ -152,7 +153,7 @@ def test_values_removed_from_source_are_cleared() -> None:
 
     assert outcome.changed == 1
     service = Service.objects.get()
-    assert service.fees == ""
+    assert price_of(service) == ""
     assert [schedule.byday for schedule in service.schedules.all()] == ["SA"]
 
 
@@ -202,7 +203,10 @@ def test_second_source_updates_listing_and_both_are_recorded() -> None:
 
     service = Service.objects.get()
     assert outcome.changed == 1
-    assert (service.fees, service.alert) == ("£4", "Bring a coat")  # a field that the second source omits is unchanged
+    assert (price_of(service), service.alert) == (
+        "£4",
+        "Bring a coat",
+    )  # a field that the second source omits is unchanged
     assert service.source == "second feed"
     assert [record.source for record in service.sources.all()] == ["first feed", "second feed"]
 
@@ -493,7 +497,7 @@ def test_source_can_hide_address_of_confirmed_listing(
 
     service = Service.objects.get()
     assert service.places.get().location.mask_exact_address
-    assert service.fees == "£3"
+    assert price_of(service) == "£3"
 
 
 def test_markup_is_cleaned_to_plain_text() -> None:

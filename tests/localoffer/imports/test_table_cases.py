@@ -13,6 +13,7 @@ from openpyxl import Workbook, load_workbook
 from localoffer.imports.formats.warnings import MAX_LOGGED_WARNINGS, WarningLog
 from localoffer.models import ImportPlan, Service, Source
 from tests.localoffer.support.feeds import run
+from tests.localoffer.support.prices import price_of
 
 pytestmark = pytest.mark.django_db
 CASES = Path(__file__).parent / "cases"
@@ -296,5 +297,5 @@ def test_report_limits_row_warnings_but_keeps_ignored_columns():
 def test_unclear_price_is_reported(import_text, cost):
     output, _ = import_text(f'Name,Cost\nSunbeams,"{cost}"\n')
 
-    assert Service.objects.get().fees == cost
+    assert price_of(Service.objects.get()) == cost
     assert output[0].startswith("warning row 2: Cost:")

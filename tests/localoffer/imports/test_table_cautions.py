@@ -9,6 +9,7 @@ from localoffer.imports.formats.table.cautions import CHECK_PLACES
 from localoffer.models import Schedule, Service
 from localoffer.oruk.serializers import serialize_schedule
 from tests.localoffer.support.guesses import summarise
+from tests.localoffer.support.prices import price_of
 
 pytestmark = pytest.mark.django_db
 CASES = (Path(__file__).parent / "cases/other_columns.txt").read_text().splitlines()[1:]
@@ -133,5 +134,5 @@ def test_a_booking_column_and_its_shorthand(load):
     load("Name,Day,Booking,Cost\nArt,Monday,No,FOC\nPonies,Monday,FULL - waiting list only,\n")
 
     art = Service.objects.get(name="Art")
-    assert (art.application_process, art.fees) == ("You do not need to book.", "Free")
+    assert (art.application_process, price_of(art)) == ("You do not need to book.", "Free")
     assert read_notes() == {"Art": "", "Ponies": CHECK_PLACES}

@@ -17,6 +17,7 @@ from localoffer.models import Service, Source
 from localoffer.search.documents import service_document
 from tests.localoffer.support.council import page, text
 from tests.localoffer.support.feeds import DATA, run
+from tests.localoffer.support.prices import price_of
 
 pytestmark = pytest.mark.django_db
 
@@ -58,7 +59,7 @@ def test_recognised_headings_are_mapped_automatically(tmp_path: Path, directory:
 
     service = Service.objects.get()
     assert (output[-1], code) == ("1 added, 0 changed, 0 unchanged, 0 gone, 0 refused", 0)
-    assert (service.name, service.organization.name, service.fees) == ("Sunbeams, Saturday", "The club", "£3")
+    assert (service.name, service.organization.name, price_of(service)) == ("Sunbeams, Saturday", "The club", "£3")
     assert (service.minimum_age, service.maximum_age) == (5, 11)
     assert service.places.get().location.postal_code == "CV1 1AA"
     assert [phone.number for phone in service.phones.all()] == ["01632 960001", "01632 960002"]
@@ -105,7 +106,7 @@ def test_encodings_and_delimiters(tmp_path: Path, encoding: str, mark: str) -> N
 
     run("import_services", file)
 
-    assert (Service.objects.get().name, Service.objects.get().fees) == ("Café", "£3")
+    assert (Service.objects.get().name, price_of(Service.objects.get())) == ("Café", "£3")
 
 
 @pytest.mark.parametrize(
@@ -202,8 +203,8 @@ def test_spreadsheet_prices_and_phone_numbers_are_corrected(tmp_path: Path) -> N
     )
 
     priced, free = Service.objects.order_by("-name")
-    assert (priced.fees, priced.phones.get().number) == ("£3.50", "01632 960777")
-    assert (free.fees, free.contacts.count() + free.phones.count()) == ("Free", 0)
+    assert (price_of(priced), priced.phones.get().number) == ("£3.50", "01632 960777")
+    assert (price_of(free), free.contacts.count() + free.phones.count()) == ("Free", 0)
     assert [service.places.get().location.postal_code for service in (priced, free)] == ["CV6 1AA", "CV6"]
 
 

@@ -128,7 +128,7 @@ def test_one_off_uses_the_weekday_and_season_of_its_date() -> None:
     ("values", "expected"),
     [
         ({"fees": "Free"}, {"free", "under_5", "under_10"}),
-        ({"fees": "£3"}, {"under_5", "under_10"}),
+        ({"cost_options": [{"amount": 3}]}, {"under_5", "under_10"}),
         ({"fees": "£3", "cost_options": [{"amount": 12}]}, None),
         ({"fees": "It is free for families."}, {"free", "under_5", "under_10"}),
         ({"fees": "Free for under-5s, £9 for others"}, None),

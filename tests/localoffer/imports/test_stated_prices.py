@@ -1,0 +1,185 @@
+"""A price that a source gives as text is one of the listing's prices."""
+
+from decimal import Decimal
+from io import BytesIO
+
+import pytest
+from bs4 import BeautifulSoup
+from django.urls import reverse
+
+from localoffer.imports.actions.run import import_services
+from localoffer.imports.formats import csv_table
+from localoffer.imports.price_upgrade import move_stated_prices
+from localoffer.lib.values.prices import split_price
+from localoffer.listings.actions.restore import restore
+from localoffer.listings.cards import format_cost
+from localoffer.listings.facets import get_cost_codes
+from localoffer.listings.presenters.prices import present_cost_note, present_prices
+from localoffer.models import CostOption, Service
+from localoffer.oruk.serializers import ServiceSerializer
+from localoffer.providers.forms.change import get_page_fields
+from search.lib import dates
+from search.models import LoadedTable
+from tests.localoffer.support.editors import form_of
+from tests.localoffer.support.prices import edit_price, price_of
+
+pytestmark = pytest.mark.django_db
+
+LONG = "£3 for members.\nOthers pay £5. " + "Ask at the desk. " * 20 + "Thank you."
+LIST = [{"id": "1", "option": "Members", "amount": 2}]
+
+
+def listing():
+    return Service.objects.with_parts().get()
+
+
+def load(cost, description="Swimming"):
+    table = f'ID,Name,Description,Cost\n1,Otters,{description},"{cost}"\n'
+    import_services(csv_table.rows(BytesIO(table.encode()), source="table", columns={}), source="table")
+    return listing()
+
+
+def load_feed(**values):
+    import_services([{"id": "1", "name": "Otters", "status": "active", **values}], source="feed")
+    return listing()
+
+
+def published():
+    service = listing()
+    data = ServiceSerializer([service]).service(service)
+    return data.get("fees"), [option.get("amount") for option in data.get("cost_options", ())]
+
+
+def upgrade():
+    LoadedTable.objects.filter(name="stated prices").delete()
+    move_stated_prices()
+
+
+@pytest.mark.parametrize(
+    ("text", "amount", "unit"),
+    [("£3", "3", ""), ("Free.", "0", ""), ("50p", "0.5", ""), ("£2.50 per session", "2.5", "per session")],
+)
+def test_a_plain_price_has_an_amount(text, amount, unit):
+    assert split_price(text) == (Decimal(amount), unit)
+
+
+@pytest.mark.parametrize("text", ["£3 or £5", "£3 off", "From £3", "Free for under-5s", "£3-£5 a week", "Donations"])
+def test_any_other_price_keeps_its_words(text):
+    assert split_price(text) == (None, text)
+
+
+@pytest.mark.parametrize("text", ["£3.00", "Free", "£2.50 per session", "Donations", LONG])
+def test_the_api_gives_the_text_that_was_imported(text):
+    service = load_feed(fees_description=text)
+
+    assert (price_of(service), service.fees) == (text, "")
+    assert published() == (text, [])
+
+
+@pytest.mark.parametrize(
+    ("text", "card", "codes"),
+    [
+        ("£3", "£3", {"under_5", "under_10"}),
+        ("£30 a term", "£30 a term", set()),
+        ("Donations", "Donations", set()),
+        ("Free. Book first", "Free", {"free", "under_5", "under_10"}),
+    ],
+)
+def test_cards_and_filters_use_it(text, card, codes):
+    service = load(text)
+
+    assert (format_cost(service, dates.today()), get_cost_codes(service, dates.today())) == (card, codes)
+
+
+def test_the_page_shows_all_its_words(client):
+    page = BeautifulSoup(client.get(load_feed(fees=LONG).get_absolute_url()).text, "html.parser")
+
+    assert set(LONG.splitlines()) <= {paragraph.text for paragraph in page.select("p")}
+
+
+def test_an_editor_changes_it_under_prices_and_imports_keep_that(editor):
+    url = reverse("service:edit", args=[load("£3").pk])
+    form = form_of(editor, url)
+    assert (form["cost_options-0-amount"], form["fees"].strip()) == ("3.00", "")
+
+    editor.post(url, form | {"cost_options-0-amount": "4.50"})
+
+    assert published() == ("£4.50", [])
+    assert price_of(load("£3", "Diving")) == price_of(load("£5")) == "£4.50"
+
+
+def test_a_provider_is_shown_it_as_a_price():
+    service = load("£3 or £5")
+    labels = {change.key: change.label for change in get_page_fields("cost", service)}
+
+    assert labels[f"price-{service.cost_options.get().pk}"] == "Price: £3 or £5"
+
+
+def test_a_second_price_makes_it_a_list_in_the_api():
+    CostOption.objects.create(service=load("£3"), option="Members", amount=2)
+
+    assert published() == (None, [3, 2])
+
+
+def test_the_source_changes_and_withdraws_its_price_but_not_an_editors_note(django_user_model):
+    service = load("£3")
+    service.fees = "Ask about bursaries"
+    service._history_user = django_user_model.objects.create_user("editor")
+    service.save()
+
+    assert price_of(load("£4")) == "£4"
+    assert (price_of(load("")), listing().fees) == ("", "Ask about bursaries")
+
+
+def test_a_source_can_change_between_text_and_a_list():
+    load_feed(fees="£3")
+
+    service = load_feed(fees="£3", cost_options=LIST)
+    assert (price_of(service), service.fees) == ("£2", "£3")
+
+    service = load_feed(fees="£3")
+    assert (service.cost_options.get().labelled_text, service.fees) == ("£3", "")
+
+
+def test_help_with_costs_stays_a_note():
+    service = load("Bursaries are available")
+
+    assert (price_of(service), service.fees) == ("", "Bursaries are available")
+
+
+@pytest.mark.parametrize(
+    ("note", "option", "shown"),
+    [("£3", "", ()), ("£3 a session", "", ()), ("£3", "Siblings", ("£3",)), ("£3 for kit", "", ("£3 for kit",))],
+)
+def test_a_bare_price_in_the_note_gives_way_to_a_listed_price(note, option, shown):
+    prices = present_prices([CostOption(amount=4, option=option)], dates.today())
+
+    assert present_cost_note(note, prices) == shown
+
+
+def test_the_upgrade_moves_only_prices_that_have_no_list():
+    stated = Service.objects.create(name="Stated", fees=LONG)
+    Service.objects.create(name="Note", fees="Ask about bursaries")
+    CostOption.objects.create(service=Service.objects.create(name="Listed", fees="£3"), amount=4)
+
+    upgrade()
+
+    notes = dict(Service.objects.values_list("name", "fees"))
+    assert notes == {"Stated": "", "Note": "Ask about bursaries", "Listed": "£3"}
+    assert price_of(stated) == LONG
+    assert CostOption.objects.count() == 2
+
+
+def test_restoring_a_version_from_before_the_upgrade_leaves_one_price(django_user_model):
+    user = django_user_model.objects.create_user("editor")
+    service = Service.objects.create(name="Otters", fees="£3")
+    created = service.history.get().history_date.replace(year=2020)
+    service.history.update(history_date=created)
+    service.fees = "£4"
+    service.save()
+    upgrade()
+    edit_price(service, user, "£5")
+
+    restore(service=service, at=created, by=user)
+
+    assert (price_of(service), listing().fees) == ("£3", "")
