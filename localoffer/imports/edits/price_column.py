@@ -4,7 +4,7 @@ from django.core.exceptions import ValidationError
 
 from localoffer.imports.edits.base import Column
 from localoffer.imports.edits.writer import EditWriter
-from localoffer.lib.values.prices import format_cost, is_price, read_price, states_price
+from localoffer.lib.values.prices import format_cost, is_price, read_price, split_price, states_price
 from localoffer.models import CostOption, Service
 
 
@@ -19,11 +19,12 @@ class PriceColumn(Column):
 
     def parse(self, text: str, service: Service) -> str:
         text = format_cost(text)
-        if not _has_list(service):
+        _, price = _split(text, service)
+        if _can_replace(price, service):
             return text
         is_list_kept = _get_price_lines(service) <= set(text.splitlines())
-        note, _ = _split(text, service)
-        adds_price = states_price(note) and not states_price(service.fees)
+        new_lines = set(text.splitlines()) - _get_price_lines(service)
+        adds_price = any(map(states_price, new_lines)) and not states_price(service.fees)
         if adds_price or not is_list_kept:
             raise ValidationError("This listing has a list of prices. Open it to change them.", code="price_list")
         return text
@@ -34,6 +35,14 @@ class PriceColumn(Column):
             writer.change(service, service, "fees", note)
         if not _has_list(service):
             _save_price(format_cost(price), service, writer)
+
+
+def _can_replace(text: str, service: Service) -> bool:
+    """Only an amount replaces a price entered on the form. Release 5's downloads did not show such a price."""
+    if _has_list(service):
+        return False
+    amount, _ = split_price(text)
+    return amount is not None or all(price.stated_as for price in service.cost_options.all())
 
 
 def _save_price(text: str, service: Service, writer: EditWriter) -> None:

@@ -57,16 +57,17 @@ class StatedPrice:
             self.changes.create(CostOption(service=self.service, **values), on=self.service)
         for price in replaced:
             self.changes.remove(price)
-        if self._has_price_in_note():
+        if self._get_source_note():
             self.changes.set_values(self.service, {_TEXT: ""})
 
-    def _has_price_in_note(self) -> bool:
-        """Return whether the note holds the source's earlier price, as it does beside a list of prices."""
+    def _get_source_note(self) -> str:
+        """Return the listing's note if it is the source's earlier text, which the price replaces."""
         note = self.service.fees
-        return is_price(note) and digest(note) == self.previous_digest
+        return note if note and digest(note) == self.previous_digest else ""
 
     def _should_apply(self, replaced: list[CostOption], text: str) -> bool:
-        old = "\n".join(price.labelled_text for price in replaced)
+        lines = [price.labelled_text for price in replaced]
+        old = "\n".join(filter(None, (*lines, self._get_source_note())))
         guard = ""
         if not self.prices and not self.service._state.adding:
             # Up to release 5, a person removed an imported price by emptying this field.

@@ -26,6 +26,7 @@ from localoffer.models import (
     Schedule,
     Service,
 )
+from tests.localoffer.support.prices import price_of
 
 TABLE = """ID,Name,Venue,Address,Postcode,Times,Cost,Hoist,Confidential address
 1,Otters,Moat Pool,1 Moat Lane,CV6 1AA,Saturday 10-11am,£3,No,
@@ -207,6 +208,7 @@ def test_a_price_is_changed_where_it_is_stored(editor):
 
     assert preview(Drama={"Cost details": "£5"}).refused == 1
     assert preview(Drama={"Cost details": "£5\nMembers: £2"}).refused == 1
+    assert preview(Chess={"Cost details": "Ask about bursaries"}).refused == 1
     drama = {"Cost details": "Ask about bursaries\nMembers: £2"}
     apply(editor, Chess={"Cost details": "£2.50"}, Otters={"Cost details": "£30 a term"}, Drama=drama)
 

@@ -21,7 +21,7 @@ from signpost.inputs.exceptions import UnreadableInputError
 from tests.localoffer.imports.support import upload_file
 from tests.localoffer.support.editors import form_of, signed_in
 from tests.localoffer.support.feeds import a_service
-from tests.localoffer.support.prices import price_of
+from tests.localoffer.support.prices import edit_price, price_of
 
 pytestmark = pytest.mark.django_db
 
@@ -118,9 +118,7 @@ def test_fields_are_chosen_one_by_one(editor: Client, source: Source) -> None:
 
 def test_bulk_choice_does_not_overwrite_local_edits(editor: Client, source: Source) -> None:
     import_services([a_service(fees="£3")], source="Avonford")
-    service = Service.objects.get()
-    service.fees, service._history_user = "£3.50", editor.get("/admin/").wsgi_request.user
-    service.save()
+    edit_price(Service.objects.get(), editor.get("/admin/").wsgi_request.user, "£3.50")
     plan = populate_plan(create_plan(source=source), [a_service(fees="£4"), a_service("Two")])
     url = reverse("imports:plan", args=[plan.pk])
 

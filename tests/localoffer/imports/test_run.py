@@ -36,7 +36,7 @@ from localoffer.search.documents import service_document
 from search.models import Note
 from tests.localoffer.imports.support import count_rows_by_model
 from tests.localoffer.support.feeds import DATA, ORUK_EXAMPLE, a_service, at_a_place, run, write_feed
-from tests.localoffer.support.prices import price_of
+from tests.localoffer.support.prices import edit_price, price_of
 
 pytestmark = pytest.mark.django_db
 
@@ -160,13 +160,12 @@ def test_values_removed_from_source_are_cleared() -> None:
 def test_local_edit_survives_while_source_value_is_unchanged() -> None:
     import_services([a_service(fees="£3", description="Music")], source="feed")
     service = Service.objects.get()
-    service.fees = "£4 since September"
-    service.save()
+    edit_price(service, None, "£4 since September")
 
     import_services([a_service(fees="£3", description="Music and play")], source="feed")
 
     service.refresh_from_db()
-    assert (service.fees, service.description) == ("£4 since September", "Music and play")
+    assert (price_of(service), service.description) == ("£4 since September", "Music and play")
 
 
 def test_older_confirmation_does_not_replace_newer() -> None:

@@ -6,16 +6,19 @@ from io import BytesIO
 import pytest
 from bs4 import BeautifulSoup
 from django.urls import reverse
+from django.utils import timezone
 
 from localoffer.imports.actions.run import import_services
+from localoffer.imports.actions.undo import undo
 from localoffer.imports.formats import csv_table
 from localoffer.imports.price_upgrade import move_stated_prices
+from localoffer.imports.writer.undo_log import Changed
 from localoffer.lib.values.prices import split_price
 from localoffer.listings.actions.restore import restore
 from localoffer.listings.cards import format_cost
 from localoffer.listings.facets import get_cost_codes
 from localoffer.listings.presenters.prices import present_cost_note, present_prices
-from localoffer.models import CostOption, Service
+from localoffer.models import CostOption, ImportPlan, Outcome, PlanState, RowKind, Service, Source
 from localoffer.oruk.serializers import ServiceSerializer
 from localoffer.providers.forms.change import get_page_fields
 from search.lib import dates
@@ -100,7 +103,7 @@ def test_the_page_shows_all_its_words(client):
 def test_an_editor_changes_it_under_prices_and_imports_keep_that(editor):
     url = reverse("service:edit", args=[load("£3").pk])
     form = form_of(editor, url)
-    assert (form["cost_options-0-amount"], form["fees"].strip()) == ("3.00", "")
+    assert (form["cost_options-0-amount"], listing().fees) == (["3.00"], "")
 
     editor.post(url, form | {"cost_options-0-amount": "4.50"})
 
@@ -145,6 +148,7 @@ def test_help_with_costs_stays_a_note():
     service = load("Bursaries are available")
 
     assert (price_of(service), service.fees) == ("", "Bursaries are available")
+    assert (price_of(load("£3")), listing().fees) == ("£3", "")
 
 
 @pytest.mark.parametrize(
@@ -168,6 +172,27 @@ def test_the_upgrade_moves_only_prices_that_have_no_list():
     assert notes == {"Stated": "", "Note": "Ask about bursaries", "Listed": "£3"}
     assert price_of(stated) == LONG
     assert CostOption.objects.count() == 2
+
+
+def test_imports_from_before_the_upgrade_are_undone_in_the_price(django_user_model):
+    user = django_user_model.objects.create_user("editor")
+    service = Service.objects.create(name="Otters", fees="£4")
+    source = Source.objects.create(name="table")
+    plans = []
+    for old in ("", "£3"):
+        plan = ImportPlan.objects.create(source=source, state=PlanState.APPLIED)
+        journal = [Changed(service, {"fees": old}).to_json()]
+        plan.rows.create(
+            service_id=service.pk, kind=RowKind.CHANGE, outcome=Outcome.DONE, done_at=timezone.now(), journal=journal
+        )
+        plans.append(plan)
+    upgrade()
+
+    undo(plan=plans[1], by=user)
+    assert (price_of(service), listing().fees) == ("£3", "")
+
+    undo(plan=plans[0], by=user)
+    assert (price_of(service), listing().fees) == ("", "")
 
 
 def test_restoring_a_version_from_before_the_upgrade_leaves_one_price(django_user_model):
