@@ -40,7 +40,7 @@ def example(field):
         "choices": codes[:2],
         "lines": [f"Some {field.name}"],
     }
-    by_name = {"kind": Kind.SETTING.value, "status": Status.TEMPORARILY_CLOSED.value}
+    by_name = {"kind": Kind.SETTING.value, "status": Status.TEMPORARILY_CLOSED.value, "fees": "Some bursaries"}
     return by_name.get(field.name, by_type.get(field.type, f"Some {field.name}"[: field.model_field.max_length]))
 
 

@@ -5,6 +5,7 @@ from decimal import Decimal
 from pathlib import Path
 
 import pytest
+from django.utils.html import strip_tags
 
 from localoffer.imports.actions.run import import_services
 from localoffer.imports.formats.row import Row, strip_markup
@@ -194,7 +195,7 @@ def test_hsds_fields_reach_the_page_and_the_api(client):
     place = service["service_at_locations"][0]
     shown = service["fees"], place["location"]["addresses"][0]["address_1"], place["phones"][0]["number"]
     assert shown == ("£4 a session", "Unit 4, 12 Mill Lane", "01632 960111")
-    assert all(text in page for text in shown)
+    assert all(text in strip_tags(page) for text in shown)
 
 
 def test_confidential_venue_keeps_its_phone_private(client, tmp_path):
