@@ -18,7 +18,7 @@ from cms.models import SiteSettings
 from cms.safety_advice.actions import CHECK_REQUESTED_ACTION
 from cms.starter.selectors import get_progress
 from governance.models import ReportingLink
-from localoffer.models import AgePage, CoverageRow, GuidePage, Term
+from localoffer.models import AgePage, CostOption, CoverageRow, GuidePage, Service, Term
 from search.areas import current
 from search.lib import data_files
 from search.models import CrisisContact
@@ -57,6 +57,12 @@ PRIVATE_LINKS = {
     "localoffer_comment": "/local-offer/comments/{}/",
 }
 HASHED = {(table, "token") for table in PRIVATE_LINKS} | {("governance_reportinglink", "fingerprint")}
+# A stated price moves to the list of prices, and the guess at a place to go is stored. Both are checked below.
+MOVED_FACTS = {
+    (table, column)
+    for table in ("localoffer_service", "localoffer_historicalservice")
+    for column in ("fees", "is_place_to_go")
+}
 RENAMED_TERMS = ("step_free", "bus_near")  # checked below
 DRAFT_SYNONYMS = "search_synonymgroup"  # checked below
 CONVERTED_REVISIONS = ("standardpage", "localofferpage", "strategiespage", "guidepage")
@@ -102,7 +108,7 @@ NEEDS_A_PROVIDER = "/account/sso/"  # tested with single sign-on
 
 
 def columns_by_table(release):
-    converted = FROM_SETTINGS | CHILD_COUNTS | REINDEXED
+    converted = FROM_SETTINGS | CHILD_COUNTS | REINDEXED | MOVED_FACTS
     if release == 1:
         converted |= CONVERTED_COLUMNS
     if release < 4:
@@ -158,6 +164,21 @@ def sent_links(release):
     return {}
 
 
+@pytest.fixture(scope="module")
+def cost_details(release):
+    """The text about costs in each listing's versions, by slug and version. `upgraded` fills it."""
+    return {}
+
+
+def read_cost_details():
+    """The listing itself is the version None."""
+    current = Service.objects.values_list("slug", "fees")
+    details = {(slug, None): text for slug, text in current}
+    for slug, version, text in Service.history.values_list("slug", "history_id", "fees"):
+        details[slug, version] = text
+    return details
+
+
 def read_links():
     links = {}
     with connection.cursor() as cursor:
@@ -168,7 +189,7 @@ def read_links():
 
 
 @pytest.fixture(scope="module")
-def upgraded(release, sent_links, django_db_setup, django_db_blocker, tmp_path_factory):
+def upgraded(release, sent_links, cost_details, django_db_setup, django_db_blocker, tmp_path_factory):
     """Upgrade the release's site. Return {table: (columns, rows)} as the release stored them."""
     folder = tmp_path_factory.mktemp(f"release_{release}")
     usual = connection.settings_dict["NAME"]
@@ -186,6 +207,7 @@ def upgraded(release, sent_links, django_db_setup, django_db_blocker, tmp_path_f
                 table: (columns, rows(table, columns, release)) for table, columns in columns_by_table(release).items()
             }
             sent_links.update(read_links())
+            cost_details.update(read_cost_details())
             call_command("set_up", stdout=io.StringIO())
             yield before
         finally:
@@ -199,6 +221,20 @@ def test_every_row_is_unchanged(upgraded, release):
 
     assert {table: found for table, found in lost.items() if found} == {}
     assert upgraded["governance_pin"][1].total() == {1: 3, 2: 5, 3: 8, 4: 9, 5: 10}[release]
+
+
+def test_cost_details_stay_or_become_a_price_in_the_same_words(upgraded, cost_details):
+    prices = dict(CostOption.objects.exclude(stated_as="").values_list("service__slug", "stated_as"))
+    after = read_cost_details()
+
+    for (slug, version), text in cost_details.items():
+        if after[slug, version] != text:
+            assert (after[slug, version], prices[slug]) == ("", text)
+
+
+@pytest.mark.parametrize("release", [5], indirect=True)
+def test_release_5s_places_to_go_are_stored(upgraded):
+    assert Service.objects.filter(is_place_to_go=True).count() == 8
 
 
 @pytest.mark.parametrize(
