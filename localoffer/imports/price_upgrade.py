@@ -25,7 +25,7 @@ def move_stated_prices() -> None:
     prices = [CostOption(service_id=pk, **read_price(text)) for pk, text in texts if is_price(text)]
     CostOption.objects.bulk_create(prices, batch_size=500)
     for price in prices:
-        Service.objects.filter(pk=price.service_id).update(fees="")
+        Service.objects.filter(cost_options=price).update(fees="")
         _move_history(price)
         _convert_undo_logs(price)
 

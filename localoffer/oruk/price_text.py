@@ -5,7 +5,9 @@ from localoffer.models import CostOption, Service, ServiceAtLocation
 
 def get_fees(service: Service) -> str:
     price = _find_stated_price(service)
-    return "\n".join(filter(None, (price and price.text, service.fees)))
+    if price is None:
+        return service.fees
+    return "\n".join(filter(None, (price.text, service.fees)))
 
 
 def get_cost_options(of: Service | ServiceAtLocation) -> list[CostOption]:

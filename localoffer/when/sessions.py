@@ -212,7 +212,7 @@ class SessionBuilder:
 
     def _read_limits(self) -> Session:
         cancelled = [str(day) for part in self._take_exceptions(Kind.DATES) for day in self._resolve(part.value)]
-        extension = {"season": self._read_season(), "except": cancelled, "months": self._read_months()}
+        extension: Session = {"season": self._read_season(), "except": cancelled, "months": self._read_months()}
         extension["skips_bank_holidays"] = bool(self._take_exceptions(Kind.BANK_HOLIDAY))
         extension = _drop_blanks(extension)
         return _drop_blanks({"valid_from": str(self.first or ""), "valid_to": str(self.last or ""), "send": extension})

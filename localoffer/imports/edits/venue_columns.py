@@ -54,7 +54,8 @@ class AddressColumn(VenueColumn):
         text = " ".join(text.split())
         if text and self.field == "postal_code":
             text = _parse_postcode(text)
-        Location._meta.get_field(self.field).run_validators(text)
+        field: Any = Location._meta.get_field(self.field)
+        field.run_validators(text)
         return text
 
 

@@ -16,9 +16,9 @@ _TICKS = {"yes", "y", "true", "1", "✓", "✔", "open"}
 def find_day(heading: str) -> str:
     """Return “Monday” for a heading such as “Mon” or “Opening hours (Monday)”, or else an empty string."""
     words = [word for word in split_words(heading) if word not in _OTHER_WORDS]
-    if len(words) != 1:
+    if len(words) != 1 or words[0] not in WORDS:
         return ""
-    kind, codes = WORDS.get(words[0], (None, ()))
+    kind, codes = WORDS[words[0]]
     if kind not in (Kind.DAY, Kind.DAYS) or len(codes) != 1:
         return ""
     return DAY_NAMES[DAY_CODES.index(codes[0])]

@@ -45,7 +45,7 @@ def split_extra_sessions(entry: Entry, own: list[Session]) -> tuple[list[Session
 
 def _split_note(note: str) -> list[str]:
     """Return the sentences. One that mentions a closure or several sessions is split at its commas."""
-    pieces = []
+    pieces: list[str] = []
     for sentence in _SENTENCE_END.split(note):
         if _CLOSURE.search(sentence) or len(_NAME.findall(sentence)) > 1:
             pieces += sentence.split(",")
