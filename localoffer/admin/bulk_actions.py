@@ -16,10 +16,10 @@ from django.urls import reverse
 from django.utils import timezone
 from wagtail.admin import messages
 from wagtail.admin.views.bulk_action import BulkAction
+from wagtail.admin.widgets import AdminDateInput
 from wagtail.admin.widgets.button import ListingButton
 from wagtail.permissions import policy_registry
 
-from localoffer.admin.date_fields import DatePicker
 from localoffer.admin.suspensions import SUSPEND, PrivateReasonForm
 from localoffer.admin_base.forms import TermsField
 from localoffer.exceptions import ActionError
@@ -79,7 +79,7 @@ class ConsentForm(forms.Form):
         max_length=MAX_BASIS_LENGTH,
         help_text="For example, “Each agreed to publication on the directory’s sign-up form”. This is not published.",
     )
-    on = DayField(label="Date of consent", initial=dates.today, widget=DatePicker)
+    on = DayField(label="Date of consent", initial=dates.today, widget=AdminDateInput)
 
 
 class BulkConfirmForm(ConfirmerForm):

@@ -1,7 +1,5 @@
 """Let people type a date in the admin as they would in a spreadsheet."""
 
-from typing import Any
-
 from django.db import models
 from wagtail.admin.forms.models import register_form_field_override
 from wagtail.admin.widgets import AdminDateInput
@@ -9,13 +7,6 @@ from wagtail.admin.widgets import AdminDateInput
 from localoffer.providers.form_fields import DayField
 
 
-class DatePicker(AdminDateInput):
-    """Wagtail's date picker, which would otherwise replace a date that it cannot read with today's."""
-
-    def get_config(self) -> dict[str, Any]:
-        return {**super().get_config(), "validateOnBlur": False}
-
-
 def register_date_field() -> None:
     """Use `DayField` for every model's dates, in all admin forms."""
-    register_form_field_override(models.DateField, override={"form_class": DayField, "widget": DatePicker})
+    register_form_field_override(models.DateField, override={"form_class": DayField, "widget": AdminDateInput})

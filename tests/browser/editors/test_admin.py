@@ -100,7 +100,7 @@ def test_typed_date_is_not_replaced_with_today(live_demonstration, admin):
         assert day.input_value() == typed
         follow(admin.get_by_role("button", name="Create"))
 
-    admin.get_by_text("Enter a valid date.").wait_for()
+    admin.get_by_text("Enter a date, such as 28/11/2026.").wait_for()
     reviewed = OfferReview.objects.order_by("-pk").values_list("reviewed_on", flat=True)
     assert [str(each) for each in reviewed[:2]] == ["2025-07-12", "2025-07-12"]
 

@@ -3,8 +3,8 @@ from datetime import date
 import pytest
 from django.core.exceptions import ValidationError
 from django.urls import reverse
+from wagtail.admin.widgets import AdminDateInput
 
-from localoffer.admin.date_fields import DatePicker
 from localoffer.models import SchoolTerm
 from localoffer.providers.form_fields import DayField
 from tests.localoffer.support.editors import signed_in
@@ -46,4 +46,4 @@ def test_admin_forms_use_the_field():
 
     assert SchoolTerm.objects.get(name="Test").starts_on == date(2027, 1, 4)
     field = editor.get(reverse("service:add")).context["form"].fields["waiting_as_of"]
-    assert (type(field), type(field.widget)) == (DayField, DatePicker)
+    assert (type(field), type(field.widget)) == (DayField, AdminDateInput)
