@@ -8,7 +8,7 @@ from django.db.models import Count, Exists, F, Min, OuterRef, Q, QuerySet
 from wagtail.models import PageLogEntry
 
 from localoffer.feedback.actions.respond import CONTACT_RETENTION_DAYS
-from localoffer.imports.access.selectors import match_waiting_listings
+from localoffer.imports.access.selectors import match_unchecked_places_to_go
 from localoffer.listings import text_checks
 from localoffer.listings.freshness import load_rules
 from localoffer.listings.link_checker import guides_with_broken_links, listings_with_broken_links
@@ -95,8 +95,8 @@ LISTINGS = (
     TaskType(
         "access",
         "Access to check",
-        "at a venue with access to confirm",
-        lambda today: match_waiting_listings(),
+        "in Places to go with access to confirm",
+        lambda today: match_unchecked_places_to_go(),
         url_name="check_times:start_access",
     ),
     TaskType(

@@ -26,9 +26,10 @@ def count_waiting_venues(source: str | None = None) -> int:
     return len(waiting)
 
 
-def match_waiting_listings() -> Q:
-    places = get_current_places().filter(location__in=[position.pk for position in _list_waiting()])
-    return Q(pk__in=places.order_by().values("service"))
+def match_unchecked_places_to_go() -> Q:
+    """Match the places to go that are in the queue for the first time. Finding the rest means reading all their text."""
+    places = get_current_places().filter(location__access_read__isnull=True)
+    return Q(is_place_to_go=True, pk__in=places.order_by().values("service"))
 
 
 def find_next_venue(after: UUID | None = None) -> UUID | None:

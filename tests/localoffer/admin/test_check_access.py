@@ -59,7 +59,6 @@ def stored():
 def test_one_click_publishes_only_the_plain_suggestions_and_none_of_their_words(editor, client, load):
     load(PARK | {"Fenced?": "Yes"})
     assert stored() == {}
-    assert START in dashboard_links(editor).values()
     assert START in editor.get(reverse("imports:plan", args=[ImportPlan.objects.get().pk])).text
     assert PARK["Notes"] in editor.get(START, follow=True).text
 
@@ -215,6 +214,16 @@ def test_indoors_is_not_accessibility_on_the_public_page(editor, client, load):
 def test_typing_indoors_is_not_an_access_need():
     request = read_parameters(QueryDict("q=play indoors with a hoist")).request
     assert request.access_needs == (("hoist",),)
+
+
+def test_the_home_page_asks_about_a_place_to_go_until_it_is_checked(editor, load):
+    load(PARK)
+    Service.objects.update(is_place_to_go=True)
+    assert START in dashboard_links(editor).values()
+
+    answer(editor)
+
+    assert START not in dashboard_links(editor).values()
 
 
 def test_checking_access_is_a_launch_step(editor, load):
