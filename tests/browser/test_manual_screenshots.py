@@ -139,6 +139,8 @@ def test_check_access(sign_in: SignIn, save: Save) -> None:
     editor = sign_in("editor")
     menu(editor, "Settings > Import settings > Check times and access")
     select(editor, "Check access")
+    while not heading(editor, "Cogwheel Transport Museum").count():
+        select(editor, "Skip")
     expect(editor.get_by_text("A quiet room is planned.”")).to_be_visible()
     editor.set_viewport_size({"width": 1280, "height": 800})
     save("check-access.png", capture(editor))
