@@ -36,8 +36,10 @@ def get_yearly_limits(schedule: Any) -> YearlyLimits:
 
 
 def _describe_months(months: Sequence[int]) -> str:
+    if not months:
+        return ""
     off = [month_name[month] for month in MONTHS if month not in months]
-    if not months or not off:
+    if not off:
         return ""
     if len(off) <= _FEW:
         return f"not in {' or '.join(off)}"
