@@ -58,6 +58,8 @@ def _scan(text: str) -> Iterator[tuple[Kind, Any, int, int]]:
 def _find_longest_phrase(first: re.Match[str]) -> str:
     if first[0] == "-":
         return "-"
+    if squash(first[0]) not in _PREFIXES:
+        return ""  # most words, which need not be matched again
     longest = ""
     for last in _TOKEN.finditer(first.string, first.start()):
         phrase = first.string[first.start() : last.end()]
