@@ -209,9 +209,8 @@ def _is_about_sessions(part: Part, context: _Context) -> bool:
         case Kind.VAGUE:
             return context.follows("dates", "days", "times", "day", "time") and not context.after
         case Kind.STOPPED | Kind.CLOSED:
-            return not _has(
-                context.before, "if", "when", "who", "list", "waiting list", "bookings"
-            ) and not context.precedes("to")
+            is_about_something_else = _has(context.before, "if", "when", "who", "list", "waiting list", "bookings")
+            return not is_about_something_else and not context.precedes("to")
         case Kind.REPEAT if part.value == Repeat("month"):
             return not context.follows(Kind.MONTHLY_DAYS)
     return part.kind < Kind.CLOCK and part.kind not in (Kind.PART_OF_DAY, Kind.BANK_HOLIDAY)

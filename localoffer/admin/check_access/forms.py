@@ -9,7 +9,8 @@ from django.db.models import Q
 from localoffer.imports.access.evidence import Quote, gather_evidence, get_current_places
 from localoffer.imports.diff import field_values
 from localoffer.imports.types import digest
-from localoffer.models import AccessFact, Answer, Kind, Location, Service, Term
+from localoffer.models import AccessFact, Answer, Location, Service, Term
+from localoffer.suggestions.places import PLACE_KINDS
 
 ANSWERS = [
     *((each.value, each.label) for each in (Answer.YES, Answer.PARTLY, Answer.NO)),
@@ -86,7 +87,7 @@ class AccessForm(forms.Form):
     def _list_possible_places(self) -> list[Service]:
         could_be_one = Q(is_place_to_go=True)
         if not self.venue.mask_exact_address:
-            could_be_one |= Q(kind__in=(Kind.ACTIVITY, Kind.SERVICE))
+            could_be_one |= Q(kind__in=PLACE_KINDS)
         return list(self.listings.filter(could_be_one).order_by("name", "pk"))
 
     def _add_place_field(self, listing: Service) -> forms.BoundField:

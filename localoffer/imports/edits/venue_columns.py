@@ -5,6 +5,7 @@ from typing import Any
 from django.core.exceptions import ValidationError
 
 from localoffer.imports.edits.base import Column, choose
+from localoffer.imports.formats.table.access import MOST_CAUTIOUS_FIRST
 from localoffer.models import AccessFact, Answer, Location, Service, Term
 from localoffer.models.locations import FULL_POSTCODE, format_postcode, get_postcode_error, outcode_of
 
@@ -12,8 +13,6 @@ SEVERAL = "(several venues)"
 CONFIDENTIAL = "(confidential)"
 _ADDRESS_HEADINGS = {"name": "Venue", "address_1": "Street address", "city": "Town", "postal_code": "Postcode"}
 ADDRESS_FIELDS = tuple(_ADDRESS_HEADINGS)
-# The most cautious answer is first.
-_ANSWERS = (Answer.NO, Answer.PARTLY, Answer.YES)
 _ANSWERS_BY_NAME = {"yes": Answer.YES, "y": Answer.YES, "partly": Answer.PARTLY, "no": Answer.NO, "n": Answer.NO}
 
 
@@ -71,7 +70,7 @@ class AccessColumn(VenueColumn):
 
     def read_venue(self, venue: Location) -> str:
         given = {fact.answer for fact in self.get_facts(venue)}
-        return next((self.format(answer) for answer in _ANSWERS if answer in given), "")
+        return next((self.format(answer) for answer in MOST_CAUTIOUS_FIRST if answer in given), "")
 
     def format(self, value: Answer) -> str:
         return "" if value == Answer.NOT_ASKED else str(value.label)

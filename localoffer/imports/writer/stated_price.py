@@ -11,7 +11,7 @@ _LIST = "parts.cost_options"
 
 
 def get_stated_price(listing: Listing) -> str:
-    """Return the source's text about costs, unless it is a note or stands beside a list of prices."""
+    """Return the source's text about costs, unless it is a note or the source also lists prices."""
     text: str = listing.values.get(_TEXT, "")
     return text if is_price(text) and not listing.get_all_parts("cost_options") else ""
 
