@@ -9,7 +9,7 @@ from datetime import time
 from typing import NamedTuple
 
 from localoffer.imports.diff import field_values
-from localoffer.imports.formats.table.entry import COLUMN_SUFFIX
+from localoffer.imports.formats.table.entry import get_unpublished_cells
 from localoffer.imports.formats.unsure import mark_unsure
 from localoffer.imports.types import Values
 from localoffer.listings.provenance import IMPORTED, get_manually_edited_fields
@@ -47,7 +47,7 @@ def queue_misread_hours() -> None:
 
 def _list_texts(session: Schedule, listing: Service) -> Iterator[str]:
     yield from (session.description, session.notes, listing.description)
-    yield from (text for heading, text in listing.extra.items() if heading.endswith(COLUMN_SUFFIX))
+    yield from get_unpublished_cells(listing.extra).values()
 
 
 def _find_correction(texts: Iterable[str], session: Values) -> _Correction | None:

@@ -7,7 +7,7 @@ from localoffer.imports.diff import field_values, format_schedules
 from localoffer.imports.formats.oruk.parts import PartsMapper
 from localoffer.imports.formats.row import Row
 from localoffer.imports.formats.stated_dates import CHECK_DATES
-from localoffer.imports.formats.table.entry import COLUMN_SUFFIX
+from localoffer.imports.formats.table.entry import get_unpublished_cells
 from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Values, digest
 from localoffer.imports.writer.time_answers import get_imported_values
@@ -74,8 +74,7 @@ class Question:
     @property
     def other_columns(self) -> dict[str, str]:
         """The row's unpublished cells by heading, which often hold the answer."""
-        stored = self.listing.extra.items()
-        return {key.removesuffix(COLUMN_SUFFIX): text for key, text in stored if key.endswith(COLUMN_SUFFIX)}
+        return get_unpublished_cells(self.listing.extra)
 
     @property
     def version(self) -> str:

@@ -11,7 +11,7 @@ from django.db.models import QuerySet
 from localoffer.imports.access.features import BUILDING_FEATURES
 from localoffer.imports.access.mentions import UNCLEAR, Mention, combine_answers, find_mentions
 from localoffer.imports.formats.table.access import MOST_CAUTIOUS_FIRST
-from localoffer.imports.formats.table.entry import COLUMN_SUFFIX, NOTES_HEADING
+from localoffer.imports.formats.table.entry import NOTES_HEADING, get_unpublished_cells
 from localoffer.imports.types import digest
 from localoffer.imports.values.access import tidy_question
 from localoffer.models import AccessFact, Answer, Location, LocationType, ServiceAtLocation, Status, Term
@@ -132,10 +132,7 @@ def _quote_listings(venues: QuerySet[Location]) -> dict[UUID, list[Quote]]:
 
 def _read_columns(extra: dict[str, Any]) -> Iterator[tuple[str, str]]:
     """Yield the heading and text of each unpublished cell. A cell such as “Yes” makes sense only with its heading."""
-    for key, cell in extra.items():
-        if not key.endswith(COLUMN_SUFFIX):
-            continue
-        heading = key.removesuffix(COLUMN_SUFFIX)
+    for heading, cell in get_unpublished_cells(extra).items():
         if NOTES_HEADING.search(heading):
             yield heading, cell
         elif find_mentions(heading) and not find_mentions(cell):

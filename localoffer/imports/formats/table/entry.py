@@ -4,7 +4,7 @@ import re
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from datetime import date
-from typing import Self
+from typing import Any, Self
 from uuid import UUID
 
 from localoffer.imports.formats.table.columns import CODES, SKIP
@@ -31,6 +31,11 @@ COLUMN_SUFFIX = " (column)"
 NOTES_HEADING = re.compile(r"note|comment", re.IGNORECASE)
 PERSONAL_TITLE = re.compile(r"(?:mr|mrs|ms|miss|mx|dr|rev|prof|cllr)\.?", re.IGNORECASE)
 BARE_AGES = re.compile(r"[\d\s.+–-]+|\d+ to \d+")
+
+
+def get_unpublished_cells(extra: Mapping[str, Any]) -> dict[str, str]:
+    """Return the cells of unpublished columns that `extra` holds, keyed by the table's own headings."""
+    return {key.removesuffix(COLUMN_SUFFIX): cell for key, cell in extra.items() if key.endswith(COLUMN_SUFFIX)}
 
 
 class Cells(list[str]):
