@@ -17,7 +17,7 @@ from localoffer.models.fields import Lines, OldUrls, Ticks
 from signpost.dates import format_date
 
 Section = Literal[
-    "summary", "ages", "contact",  # always open
+    "summary", "ages", "booking", "contact",  # always open
     "cost", "status", "eligibility", "referral", "admissions", "waiting", "delivery", "about", "other",
 ]  # fmt: skip
 Page = Literal["about", "for", "asking", "where", "times", "cost", "access", "contact", "questions"]
@@ -179,6 +179,10 @@ FIELDS = (
     ListingField(
         "referral", "referral", api_help="Who can make a referral.",
         question=Question("asking", "Who can make a referral?", SELECT_ALL),
+    ),
+    ListingField(
+        "booking", "booking", api_help="Whether families must book, or can just turn up. Absent if unknown.",
+        question=Question("asking", "Do families need to book?", trusted=True),
     ),
     ListingField(
         "application_process", "waiting", api=STANDARD, question=Question("asking", "How do people apply, and what happens next?"),

@@ -77,6 +77,7 @@ from localoffer.models.schedules import (
 )
 from localoffer.models.services.choices import (
     PUBLIC_STATUSES,
+    Booking,
     Carer,
     CheckedBy,
     Delivery,
@@ -113,6 +114,7 @@ __all__ = [
     "AnnualReport",
     "Answer",
     "BankHoliday",
+    "Booking",
     "CallReason",
     "Carer",
     "ChangeKind",

@@ -89,6 +89,7 @@ _ESSENTIALS = [
     AccessLinksPanel(),
     *section_panels("ages"),
     _PRICE_ROWS,
+    *section_panels("booking"),
     *section_panels("contact"),
     _PHONE_ROWS,
 ]
@@ -119,7 +120,7 @@ LISTING_PANELS = ObjectList(
         FoldedPanel(section_panels("eligibility"), heading="Who it is for"),
         FoldedPanel(section_panels("referral"), heading="Referrals", attrs=_MAY_NEED_REFERRAL),
         FoldedPanel(section_panels("admissions"), heading="Admissions", attrs=show_if_any(kind=[Kind.SETTING])),
-        FoldedPanel(section_panels("waiting"), heading="Booking and waiting list"),
+        FoldedPanel(section_panels("waiting"), heading="How to apply and waiting list"),
         FoldedPanel(section_panels("cost"), heading="Funding and help with costs"),
         FoldedPanel([_CONTACT_ROWS], heading="Named contacts"),
         FoldedPanel([*section_panels("delivery"), _AREA_ROWS], heading="Delivery and area"),

@@ -72,6 +72,11 @@ class Referral(models.TextChoices):
     ANY_PROFESSIONAL = "any_professional", "Through any professional"
 
 
+class Booking(models.TextChoices):
+    BOOK_FIRST = "book_first", "Book first"
+    TURN_UP = "turn_up", "Just turn up"
+
+
 class Carer(models.TextChoices):
     FREE = "free", "A carer comes free"
     PAYS = "pays", "A carer pays"

@@ -25,6 +25,7 @@ from localoffer.models.services.choices import (
     PLACE_TO_GO,
     PUBLIC_STATUSES,
     WITHOUT_DIAGNOSIS,
+    Booking,
     Carer,
     CheckedBy,
     Delivery,
@@ -364,6 +365,14 @@ class Service(PreDeleteMixin, Tracked, ClusterableModel):
         help_text="Who decides whether a child is eligible. For example, “The SENCO and the council’s panel”.",
     )
     referral = Ticks("referral routes", among=Referral.choices)
+    booking = models.CharField(
+        max_length=20,
+        choices=Booking,
+        blank=True,
+        default="",
+        db_default="",
+        help_text="Leave blank if you do not know, or if it depends on the session.",
+    )
     application_process = models.TextField("how to apply", blank=True)
 
     waiting_open = models.BooleanField("spaces available or waiting list open", null=True, blank=True)
