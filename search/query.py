@@ -216,7 +216,7 @@ class SearchRequest:
     Filters:
 
     - `filters`: facet -> codes, with OR within a facet (AND for access) and AND between facets.
-    - `age`: one age, which must be in the document's range.
+    - `age` and `other_ages`: the children's ages. At least one must be in the document's range.
     - `demands`: other hard filters, such as "not Sundays".
     - `preferences`: soft filters. Documents that match them all rank first.
     - `excluded`: the IDs of documents to leave out.
@@ -260,6 +260,12 @@ class SearchRequest:
     wants_leisure: bool = False
     without_session: frozenset[str] = frozenset()
     session_gaps: Mapping[Preference, frozenset[str]] = field(default_factory=lambda: MappingProxyType({}))
+    other_ages: tuple[float, ...] = ()
+
+    @property
+    def ages(self) -> tuple[float, ...]:
+        """Every child's age."""
+        return self.other_ages if self.age is None else (self.age, *self.other_ages)
 
     def wanted_codes(self, facet: str) -> tuple[str, ...]:
         """Return the facet's selected codes, or else those parsed from the query."""

@@ -67,8 +67,9 @@ def whats_on_map(request: HttpRequest) -> JsonResponse:
 @require_safe
 @request_cache_scope()
 def places_to_go_map(request: HttpRequest) -> JsonResponse:
-    query = parse_place_filters(request.GET).search.request
-    places = [match.place for match in find_venues(query) if not match.is_unsure]
+    filters = parse_place_filters(request.GET)
+    matches = find_venues(filters.search.request, filters.day)
+    places = [match.place for match in matches if not match.is_unsure]
     venues: dict[UUID, set[UUID]] = {place.listing.pk: set() for place in places}
     for place in places:
         if place.location_id:

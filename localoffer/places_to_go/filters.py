@@ -1,16 +1,20 @@
 """Parse the page's query string. Parsing never fails: unusable values are reported as problems."""
 
 from dataclasses import dataclass
+from datetime import date, timedelta
 from urllib.parse import urlencode
 
 from django.http import QueryDict
 
 from localoffer.places_to_go.links import get_places_url
 from localoffer.search.query_string import QueryString, select_parameters
+from search.lib import dates
 from search.pipeline.parameters import SearchParameters, read_parameters
 
 # These work as they do in search.
 PARAMETERS = ("near", "miles", "age", "access", "cost")
+WEEKDAYS = ("monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday")
+MAX_DAYS_AHEAD = 731
 
 
 class _PlacesQueryString(QueryString):
@@ -28,6 +32,7 @@ class PlaceFilters:
     search: SearchParameters
     problems: tuple[str, ...]
     query_string: QueryString
+    day: date | None = None
 
 
 def parse_place_filters(parameters: QueryDict) -> PlaceFilters:
@@ -38,4 +43,26 @@ def parse_place_filters(parameters: QueryDict) -> PlaceFilters:
     for other in search.demanded:
         problems.append(f"You cannot filter places by “{other.name}”, so we left it out.")
         query_string = query_string.without(other.filter, other.value)
-    return PlaceFilters(search, tuple(problems), query_string)
+    code = parameters.get("day", "").strip().lower()
+    day = _parse_day(code, dates.today())
+    if day:
+        query_string = query_string.with_value("day", code)
+    elif code:
+        problems.append("Choose today or a day that is coming up. Showing places for any day.")
+    return PlaceFilters(search, tuple(problems), query_string, day)
+
+
+def get_named_days(today: date) -> dict[str, date]:
+    """Return today, tomorrow and the next of each weekday, soonest first."""
+    week = [today + timedelta(days=ahead) for ahead in range(len(WEEKDAYS))]
+    return {"today": week[0], "tomorrow": week[1]} | {WEEKDAYS[day.weekday()]: day for day in week}
+
+
+def _parse_day(code: str, today: date) -> date | None:
+    if named := get_named_days(today).get(code):
+        return named
+    try:
+        day = date.fromisoformat(code)
+    except ValueError:
+        return None
+    return day if 0 <= (day - today).days <= MAX_DAYS_AHEAD else None

@@ -31,7 +31,7 @@ def present_place(match: Match, request: SearchRequest) -> _PlaceCard:
     place = match.place
     hours = "Temporarily closed"
     if not place.listing.is_closed:
-        hours = describe_hours(place.schedules, dates.now(), school_calendar())
+        hours = describe_hours(place.schedules, dates.now(), school_calendar(), match.day)
     access = _iter_access_tags(place.access, request.filters.get("access", ()))
     return _PlaceCard(match, hours, list(access))
 

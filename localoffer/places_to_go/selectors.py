@@ -1,6 +1,6 @@
-"""Find public places to go by distance, age, access and cost."""
+"""Find public places to go by distance, age, access, cost and day."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from math import inf
@@ -14,8 +14,10 @@ from localoffer.listings.facets import VenueAccess, get_access_by_venue, get_cos
 from localoffer.listings.loading import load_in_batches
 from localoffer.models import Flag, LocationType, Schedule, Service
 from localoffer.models.services.listing import ServiceQuerySet
+from localoffer.places_to_go.hours import check_days
 from localoffer.privacy.masking import masked
 from localoffer.schedules.details import includes_age
+from localoffer.schedules.school_calendar import school_calendar
 from search.documents import Point
 from search.lib import dates
 from search.query import SearchRequest
@@ -46,6 +48,8 @@ class Match:
     place: Place
     miles: float | None
     is_unsure: bool
+    day: date | None = None  # the day that the family chose
+    suits_every_child: bool = True
 
 
 def has_places() -> bool:
@@ -56,31 +60,64 @@ def get_places() -> list[Place]:
     return _load_places(dates.today())
 
 
-def find_venues(request: SearchRequest) -> list[Match]:
+def find_venues(request: SearchRequest, day: date | None = None) -> list[Match]:
     """Return sure matches first. Each group is nearest first if there is a location, and otherwise by name."""
+    matches = _match_venues(request)
+    if day:
+        matches = _group_by_open_day(matches, [day])[day]
+    return sorted(matches, key=_get_rank)
+
+
+def find_places(request: SearchRequest, day: date | None = None) -> list[Match]:
+    """Return each listing once, at its best venue."""
+    return _keep_best_venues(find_venues(request, day))
+
+
+def find_places_by_day(request: SearchRequest, days: Sequence[date]) -> dict[date, list[Match]]:
+    """Return `find_places()` for each of the days, reading each place's hours once."""
+    by_day = _group_by_open_day(_match_venues(request), days) if days else {}
+    return {day: _keep_best_venues(sorted(matches, key=_get_rank)) for day, matches in by_day.items()}
+
+
+def _keep_best_venues(ranked: Iterable[Match]) -> list[Match]:
+    best: dict[UUID, Match] = {}
+    for match in ranked:
+        best.setdefault(match.place.listing.pk, match)
+    return list(best.values())
+
+
+def _match_venues(request: SearchRequest) -> list[Match]:
     matches = []
     for place in get_places():
         miles = None
         if request.near and place.point:
             miles = miles_between(request.near.point, place.point)
+        limits = (place.listing.minimum_age, place.listing.widest_age)
+        suited = [includes_age(limits, age) for age in request.ages]
+        if suited and not any(suited):
+            continue
         answers = set(_check_filters(place, miles, request))
         if False not in answers:
-            matches.append(Match(place, miles, is_unsure=None in answers))
-    return sorted(matches, key=_get_rank)
+            matches.append(Match(place, miles, is_unsure=None in answers, suits_every_child=all(suited)))
+    return matches
 
 
-def find_places(request: SearchRequest) -> list[Match]:
-    """Return each listing once, at its best venue."""
-    best: dict[UUID, Match] = {}
-    for match in find_venues(request):
-        best.setdefault(match.place.listing.pk, match)
-    return list(best.values())
+def _group_by_open_day(matches: Iterable[Match], days: Sequence[date]) -> dict[date, list[Match]]:
+    now = dates.now()
+    calendar = school_calendar()
+    by_day: dict[date, list[Match]] = {day: [] for day in days}
+    for match in matches:
+        if match.place.listing.is_closed:
+            continue
+        for day, is_open in check_days(match.place.schedules, days, now, calendar).items():
+            if is_open is not False:
+                is_unsure = match.is_unsure or is_open is None
+                by_day[day].append(Match(match.place, match.miles, is_unsure, day, match.suits_every_child))
+    return by_day
 
 
 def _check_filters(place: Place, miles: float | None, request: SearchRequest) -> Iterator[bool | None]:
     """Yield whether the place passes each filter, or None if that is unsure."""
-    if request.age is not None:
-        yield includes_age((place.listing.minimum_age, place.listing.widest_age), request.age)
     if request.radius is not None:
         yield None if miles is None else miles <= request.radius
     if costs := request.filters.get("cost"):
@@ -101,10 +138,10 @@ def _check_access(access: VenueAccess, code: str) -> bool | None:
     return False if code in access.no else None
 
 
-def _get_rank(match: Match) -> tuple[bool, bool, float, str]:
+def _get_rank(match: Match) -> tuple[bool, bool, bool, float, str]:
     listing = match.place.listing
     miles = inf if match.miles is None else match.miles
-    return match.is_unsure, listing.is_closed, miles, listing.name.casefold()
+    return match.is_unsure, listing.is_closed, not match.suits_every_child, miles, listing.name.casefold()
 
 
 def _get_listings(today: date) -> ServiceQuerySet:

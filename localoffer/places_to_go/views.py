@@ -17,14 +17,14 @@ from search.query import PAGE_SIZE
 @require_safe
 @request_cache_scope()
 def places_to_go(request: HttpRequest) -> HttpResponse:
-    asks_for_list = any(name in request.GET for name in (*PARAMETERS, "page"))
+    asks_for_list = any(name in request.GET for name in (*PARAMETERS, "day", "page"))
     if is_path_taken() and not asks_for_list:
         response: HttpResponse = serve(request, request.path_info)
         return response
 
     filters = parse_place_filters(request.GET)
     query = filters.search.request
-    matches = find_places(query)
+    matches = find_places(query, filters.day)
     results = Paginator(matches, PAGE_SIZE).get_page(request.GET.get("page"))
     context = {
         "is_empty": not get_places(),

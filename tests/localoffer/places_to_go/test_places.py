@@ -1,6 +1,6 @@
 """Places to go, on a directory that was imported and never edited."""
 
-from datetime import datetime
+from datetime import date, datetime, time
 from importlib import import_module
 from types import SimpleNamespace
 
@@ -11,7 +11,7 @@ from django.urls import reverse
 
 from localoffer.imports.actions.run import import_services
 from localoffer.models import GuideIndexPage, Location, Schedule, Service, ServiceAtLocation, Status
-from localoffer.places_to_go.hours import describe_hours
+from localoffer.places_to_go.hours import check_days, describe_hours
 from localoffer.schedules.school_calendar import school_calendar
 from search.lib.dates import LONDON
 from search.models import Postcode
@@ -178,6 +178,35 @@ def test_todays_hours(sheet):
     ):
         now = datetime(2026, 12, day, hour, tzinfo=LONDON)
         assert describe_hours(schedules, now, school_calendar()) == expected
+
+
+def test_a_day_leaves_out_what_is_shut_and_puts_unknown_hours_last(client, sheet):
+    for day in ("monday", "2027-02-15"):
+        assert list(get_cards(client, day=day)) == ["Tumbles", "Abbey Park", "Colliery Pool"]
+        assert get_mapped(client, day=day) == {"Tumbles"}
+    assert "Open Tuesday 16 February, 10am to 4pm" in get_cards(client, day="2027-02-16")["Clock Museum"]
+
+
+@pytest.mark.parametrize("day", ["someday", "2020-01-01", "9999-12-31"])
+def test_a_day_that_cannot_be_used_is_explained(client, sheet, day):
+    assert "Showing places for any day" in text(page(client, PLACES, day=day).main)
+    assert len(get_cards(client, day=day)) == 4
+
+
+def test_the_days_on_which_a_place_is_open():
+    hours = Schedule(freq="WEEKLY", byday="FR,SA,SU", opens_at=time(10), closes_at=time(16))
+    daylight = Schedule(freq="WEEKLY", byday="FR,SA,SU", description="Dawn to dusk")
+    saturday, sunday, monday, christmas = (date(2026, 12, day) for day in (19, 20, 21, 25))
+    days = [saturday, sunday, monday, christmas]
+    evening = datetime.combine(saturday, time(17), LONDON)
+
+    def check(*schedules):
+        return list(check_days(schedules, days, evening, school_calendar()).values())
+
+    assert check(hours) == [False, True, False, None]
+    assert check(daylight) == [True, True, False, None]
+    assert check(hours, Schedule(description="Ring for weekday times")) == [None, True, None, None]
+    assert check() == [None] * 4
 
 
 def test_a_postcode_is_not_cached_or_passed_on(client, sheet, settings):
