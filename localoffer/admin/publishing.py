@@ -12,7 +12,7 @@ from wagtail.admin import messages
 from wagtail.admin.utils import get_valid_next_url_from_request, set_query_params
 
 from localoffer.admin_base.forms import ListingForm
-from localoffer.listings.sessions import ACTIVITY_KINDS
+from localoffer.listings.open_activities import ACTIVITY_KINDS
 from localoffer.models import Location, LocationType, Service, Status
 from localoffer.models.services.choices import PUBLIC_STATUSES
 from localoffer.whats_on.visibility import Visibility, get_visibility

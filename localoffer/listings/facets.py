@@ -41,6 +41,14 @@ class VenueAccess:
     partly: frozenset[str] = frozenset()
     no: frozenset[str] = frozenset()
 
+    def meets(self, code: str) -> bool | None:
+        """Return whether the venue has this facility, or None if that is unknown or only partly true."""
+        if code in self.yes:
+            return True
+        if code in self.no:
+            return False
+        return None
+
 
 def get_facet_codes(service: Service, *, on: date, calendar: SchoolCalendar) -> dict[str, frozenset[str]]:
     """Return the codes of `service` (fetched `with_parts`) by facet, including query-only facets with no filter."""
@@ -84,14 +92,17 @@ def get_access_by_venue(service: Service, on: date) -> dict[ServiceAtLocation, V
     if not in_use or service.kind not in SESSION_KINDS or _has_sessions(service, on):
         in_use = list(venues)
     categories = [link.term for link in service.terms.all() if link.term.vocabulary.code == "access"]
-    return {venue: _get_access(venue.location, categories) if venue in in_use else VenueAccess() for venue in venues}
+    return {
+        venue: get_venue_access(venue.location, categories) if venue in in_use else VenueAccess() for venue in venues
+    }
 
 
 def _has_sessions(owner: Service | ServiceAtLocation, on: date) -> bool:
     return any(is_upcoming(schedule, on) for schedule in owner.schedules.all())
 
 
-def _get_access(location: Location, categories: Iterable[Term]) -> VenueAccess:
+def get_venue_access(location: Location, categories: Iterable[Term]) -> VenueAccess:
+    """Return a venue's answers. `categories` are the access terms on the listing itself."""
     facts = location.accessibility.all()
     yes, partly, no = (
         {fact.point for fact in facts if fact.point and fact.answer == answer}

@@ -1,51 +1,41 @@
 """Upcoming sessions of open local activities, events and holiday schemes, calculated from their current schedules."""
 
-import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 from functools import cache
-from types import MappingProxyType
 from typing import Any
-from uuid import UUID
 
 from django.db.models import Q, QuerySet
 
 from localoffer.lib.formatting import format_age_range
 from localoffer.listings.cards import FLAGGED_WARNING, SCHOOL_DATES, format_contact, format_wait
 from localoffer.listings.loading import load_with_parts, load_with_prices
+from localoffer.listings.open_activities import (
+    LISTED_KINDS,
+    build_open_activities,
+    get_open_activities,
+    get_open_listings,
+)
 from localoffer.listings.presenters.session_prices import SessionPrices
 from localoffer.listings.presenters.wording import describe_requirements
-from localoffer.models import Flag, Kind, Location, LocationType, Reach, Schedule, Service, Status
-from localoffer.models.services.choices import NO_DIAGNOSIS
-from localoffer.models.services.listing import ServiceQuerySet, has_schedule
+from localoffer.listings.session_filters import NO_FILTERS, SessionFilters, filter_slots
+from localoffer.models import Kind, Location, LocationType, Schedule, Service
+from localoffer.models.services.listing import has_schedule
 from localoffer.privacy.masking import get_text_masker, masked
-from localoffer.schedules.details import includes_age
-from localoffer.schedules.holiday_schemes import match_holiday_schemes
 from localoffer.schedules.occurrences import SchoolCalendar, get_horizon
 from localoffer.schedules.school_calendar import school_breaks
 from localoffer.schedules.session_keys import SessionKey
-from localoffer.schedules.slots import AgeFit, Recurrence, Slot, limit_to_locations, load_slots, merge_duplicates
-from localoffer.taxonomy.all_needs import find_general_listings
+from localoffer.schedules.slots import AgeFit, Recurrence, Slot, load_slots, merge_duplicates
 from localoffer.taxonomy.opening_hours import drop_opening_hours
 from search.areas.current import Area, area
 from search.lib import dates
-from search.lib.request_cache import cache_per_request
-from search.query import Near
 from signpost.caching.expiry import has_passed
 from signpost.caching.lookups import cache_until_changed
-from signpost.database.compiled import as_subquery, cache_sql
+from signpost.database.compiled import cache_sql
 from signpost.database.prepared import fetch_prepared
-from signpost.geo import miles_between
 
-ACTIVITY_KINDS = (Kind.ACTIVITY, Kind.EVENT)
-LISTED_KINDS = (*ACTIVITY_KINDS, Kind.SUPPORT_GROUP)
 DAYS_IN_WEEK = 7
-_ADULT_AGE = 18
-# An import keeps age groups that set no limit as text.
-_ALL_AGES = re.compile(
-    r"^Ages: (?:all ages$|(?=.*\bchildren\b)(?=.*\bteenagers\b)(?=.*\badults\b))", re.IGNORECASE | re.MULTILINE
-)
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,6 +73,7 @@ class ListingSession:
     requirements: str = ""
     contact: str = ""  # set by `add_contacts()`
     is_support_group: bool = False
+    unknown: tuple[str, ...] = ()  # the names of filtered facts that we cannot confirm
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,26 +88,6 @@ class Day:
         return any(session.is_public_holiday for session in self.sessions)
 
 
-@dataclass(frozen=True, slots=True)
-class SessionFilters:
-    """Filters for sessions. `filters` maps "need", "cost" and "access" to facet codes, as in a search request."""
-
-    near: Near | None = None
-    miles: float | None = None
-    age: float | None = None
-    filters: Mapping[str, tuple[str, ...]] = field(default_factory=lambda: MappingProxyType({}))
-    other_ages: tuple[float, ...] = ()
-    with_groups: bool = False  # include support groups, most of which are for parents
-
-    @property
-    def ages(self) -> tuple[float, ...]:
-        """Every child's age. A session has to suit at least one."""
-        return self.other_ages if self.age is None else (self.age, *self.other_ages)
-
-
-NO_FILTERS = SessionFilters()
-
-
 def find_slots(
     first: date,
     last: date,
@@ -126,10 +97,12 @@ def find_slots(
     narrowed: SessionFilters = NO_FILTERS,
     with_cancelled: bool = False,
     with_places: bool = True,
+    with_unknown: bool = False,
 ) -> list[Slot]:
     """Return the sessions from `first` to `last` inclusive that have not ended. Show them with `present_slots()`.
 
     `with_places` includes the daily opening hours of places to go.
+    `with_unknown` includes the sessions that may pass the filters, although we cannot confirm it.
     """
     if period := _find_common_period(first, last, now.date()):
         slots = _get_local_slots(*period, calendar, area(), with_groups=narrowed.with_groups, with_places=with_places)
@@ -140,16 +113,9 @@ def find_slots(
     # A session belongs to the day on which it starts, but one that began last night may still be on.
     earliest = date.min if first == now.date() else first
     slots = [slot for slot in slots if earliest <= slot.starts.date() <= last]
-    if narrowed.ages:
-        slots = list(_limit_to_ages(slots, narrowed.ages))
-    if needs := narrowed.filters.get("need"):
-        slots = list(_limit_to_needs(slots, needs))
-    if costs := narrowed.filters.get("cost"):
-        slots = _limit_to_costs(slots, costs, first)
-    if codes := narrowed.filters.get("access"):
-        slots = list(limit_to_locations(slots, _find_accessible_locations(*codes)))
-    if narrowed.near:
-        slots = list(_add_distances(slots, narrowed.near, narrowed.miles))
+    slots = filter_slots(slots, narrowed, on=first)
+    if not with_unknown:
+        slots = [slot for slot in slots if not slot.unknown]
     return _get_upcoming((slot for slot in slots if with_cancelled or not slot.is_cancelled), now)
 
 
@@ -166,7 +132,7 @@ def _has_sessions(today: date) -> bool:
 @cache_sql
 def _select_scheduled_activity(today: date) -> QuerySet[Service, Any]:
     schedules = Schedule.objects.exclude(valid_to__lt=today).exclude(freq="", valid_from=None, dtstart=None)
-    return _build_open_activities().not_over(today).filter(has_schedule(schedules)).order_by().values("slug")[:1]
+    return build_open_activities().not_over(today).filter(has_schedule(schedules)).order_by().values("slug")[:1]
 
 
 def present_slots(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[ListingSession]:
@@ -209,6 +175,7 @@ def present_slots(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[Listi
                 is_online=slot.is_online,
                 requirements=describe_requirements(service),
                 is_support_group=slot.kind == Kind.SUPPORT_GROUP,
+                unknown=slot.unknown,
             )
         )
     return sessions
@@ -267,26 +234,6 @@ def group_by_day(sessions: Iterable[ListingSession]) -> tuple[Day, ...]:
     return tuple(Day(day, tuple(day_sessions)) for day, day_sessions in days.items())
 
 
-def get_open_listings() -> ServiceQuerySet:
-    """Return open public listings, except those whose provider has reported them closed."""
-    ended = Flag.objects.reported_closed().values("service")
-    return Service.objects.published().filter(status=Status.ACTIVE).exclude(pk__in=ended)
-
-
-def _get_open_activities(*, with_groups: bool) -> ServiceQuerySet:
-    return Service.objects.filter(pk__in=as_subquery(*_select_open_activities(with_groups=with_groups)))
-
-
-@cache_sql
-def _select_open_activities(*, with_groups: bool) -> QuerySet[Service, Any]:
-    return _build_open_activities(with_groups=with_groups).order_by().values("pk")
-
-
-def _build_open_activities(*, with_groups: bool = False) -> ServiceQuerySet:
-    kinds = LISTED_KINDS if with_groups else ACTIVITY_KINDS
-    return get_open_listings().filter(Q(kind__in=kinds) | match_holiday_schemes())
-
-
 def _find_common_period(first: date, last: date, today: date) -> tuple[date, date] | None:
     """Return this week or the school holiday, if that is what the dates ask for. Other ranges are too many to cache."""
     week_ends = today + timedelta(days=DAYS_IN_WEEK - 1)
@@ -302,7 +249,7 @@ def _load_local_slots(
     first: date, last: date, calendar: SchoolCalendar, local: Area, *, with_groups: bool, with_places: bool
 ) -> list[Slot]:
     """Return the sessions of open activities, unless all their known venues are beyond the area's neighbours."""
-    slots = load_slots(_get_open_activities(with_groups=with_groups), first, last, calendar)
+    slots = load_slots(get_open_activities(with_groups=with_groups), first, last, calendar)
     slots = [slot for slot in slots if slot.kind in LISTED_KINDS or slot.is_holiday_only]
     if not with_places:
         slots = drop_opening_hours(slots)
@@ -320,80 +267,3 @@ def is_local(locations: Iterable[Location], local: Area) -> bool:
 def _get_upcoming(slots: Iterable[Slot], now: datetime) -> list[Slot]:
     """Return the slots that have not ended, without any that would look the same as an earlier one."""
     return merge_duplicates(slot for slot in slots if not has_passed(slot.ends or slot.starts, now))
-
-
-def _limit_to_ages(slots: Iterable[Slot], ages: Sequence[float]) -> Iterator[Slot]:
-    fields = ("minimum_age", "maximum_age", "maximum_age_with_plan", "eligibility_description")
-    listings = {pk: values for pk, *values in _get_open_activities(with_groups=True).values_list("pk", *fields)}
-    for slot in slots:
-        if slot.service_id not in listings:
-            continue
-        lowest, highest, with_plan, eligibility = listings[slot.service_id]
-        if highest is not None and with_plan:
-            highest = max(highest, with_plan)
-        limits = slot.details.get_age_limits(lowest, highest)
-        if suited := tuple(age for age in ages if includes_age(limits, age)):
-            yield slot._replace(suited_ages=suited, age_fit=_get_age_fit(*limits, eligibility))
-        elif slot.kind == Kind.SUPPORT_GROUP and limits == (_ADULT_AGE, None):  # the parent's age, not the child's
-            yield slot
-
-
-def _get_age_fit(lowest: float | None, highest: float | None, eligibility: str) -> AgeFit:
-    if lowest or highest is not None:
-        return AgeFit.IN_RANGE
-    return AgeFit.ALL_AGES if lowest == 0 or _ALL_AGES.search(eligibility) else AgeFit.UNKNOWN
-
-
-def _limit_to_needs(slots: Iterable[Slot], needs: Sequence[str]) -> Iterator[Slot]:
-    """Yield the sessions for any of these needs, and those that are open to every disabled child."""
-    tagged = set(_get_open_activities(with_groups=True).about("need", needs).values_list("pk", flat=True))
-    # A club for all needs may still ask for a diagnosis.
-    general = {} if set(needs) == {NO_DIAGNOSIS} else _get_general_activities()
-    for slot in slots:
-        named = general.get(slot.service_id, frozenset())
-        if slot.service_id in tagged or named.intersection(needs):
-            yield slot
-        elif slot.service_id in general and not named:
-            yield slot._replace(is_general=True)
-
-
-@cache_until_changed
-def _get_general_activities() -> dict[UUID, frozenset[str]]:
-    return find_general_listings(_get_open_activities(with_groups=True))
-
-
-@cache_per_request
-def _find_accessible_locations(*codes: str) -> set[UUID]:
-    locations = Location.objects.meeting_access_needs([code] for code in codes)
-    return set(locations.values_list("pk", flat=True))
-
-
-@cache_per_request
-def _load_priced_activities() -> dict[UUID, Service]:
-    """An empty What's on page filters again for each broader selection that it suggests."""
-    return {service.pk: service for service in load_with_prices(_get_open_activities(with_groups=True))}
-
-
-def _limit_to_costs(slots: Iterable[Slot], costs: Sequence[str], on: date) -> list[Slot]:
-    prices = {pk: SessionPrices(service, on) for pk, service in _load_priced_activities().items()}
-    return [
-        slot
-        for slot in slots
-        if slot.service_id in prices
-        and prices[slot.service_id].get_codes(slot.details, slot.day_code).intersection(costs)
-    ]
-
-
-def _add_distances(slots: Iterable[Slot], near: Near, radius: float | None) -> Iterator[Slot]:
-    """Yield the slots within the radius. As in search, distances apply only to venue-based listings."""
-    distances: dict[tuple[Location, ...], float | None] = {}
-    for slot in slots:
-        if slot.reach != Reach.PLACE or slot.is_online:
-            yield slot
-            continue
-        if slot.locations not in distances:
-            points = filter(None, (location.get_distance_point() for location in slot.locations))
-            distances[slot.locations] = min((miles_between(near.point, point) for point in points), default=None)
-        miles = distances[slot.locations]
-        if radius is None or (miles is not None and miles <= radius):
-            yield slot._replace(miles=miles)

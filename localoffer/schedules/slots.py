@@ -81,6 +81,7 @@ class Slot(NamedTuple):
     is_online: bool = False
     details: SessionDetails = NO_DETAILS
     must_wait: bool = False  # the listing is full or has a waiting list
+    unknown: tuple[str, ...] = ()  # the names of filtered facts that we cannot confirm
 
     @property
     def day_code(self) -> str:

@@ -12,8 +12,9 @@ from django.utils.text import Truncator
 
 from localoffer.listings.facets import SESSION_KINDS
 from localoffer.listings.freshness import Freshness, Rules, freshness, load_rules
+from localoffer.listings.open_activities import ACTIVITY_KINDS
 from localoffer.listings.related import INFORMATION_KINDS
-from localoffer.listings.sessions import ACTIVITY_KINDS, has_sessions
+from localoffer.listings.sessions import has_sessions
 from localoffer.models import Kind, Reach
 from localoffer.models.services.choices import PLACE_TO_GO
 from localoffer.schedules.closures import with_requested_closures

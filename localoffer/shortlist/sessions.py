@@ -6,7 +6,8 @@ from dataclasses import dataclass, replace
 from datetime import date
 from uuid import UUID
 
-from localoffer.listings.sessions import ListingSession, get_open_listings, present_slots
+from localoffer.listings.open_activities import get_open_listings
+from localoffer.listings.sessions import ListingSession, present_slots
 from localoffer.models import Service
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.schedules.session_keys import SessionKey

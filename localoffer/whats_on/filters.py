@@ -9,7 +9,8 @@ from django.http import QueryDict
 from django.urls import reverse
 
 from localoffer.lib.text import strip_control_characters
-from localoffer.listings.sessions import DAYS_IN_WEEK, SessionFilters
+from localoffer.listings.session_filters import SessionFilters
+from localoffer.listings.sessions import DAYS_IN_WEEK
 from localoffer.search.query_string import QueryString, select_parameters, without_postcodes
 from localoffer.whats_on.ages import parse_ages
 from search.lib import dates

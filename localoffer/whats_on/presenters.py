@@ -8,11 +8,10 @@ from itertools import islice
 from django.template.defaultfilters import pluralize
 from django.utils.text import get_text_list
 
+from localoffer.listings.session_filters import NO_FILTERS, SessionFilters
 from localoffer.listings.sessions import (
-    NO_FILTERS,
     Day,
     ListingSession,
-    SessionFilters,
     find_slots,
     group_by_day,
     present_slots,

@@ -14,6 +14,7 @@ MAX_PAGE_ROWS = 60
 _REPEATING_SHOWN = 3  # each day
 _MORE_REPEATING = "More that run most days"
 _MUST_WAIT = "Full or waiting list"
+_UNKNOWN = "Check before you go"
 
 
 class Row(NamedTuple):
@@ -44,21 +45,26 @@ def paginate_slots(slots: Iterable[Slot]) -> list[list[Row]]:
 def _arrange_day(slots: Iterable[Slot]) -> Iterator[Row]:
     """Yield the day's own sessions, the nearest few camps and daily clubs, then the folded rows.
 
-    In each part, the sessions that are known to suit the children come first.
+    In each part, the sessions that are known to suit the children come first, and cancelled ones last.
     """
     repeating = []
+    unknown = []
     waiting = []
-    for slot in sorted(slots, key=lambda slot: slot.age_fit):
-        if slot.must_wait:
+    for slot in sorted(slots, key=lambda slot: (slot.is_cancelled, slot.age_fit)):
+        if slot.unknown:
+            unknown.append(slot)
+        elif slot.must_wait and not slot.is_cancelled:
             waiting.append(slot)
         elif slot.recurrence in REPEATING:
             repeating.append(slot)
         else:
             yield Row(slot)
-    repeating.sort(key=lambda slot: (slot.age_fit, inf if slot.miles is None else slot.miles))
+    repeating.sort(key=lambda slot: (slot.is_cancelled, slot.age_fit, inf if slot.miles is None else slot.miles))
     for slot in repeating[:_REPEATING_SHOWN]:
         yield Row(slot)
     for slot in repeating[_REPEATING_SHOWN:]:
         yield Row(slot, _MORE_REPEATING)
+    for slot in unknown:
+        yield Row(slot, _UNKNOWN)
     for slot in waiting:
         yield Row(slot, _MUST_WAIT)

@@ -5,13 +5,8 @@ from collections.abc import Callable, Hashable, Iterable, Sequence
 from datetime import datetime, timedelta
 from math import ceil, inf
 
-from localoffer.listings.sessions import (
-    ACTIVITY_KINDS,
-    DAYS_IN_WEEK,
-    ListingSession,
-    find_slots,
-    present_unfiltered_slots,
-)
+from localoffer.listings.open_activities import ACTIVITY_KINDS
+from localoffer.listings.sessions import DAYS_IN_WEEK, ListingSession, find_slots, present_unfiltered_slots
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.schedules.slots import Recurrence, Slot
 
@@ -46,6 +41,14 @@ def group_repeats(slots: Iterable[Slot]) -> list[list[Slot]]:
             key = (slot.service_id, slot.recurrence, slot.venue_checksum, slot.miles, slot.suited_ages, ages)
             groups[key].append(slot)
     return list(groups.values())
+
+
+def drop_replaced(slots: Sequence[Slot]) -> list[Slot]:
+    """Leave out a cancelled session if the listing has another at the same time and venue."""
+    running = {(slot.service_id, slot.starts, slot.venue) for slot in slots if not slot.is_cancelled}
+    return [
+        slot for slot in slots if not slot.is_cancelled or (slot.service_id, slot.starts, slot.venue) not in running
+    ]
 
 
 def split_by_distance(slots: list[Slot]) -> tuple[list[Slot], list[Slot], int]:

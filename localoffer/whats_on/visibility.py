@@ -6,7 +6,8 @@ from uuid import UUID
 
 from django.db.models import QuerySet, TextChoices
 
-from localoffer.listings.sessions import LISTED_KINDS, get_open_listings, is_local
+from localoffer.listings.open_activities import LISTED_KINDS, get_open_listings
+from localoffer.listings.sessions import is_local
 from localoffer.models import Kind, Service
 from localoffer.schedules.holiday_schemes import match_holiday_schemes
 from localoffer.schedules.school_calendar import school_calendar

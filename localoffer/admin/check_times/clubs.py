@@ -5,7 +5,7 @@ from datetime import timedelta
 
 from django.db.models import F, Q, QuerySet
 
-from localoffer.listings.sessions import ACTIVITY_KINDS
+from localoffer.listings.open_activities import ACTIVITY_KINDS
 from localoffer.models import Kind, Schedule, Service
 from localoffer.schedules.unsure import match_sessions, match_unsure_listings
 from localoffer.suggestions.kinds import MAX_SESSION_HOURS, THINGS_TO_DO

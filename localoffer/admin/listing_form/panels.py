@@ -7,7 +7,7 @@ from typing import Any
 from django.forms import BoundField
 from wagtail.admin.panels import MultiFieldPanel, Panel
 
-from localoffer.listings.sessions import ACTIVITY_KINDS
+from localoffer.listings.open_activities import ACTIVITY_KINDS
 from localoffer.models import Kind, Service, ServiceAtLocation
 from localoffer.schedules.unsure import match_unsure_listings
 from localoffer.whats_on.visibility import get_visibility

@@ -6,7 +6,8 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from localoffer.listings.sessions import SessionFilters, find_slots
+from localoffer.listings.session_filters import SessionFilters
+from localoffer.listings.sessions import find_slots
 from localoffer.models import Schedule, Service
 from localoffer.schedules.school_calendar import school_calendar
 from search.documents import DAY_PARTS

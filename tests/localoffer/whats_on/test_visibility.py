@@ -5,7 +5,8 @@ from functools import partial
 
 import pytest
 
-from localoffer.listings.sessions import SessionFilters, find_slots
+from localoffer.listings.session_filters import SessionFilters
+from localoffer.listings.sessions import find_slots
 from localoffer.models import Kind, Location, Schedule, SchoolTerm, Season, Service, ServiceAtLocation, Status
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.whats_on.visibility import Visibility, get_visibility

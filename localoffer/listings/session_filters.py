@@ -1,0 +1,190 @@
+"""Filter sessions by age, need, cost, facilities and distance."""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date
+from types import MappingProxyType
+from uuid import UUID
+
+from django.db.models import Prefetch
+
+from localoffer.listings.facets import VenueAccess, get_venue_access
+from localoffer.listings.loading import load_with_prices
+from localoffer.listings.open_activities import get_open_activities
+from localoffer.listings.presenters.session_prices import SessionPrices
+from localoffer.models import AccessFact, Kind, Location, Reach, Service, ServiceAtLocation, ServiceTerm
+from localoffer.models.services.choices import NO_DIAGNOSIS
+from localoffer.schedules.details import includes_age
+from localoffer.schedules.slots import AgeFit, Slot, limit_to_locations
+from localoffer.taxonomy.all_needs import find_general_listings
+from search import registry
+from search.lib.request_cache import cache_per_request
+from search.query import Near
+from signpost.caching.lookups import cache_until_changed
+from signpost.geo import miles_between
+
+_ADULT_AGE = 18
+# An import keeps age groups that set no limit as text.
+_ALL_AGES = re.compile(
+    r"^Ages: (?:all ages$|(?=.*\bchildren\b)(?=.*\bteenagers\b)(?=.*\badults\b))", re.IGNORECASE | re.MULTILINE
+)
+
+
+@dataclass(frozen=True, slots=True)
+class SessionFilters:
+    """Filters for sessions. `filters` maps "need", "cost" and "access" to facet codes, as in a search request."""
+
+    near: Near | None = None
+    miles: float | None = None
+    age: float | None = None
+    filters: Mapping[str, tuple[str, ...]] = field(default_factory=lambda: MappingProxyType({}))
+    other_ages: tuple[float, ...] = ()
+    with_groups: bool = False  # include support groups, most of which are for parents
+
+    @property
+    def ages(self) -> tuple[float, ...]:
+        """Every child's age. A session has to suit at least one."""
+        return self.other_ages if self.age is None else (self.age, *self.other_ages)
+
+
+NO_FILTERS = SessionFilters()
+
+
+def filter_slots(slots: Iterable[Slot], narrowed: SessionFilters, *, on: date) -> list[Slot]:
+    """Return the slots that no filter rules out. Each names, in `unknown`, the facts that we cannot confirm."""
+    if narrowed.ages:
+        slots = _limit_to_ages(slots, narrowed.ages)
+    if needs := narrowed.filters.get("need"):
+        slots = _limit_to_needs(slots, needs)
+    if costs := narrowed.filters.get("cost"):
+        slots = _limit_to_costs(slots, costs, on)
+    if codes := narrowed.filters.get("access"):
+        slots = _limit_to_access(slots, codes)
+    if narrowed.near:
+        slots = _add_distances(slots, narrowed.near, narrowed.miles)
+    return list(slots)
+
+
+def _limit_to_ages(slots: Iterable[Slot], ages: Sequence[float]) -> Iterator[Slot]:
+    fields = ("minimum_age", "maximum_age", "maximum_age_with_plan", "eligibility_description")
+    listings = {pk: values for pk, *values in get_open_activities(with_groups=True).values_list("pk", *fields)}
+    for slot in slots:
+        if slot.service_id not in listings:
+            continue
+        lowest, highest, with_plan, eligibility = listings[slot.service_id]
+        if highest is not None and with_plan:
+            highest = max(highest, with_plan)
+        limits = slot.details.get_age_limits(lowest, highest)
+        if suited := tuple(age for age in ages if includes_age(limits, age)):
+            yield slot._replace(suited_ages=suited, age_fit=_get_age_fit(*limits, eligibility))
+        elif slot.kind == Kind.SUPPORT_GROUP and limits == (_ADULT_AGE, None):  # the parent's age, not the child's
+            yield slot
+
+
+def _get_age_fit(lowest: float | None, highest: float | None, eligibility: str) -> AgeFit:
+    if lowest or highest is not None:
+        return AgeFit.IN_RANGE
+    return AgeFit.ALL_AGES if lowest == 0 or _ALL_AGES.search(eligibility) else AgeFit.UNKNOWN
+
+
+def _limit_to_needs(slots: Iterable[Slot], needs: Sequence[str]) -> Iterator[Slot]:
+    """Yield the sessions for any of these needs, and those that are open to every disabled child."""
+    tagged = set(get_open_activities(with_groups=True).about("need", needs).values_list("pk", flat=True))
+    # A club for all needs may still ask for a diagnosis.
+    general = {} if set(needs) == {NO_DIAGNOSIS} else _get_general_activities()
+    for slot in slots:
+        named = general.get(slot.service_id, frozenset())
+        if slot.service_id in tagged or named.intersection(needs):
+            yield slot
+        elif slot.service_id in general and not named:
+            yield slot._replace(is_general=True)
+
+
+@cache_until_changed
+def _get_general_activities() -> dict[UUID, frozenset[str]]:
+    return find_general_listings(get_open_activities(with_groups=True))
+
+
+def _limit_to_access(slots: Iterable[Slot], codes: Sequence[str]) -> Iterator[Slot]:
+    """Yield each session at its venues that have every facility, or else at those that may have."""
+    names = {term.code: term.name for term in registry.vocabulary("access")}
+    venues = _get_access_by_venue()
+    for slot in slots:
+        if slot.is_online:
+            continue
+        if not slot.locations:
+            yield _mark_unknown(slot, *(names[code] for code in codes))
+            continue
+
+        unconfirmed = {}
+        for location in slot.locations:
+            access = venues.get((slot.service_id, location.pk), VenueAccess())
+            answers = {code: access.meets(code) for code in codes}
+            if False not in answers.values():
+                unconfirmed[location.pk] = [names[code] for code in codes if answers[code] is None]
+        if not unconfirmed:
+            continue
+
+        fewest = min(unconfirmed.values(), key=len)
+        best = [pk for pk, unknown in unconfirmed.items() if unknown == fewest]
+        yield from limit_to_locations([_mark_unknown(slot, *fewest)], best)
+
+
+@cache_until_changed
+def _get_access_by_venue() -> dict[tuple[UUID, UUID], VenueAccess]:
+    """Return the access answers by the IDs of a listing and its venue."""
+    activities = get_open_activities(with_groups=True)
+    categories = defaultdict(list)
+    links = ServiceTerm.objects.filter(service__in=activities, term__vocabulary__code="access")
+    for link in links.select_related("term__parent__parent"):
+        categories[link.service_id].append(link.term)
+
+    facts = Prefetch("location__accessibility", AccessFact.objects.select_related("point__parent__parent"))
+    venues = ServiceAtLocation.objects.filter(service__in=activities).select_related("location")
+    return {
+        (venue.service_id, venue.location_id): get_venue_access(venue.location, categories[venue.service_id])
+        for venue in venues.prefetch_related(facts)
+    }
+
+
+@cache_per_request
+def _load_priced_activities() -> dict[UUID, Service]:
+    """An empty What's on page filters again for each broader selection that it suggests."""
+    return {service.pk: service for service in load_with_prices(get_open_activities(with_groups=True))}
+
+
+def _limit_to_costs(slots: Iterable[Slot], costs: Sequence[str], on: date) -> Iterator[Slot]:
+    listings = {pk: SessionPrices(service, on) for pk, service in _load_priced_activities().items()}
+    for slot in slots:
+        if slot.service_id not in listings:
+            continue
+        prices = listings[slot.service_id]
+        if prices.get_codes(slot.details, slot.day_code).intersection(costs):
+            yield slot
+        elif not prices.format(slot.details, slot.day_code):
+            yield _mark_unknown(slot, "Price")
+
+
+def _add_distances(slots: Iterable[Slot], near: Near, radius: float | None) -> Iterator[Slot]:
+    """Yield the slots within the radius. As in search, distances apply only to venue-based listings."""
+    distances: dict[tuple[Location, ...], float | None] = {}
+    for slot in slots:
+        if slot.reach != Reach.PLACE or slot.is_online:
+            yield slot
+            continue
+        if slot.locations not in distances:
+            points = filter(None, (location.get_distance_point() for location in slot.locations))
+            distances[slot.locations] = min((miles_between(near.point, point) for point in points), default=None)
+        miles = distances[slot.locations]
+        if radius is None:
+            yield slot._replace(miles=miles)
+        elif miles is None:
+            yield _mark_unknown(slot, "Distance")
+        elif miles <= radius:
+            yield slot._replace(miles=miles)
+
+
+def _mark_unknown(slot: Slot, *names: str) -> Slot:
+    return slot._replace(unknown=(*slot.unknown, *names))
