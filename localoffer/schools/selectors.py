@@ -3,7 +3,9 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from datetime import date
+from functools import reduce
 from math import inf
+from operator import or_
 from uuid import UUID
 
 from localoffer.listings.cards import build_card
@@ -87,8 +89,8 @@ def _get_public_schools() -> ServiceQuerySet:
 
 def _filter_by_age_and_type(filters: SchoolFilters) -> ServiceQuerySet:
     schools = _get_public_schools()
-    if (age := filters.search.request.age) is not None:
-        schools = schools.for_age(age)
+    if ages := filters.search.request.ages:
+        schools = reduce(or_, (schools.for_age(age) for age in ages))
     return schools.filter(school__type__in=filters.types) if filters.types else schools
 
 

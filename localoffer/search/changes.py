@@ -68,7 +68,7 @@ def _list_changes(
             yield SearchLink(text, link.href), changed
     if not has_results and (request.filters or request.demands or request.age is not None):
         kept = tuple(pair for pair in query_string.parameters if pair[0] in ("q", "near", HELP_NOW[0]))
-        unfiltered = replace(request, filters={}, demands=(), age=None, miles=None)
+        unfiltered = replace(request, filters={}, demands=(), age=None, other_ages=(), miles=None)
         yield SearchLink("Remove all filters", QueryString(kept).href), unfiltered
 
 

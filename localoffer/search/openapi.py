@@ -59,8 +59,13 @@ def _parameters() -> dict[str, Values]:
         "near": (TEXT, "A postcode, postcode district or local place name."),
         "miles": (NUMBER | {"exclusiveMinimum": 0, "maximum": MAX_MILES}, "The maximum distance from `near`."),
         "age": (
-            {"anyOf": [NUMBER | {"minimum": 0, "maximum": MAX_AGE}, TEXT | {"pattern": "^[0-9.]{1,5}-[0-9.]{1,5}$"}]},
-            "An age in years (1.5 is eighteen months), or a range (13-18).",
+            {
+                "anyOf": [
+                    NUMBER | {"minimum": 0, "maximum": MAX_AGE},
+                    TEXT | {"pattern": "^[0-9.]{1,5}(-[0-9.]{1,5}|(, ?[0-9.]{1,5})+)$"},
+                ]
+            },
+            "An age in years (1.5 is eighteen months), several ages of which one must suit (7,13), or a range (13-18).",
         ),
         "literal": (TEXT | {"enum": ["1"]}, "Search for q literally, without query parsing or spelling correction."),
         "sort": (

@@ -12,9 +12,9 @@ from localoffer.lib.text import strip_control_characters
 from localoffer.listings.session_filters import SessionFilters
 from localoffer.listings.sessions import DAYS_IN_WEEK
 from localoffer.search.query_string import QueryString, select_parameters, without_postcodes
-from localoffer.whats_on.ages import parse_ages
 from search.lib import dates
 from search.parser.dates.school_holidays import named_break
+from search.pipeline.ages import format_age, format_ages, read_ages
 from search.pipeline.parameters import Problem, SearchParameters, read_parameters
 from search.registry import SchoolBreak
 from signpost.dates import get_weekend_dates
@@ -94,12 +94,11 @@ def parse_selection(parameters: QueryDict, *, today: date, breaks: Sequence[Scho
     problems: list[Problem] = []
     span = _parse_custom_range(parameters, today, problems) or _parse_named_range(parameters, today, breaks, problems)
     age_text = strip_control_characters(", ".join(parameters.getlist("age")))[:MAX_AGE_TEXT]
-    ages = parse_ages(age_text, problems)
-    typed_ages = list(ages.values())
+    ages, age_errors = read_ages(age_text)
+    problems += [Problem("age", error) for error in age_errors]
     for_search = select_parameters(parameters, SEARCH_PARAMETERS)
-    for_search["age"] = typed_ages[0] if ages else ""
+    for_search["age"] = format_ages(ages)
     asked = read_parameters(for_search)
-    other_ages = [("age", typed) for typed in typed_ages[1:]]
     # Sessions can be filtered only by codes and ages.
     problems += [
         Problem(hard_filter.filter, f"You cannot filter What's on by “{hard_filter.name}”, so we left it out.")
@@ -115,10 +114,10 @@ def parse_selection(parameters: QueryDict, *, today: date, breaks: Sequence[Scho
     return ParsedSelection(
         span=span,
         asked=asked,
-        selection=Selection((*days, *asked.parameters, *other_ages, *groups)),
+        selection=Selection((*days, *asked.parameters, *groups)),
         page=_parse_page(parameters.get("page", "")),
         problems=(*problems, *asked.problems),
-        ages=ages,
+        ages={age: format_age(age) for age in ages},
         age_text=age_text,
         with_groups=bool(groups),
     )

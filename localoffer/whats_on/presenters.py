@@ -26,6 +26,7 @@ from localoffer.whats_on.filters import FILTERS, HOLIDAYS, DateRange, ParsedSele
 from localoffer.whats_on.rows import Row, paginate_slots
 from localoffer.whats_on.selectors import split_by_distance
 from search import registry
+from search.pipeline.ages import format_ages
 from search.pipeline.relaxations import MAX_RELAXATIONS
 from search.registry import SchoolBreak, Term
 from signpost.caching.expiry import has_passed
@@ -193,7 +194,7 @@ def _active_filters(parsed: ParsedSelection, terms: Terms) -> Iterator[tuple[str
         others = tuple(other for other in parsed.ages if other != age)
         yield (
             f"Age {typed}",
-            _selection(selection.without("age", typed)),
+            _selection(selection.changed("age", format_ages(others)) if others else selection.without("age")),
             replace(narrowed, age=None, other_ages=others),
         )
     for facet in FILTERS:

@@ -24,10 +24,8 @@ class Choice(NamedTuple):
 
 
 def _get_filters(request: SearchRequest) -> list[Preference]:
-    """Return the hard filters that must be true of one session."""
+    """Return the hard filters, other than the children's ages, that must be true of one session."""
     filters = [Preference(facet, codes) for facet, codes in request.filters.items() if codes]
-    if request.age is not None:
-        filters.append(Preference("age", ages=(request.age, request.age)))
     return list(filter(_is_about_a_session, (*filters, *request.demands)))
 
 
@@ -40,7 +38,7 @@ def _group_preferences(request: SearchRequest) -> list[list[Preference]]:
 
 
 def asks_about_sessions(request: SearchRequest) -> bool:
-    return bool(_get_filters(request) or _group_preferences(request))
+    return bool(request.ages or _get_filters(request) or _group_preferences(request))
 
 
 def _is_about_a_session(preference: Preference) -> bool:
@@ -70,7 +68,7 @@ class SessionTable:
 
     def choose(self, request: SearchRequest) -> Choice:
         """Keep the sessions that pass the hard filters, then each soft filter that leaves the listing a session."""
-        chosen = np.ones(len(self._sessions), bool)
+        chosen = self._find_suiting(request.ages)
         for condition in _get_filters(request):
             chosen &= self._find_passing(condition)
         excluded = self._get_ids(self._find_listings_without(chosen))
@@ -87,13 +85,22 @@ class SessionTable:
     def find_uneven_codes(self, request: SearchRequest, facet: str) -> list[str]:
         """Return the codes that a backend may miscount, because a listing has them only at sessions that fail."""
         conditions = [*_get_filters(request), *filter(_is_about_a_session, request.preferences)]
-        passing = np.logical_and.reduce([self._find_passing(condition) for condition in conditions])
+        passing = self._find_suiting(request.ages)
+        for condition in conditions:
+            passing &= self._find_passing(condition)
         uneven = []
         for code in SESSION_CODES[facet]:
             having = self._having([code])
             if (self._find_listings_without(having & passing) != self._find_listings_without(having)).any():
                 uneven.append(code)
         return uneven
+
+    def _find_suiting(self, ages: Sequence[float]) -> Mask:
+        """Return the sessions that suit at least one of the children, or all of them if no age was given."""
+        suiting = np.full(len(self._sessions), not ages)
+        for age in ages:
+            suiting |= self._find_passing(Preference("age", ages=(age, age)))
+        return suiting
 
     def _find_passing(self, condition: Preference) -> Mask:
         if condition.ages:

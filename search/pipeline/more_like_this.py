@@ -42,7 +42,15 @@ def find_related(request: SearchRequest, *, kinds: tuple[str, ...]) -> tuple[Hit
     if not (request.words or request.preferences):
         return ()
     related_request = replace(
-        request, filters={"kind": kinds}, near=None, miles=None, age=None, demands=(), sort="best", page=1
+        request,
+        filters={"kind": kinds},
+        near=None,
+        miles=None,
+        age=None,
+        other_ages=(),
+        demands=(),
+        sort="best",
+        page=1,
     )
     hits = local_engine().search(related_request).hits
     return tuple(hit for hit in hits if hit.fits or request.words)[:MAX_RESULTS]

@@ -26,8 +26,8 @@ from search.parser.recognisers.governance import asks_about_decisions
 from search.parser.recognisers.keywords import JUST_DIAGNOSED
 from search.parser.recognisers.whats_on import SPORT
 from search.pipeline import spelling
+from search.pipeline.ages import format_ages, read_age, read_ages
 from search.pipeline.filters import (
-    MAX_AGE,
     PARAMETERS,
     HardFilter,
     find_invalid_values,
@@ -50,8 +50,6 @@ MAX_PAGE = 1_000_000
 # Filters that say nothing about a query's topic.
 NON_TOPIC_FILTERS = frozenset({"day", "time", "near", "miles"})
 
-_AGE = re.compile(r"([0-9]{1,3}(?:\.[0-9]{1,6})?) ?(?:y|yrs?|years?(?: olds?)?)?", re.IGNORECASE)
-_MONTHS = re.compile(r"([0-9]{1,2}) ?(?:m|mo|mths?|months?)(?: olds?)?", re.IGNORECASE)
 _MILES = re.compile(r"([0-9]{1,3}(?:\.[0-9]{1,6})?) ?(?:m|mi|miles?)?", re.IGNORECASE)
 _CODE = re.compile(r"[a-z0-9_-]{1,80}")
 
@@ -98,7 +96,7 @@ class SearchParameters:
             "q": self.query[:MAX_QUERY_LENGTH],
             "near": self.near,
             "miles": self.miles if request.miles is not None else "",
-            "age": self.age if request.age is not None else "",
+            "age": format_ages(request.ages),
             "literal": "1" if self.literal else "",
             "sort": "" if request.sort == SORTS[0] else request.sort,
         }
@@ -154,8 +152,8 @@ def read_parameters(parameters: QueryDict, *, count_only: bool = False) -> Searc
     corrected_query = translation if is_translated else correction.text if correction else truncated
     parsed = ParsedQuery(truncated) if literal else _parse(corrected_query, without, thesaurus.active_thesaurus())
     near = _near(typed["near"], problems) if typed["near"] else parsed.near
-    age = None if any(item.filter == "age" for item in demanded) else _age(typed["age"], problems)
-    hard = _ExplicitFilters(filters, typed, merge_filters(demanded), age, parsed.preferences, near)
+    ages = () if any(item.filter == "age" for item in demanded) else _ages(typed["age"], problems)
+    hard = _ExplicitFilters(filters, typed, merge_filters(demanded), ages, parsed.preferences, near)
     parts = tuple(part for part in parsed.parts if not hard.overrides(part))
     problems += [Problem(note.parameter, note.text) for note in parsed.notes]
     if near and (outside := geography.outside_area_notice(near.label)):
@@ -179,7 +177,8 @@ def read_parameters(parameters: QueryDict, *, count_only: bool = False) -> Searc
         preferences=tuple(item for item in parsed.preferences if not hard.replaces(item)),
         near=near,
         miles=_miles(typed["miles"], near or typed["near"], problems),
-        age=age,
+        age=ages[0] if ages else None,
+        other_ages=ages[1:],
         filters=filters,
         demands=hard.demands,
         sort=_sort(typed["sort"], near or typed["near"], problems),
@@ -392,7 +391,7 @@ class _ExplicitFilters:
     filters: Mapping[str, tuple[str, ...]]
     typed: Mapping[str, str]
     demands: tuple[Preference, ...]
-    age: float | None
+    ages: tuple[float, ...]
     understood: tuple[Preference, ...]
     near: Near | None
 
@@ -417,7 +416,7 @@ class _ExplicitFilters:
         replaces all.
         """
         explicit = [demand.ages for demand in self.demands if demand.ages]
-        explicit += [(self.age, self.age)] if self.age is not None else []
+        explicit += [(age, age) for age in self.ages]
         if any(preference.ages in explicit for preference in self.understood):
             return ages in explicit
         return bool(explicit)
@@ -443,16 +442,13 @@ def _miles(typed: str, near: object, problems: list[Problem]) -> float | None:
     return float(read[1])
 
 
-def _age(typed: str, problems: list[Problem]) -> float | None:
-    if not typed:
-        return None
-    if months := _MONTHS.fullmatch(typed):
-        return round(int(months[1]) / 12, 2)
-    read = _AGE.fullmatch(typed)
-    if not read or float(read[1]) > MAX_AGE:
-        problems.append(Problem("age", f"Enter an age such as 7 or 18 months, not “{typed}”."))
-        return None
-    return float(read[1])
+def _ages(typed: str, problems: list[Problem]) -> tuple[float, ...]:
+    # Programs send exact ages, such as 7.25.
+    if (only_age := read_age(typed)) is not None:
+        return (only_age,)
+    ages, errors = read_ages(typed) if typed else ((), [])
+    problems += [Problem("age", error) for error in errors]
+    return ages
 
 
 def _filters(parameters: QueryDict, problems: list[Problem]) -> dict[str, tuple[str, ...]]:

@@ -93,8 +93,8 @@ def _parts(asked: SearchParameters) -> Iterator[_Constraint]:
     for preference, names in by_preference.items():
         yield _Constraint(preference.filter, " or ".join(names.values()), _switching_off(names))
     request = asked.request
-    if request.age is not None:
-        yield _Constraint("age", age_label(request.age), _dropping("age"))
+    if request.ages:
+        yield _Constraint("age", " or ".join(map(age_label, request.ages)), _dropping("age"))
     if request.near and request.miles is not None:
         yield _Constraint("miles", f"Within {request.miles:g} miles", _dropping("miles"))
     for demand in asked.demanded:

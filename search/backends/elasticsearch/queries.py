@@ -349,7 +349,7 @@ def _multiplied(query: Query, functions: list[dict[str, Any]]) -> Query:
 
 def _limits(request: SearchRequest) -> list[Query]:
     """Return the age and distance filters, and the excluded documents."""
-    limits = [] if request.age is None else [_aged(request.age, request.age)]
+    limits = [or_(*(_aged(age, age) for age in request.ages))] if request.ages else []
     gaps = (request.access_gaps.get((code,), ()) for code in request.filters.get("access", ()))
     if excluded := request.excluded.union(request.without_session, *gaps):
         limits.append(not_(Q("terms", id=sorted(excluded))))

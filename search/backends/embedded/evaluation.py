@@ -4,6 +4,8 @@ import json
 import sqlite3
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import reduce
+from operator import or_
 
 import numpy as np
 
@@ -175,8 +177,8 @@ def _facets(columns: Columns, evaluation: Evaluation) -> dict[str, tuple[FacetCo
 
 def _limits(columns: Columns, request: SearchRequest) -> Iterator[Bits]:
     """Yield the age and distance filters."""
-    if request.age is not None:
-        yield columns.aged(request.age, request.age)
+    if request.ages:
+        yield reduce(or_, (columns.aged(age, age) for age in request.ages))
     if request.miles is not None:
         yield _within(columns, request.near, request.miles)
 

@@ -96,8 +96,8 @@ def _is_only_an_age(request: SearchRequest) -> bool:
 
 
 def _get_ages(request: SearchRequest) -> tuple[float, float] | None:
-    if request.age is not None:
-        return request.age, request.age
+    if request.ages:
+        return min(request.ages), max(request.ages)
     return next((item.ages for item in (*request.demands, *request.preferences) if item.ages), None)
 
 

@@ -30,6 +30,7 @@ def find_open_hit(document_id: str, request: SearchRequest) -> Hit | None:
         near=request.near,
         miles=request.miles,
         age=request.age,
+        other_ages=request.other_ages,
         filters=request.filters,
         demands=request.demands,
         page_ids=ids,

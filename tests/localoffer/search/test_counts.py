@@ -98,6 +98,7 @@ def test_day_and_distance_hold_for_the_same_venue(client):
         ({"q": "chess", "age": "1"}, {"Chess babies", "Chess tots"}),
         ({"q": "chess", "age": "13 months"}, {"Chess babies"}),
         ({"q": "chess", "age": "2"}, {"Chess tots"}),
+        ({"q": "chess", "age": "6 months and 3"}, {"Chess babies", "Chess tots"}),
     ],
 )
 def test_ages_in_months(client, parameters, expected):

@@ -123,7 +123,7 @@ def test_several_ages_are_parsed():
     ]:
         parsed = parse_selection(QueryDict(f"age={typed}"), today=TODAY, breaks=())
         assert (parsed.narrowed.ages, len(parsed.problems)) == (ages, problems), typed
-        assert parsed.selection.href.count("age=") == len(ages)
+        assert parsed.selection.href.count("age=") == bool(ages)
         linked = QueryDict(parsed.selection.href.partition("?")[2])
         assert parse_selection(linked, today=TODAY, breaks=()).ages == parsed.ages
 

@@ -43,5 +43,12 @@ def test_the_most_specific_listings_come_first(browse, search):
     assert browse(search)[:5] == ["Visits at home", "Speech therapy", "Soft play", "Dentist", "All ages"]
 
 
+def test_a_listing_has_to_suit_one_of_several_children(browse):
+    found = browse(SearchRequest(age=2, other_ages=(15,)))
+
+    assert {"Visits at home", "Youth club"} <= set(found)
+    assert "After-school club" not in found
+
+
 def test_a_listing_that_only_touches_the_range_comes_last(browse):
     assert browse(SearchRequest(demands=(UNDER_FIVE,)))[-1] == "After-school club"
