@@ -28,8 +28,11 @@ from governance.models import (
 )
 from governance.rules import effective_dates
 from governance.states import CallInState, EditionState
+from localoffer.listings.pictures import choose_picture
 from localoffer.listings.questionnaire import SCHOOL_QUESTIONS
-from localoffer.models import Service
+from localoffer.models import Booking, Schedule, Service
+from localoffer.places_to_go.selectors import get_places
+from search.lib.dates import today
 from tests.governance.support import officers
 
 
@@ -106,6 +109,25 @@ def test_listing_shows_regulator_registration_number(name, expected, demonstrati
     text = officers.text(client.get(Service.objects.get(name=name).get_absolute_url()))
 
     assert expected in text
+
+
+def test_places_to_go_differ_in_what_families_filter_by(demonstration):
+    places = get_places()
+
+    assert len({place.listing.pk for place in places}) >= 20
+    assert {place.listing.booking for place in places} == {Booking.BOOK_FIRST, Booking.TURN_UP, ""}
+    assert {"free" in place.costs for place in places} == {True, False}
+    for code in ("indoors", "step_free", "changing_places", "secure_site"):
+        assert any(code in place.access.yes for place in places), code
+        assert any(code in place.access.no for place in places), code
+    assert all("/scenes/" in choose_picture(place.listing).drawing for place in places)
+
+
+def test_a_session_is_cancelled_in_the_coming_week(demonstration):
+    week = {str(today() + timedelta(days=days)) for days in range(7)}
+    sessions = Schedule.objects.filter(service__name="Save Point gaming club")
+
+    assert week & {str(day) for session in sessions for day in session.except_dates}
 
 
 def test_strategy_page_has_no_note_about_how_the_demo_was_made(demonstration, client):
