@@ -33,12 +33,12 @@ def build_markers(
     venues: Mapping[UUID, Collection[UUID]] | None = None,
     notes: Mapping[UUID, str] | None = None,
 ) -> list[Marker]:
-    """Return a marker for each point. `services` must be loaded `with_secrets()`.
+    """Return a marker for each venue, even if several share a point. `services` must be loaded `with_secrets()`.
 
     `near` and `miles` leave out venues beyond a radius. `venues` limits each service, by ID, to these locations.
     `notes` has text to follow each service's name.
     """
-    markers: dict[Point, Marker] = {}
+    markers: dict[tuple[Point, str, str], Marker] = {}
     for service in services:
         mask = get_text_masker(service)
         note = f" ({notes[service.pk]})" if notes else ""
@@ -49,7 +49,7 @@ def build_markers(
             if near and miles is not None and miles_between(near.point, point) > miles:
                 continue
             name, address = mask(location.public_name), mask(", ".join(location.public_address))
-            marker = markers.setdefault(point, Marker(point.latitude, point.longitude, name, address))
+            marker = markers.setdefault((point, name, address), Marker(point.latitude, point.longitude, name, address))
             if listing not in marker.listings:
                 marker.listings.append(listing)
     return list(markers.values())

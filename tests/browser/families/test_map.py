@@ -81,6 +81,23 @@ def test_popup_works_by_keyboard_and_shows_markup_as_text(live_demonstration, de
     expect(marker).to_be_focused()
 
 
+def test_each_venue_at_one_point_can_be_opened_by_keyboard(live_demonstration, desktop):
+    def add_neighbour(route):
+        data = route.fetch().json()
+        [pool] = data["markers"]
+        route.fulfill(json=data | {"markers": [pool, pool | {"name": "Clock Museum", "address": "10 Mallow Road"}]})
+
+    desktop.route("**/map.json", add_neighbour)
+    desktop.goto(live_demonstration + "/local-offer/services/quiet-swim-with-hoist-and-pool-lift/")
+    desktop.get_by_role("button", name="Show on a map").click()
+
+    desktop.get_by_role("button", name="2 locations").press("Enter")
+    desktop.locator(".map").get_by_role("button", name="Clock Museum").press("Enter")
+
+    expect(desktop.locator(".map__popup")).to_contain_text("10 Mallow Road")
+    expect(desktop.locator(".map").get_by_role("button", name="Quillbrook Pool")).to_be_visible()
+
+
 def test_location_is_rounded_before_it_is_sent(live_demonstration, open_page):
     page = open_page(geolocation={"latitude": 52.428123, "longitude": -1.508456}, permissions=["geolocation"])
     page.goto(live_demonstration + SEARCH + "?q=swimming")

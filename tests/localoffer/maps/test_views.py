@@ -47,6 +47,22 @@ def test_maps_leave_out_venues_that_do_not_fit(client):
     assert places(client, listing_map("Chess")) == {"Near hall", "Far hall"}
 
 
+def test_venues_that_share_a_postcode_keep_their_own_names(client):
+    museum, pool = at("CV6 1AA", 52.41, -1.5, "Clock Museum"), at("CV6 1AA", 52.41, -1.5, "Crane Pool")
+    add(
+        a_service("Chess among the clocks", service_at_locations=[museum]),
+        a_service("Chess after dark", service_at_locations=[museum]),
+        a_service("Chess in the water", service_at_locations=[pool]),
+    )
+
+    markers = client.get(SEARCH_MAP, {"q": "chess"}).json()["markers"]
+
+    assert {marker["name"]: [listing["title"] for listing in marker["listings"]] for marker in markers} == {
+        "Clock Museum": ["Chess after dark", "Chess among the clocks"],
+        "Crane Pool": ["Chess in the water"],
+    }
+
+
 def test_confidential_venue_is_on_no_map(client):
     urls = (SEARCH_MAP, WHATS_ON_MAP, listing_map("Saturday swimming"))
     assert all("52.428" in client.get(url).text for url in urls)
