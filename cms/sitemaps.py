@@ -11,7 +11,10 @@ from wagtail.models import Page
 
 from cms.translations.selectors import public_translations
 from governance.models import Decision
+from localoffer.listings.sessions import has_sessions
 from localoffer.models import Service
+from localoffer.places_to_go.selectors import has_places
+from localoffer.schools.selectors import has_schools
 from signpost.caching.page_tree import private_pages_q
 
 URLS_PER_PAGE = 500
@@ -67,11 +70,23 @@ class IndexSitemap(Sitemap):
         return reverse(item)
 
 
+class FinderSitemap(Sitemap):
+    """What's on, Places to go and the school finder, while they have something to show."""
+
+    def items(self) -> list[str]:
+        finders = {"whats-on": has_sessions(), "places-to-go": has_places(), "schools": has_schools()}
+        return [f"localoffer:{name}" for name, has_results in finders.items() if has_results]
+
+    def location(self, item: str) -> str:
+        return reverse(item)
+
+
 SITEMAPS = {
     "pages": PageSitemap,
     "translations": TranslationSitemap,
     "registers": IndexSitemap,
     "decisions": DecisionSitemap,
+    "finders": FinderSitemap,
     "listings": ListingSitemap,
 }
 

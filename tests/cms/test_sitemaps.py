@@ -8,6 +8,8 @@ from tests.factories import governance as making
 
 pytestmark = pytest.mark.django_db
 
+FINDERS = ("/local-offer/whats-on/", "/local-offer/places-to-go/", "/local-offer/schools/")
+
 
 def test_the_sitemap_names_public_decisions_and_none_that_is_private(client):
     send = making.board()
@@ -24,6 +26,12 @@ def test_the_sitemap_names_public_decisions_and_none_that_is_private(client):
     assert "/bodies/</loc>" in text
     assert "/meetings/</loc>" in text
     assert "strategy-2026" not in text
+
+
+def test_the_sitemap_leaves_out_finders_with_nothing_to_show(client):
+    text = client.get("/sitemap.xml").text
+
+    assert [url for url in FINDERS if f"{url}</loc>" in text] == []
 
 
 def test_robots_are_shown_the_sitemap_and_kept_from_the_admin(client):

@@ -123,6 +123,13 @@ def test_places_to_go_differ_in_what_families_filter_by(demonstration):
     assert all("/scenes/" in choose_picture(place.listing).drawing for place in places)
 
 
+def test_the_sitemap_has_whats_on_places_to_go_and_the_school_finder(demonstration, client):
+    text = client.get("/sitemap.xml").text
+
+    for page in ("whats-on", "places-to-go", "schools"):
+        assert f"/local-offer/{page}/</loc>" in text
+
+
 def test_a_session_is_cancelled_in_the_coming_week(demonstration):
     week = {str(today() + timedelta(days=days)) for days in range(7)}
     sessions = Schedule.objects.filter(service__name="Save Point gaming club")
