@@ -182,11 +182,12 @@ FIELDS = (
     ),
     ListingField(
         "booking", "booking", api_help="Whether families must book, or can just turn up. Absent if unknown.",
+        columns=("booking", "booking required", "booking needed", "booking essential", "is booking required", "need to book", "do you need to book", "pre-booking required"),
         question=Question("asking", "Do families need to book?", trusted=True),
     ),
     ListingField(
         "application_process", "waiting", api=STANDARD, question=Question("asking", "How do people apply, and what happens next?"),
-        columns=("how to apply", "referral route", "how to book", "booking", "access", "how to get it"), column_code="application",
+        columns=("how to apply", "referral route", "how to book", "access", "how to get it"), column_code="application",
     ),
     ListingField(
         "admission_places", "admissions", heading="Getting a place",

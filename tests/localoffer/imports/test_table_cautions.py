@@ -134,5 +134,5 @@ def test_a_booking_column_and_its_shorthand(load):
     load("Name,Day,Booking,Cost\nArt,Monday,No,FOC\nPonies,Monday,FULL - waiting list only,\n")
 
     art = Service.objects.get(name="Art")
-    assert (art.application_process, price_of(art)) == ("You do not need to book.", "Free")
+    assert (art.booking, price_of(art)) == ("turn_up", "Free")
     assert read_notes() == {"Art": "", "Ponies": CHECK_PLACES}

@@ -20,7 +20,7 @@ FULL = re.compile(
     re.IGNORECASE,
 )
 _READ_ELSEWHERE = (*SESSION, "name", "description", "status")
-_NOT_PROSE = ("url", "phone", "city", "postcode", "latitude", "longitude", "organisation")
+_NOT_PROSE = ("booking", "url", "phone", "city", "postcode", "latitude", "longitude", "organisation")
 _LABELS = {field.code: field.label for field in FIELDS if field.code not in (*_READ_ELSEWHERE, *_NOT_PROSE)}
 
 

@@ -12,6 +12,7 @@ from localoffer.imports.formats.table.day_columns import find_day, read_day_cell
 from localoffer.imports.formats.warnings import warn
 from localoffer.imports.term_mapping import key
 from localoffer.imports.values.access import Statement, parse_access, parse_column
+from localoffer.imports.values.booking import parse_booking
 from localoffer.models.locations import format_postcode
 
 AGES = ("ages", "minimum_age", "maximum_age")
@@ -26,7 +27,6 @@ CLOSED_DAYS = re.compile(
     r"(?:(?:(?:mon|tues|wednes|thurs|fri|satur|sun|holi)day|weekend|half.term|christmas|easter|bank|public|school|and)s?\W*)+",
     re.IGNORECASE,
 )
-BOOKING_ANSWERS = {"yes": "You need to book.", "no": "You do not need to book."}
 COLUMN_SUFFIX = " (column)"
 NOTES_HEADING = re.compile(r"note|comment", re.IGNORECASE)
 PERSONAL_TITLE = re.compile(r"(?:mr|mrs|ms|miss|mx|dr|rev|prof|cllr)\.?", re.IGNORECASE)
@@ -80,13 +80,13 @@ class Entry:
                 entry.access += parse_column(heading, cell)
             elif code == "day_hours" or (code == "times" and find_day(heading)):
                 entry._add("day_hours", read_day_cell(heading, cell))
+            elif cell and (code == "booking" or (code == "application" and key(heading) == "booking")):
+                entry._read_booking(heading, cell)
             elif cell and code in CODES:
                 is_months = code in AGES and "month" in f"{heading} {units.get(heading)}".lower()
                 text = f"{cell} months" if is_months and BARE_AGES.fullmatch(cell) else cell
                 if code in ("opens", "closes") and cell.endswith(".3"):
                     text = f"{cell}0"  # A spreadsheet stores a typed “10.30” as 10.3.
-                if code == "application" and key(heading) == "booking":
-                    text = BOOKING_ANSWERS.get(cell.casefold(), cell)
                 if code == "status" and CLOSED_HEADING.match(heading):
                     text = entry._read_closed(heading, cell)
                 entry._add(code, text)
@@ -97,6 +97,16 @@ class Entry:
     def _add(self, code: str, text: str) -> None:
         if text:
             self.fields[code] = f"{self.fields[code]}\n{text}" if code in self.fields else text
+
+    def _read_booking(self, heading: str, cell: str) -> None:
+        """Other text under “Booking” says how to book. Under a question, it would make no sense without the heading."""
+        if booking := parse_booking(heading, cell):
+            self._add("booking", str(booking.label))
+        elif key(heading) == "booking":
+            self._add("application", cell)
+        else:
+            self.rest[heading + COLUMN_SUFFIX] = cell
+            self.warn(heading, f"“{cell[:40]}” is not published. Use “Book first” or “Just turn up”")
 
     def _read_closed(self, heading: str, cell: str) -> str:
         """Return the status that a cell under a heading such as “Closed?” gives."""

@@ -24,10 +24,12 @@ from localoffer.imports.types import OLD_URLS_KEY
 from localoffer.imports.values.access import Statement
 from localoffer.lib.values.prices import parse_price
 from localoffer.listing_fields import nest_by_api_path
+from localoffer.models import Booking
 from localoffer.schedules.session_notes import build_age_values
 from localoffer.taxonomy.sorts import is_place_category
 
 LISTS = re.compile(r"\s*[;|]\s*|\s*,\s*|\n+")
+BOOKING_VARIES = "You need to book for some sessions. Ask before you go."
 
 
 class TableRow(dict[str, Any]):
@@ -84,7 +86,10 @@ def _build_service(entries: list[Entry], source: str, status: str) -> TableRow:
     service |= nest_by_api_path({field.name: _read_plain(entries, code) for code, field in PLAIN_FIELDS.items()})
     service["fees"] = _read_fees(entries) or None
     service |= cells.read_contacts(entries, url=_single(entries, "url", "Website"))
-    if notes := cells.read_email_notes(entries):
+    notes = [*cells.read_email_notes(entries)]
+    if _does_booking_vary(entries):
+        notes.append(BOOKING_VARIES)
+    if notes:
         service["application_process"] = join_lines((service["application_process"], *notes))
     ages = [cells.read_ages(entry) for entry in entries]
     _add_ages(service, ages)
@@ -121,11 +126,20 @@ def _read_fees(entries: list[Entry]) -> str:
     return (" or " if are_prices else "\n").join(costs)
 
 
+def _does_booking_vary(entries: list[Entry]) -> bool:
+    """Return whether one session has an answer about booking that another may not share."""
+    answers = _distinct(entries, "booking")
+    has_own_instructions = any("application" in entry.fields and "booking" not in entry.fields for entry in entries)
+    return len(answers) > 1 or (answers == [Booking.TURN_UP.label] and has_own_instructions)
+
+
 def _read_plain(entries: list[Entry], code: str) -> Any:
     """Return a plain field's value. Long text is joined from all the rows."""
     field = PLAIN_FIELDS[code]
     if field.type == "long_text":
         return "\n".join(_distinct(entries, code)) or None
+    if code == "booking" and _does_booking_vary(entries):
+        return None
     text = _single(entries, code, field.label)
     if code == "kind" and text and is_place_category(text):
         return None  # a type such as "Days out" is read as a category
