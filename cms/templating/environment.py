@@ -4,6 +4,7 @@ from collections.abc import Callable, MutableMapping
 from functools import lru_cache
 from typing import Any, TypeVar
 
+from django.conf import settings
 from django.contrib.staticfiles.storage import staticfiles_storage
 from django.core.cache import cache
 from django.core.exceptions import DisallowedHost
@@ -104,6 +105,10 @@ def static(path: str) -> str:
     return staticfiles_storage.url(path)
 
 
+def _absolute_url(path: str) -> str:
+    return f"{settings.SITE_URL}{path}"
+
+
 class _Environment(Environment):
     def make_globals(self, d: MutableMapping[str, Any] | None) -> MutableMapping[str, Any]:
         """Return a plain dictionary. Jinja's `ChainMap` is slow to iterate, which every import and include does."""
@@ -121,6 +126,7 @@ def environment(**options: Any) -> Environment:
     template_globals: dict[str, Any] = {
         "static": static,
         "url": reverse_url,
+        "absolute_url": _absolute_url,
         "render_cached": render_cached,
         "site_settings": _context_site_settings,
         "alert_banners": get_alert_banners,

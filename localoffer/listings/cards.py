@@ -7,7 +7,7 @@ from datetime import date
 from django.template.defaultfilters import pluralize
 from django.utils.text import capfirst, get_text_list
 
-from localoffer.lib.formatting import format_age_range, format_price
+from localoffer.lib.formatting import format_price
 from localoffer.listings.facets import (
     FULL_PRICE,
     SESSION_KINDS,
@@ -19,7 +19,7 @@ from localoffer.listings.facets import (
 from localoffer.listings.pictures import choose_picture
 from localoffer.listings.presenters.schools import present_school
 from localoffer.listings.presenters.text import opening_sentences
-from localoffer.listings.presenters.wording import choose_wording, needs_no_reassurance
+from localoffer.listings.presenters.wording import choose_wording, describe_ages, needs_no_reassurance
 from localoffer.models import (
     AccessFact,
     Answer,
@@ -75,7 +75,7 @@ def build_card(service: Service, *, on: date) -> Mapping[str, str]:
         "photo": picture.photo,
         "drawing": picture.drawing,
         "cost": format_cost(service, on),
-        "ages": format_age_range(service.minimum_age, service.maximum_age, service.maximum_age_with_plan),
+        "ages": describe_ages(service),
         "when": format_times(get_schedules(service), on),
         "not_on": format_cancellations(service, on),
         "closures": serialize_closures(get_cancellations(service, on)),

@@ -9,7 +9,7 @@ from datetime import UTC, datetime, timedelta
 from itertools import islice
 from uuid import NAMESPACE_URL, uuid5
 
-from icalendar import Calendar, Event, vText
+from icalendar import Calendar, Event, Timezone, TimezoneStandard, vText
 
 from localoffer.lib.text import strip_control_characters
 from localoffer.listings.sessions import ListingSession
@@ -37,7 +37,21 @@ def build_calendar(
     by_uid = {_make_uid(session, site): session for session in islice(sessions, MAX_EVENTS)}
     for uid, session in by_uid.items():
         calendar.add_component(_build_event(uid, session, site=site, now=now))
+    if not by_uid:
+        calendar.add_component(_build_utc_timezone())
     return calendar.to_ical()
+
+
+def _build_utc_timezone() -> Timezone:
+    """Return a component that shows nothing, because a calendar must have at least one (RFC 5545, section 3.6)."""
+    observance = TimezoneStandard()
+    observance.add("dtstart", datetime(1970, 1, 1))  # noqa: DTZ001 (the standard requires a local time)
+    observance.add("tzoffsetfrom", timedelta(0))
+    observance.add("tzoffsetto", timedelta(0))
+    timezone = Timezone()
+    timezone.add("tzid", "UTC")
+    timezone.add_component(observance)
+    return timezone
 
 
 def _single_line(text: str) -> vText:

@@ -38,7 +38,7 @@ WANTED_OR_CONFIDENTIAL = subquery("wanted_or_confidential")
 SUMMARY_FIELDS = (
     "slug", "name", "kind", "organization", "email", "fees", "carer", "minimum_age", "maximum_age", "maximum_age_with_plan",
     "waiting_open", "waiting_weeks", "waiting_as_of", "flagged_on", "status", "description", "plan", "diagnosis", "referral",
-    "alternate_name", "booking",
+    "alternate_name", "booking", "is_place_to_go",
 )  # fmt: skip
 PAGE_RELATIONS = ("terms", "schedules", "answers", "languages", "service_areas")
 

@@ -8,7 +8,6 @@ from typing import Any
 
 from django.db.models import Q, QuerySet
 
-from localoffer.lib.formatting import format_age_range
 from localoffer.listings.cards import FLAGGED_WARNING, SCHOOL_DATES, format_contact, format_wait
 from localoffer.listings.loading import load_with_parts, load_with_prices
 from localoffer.listings.open_activities import (
@@ -18,7 +17,7 @@ from localoffer.listings.open_activities import (
     get_open_listings,
 )
 from localoffer.listings.presenters.session_prices import SessionPrices
-from localoffer.listings.presenters.wording import describe_requirements
+from localoffer.listings.presenters.wording import describe_ages, describe_requirements
 from localoffer.listings.session_filters import NO_FILTERS, SessionFilters, filter_slots
 from localoffer.models import Kind, Location, LocationType, Schedule, Service
 from localoffer.models.services.listing import has_schedule
@@ -146,7 +145,7 @@ def present_slots(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[Listi
         if slot.service_id not in listings:  # it was withdrawn during this request
             continue
         service, mask, href = listings[slot.service_id]
-        ages = format_age_range(service.minimum_age, service.maximum_age, service.maximum_age_with_plan)
+        ages = describe_ages(service)
         cost = SessionPrices(service, slot.starts.date()).format(slot.details, slot.day_code)
         sessions.append(
             ListingSession(

@@ -10,8 +10,13 @@ from django.utils.text import slugify
 from localoffer.models.base import History, Tracked
 from localoffer.models.fields import Lines
 
-# Release 1's names for default terms that have since been renamed, by vocabulary and code.
-FORMER_NAMES = {("access", "step_free"): "Step-free way in", ("access", "bus_near"): "Bus stop near"}
+# Earlier releases' names for default terms that have since been renamed, by vocabulary and code.
+FORMER_NAMES = {
+    ("access", "step_free"): "Step-free way in",
+    ("access", "bus_near"): "Bus stop near",
+    ("access", "low_sensory_times"): "Low sensory times",
+    ("access", "secure_site"): "Secure site",
+}
 
 
 class Vocabulary(models.Model):

@@ -1,6 +1,8 @@
-"""Describe a schedule's recurrence: “Every other Thursday”, “First and third Saturday of the month”."""
+"""Describe a schedule's recurrence: “Tuesday to Sunday”, “Every other Thursday”, “First and third Saturday of the month”."""
 
+import calendar
 import re
+from collections.abc import Collection
 from datetime import date
 
 from localoffer.schedules.occurrences import DAYS, Timetable, get_earliest_start
@@ -10,6 +12,8 @@ from signpost.dates import format_date
 DAY_NAMES = ("Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday")
 SEASONS = {"term_time": "in term time", "school_holidays": "in the school holidays"}
 _NTHS = {1: "first", 2: "second", 3: "third", 4: "fourth", 5: "fifth", -1: "last", -2: "second last"}
+_SHORTEST_RUN = 3
+_RUN_JOINER = " to "
 _PART = re.compile(r"([+-]?\d{1,2})?(MO|TU|WE|TH|FR|SA|SU)")
 
 
@@ -52,6 +56,31 @@ def join_with_and(parts: list[str]) -> str:
     return " and ".join(filter(None, [", ".join(parts[:-1]), *parts[-1:]]))
 
 
+def describe_days(days: Collection[int]) -> str:
+    """Name days of the week, where Monday is 0: `Tuesday to Sunday`, `Monday to Wednesday and Friday`."""
+    parts = []
+    for run in _find_runs(days):
+        if len(run) >= _SHORTEST_RUN:
+            parts.append(DAY_NAMES[run[0]] + _RUN_JOINER + DAY_NAMES[run[-1]])
+        else:
+            parts += [DAY_NAMES[day] for day in run]
+    return join_with_and(parts)
+
+
+def _find_runs(days: Collection[int]) -> list[list[int]]:
+    """Group consecutive days. A run that covers all the days may cross the weekend, as in Friday to Monday."""
+    runs: list[list[int]] = []
+    for day in sorted(days):
+        if runs and runs[-1][-1] == day - 1:
+            runs[-1].append(day)
+        else:
+            runs.append([day])
+    crosses_weekend = len(runs) == 2 and calendar.MONDAY in days and calendar.SUNDAY in days
+    if crosses_weekend and len(days) >= _SHORTEST_RUN:
+        return [runs[1] + runs[0]]
+    return runs
+
+
 def _weekly(schedule: Timetable, interval: int) -> str:
     days = sorted({DAYS.index(day) for _, day in _parse_byday(schedule.byday)})
     anchor = schedule.dtstart or schedule.valid_from
@@ -59,14 +88,16 @@ def _weekly(schedule: Timetable, interval: int) -> str:
         days = [anchor.weekday()]
     if not days:
         return ""
+    if len(days) == len(DAY_NAMES) and interval == 1:
+        return "every day"
+    names = describe_days(days)
     if not schedule.freq:
-        return join_with_and([DAY_NAMES[day] for day in days])
+        return names
     if interval == 1:
-        every_day = {7: "every day", 5: "every weekday" if days == [0, 1, 2, 3, 4] else ""}.get(len(days))
-        return every_day or "every " + join_with_and([DAY_NAMES[day] for day in days])
+        return names if _RUN_JOINER in names else f"every {names}"
     if interval == 2:
-        return "every other " + join_with_and([DAY_NAMES[day] for day in days])
-    return f"every {interval} weeks on " + join_with_and([DAY_NAMES[day] for day in days])
+        return f"every other {names}"
+    return f"every {interval} weeks on {names}"
 
 
 def _monthly(schedule: Timetable, interval: int) -> str:

@@ -4,10 +4,10 @@ from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date
 
-from localoffer.lib.formatting import format_age_range
 from localoffer.listings.cards import format_times
 from localoffer.listings.facets import SESSION_KINDS, get_schedules, get_time_codes, get_weekdays
 from localoffer.listings.presenters.session_prices import SessionPrices
+from localoffer.listings.presenters.wording import describe_ages
 from localoffer.models import Schedule, Service
 from localoffer.schedules.descriptions import is_upcoming
 from localoffer.schedules.details import NO_DETAILS, SessionDetails, get_details
@@ -86,7 +86,7 @@ class _SessionBuilder:
 
     def _build_undated(self, details: SessionDetails, day: str) -> DocumentSession:
         service = self.service
-        ages = details.ages or format_age_range(service.minimum_age, service.maximum_age, service.maximum_age_with_plan)
+        ages = details.ages or describe_ages(service)
         return DocumentSession(
             *details.get_age_limits(service.minimum_age, service.widest_age),
             costs=frozenset(self.prices.get_codes(details, day)),

@@ -8,9 +8,9 @@ from uuid import UUID
 from django.db.models.functions import Coalesce
 from django.http import QueryDict
 
-from localoffer.lib.formatting import format_age_range
 from localoffer.listings.loading import load_with_prices
 from localoffer.listings.presenters.text import opening_sentences
+from localoffer.listings.presenters.wording import describe_ages
 from localoffer.listings.related import GUIDE_KINDS, get_service_kinds
 from localoffer.models import (
     GlossaryPage,
@@ -200,7 +200,7 @@ def _get_public_services(ids: tuple[UUID, ...]) -> list[Entry]:
     entries = []
     for service in filter(None, map(public.get, ids)):
         mask = get_text_masker(service)
-        ages = format_age_range(service.minimum_age, service.maximum_age, service.maximum_age_with_plan)
+        ages = describe_ages(service)
         note = "Temporarily closed" if service.is_closed else ages
         entries.append(
             Entry(

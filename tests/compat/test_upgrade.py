@@ -64,6 +64,7 @@ MOVED_FACTS = {
     for column in ("fees", "is_place_to_go")
 }
 RENAMED_TERMS = ("step_free", "bus_near")  # checked below
+RENAMED_FACILITIES = ("low_sensory_times", "secure_site")  # checked below
 DRAFT_SYNONYMS = "search_synonymgroup"  # checked below
 CONVERTED_REVISIONS = ("standardpage", "localofferpage", "strategiespage", "guidepage")
 # set_up corrects the safety advice in these cells: {table: {rows: columns}}. The result is checked below.
@@ -146,8 +147,9 @@ def rows(table, columns, release):
         query += (
             f" WHERE content_type_id NOT IN (SELECT id FROM django_content_type WHERE model IN {CONVERTED_REVISIONS})"
         )
-    if table == "localoffer_term" and release == 1:
-        query += f" WHERE code NOT IN {RENAMED_TERMS}"
+    if table == "localoffer_term":
+        renamed = RENAMED_TERMS + RENAMED_FACILITIES if release == 1 else RENAMED_FACILITIES
+        query += f" WHERE code NOT IN {renamed}"
     with connection.cursor() as cursor:
         cursor.execute(query)
         return Counter(map(repr, cursor.fetchall()))
@@ -316,6 +318,14 @@ def test_renamed_terms_keep_their_old_names_as_aliases(upgraded):
     assert (step_free.name, bus.name) == ("Step-free access", "Near a bus stop")
     assert "Step-free way in" in step_free.aliases
     assert "Bus stop near" in bus.aliases
+
+
+def test_renamed_facilities_keep_their_old_names_as_aliases(upgraded):
+    quiet, fenced = (Term.objects.get(code=code) for code in RENAMED_FACILITIES)
+
+    assert (quiet.name, fenced.name) == ("Quiet times", "Fenced or gated")
+    assert "Low sensory times" in quiet.aliases
+    assert "Secure site" in fenced.aliases
 
 
 @only_release_1

@@ -95,13 +95,21 @@ def restore_release_1_term(code: str, name: str) -> Term:
     return Term.objects.get(code=code)
 
 
-def test_default_term_is_renamed_and_still_found_by_its_old_name() -> None:
-    restore_release_1_term("step_free", "Step-free way in")
+@pytest.mark.parametrize(
+    ("code", "old", "new"),
+    [
+        ("step_free", "Step-free way in", "Step-free access"),
+        ("low_sensory_times", "Low sensory times", "Quiet times"),
+        ("secure_site", "Secure site", "Fenced or gated"),
+    ],
+)
+def test_default_term_is_renamed_and_still_found_by_its_old_name(code: str, old: str, new: str) -> None:
+    restore_release_1_term(code, old)
 
     set_up()
 
-    assert Term.objects.get(code="step_free").name == "Step-free access"
-    assert Terms().find("Step-free way in", ("access",)) == ("access", "step_free")
+    assert Term.objects.get(code=code).name == new
+    assert Terms().find(old, ("access",)) == ("access", code)
 
 
 def test_old_default_name_stays_if_an_editor_chose_it() -> None:

@@ -16,6 +16,8 @@ class Column:
     is_editable = True
     # Shown on the workbook's second sheet.
     advice = ""
+    # Its heading in spreadsheets that an earlier release made.
+    former_heading = ""
 
     def __init__(self, key: str, heading: str) -> None:
         self.key = key

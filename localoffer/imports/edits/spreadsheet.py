@@ -49,6 +49,8 @@ SHARED_VENUE_GUARD = "This would change the address of other listings at the sam
 def read_spreadsheet(plan: ImportPlan, file: IO[bytes]) -> None:
     """Save a plan row for each edited listing, and set the plan's counts and warnings. Raises UnreadableInputError."""
     columns = {normalise_heading(column.heading): column for column in get_columns().values()}
+    renamed = {normalise_heading(column.former_heading): column for column in columns.values() if column.former_heading}
+    columns = renamed | columns
     with open_table(file, expected=[*columns, VERSION], full_rows=True) as table:
         if IDENTIFIER not in table.positions:
             message = "it has no “Identifier” column. Download the listings again, and edit that file."

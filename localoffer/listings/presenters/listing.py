@@ -8,7 +8,6 @@ from urllib.parse import urlencode
 from django.urls import reverse
 from wagtail.images.models import AbstractImage
 
-from localoffer.lib.formatting import format_age_range
 from localoffer.listing_fields import BY_NAME, FIELDS
 from localoffer.listings.cards import format_availability, format_outside_area
 from localoffer.listings.freshness import Freshness, load_rules
@@ -29,7 +28,7 @@ from localoffer.listings.presenters.schedules import (
 from localoffer.listings.presenters.schools import SchoolFacts, present_school
 from localoffer.listings.presenters.sources import Provenance, present_provenance
 from localoffer.listings.presenters.text import normalise, paragraphs, split_introduction
-from localoffer.listings.presenters.wording import Wording, choose_wording, is_about_danger
+from localoffer.listings.presenters.wording import Wording, choose_wording, describe_ages, is_about_danger
 from localoffer.listings.questionnaire import SEN_REPORT_QUESTION
 from localoffer.models import Kind, LocationType, Service, ServiceAtLocation
 from localoffer.privacy.masking import masked
@@ -188,7 +187,7 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
         notice=service.alert,
         freshness=load_rules().freshness(service, today=today),
         confirmed=present_listing_confirmation(service),
-        ages=format_age_range(service.minimum_age, service.maximum_age, service.maximum_age_with_plan),
+        ages=describe_ages(service),
         is_for=paragraphs(service.eligibility_description),
         wording=wording,
         prices=prices,

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 
 from django.utils.text import get_text_list
 
+from localoffer.lib.formatting import format_age_range
 from localoffer.listings.facets import SESSION_KINDS, get_schedules, get_weekdays
 from localoffer.models import Carer, Delivery, Diagnosis, Kind, Plan, Referral, Sector, Service, Tier
 from search.crisis.rules.phrases import is_crisis_service
@@ -29,6 +30,8 @@ CARERS: dict[str, str] = {
 }
 # A service that runs on more days of the week than this has opening hours, not sessions.
 MAX_SESSION_DAYS = 3
+# The Local Offer covers children and young people from birth to this age.
+_LOCAL_OFFER_MAX_AGE = 25
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,6 +64,18 @@ def choose_wording(service: Service) -> Wording:
         looks_after_children=is_club or service.kind in (Kind.ACTIVITY, Kind.CHILDCARE) or bool(service.short_break),
         has_disclaimer=sector not in (Sector.COUNCIL, Sector.NHS, Sector.SCHOOL),
     )
+
+
+def describe_ages(service: Service) -> str:
+    """Return a listing's ages, or "" if they are unknown.
+
+    Directories enter the Local Offer's own range to mean "everyone". That is a real limit for a service, but not for
+    a place that the whole family visits.
+    """
+    covers_everyone = not service.minimum_age and (service.maximum_age or 0) >= _LOCAL_OFFER_MAX_AGE
+    if covers_everyone and service.is_place_to_go:
+        return "All ages"
+    return format_age_range(service.minimum_age, service.maximum_age, service.maximum_age_with_plan)
 
 
 def describe_requirements(service: Service, *, with_referral: bool = True) -> str:

@@ -13,7 +13,7 @@ from localoffer.models import Frequency, Schedule, Season, Service
 from localoffer.providers.editable_fields.base import Change, DeletedRowError, Field, Input, Value
 from localoffer.providers.editable_fields.parts import RelatedField
 from localoffer.providers.form_fields import ClockField, DayField
-from localoffer.schedules.descriptions import DAY_NAMES, describe_pattern, join_with_and
+from localoffer.schedules.descriptions import DAY_NAMES, describe_days, describe_pattern
 from localoffer.schedules.occurrences import DAYS
 from localoffer.schedules.session_notes import get_full_description
 from localoffer.schedules.yearly_limits import LIMIT_FIELDS, MONTH_CHOICES, YearlyLimits, get_yearly_limits
@@ -154,9 +154,7 @@ class SchedulesField(RelatedField):
         if value is None:
             return ""
         day = format_weekday_date(date.fromisoformat(value["day"])) if value.get("day") else ""
-        days = join_with_and(
-            [name for code, name in zip(DAYS, DAY_NAMES, strict=True) if code in value.get("byday", [])]
-        )
+        days = describe_days([day for day, code in enumerate(DAYS) if code in value.get("byday", [])])
         if value.get("week") == _FORTNIGHTLY:
             days = f"every other {days} from {format_date(date.fromisoformat(value['start']))}"
         elif value.get("week"):

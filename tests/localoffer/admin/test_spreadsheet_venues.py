@@ -7,6 +7,7 @@ from io import BytesIO, StringIO
 
 import pytest
 from django.contrib.auth import get_user_model
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from localoffer.imports.actions.run import import_services
@@ -216,3 +217,13 @@ def test_a_price_is_changed_where_it_is_stored(editor):
     assert (price.amount, listing("Chess").fees) == (Decimal("2.50"), "")
     assert price_of(listing("Otters")) == "£30 a term"
     assert listing("Drama").fees == "Ask about bursaries"
+
+
+def test_a_facilitys_former_heading_is_still_read(editor):
+    rows = as_csv({"Chess": HALL | {"Access: Fenced or gated": "Yes"}}).read()
+    file = SimpleUploadedFile("listings.csv", rows.replace(b"Fenced or gated", b"Secure site"))
+
+    editor.post(reverse("imports:edited"), {"file": file})
+    editor.post(reverse("imports:apply", args=[ImportPlan.objects.latest("pk").pk]), follow=True)
+
+    assert listing("Chess").places.get().location.accessibility.get().point.code == "secure_site"

@@ -53,7 +53,7 @@ def test_a_table_of_night_hours():
 
     assert {each.name: format_times(get_schedules(each), today()) for each in Service.objects.all()} == {
         "Lantern Night Line": "Every day, 6pm to 8am the next morning",
-        "Out of Hours Family Team": "Every Monday, Tuesday, Wednesday and Thursday, 5pm to 9am the next morning",
+        "Out of Hours Family Team": "Monday to Thursday, 5pm to 9am the next morning",
         "Firefly Sleepover": "Every Friday, 7pm to 9am the next morning",
         "Moth Late Cafe": "Every Thursday, 6pm to 2am the next morning",
         "Dormouse Drama": "Every Tuesday, 5pm to 7pm",

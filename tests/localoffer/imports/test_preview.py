@@ -194,7 +194,7 @@ def test_a_distant_run_shows_its_dates(editor, tmp_path):
 
     page = editor.get(reverse("imports:plan", args=[plan.pk]))
 
-    assert "<td>Every weekday, 10am to 3pm, from 11 February 2041 to 15 February 2041</td>" in page.text
+    assert "<td>Monday to Friday, 10am to 3pm, from 11 February 2041 to 15 February 2041</td>" in page.text
 
 
 def test_problems_come_first(editor):

@@ -4,7 +4,7 @@ import pytest
 from icalendar import Calendar
 
 from localoffer.imports.actions.run import import_services
-from localoffer.listings.presenters.wording import choose_wording
+from localoffer.listings.presenters.wording import choose_wording, describe_ages
 from localoffer.models import Location, Organization, Sector, Service
 from tests.localoffer.support.council import at, key, page, text
 from tests.localoffer.support.feeds import a_service
@@ -118,3 +118,38 @@ def test_calendar_entry_at_several_venues_lists_their_addresses(client):
 
     assert "location" not in event
     assert event["description"].count("1 Hall Street") == 2
+
+
+@pytest.mark.parametrize(
+    ("is_place", "lowest", "highest", "expected"),
+    [
+        (True, 0, 25, "All ages"),
+        (True, None, 99, "All ages"),
+        (True, 0, 12, "Up to age 12"),
+        (True, 8, 25, "Ages 8 to 25"),
+        (True, None, None, ""),
+        (False, 0, 25, "Up to age 25"),
+    ],
+)
+def test_the_local_offers_own_age_range_is_no_limit_for_a_place(is_place, lowest, highest, expected):
+    assert describe_ages(Service(is_place_to_go=is_place, minimum_age=lowest, maximum_age=highest)) == expected
+
+
+def test_an_empty_calendar_has_a_component_but_no_event(client):
+    url = publish()
+    Service.objects.update(status="inactive")
+
+    calendar = Calendar.from_ical(client.get(f"{url}calendar.ics").content)
+
+    assert [component.name for component in calendar.subcomponents] == ["VTIMEZONE"]
+
+
+def test_calendar_links_suit_each_phone(client, settings):
+    settings.SITE_URL = "https://send.example.org"
+    url = publish(kind="activity")
+
+    links = page(client, url).select_one(".calendar-links")
+
+    assert "iPhone" in text(links.select_one("a[href^='webcal:']"))
+    assert "Android" in text(links)
+    assert f"https://send.example.org{url}calendar.ics" in text(links)

@@ -17,7 +17,11 @@ SATURDAY = date(2026, 11, 28)
     [
         ({"freq": "WEEKLY", "byday": "SU"}, "Every Sunday"),
         ({"freq": "WEEKLY", "byday": "WE,MO"}, "Every Monday and Wednesday"),
-        ({"freq": "WEEKLY", "byday": "MO,TU,WE,TH,FR"}, "Every weekday"),
+        ({"freq": "WEEKLY", "byday": "MO,TU,WE,TH,FR"}, "Monday to Friday"),
+        ({"freq": "WEEKLY", "byday": "TU,WE,TH,FR,SA,SU"}, "Tuesday to Sunday"),
+        ({"freq": "WEEKLY", "byday": "MO,WE,TH,FR,SA,SU"}, "Wednesday to Monday"),
+        ({"freq": "WEEKLY", "byday": "MO,TU,WE,FR"}, "Monday to Wednesday and Friday"),
+        ({"freq": "WEEKLY", "byday": "MO,SU"}, "Every Monday and Sunday"),
         ({"freq": "WEEKLY", "byday": "MO,TU,WE,TH,FR,SA,SU"}, "Every day"),
         ({"freq": "WEEKLY", "byday": "TH", "interval": 2, "dtstart": SATURDAY}, "Every other Thursday"),
         ({"freq": "WEEKLY", "byday": "TH", "interval": 3}, "Every 3 weeks on Thursday"),
