@@ -46,6 +46,41 @@ def assert_no_horizontal_scroll(page: Page, width: int = 320) -> None:
     assert widest == []
 
 
+FIND_BROKEN_WORDS = r"""() => {
+    const line = document.querySelector(".govuk-width-container").clientWidth;
+    const isAddress = (text) => /@|\w\.\w|\//.test(text);
+    const broken = [];
+    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+    const range = document.createRange();
+    while (walker.nextNode()) {
+        const node = walker.currentNode;
+        if (!node.parentElement.checkVisibility()) continue;
+        for (const chunk of node.data.matchAll(/\S+/g)) {
+            if (isAddress(chunk[0])) continue;
+            for (const word of chunk[0].matchAll(/[\p{L}\d]+/gu)) {
+                range.setStart(node, chunk.index + word.index);
+                range.setEnd(node, chunk.index + word.index + word[0].length);
+                const parts = [...range.getClientRects()];
+                const isBroken = parts.some((part) => part.top > parts[0].top + part.height / 2);
+                const width = parts.reduce((sum, part) => sum + part.width, 0);
+                if (isBroken && width <= line) broken.push(`${word[0]} in ${node.parentElement.outerHTML.slice(0, 80)}`);
+            }
+        }
+    }
+    return broken;
+}"""
+
+
+def assert_readable_with_large_text(page: Page) -> None:
+    """Double the size of the text, and assert that the page does not scroll sideways and no word is split.
+
+    Email and web addresses may be split, and so may a word that is wider than the page.
+    """
+    page.evaluate("() => { document.documentElement.style.fontSize = '200%'; }")
+    assert page.evaluate(FIND_BROKEN_WORDS) == []
+    assert_no_horizontal_scroll(page, page.viewport_size["width"])
+
+
 def _wait_for_layout(page: Page) -> None:
     """Wait for menus to react to a resize on the next frame, and for Wagtail's sidebar transition to end."""
     page.evaluate("""async () => {
