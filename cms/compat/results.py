@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from datetime import date
 from typing import Any
 
 from cms.compat.browse import get_common_guides, get_common_need_links
@@ -40,6 +41,30 @@ class CardGroup:
     cards: tuple[Card, ...]
 
 
+@dataclass(frozen=True, slots=True)
+class WhatsOnPage:
+    """The What's on page with its own filter fields, which are now in `WhatsOnResults.form`."""
+
+    heading: str
+    total: int
+    page: int
+    pages: int
+    days: Sequence[Any]
+    spans: tuple[SearchLink, ...]
+    chosen: tuple[SearchLink, ...]
+    problems: tuple[str, ...]
+    first: date
+    last: date
+    has_custom_dates: bool
+    near: str
+    miles: str
+    age: str
+    distances: Sequence[Any]
+    choices: dict[str, Any]
+    wider: tuple[SearchLink, ...]
+    selection: QueryString
+
+
 def count_matches(answer: SearchResponse) -> Matches:
     return Matches(answer.result.total)
 
@@ -55,6 +80,10 @@ def find_wider_radius(answer: SearchResponse, matches: Matches, distances: Seque
 class ResultsMembers:
     mentions_text = property(lambda results: "")
     start_again = property(lambda results: QueryString().href)
+    near = property(lambda results: results.form.near)
+    miles = property(lambda results: results.form.miles)
+    age = property(lambda results: results.form.age)
+    distances = property(lambda results: results.form.distances)
 
     @property
     def nothing_nearby(self: Any) -> str:

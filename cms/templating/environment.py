@@ -35,6 +35,7 @@ from localoffer.places_to_go.links import get_places_url
 from localoffer.places_to_go.selectors import has_places
 from localoffer.schools.selectors import has_schools
 from localoffer.search import browse
+from localoffer.search.carried import add_to_url, select_carried
 from localoffer.search.fragments import render_card, render_choices
 from localoffer.shared_contacts.presenters import get_letter_recipient
 from localoffer.shortlist.cookie import MyList, my_list
@@ -145,6 +146,8 @@ def environment(**options: Any) -> Environment:
         "json_script": json_script,
         "my_list": _context_my_list,
         "result_card": render_card,
+        "add_to_url": add_to_url,
+        "select_carried": select_carried,
         "filter_choices": render_choices,
         "browse_links": browse.get_links_by_facet,
         "age_links": browse.get_age_links,

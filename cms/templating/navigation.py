@@ -1,6 +1,6 @@
 """The header menu and the footer links."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from django.core.exceptions import DisallowedHost
@@ -24,18 +24,22 @@ from signpost.reserved_urls import is_reserved
 
 @dataclass(frozen=True, slots=True)
 class Link:
-    """A link. In the header it is also highlighted on the paths that start with one of `also_active_on`."""
+    """A link. In the header it is also highlighted on the paths that start with one of `also_active_on`.
+
+    With `takes_filters`, the header adds the family's postcode and other carried filters to it.
+    """
 
     text: str
     href: str
     also_active_on: tuple[str, ...] = ()
+    takes_filters: bool = False
 
     def is_active(self, path: str) -> bool:
         return path.startswith((self.href, *self.also_active_on))
 
 
 LOCAL_OFFER = Link("Local Offer", "/local-offer/")
-WHATS_ON = Link("What’s on", "/local-offer/whats-on/")
+WHATS_ON = Link("What’s on", "/local-offer/whats-on/", takes_filters=True)
 URGENT_HELP = Link("Get urgent help", "/help-now/")
 STRATEGIES = Link(
     "Strategies and decisions",
@@ -66,7 +70,7 @@ def header_links(request: HttpRequest | None) -> list[Link]:
         return [LOCAL_OFFER, WHATS_ON, STRATEGIES, URGENT_HELP]
     sections = []
     if LOCAL_OFFER.href in pages:
-        sections.append(pages[LOCAL_OFFER.href])
+        sections.append(replace(pages[LOCAL_OFFER.href], takes_filters=True))
         sections += leisure
         if young_people := _get_offer_sections(request).get("young_people"):
             sections.append(young_people)
@@ -81,7 +85,7 @@ def _get_leisure_links() -> list[Link]:
     if has_sessions():
         links.append(WHATS_ON)
     if has_places():
-        links.append(Link("Places to go", get_places_url()))
+        links.append(Link("Places to go", get_places_url(), takes_filters=True))
     return links
 
 

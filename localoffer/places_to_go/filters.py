@@ -7,12 +7,11 @@ from urllib.parse import urlencode
 from django.http import QueryDict
 
 from localoffer.places_to_go.links import get_places_url
-from localoffer.search.query_string import QueryString, select_parameters
+from localoffer.search.carried import read_shared_filters
+from localoffer.search.query_string import QueryString
 from search.lib import dates
-from search.pipeline.parameters import SearchParameters, read_parameters
+from search.pipeline.parameters import SearchParameters
 
-# These work as they do in search.
-PARAMETERS = ("near", "miles", "age", "access", "cost")
 WEEKDAYS = ("monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday")
 MAX_DAYS_AHEAD = 731
 
@@ -36,13 +35,9 @@ class PlaceFilters:
 
 
 def parse_place_filters(parameters: QueryDict) -> PlaceFilters:
-    search = read_parameters(select_parameters(parameters, PARAMETERS))
+    search = read_shared_filters(parameters, "places")
     problems = [problem.text for problem in search.problems]
     query_string: QueryString = _PlacesQueryString(search.parameters)
-    # Search also takes age ranges and negated filters.
-    for other in search.demanded:
-        problems.append(f"You cannot filter places by “{other.name}”, so we left it out.")
-        query_string = query_string.without(other.filter, other.value)
     code = parameters.get("day", "").strip().lower()
     day = _parse_day(code, dates.today())
     if day:

@@ -1,20 +1,22 @@
-"""The page's cards, its filter choices, and the links that remove a filter."""
+"""The page's cards, its list of days and its chips."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
+from datetime import date, timedelta
 from typing import Any
 
+from django.utils.text import capfirst
+
 from localoffer.listings.facets import VenueAccess
-from localoffer.places_to_go.filters import PlaceFilters
+from localoffer.places_to_go.filters import PlaceFilters, get_named_days
 from localoffer.places_to_go.hours import describe_hours
-from localoffer.places_to_go.selectors import Match, get_places
+from localoffer.places_to_go.selectors import Match
 from localoffer.schedules.school_calendar import school_calendar
-from localoffer.schools.presenters import build_distance_choices
-from localoffer.search.query_string import SearchLink
+from localoffer.search.filter_form import Chip, iter_chips
 from search import registry
 from search.lib import dates
-from search.lib.formatting import age_label, miles
 from search.query import SearchRequest
+from signpost.dates import format_weekday_day_month
 
 # These decide whether a family can go at all, so they are always offered, and cards show them unasked.
 _MAIN_ACCESS = frozenset({"step_free", "changing_places", "low_sensory_times", "secure_site"})
@@ -51,40 +53,30 @@ def _iter_access_tags(access: VenueAccess, chosen: tuple[str, ...]) -> Iterator[
             yield f"{term.name}: not known", "grey"
 
 
-def build_choices(request: SearchRequest) -> dict[str, list[dict[str, Any]]]:
-    """Return each field's items for the Design System's macros, leaving out most that no place has."""
-    access = set(_MAIN_ACCESS)
-    costs = {"free"}
-    for place in get_places():
-        access |= place.access.yes
-        costs |= place.costs
-    access_items = _build_checkboxes("access", access, request)
-    return {
-        "access": sorted(access_items, key=lambda item: item["value"] not in _MAIN_ACCESS),
-        "cost": _build_checkboxes("cost", costs, request),
-        "miles": build_distance_choices(request.miles),
-    }
-
-
-def _build_checkboxes(facet: str, offered: set[str], request: SearchRequest) -> list[dict[str, Any]]:
-    chosen = request.filters.get(facet, ())
-    return [
-        {"value": term.code, "text": term.name, "checked": term.code in chosen}
-        for term in registry.vocabulary(facet)
-        if term.code in offered or term.code in chosen
+def list_day_choices(filters: PlaceFilters, today: date) -> list[dict[str, Any]]:
+    """Return the items of the Day list: the next 7 days, and a later one that is in use."""
+    choices: dict[date, str] = {}
+    for code, day in get_named_days(today).items():
+        choices.setdefault(day, code)
+    if filters.day:
+        choices[filters.day] = dict(filters.query_string.parameters)["day"]
+    items = [
+        {"value": code, "text": capfirst(_name_day(day, today)), "selected": day == filters.day}
+        for day, code in choices.items()
     ]
+    return [{"value": "", "text": "Any day"}, *items]
 
 
-def iter_removal_links(filters: PlaceFilters) -> Iterator[SearchLink]:
-    request = filters.search.request
-    query_string = filters.query_string
-    if request.near:
-        yield SearchLink(f"Near {request.near.label}", query_string.without("near").without("miles").href)
-    if request.radius is not None:
-        yield SearchLink(f"Within {miles(request.radius)}", query_string.without("miles").href)
-    if request.age is not None:
-        yield SearchLink(age_label(request.age), query_string.without("age").href)
-    for facet in ("access", "cost"):
-        for term in registry.vocabulary(facet):
-            if term.code in request.filters.get(facet, ()):
-                yield SearchLink(term.name, query_string.without(facet, term.code).href)
+def list_chips(filters: PlaceFilters, today: date) -> list[Chip]:
+    chips = list(iter_chips(filters.search, filters.query_string))
+    if filters.day:
+        chips.append(Chip("day", f"Open {_name_day(filters.day, today)}", filters.query_string.without("day")))
+    return chips
+
+
+def _name_day(day: date, today: date) -> str:
+    if day == today:
+        return "today"
+    if day == today + timedelta(days=1):
+        return "tomorrow"
+    return format_weekday_day_month(day)

@@ -123,19 +123,13 @@ def _check_filters(place: Place, miles: float | None, request: SearchRequest) ->
     if costs := request.filters.get("cost"):
         yield _check_cost(place, costs)
     for code in request.filters.get("access", ()):
-        yield _check_access(place.access, code)
+        yield place.access.meets(code)
 
 
 def _check_cost(place: Place, codes: tuple[str, ...]) -> bool | None:
     if place.costs.intersection(codes):
         return True
     return False if "cost" in place.card else None
-
-
-def _check_access(access: VenueAccess, code: str) -> bool | None:
-    if code in access.yes:
-        return True
-    return False if code in access.no else None
 
 
 def _get_rank(match: Match) -> tuple[bool, bool, bool, float, str]:

@@ -6,10 +6,13 @@ from django.shortcuts import render
 from django.views.decorators.http import require_safe
 from wagtail.views import serve
 
-from localoffer.places_to_go.filters import PARAMETERS, parse_place_filters
+from localoffer.places_to_go.filters import parse_place_filters
 from localoffer.places_to_go.links import is_path_taken
-from localoffer.places_to_go.presenters import build_choices, iter_removal_links, present_place
+from localoffer.places_to_go.presenters import list_chips, list_day_choices, present_place
 from localoffer.places_to_go.selectors import find_places, get_places
+from localoffer.search.carried import CARRIED, get_carried
+from localoffer.search.filter_form import build_filter_form
+from search.lib import dates
 from search.lib.request_cache import request_cache_scope
 from search.query import PAGE_SIZE
 
@@ -17,7 +20,7 @@ from search.query import PAGE_SIZE
 @require_safe
 @request_cache_scope()
 def places_to_go(request: HttpRequest) -> HttpResponse:
-    asks_for_list = any(name in request.GET for name in (*PARAMETERS, "day", "page"))
+    asks_for_list = any(name in request.GET for name in (*CARRIED, "day", "page"))
     if is_path_taken() and not asks_for_list:
         response: HttpResponse = serve(request, request.path_info)
         return response
@@ -32,7 +35,9 @@ def places_to_go(request: HttpRequest) -> HttpResponse:
         "results": results,
         "total": sum(not match.is_unsure for match in matches),
         "cards": [present_place(match, query) for match in results],
-        "choices": build_choices(query),
-        "chosen": list(iter_removal_links(filters)),
+        "form": build_filter_form(filters.search),
+        "days": list_day_choices(filters, dates.today()),
+        "chosen": list_chips(filters, dates.today()),
+        "carried": get_carried(filters.search),
     }
     return render(request, "localoffer/places_to_go/index.html", context)

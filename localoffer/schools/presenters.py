@@ -8,10 +8,8 @@ from localoffer.models import SchoolType
 from localoffer.models.services.school import NEED_TERMS, PHASE_AGES
 from localoffer.schools.filters import SchoolFilters
 from localoffer.schools.selectors import get_recorded_needs
-from localoffer.search.changes import DISTANCES
-from localoffer.search.query_string import SearchLink
+from localoffer.search.filter_form import Chip, iter_chips
 from search import registry
-from search.lib.formatting import age_label, miles
 
 
 def build_choices(filters: SchoolFilters) -> dict[str, list[dict[str, Any]]]:
@@ -28,15 +26,7 @@ def build_choices(filters: SchoolFilters) -> dict[str, list[dict[str, Any]]]:
             for term in registry.vocabulary("need")
             if term.code in needs
         ],
-        "miles": build_distance_choices(filters.search.request.miles),
     }
-
-
-def build_distance_choices(radius: float | None) -> list[dict[str, Any]]:
-    return [
-        {"value": f"{distance:g}", "text": f"Within {miles(distance)}", "selected": distance == radius}
-        for distance in sorted(filter(None, {*DISTANCES, radius}))
-    ]
 
 
 def get_needs_outside_register(filters: SchoolFilters) -> list[str]:
@@ -47,15 +37,9 @@ def get_needs_outside_register(filters: SchoolFilters) -> list[str]:
     return [term.name for term in terms if term.code in filters.needs and term.code not in covered]
 
 
-def iter_removal_links(filters: SchoolFilters) -> Iterator[SearchLink]:
-    request, query_string = filters.search.request, filters.query_string
+def iter_removal_links(filters: SchoolFilters) -> Iterator[Chip]:
+    query_string = filters.query_string
     for name, codes in (("type", filters.types), ("phase", filters.phases)):
         for code in codes:
-            yield SearchLink(str(code.label), query_string.without(name, code).href)
-    if request.age is not None:
-        yield SearchLink(age_label(request.age), query_string.without("age").href)
-    for term in registry.vocabulary("need"):
-        if term.code in filters.needs:
-            yield SearchLink(term.name, query_string.without("need", term.code).href)
-    if request.near and request.miles is not None:
-        yield SearchLink(f"Within {miles(request.miles)}", query_string.without("miles").href)
+            yield Chip(name, str(code.label), query_string.without(name, code))
+    yield from iter_chips(filters.search, query_string, ["need"])

@@ -8,6 +8,7 @@ from django.views.decorators.http import require_safe
 from localoffer.schools.filters import parse_filters
 from localoffer.schools.presenters import build_choices, get_needs_outside_register, iter_removal_links
 from localoffer.schools.selectors import find_schools
+from localoffer.search.filter_form import build_filter_form
 from search.lib.request_cache import request_cache_scope
 from search.query import PAGE_SIZE
 
@@ -23,6 +24,7 @@ def schools(request: HttpRequest) -> HttpResponse:
         "filters": filters,
         "matches": matches,
         "results": Paginator(matches.schools, PAGE_SIZE).get_page(request.GET.get("page")),
+        "form": build_filter_form(filters.search),
         "choices": build_choices(filters),
         "needs_outside_register": get_needs_outside_register(filters),
         "chosen": list(iter_removal_links(filters)),

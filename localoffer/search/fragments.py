@@ -7,12 +7,14 @@ from datetime import date, datetime
 from functools import lru_cache
 from typing import Any, NamedTuple
 
+from django.template.defaultfilters import pluralize
 from jinja2 import Environment, Template, pass_context
 from jinja2.runtime import Context
 from markupsafe import Markup, escape
 
 from localoffer.listings.freshness import Freshness
-from localoffer.search.presenters import Card, Facet
+from localoffer.search.filter_form import Facet
+from localoffer.search.presenters import Card
 from search.lib.formatting import miles
 from search.lib.request_cache import cache_per_request
 
@@ -71,21 +73,21 @@ def render_card(context: Context, card: Card, today: date, level: int) -> Markup
 @pass_context
 def render_choices(context: Context, facet: Facet) -> Markup:
     """Return a facet's checkboxes. A selected one is never cached, because its code may be any text from the URL."""
-    template = _get_template(context.environment, "localoffer/search/filter_choice.html")
-    checkboxes = (
-        (_render_choice if choice.selected else _render_cached_choice)(
-            template, facet.name, choice.code, choice.text, choice.is_child, choice.selected, choice.count == 1
-        ).replace(_COUNT, str(choice.count))
-        for choice in facet.choices
-    )
+    template = _get_template(context.environment, "localoffer/components/filter_choice.html")
+    checkboxes = []
+    for choice in facet.choices:
+        render = _render_choice if choice.selected else _render_cached_choice
+        unit = "" if choice.count is None else f"result{pluralize(choice.count)}"
+        html = render(template, facet.name, choice.code, choice.text, choice.is_child, choice.selected, unit)
+        checkboxes.append(html.replace(_COUNT, str(choice.count)))
     return Markup("".join(checkboxes))  # noqa: S704 (the template has escaped it)
 
 
 def _render_choice(
-    template: Template, facet: str, code: str, text: str, is_child: bool, selected: bool, is_single: bool
+    template: Template, facet: str, code: str, text: str, is_child: bool, selected: bool, unit: str
 ) -> str:
     return template.render(
-        facet=facet, code=code, text=text, is_child=is_child, selected=selected, is_single=is_single, count=_COUNT
+        facet=facet, code=code, text=text, is_child=is_child, selected=selected, unit=unit, count=_COUNT
     )
 
 

@@ -3,7 +3,6 @@
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
-from urllib.parse import urlencode
 
 from django.template.defaultfilters import pluralize
 from django.urls import reverse
@@ -20,63 +19,51 @@ from localoffer.models.services.choices import PLACE_TO_GO
 from localoffer.schedules.closures import with_requested_closures
 from localoffer.schedules.descriptions import describe_missing_terms
 from localoffer.schedules.occurrences import SchoolCalendar
-from localoffer.search.changes import DISTANCES, WiderRadius, find_wider_radius, suggest_changes, within
+from localoffer.search.carried import Parameters, add_to_url, get_carried
+from localoffer.search.changes import WiderRadius, find_wider_radius, suggest_changes
+from localoffer.search.filter_form import (
+    SHARED_FACETS,
+    Chip,
+    Counts,
+    Facet,
+    FilterForm,
+    build_facet,
+    build_filter_form,
+    iter_chips,
+    name_code,
+)
 from localoffer.search.query_string import QueryString, SearchLink, without_postcodes
+from localoffer.search.unconfirmed import Unconfirmed
 from search import registry
 from search.crisis.contact_choice import Contact
 from search.crisis.panel import Urgent
-from search.documents import SCHOOL
+from search.documents import PARTLY_PREFIX, SCHOOL
 from search.lib import analysis, dates
-from search.lib.formatting import age_label
 from search.parser import Part
 from search.parser.intent import is_education_dispute
-from search.pipeline.explanations import list_caveats, unmatched_filters
+from search.pipeline.explanations import lacks_words, list_caveats, unmatched_filters
 from search.pipeline.parameters import MAX_QUERY_LENGTH, SearchParameters
 from search.pipeline.run import SearchResponse
 from search.query import Hit, Intent, SearchResult
 from search.unmet_needs.summary import sign_summary, summarize_search
 
-# Facet headings, in the order of the filters column: the most important to families first.
+# The headings of the facets that follow the shared fields: the most important to families first.
 FACET_NAMES = {
     "need": "Need",
     "topic": "Topic",
     "day": "Day",
     "time": "Time of day",
     "season": "Term time or holidays",
-    "cost": "Cost",
-    "access": "Accessibility",
     "kind": "Type",
     "referral": "Referral",
     "diagnosis": "Diagnosis",
     "delivery": "How you can use it",
     "language": "Language",
 }
-INITIALLY_OPEN_FACETS = 1
 MAX_HEADING_WORDS = 9
 SORT_NAMES = {"best": "best match", "near": "nearest", "soonest": "soonest", "az": "A to Z"}
 
 Terms = Mapping[str, Mapping[str, registry.Term]]
-
-
-@dataclass(frozen=True, slots=True)
-class Choice:
-    """A facet value. It is shown as a checkbox."""
-
-    text: str
-    code: str
-    count: int | None
-    selected: bool
-    is_child: bool = False  # a child of the preceding choice
-
-
-@dataclass(frozen=True, slots=True)
-class Facet:
-    """A facet and its choices. `is_open` means that it starts expanded."""
-
-    name: str
-    title: str
-    choices: tuple[Choice, ...]
-    is_open: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -119,20 +106,18 @@ class Results:
     wider_radius: WiderRadius | None
     page: int
     pages: int
-    near: str
-    miles: str
-    age: str
+    form: FilterForm
+    carried: Parameters
     problems: tuple[str, ...]
     urgent: Urgent | None
     helpline: Contact | None  # shown quietly, for bullying or loneliness
     sorts: tuple[SearchLink, ...]
-    distances: tuple[tuple[str, str], ...]
     hidden: tuple[tuple[str, str], ...]
     corrected: tuple[tuple[str, bool], ...]  # (word, was corrected) for each query word
     understood: tuple[SearchLink, ...]
     exactly: str
     see_also: tuple[SearchLink, ...]
-    chosen: tuple[SearchLink, ...]
+    chosen: tuple[Chip, ...]
     chosen_count: int
     facets: tuple[Facet, ...]
     support: tuple[Card, ...]  # listed first under the urgent panel or the helpline
@@ -152,7 +137,8 @@ class Results:
     is_dispute: bool = False  # with a school or the council, so SENDIASS is offered
     near_problem: str = ""  # the one of `problems` that is about the place
     offers_map: bool = False
-    wants_any_outing: bool = False  # as in "days out", so Places to go is offered
+    offers_outings: bool = False  # so What's on and Places to go are linked
+    to_check: tuple[Card, ...] = ()  # those that may suit, but do not confirm a requested fact
 
     @property
     def is_emergency(self) -> bool:
@@ -161,15 +147,23 @@ class Results:
     @property
     def filter_form_fields(self) -> tuple[tuple[str, str], ...]:
         """The hidden fields of the filter form: every parameter that it has no visible field for."""
-        checkboxes = {(facet.name, choice.code) for facet in self.facets for choice in facet.choices}
+        facets = (*self.form.facets, *self.facets)
+        checkboxes = {(facet.name, choice.code) for facet in facets for choice in facet.choices}
         parameters = self.question.hidden("page", "near", "miles", "age")
         return tuple(parameter for parameter in parameters if parameter not in checkboxes)
 
 
-def build_results(asked: SearchParameters, answer: SearchResponse, *, today: date, calendar: SchoolCalendar) -> Results:
+def build_results(
+    asked: SearchParameters,
+    answer: SearchResponse,
+    *,
+    today: date,
+    calendar: SchoolCalendar,
+    unconfirmed: Iterable[Unconfirmed] = (),
+) -> Results:
     """Return the results page for a parsed query and its search result."""
     query_string, request, result = QueryString.of(asked), answer.request, answer.result
-    terms = {facet: {term.code: term for term in registry.vocabulary(facet)} for facet in FACET_NAMES}
+    terms = {facet: {term.code: term for term in registry.vocabulary(facet)} for facet in ("kind", *SHARED_FACETS)}
     review_rules = load_rules()
     is_guess = bool(request.cutoff and request.cutoff.is_guess)
     guesses = tuple(hit for hit in result.hits if is_guess and hit.only_fills and hit.id not in answer.support_ids)
@@ -183,20 +177,27 @@ def build_results(asked: SearchParameters, answer: SearchResponse, *, today: dat
     anywhere = tuple(card for card in without_distance if "far" not in card.hit.card)
     changes = suggest_changes(asked, answer)
     end = _count_leading_cards(grouped, answer, can_be_widened=bool(changes))
-    chosen = _active_filters(query_string, asked, terms)
+    doubtful = [card for card in grouped if _needs_checking(card, asked)]
+    to_check = list(doubtful)
+    for each in unconfirmed:
+        card = _build_card(each.hit, asked, terms, review_rules, today, calendar)
+        to_check.append(replace(card, caveats=(*card.caveats, *_describe_unconfirmed(each, terms))))
+    chosen = _active_filters(query_string, asked)
+    carried = get_carried(asked)
+    counts = {facet: {item.value: item.count for item in items} for facet, items in result.facets.items()}
+    whats_on_url = "" if answer.urgent else _build_whats_on_url(asked, carried)
     return Results(
         query=asked.query,
         language=asked.language,
         translation=asked.translation,
         heading=_heading(asked, answer),
         total=result.total,
-        count_text=_count_text(cards, answer, leading=grouped[:end]),
+        count_text=_count_text(cards, answer, leading=grouped[:end], has_unconfirmed=len(to_check) > len(doubtful)),
         wider_radius=find_wider_radius(asked, answer),
         page=result.page,
         pages=result.pages,
-        near=asked.near,
-        miles=asked.miles if request.miles is not None else "",
-        age=dict(asked.parameters).get("age", ""),
+        form=build_filter_form(asked, counts),
+        carried=carried,
         problems=(
             *(problem.text for problem in asked.problems),
             *answer.notices,
@@ -205,23 +206,23 @@ def build_results(asked: SearchParameters, answer: SearchResponse, *, today: dat
         urgent=answer.urgent,
         helpline=answer.helpline,
         sorts=_sorts(query_string, asked, result),
-        distances=_distances(asked),
-        hidden=query_string.hidden("q") + _about_parameter(asked),
+        hidden=query_string.hidden("q") + _about_parameter(asked, carried),
         corrected=_corrected(asked),
         understood=tuple(SearchLink(part.name, QueryString(asked.less(part)).href) for part in _unique_parts(asked)),
         exactly=query_string.changed("literal", "1").without("without").href,
         see_also=tuple(SearchLink(term, QueryString((("q", term),)).href) for term in asked.related),
         chosen=chosen,
         chosen_count=len(chosen),
-        facets=_facets(answer, terms),
+        facets=_facets(asked, counts),
         support=support,
-        cards=tuple(card for card in grouped[:end] if not _lacks_distance(card, answer)),
+        cards=tuple(card for card in grouped[:end] if not _lacks_distance(card, answer) and card not in doubtful),
         anywhere=anywhere,
         anywhere_count=sum(
             _lacks_distance(member, answer) for card in anywhere for member in (card, *card.near_duplicates)
         ),
         unplaced=tuple(card for card in without_distance if "far" in card.hit.card),
-        near_misses=grouped[end:],
+        near_misses=tuple(card for card in grouped[end:] if card not in doubtful),
+        to_check=tuple(to_check),
         guesses=() if support else guesses,
         decisions=tuple(
             _build_card(hit, asked, terms, review_rules, today, calendar) for hit in _named_decisions(answer)
@@ -233,16 +234,44 @@ def build_results(asked: SearchParameters, answer: SearchResponse, *, today: dat
         is_about_schools=bool(request.wanted_codes(SCHOOL)) or request.wanted_codes("kind") == (Kind.SETTING,),
         could_not_find="" if answer.urgent else sign_summary(summarize_search(asked)),
         question=query_string,
-        whats_on_url="" if answer.urgent else _build_whats_on_url(asked),
-        wants_any_outing=request.wants_leisure and not request.words and not answer.urgent,
+        whats_on_url=whats_on_url,
+        offers_outings=not answer.urgent and (bool(whats_on_url) or _may_be_an_outing(asked, carried)),
         is_dispute=request.intent == Intent.ADVICE and is_education_dispute(request.corrected_question),
         near_problem=asked.near_problem,
         offers_map=_is_map_useful(answer),
     )
 
 
-def _build_whats_on_url(asked: SearchParameters) -> str:
-    """Return What's on for the query's dates and ages, if it asks for a school holiday or things to do on a date."""
+def _needs_checking(card: Card, asked: SearchParameters) -> bool:
+    """Return whether all that keeps a card from the results is a fact that is unknown or only partly true."""
+    hit = card.hit
+    return hit.only_fills and bool(hit.lacks and card.caveats) and not card.lacks and not lacks_words(hit, asked)
+
+
+def _describe_unconfirmed(unconfirmed: Unconfirmed, terms: Terms) -> list[str]:
+    """Return the listing's own words for a facility that it partly has, then a caveat for the unknown facts."""
+    caveats = []
+    unknown = []
+    for chosen in unconfirmed.filters:
+        if partly := unconfirmed.hit.card.get(PARTLY_PREFIX + chosen.codes[0]):
+            caveats.append(partly)
+        else:
+            unknown.append(" or ".join(_term_name(terms, chosen.filter, code) for code in chosen.codes))
+    if unknown:
+        caveats.append(f"Check with the provider: {', '.join(unknown)}")
+    return caveats
+
+
+def _may_be_an_outing(asked: SearchParameters, carried: Parameters) -> bool:
+    """A question about school or benefits has no use for the other two pages."""
+    request = asked.request
+    if request.wants_leisure or request.intent == Intent.ATTEND:
+        return True
+    return request.intent == Intent.UNKNOWN and (bool(carried) or not asked.parameters)
+
+
+def _build_whats_on_url(asked: SearchParameters, carried: Parameters) -> str:
+    """Return What's on for the query's dates, if it asks for a school holiday or things to do on a date."""
     request = asked.request
     wanted = [preference for preference in request.preferences if not preference.refused]
     is_outing = not set(ACTIVITY_KINDS).isdisjoint(request.wanted_codes("kind"))
@@ -250,11 +279,8 @@ def _build_whats_on_url(asked: SearchParameters) -> str:
     if not spans or not has_sessions():
         return ""
     first, last = min(spans)
-    ages = [each.ages[0] for each in wanted if each.ages and each.ages[0] == each.ages[1]]
-    if request.age is not None:
-        ages.append(request.age)
-    parameters = [("from", first.isoformat()), ("to", last.isoformat()), *(("age", str(int(age))) for age in ages)]
-    return f"{reverse('localoffer:whats-on')}?{urlencode(parameters)}"
+    days = (("from", first.isoformat()), ("to", last.isoformat()))
+    return add_to_url(reverse("localoffer:whats-on"), days + carried)
 
 
 def _named_decisions(answer: SearchResponse) -> list[Hit]:
@@ -274,7 +300,9 @@ def _count_leading_cards(cards: Sequence[Card], answer: SearchResponse, *, can_b
     return next((at for at, card in enumerate(cards) if card.misses_a_filter), len(cards))
 
 
-def _count_text(cards: Sequence[Card], answer: SearchResponse, *, leading: Sequence[Card]) -> str:
+def _count_text(
+    cards: Sequence[Card], answer: SearchResponse, *, leading: Sequence[Card], has_unconfirmed: bool
+) -> str:
     """Count the cards. Support services are listed whether they match or not, so no number would be right then."""
     total = answer.result.total
     near_misses = [card for card in cards if card.hit.only_fills]
@@ -289,6 +317,8 @@ def _count_text(cards: Sequence[Card], answer: SearchResponse, *, leading: Seque
         return f"{text} and {len(near_misses)} suggestion{pluralize(near_misses)}" if near_misses else text
     if leading:
         return "best matches"
+    if has_unconfirmed:
+        return "no exact matches"
     if not near_misses:
         return "no results"
     return "no exact matches" if near_misses[0].misses_a_filter else "closest matches"
@@ -348,10 +378,10 @@ def _with_duplicates(top: Card, group: Iterable[Card]) -> Card:
     return replace(top, near_duplicates=tuple(card for card in group if card is not top))
 
 
-def _about_parameter(asked: SearchParameters) -> tuple[tuple[str, str], ...]:
-    """Return the hidden field that detects a changed query, so that the parsing overrides can be dropped."""
+def _about_parameter(asked: SearchParameters, carried: Parameters) -> tuple[tuple[str, str], ...]:
+    """Return the hidden field that detects a changed query, so that what belonged to this one can be dropped."""
     has_overrides = asked.literal or asked.without or asked.request.in_danger
-    return (("about", asked.query[:MAX_QUERY_LENGTH]),) if has_overrides else ()
+    return (("about", asked.query[:MAX_QUERY_LENGTH]),) if has_overrides or carried else ()
 
 
 def _corrected(asked: SearchParameters) -> tuple[tuple[str, bool], ...]:
@@ -417,67 +447,21 @@ def _sorts(query_string: QueryString, asked: SearchParameters, result: SearchRes
     )
 
 
-def _distances(asked: SearchParameters) -> tuple[tuple[str, str], ...]:
-    """Return the distance options, including a custom distance that is in use."""
-    offered = {str(miles): within(miles) for miles in DISTANCES}
-    if asked.request.miles is not None and asked.miles not in offered:
-        offered[asked.miles] = within(asked.request.miles)
-    return (("", "any distance"), *offered.items())
-
-
-def _active_filters(query_string: QueryString, asked: SearchParameters, terms: Terms) -> tuple[SearchLink, ...]:
-    """Return each active filter, with the URL that removes it."""
-    request = asked.request
-    links = []
+def _active_filters(query_string: QueryString, asked: SearchParameters) -> tuple[Chip, ...]:
+    chips = list(iter_chips(asked, query_string, FACET_NAMES))
+    for other in asked.demanded:
+        chips.append(Chip(other.filter, other.name, query_string.without(other.filter, other.value)))
     if asked.literal:
-        links.append(SearchLink("Exactly these words", query_string.without("literal").href))
-    if request.age is not None:
-        links.append(SearchLink(age_label(request.age), query_string.without("age").href))
-    if request.near and request.miles is not None:
-        text = f"Within {request.miles:g} mile{pluralize(request.miles)} of {request.near.label}"
-        links.append(SearchLink(text, query_string.without("miles").href))
-    elif request.near and asked.near and not asked.near_problem:
-        anywhere = query_string.without("near").without("sort", "near")
-        links.append(SearchLink(f"Near {request.near.label}", anywhere.href))
-    for hard_filter in asked.demanded:
-        links.append(SearchLink(hard_filter.name, query_string.without(hard_filter.filter, hard_filter.value).href))
-    for facet in FACET_NAMES:
-        for code in request.filters.get(facet, ()):
-            links.append(SearchLink(_term_name(terms, facet, code), query_string.without(facet, code).href))
-    return tuple(links)
+        chips.append(Chip("literal", "Exactly these words", query_string.without("literal")))
+    return tuple(chips)
 
 
-def _facets(answer: SearchResponse, terms: Terms) -> tuple[Facet, ...]:
-    facets = [
-        Facet(
-            name,
-            title,
-            tuple(_choices(answer, name, terms)),
-            is_open=position < INITIALLY_OPEN_FACETS or name in answer.request.filters,
-        )
-        for position, (name, title) in enumerate(FACET_NAMES.items())
-    ]
+def _facets(asked: SearchParameters, counts: Counts) -> tuple[Facet, ...]:
+    facets = (build_facet(name, title, asked, counts) for name, title in FACET_NAMES.items())
     return tuple(facet for facet in facets if facet.choices)
-
-
-def _choices(answer: SearchResponse, facet: str, terms: Terms) -> Iterable[Choice]:
-    """Yield the facet's choices that have results or are selected, in vocabulary order."""
-    counts = {item.value: item.count for item in answer.result.facets.get(facet, ())}
-    chosen = answer.request.filters.get(facet, ())
-    for code in dict.fromkeys((*terms[facet], *counts, *chosen)):
-        if code not in chosen and not counts.get(code):
-            continue
-        term = terms[facet].get(code)
-        yield Choice(
-            text=_term_name(terms, facet, code),
-            code=code,
-            count=counts.get(code, 0),
-            selected=code in chosen,
-            is_child=bool(term and term.parent),
-        )
 
 
 def _term_name(terms: Terms, facet: str, code: str) -> str:
     """Return a term's name, or a readable form of its code if it is unknown."""
     term = terms[facet].get(code)
-    return term.name if term else code.replace("_", " ").replace("-", " ").capitalize()
+    return term.name if term else name_code(code)

@@ -13,11 +13,13 @@ from django.views.decorators.http import require_POST, require_safe
 
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.search.answers.selectors import find_quote, promote_quoted_guide
+from localoffer.search.carried import carry_to_new_query
 from localoffer.search.contacts import exclude_activities, render_contacts
 from localoffer.search.feeds import render_feed
 from localoffer.search.openapi import build_description
 from localoffer.search.presenters import build_results
 from localoffer.search.query_string import QueryString
+from localoffer.search.unconfirmed import find_unconfirmed
 from search.lib import dates
 from search.lib.dates import today
 from search.lib.request_cache import request_cache_scope
@@ -36,7 +38,7 @@ MAX_REDIRECT_LENGTH = 2_000
 @require_safe
 @request_cache_scope()
 def search(request: HttpRequest) -> HttpResponse:
-    parameters = drop_stale_parameters(request.GET)
+    parameters = drop_stale_parameters(carry_to_new_query(request.GET))
     url = f"{request.path}?{parameters.urlencode()}"
     if parameters != request.GET and len(url) <= MAX_REDIRECT_LENGTH:
         return redirect(url)
@@ -48,7 +50,8 @@ def search(request: HttpRequest) -> HttpResponse:
     quote = find_quote(query, answer)
     if quote:
         answer = promote_quoted_guide(answer, quote)
-    page = build_results(query, answer, today=today(), calendar=school_calendar())
+    unconfirmed = find_unconfirmed(query.request, answer)
+    page = build_results(query, answer, today=today(), calendar=school_calendar(), unconfirmed=unconfirmed)
     return render(
         request,
         "localoffer/search/results.html",

@@ -1,27 +1,25 @@
 """Parse the What's on query string. Parsing never fails: unusable values are reported as problems."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from datetime import date, timedelta
 from urllib.parse import urlencode
 
 from django.http import QueryDict
 from django.urls import reverse
 
-from localoffer.lib.text import strip_control_characters
 from localoffer.listings.session_filters import SessionFilters
 from localoffer.listings.sessions import DAYS_IN_WEEK
-from localoffer.search.query_string import QueryString, select_parameters, without_postcodes
+from localoffer.search.carried import read_shared_filters
+from localoffer.search.query_string import QueryString, without_postcodes
 from search.lib import dates
 from search.parser.dates.school_holidays import named_break
-from search.pipeline.ages import format_age, format_ages, read_ages
-from search.pipeline.parameters import Problem, SearchParameters, read_parameters
+from search.pipeline.ages import format_age
+from search.pipeline.parameters import Problem, SearchParameters
 from search.registry import SchoolBreak
 from signpost.dates import get_weekend_dates
 
-# Filters other than dates. They work as they do in search.
-FILTERS = ("need", "cost", "access")
-SEARCH_PARAMETERS = ("near", "miles", "age", *FILTERS)
+OWN_FACETS = ("need",)
 # School holiday codes and labels. With spaces for hyphens, a code is the name that the query parser uses.
 HOLIDAYS = {
     "october-half-term": "October half term",
@@ -34,7 +32,6 @@ HOLIDAYS = {
 # A little longer than the longest holiday. Later dates are rarely confirmed.
 MAX_DAYS = 92
 LAST_PAGE = 100_000
-MAX_AGE_TEXT = 200
 
 
 @dataclass(frozen=True, slots=True)
@@ -90,21 +87,10 @@ class ParsedSelection:
 
 
 def parse_selection(parameters: QueryDict, *, today: date, breaks: Sequence[SchoolBreak]) -> ParsedSelection:
-    """Parse `when` (a named range's code) or `from` and `to`, then SEARCH_PARAMETERS, `groups` and `page`."""
+    """Parse `when` (a named range's code) or `from` and `to`, then the filters, `groups` and `page`."""
     problems: list[Problem] = []
     span = _parse_custom_range(parameters, today, problems) or _parse_named_range(parameters, today, breaks, problems)
-    age_text = strip_control_characters(", ".join(parameters.getlist("age")))[:MAX_AGE_TEXT]
-    ages, age_errors = read_ages(age_text)
-    problems += [Problem("age", error) for error in age_errors]
-    for_search = select_parameters(parameters, SEARCH_PARAMETERS)
-    for_search["age"] = format_ages(ages)
-    asked = read_parameters(for_search)
-    # Sessions can be filtered only by codes and ages.
-    problems += [
-        Problem(hard_filter.filter, f"You cannot filter What's on by “{hard_filter.name}”, so we left it out.")
-        for hard_filter in asked.demanded
-    ]
-    asked = replace(asked, demanded=(), request=replace(asked.request, demands=()))
+    asked = read_shared_filters(parameters, "What's on", OWN_FACETS)
     days: tuple[tuple[str, str], ...] = ()
     if not span.code:
         days = (("from", span.first.isoformat()), ("to", span.last.isoformat()))
@@ -117,8 +103,8 @@ def parse_selection(parameters: QueryDict, *, today: date, breaks: Sequence[Scho
         selection=Selection((*days, *asked.parameters, *groups)),
         page=_parse_page(parameters.get("page", "")),
         problems=(*problems, *asked.problems),
-        ages={age: format_age(age) for age in ages},
-        age_text=age_text,
+        ages={age: format_age(age) for age in asked.request.ages},
+        age_text=asked.age,
         with_groups=bool(groups),
     )
 

@@ -1,14 +1,15 @@
 """Build the What's on page: sessions by day, filter options and broader selections."""
 
-from collections.abc import Collection, Iterable, Iterator, Mapping
-from dataclasses import dataclass, field, replace
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass, field
 from datetime import date, datetime, time, timedelta
 from itertools import islice
+from urllib.parse import urlencode
 
-from django.template.defaultfilters import pluralize
+from django.http import QueryDict
 from django.utils.text import get_text_list
 
-from localoffer.listings.session_filters import NO_FILTERS, SessionFilters
+from localoffer.listings.session_filters import NO_FILTERS
 from localoffer.listings.sessions import (
     Day,
     ListingSession,
@@ -20,35 +21,32 @@ from localoffer.listings.sessions import (
 from localoffer.schedules.descriptions import describe_missing_terms
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.schedules.session_keys import SessionKey
-from localoffer.search.changes import DISTANCES
+from localoffer.search.carried import Parameters, get_carried
+from localoffer.search.filter_form import Chip, Facet, FilterForm, build_facet, build_filter_form, iter_chips
 from localoffer.search.query_string import SearchLink
-from localoffer.whats_on.filters import FILTERS, HOLIDAYS, DateRange, ParsedSelection, Selection, get_named_ranges
+from localoffer.whats_on.filters import (
+    HOLIDAYS,
+    OWN_FACETS,
+    DateRange,
+    ParsedSelection,
+    Selection,
+    get_named_ranges,
+    parse_selection,
+)
 from localoffer.whats_on.rows import Row, paginate_slots
 from localoffer.whats_on.selectors import split_by_distance
-from search import registry
-from search.pipeline.ages import format_ages
 from search.pipeline.relaxations import MAX_RELAXATIONS
-from search.registry import SchoolBreak, Term
+from search.registry import SchoolBreak
 from signpost.caching.expiry import has_passed
 from signpost.dates import format_day_month, format_weekday_day_month, get_weekend_dates
 
 _LATE_IN_DAY = time(16)
 EXTENDED_DAYS = 28
 HOLIDAYS_SHOWN = 2
-Terms = Mapping[str, tuple[Term, ...]]  # by facet in FILTERS
 
 
 @dataclass(frozen=True, slots=True)
-class Option:
-    """An option in the filter form."""
-
-    code: str
-    text: str
-    is_chosen: bool
-
-
-@dataclass(frozen=True, slots=True)
-class WhatsOnPage:
+class WhatsOnResults:
     """The context for the What's on page."""
 
     heading: str
@@ -57,16 +55,14 @@ class WhatsOnPage:
     pages: int
     days: tuple[Day, ...]
     spans: tuple[SearchLink, ...]
-    chosen: tuple[SearchLink, ...]
+    chosen: tuple[Chip, ...]
     problems: tuple[str, ...]
     first: date
     last: date
     has_custom_dates: bool
-    near: str
-    miles: str
-    age: str
-    distances: tuple[Option, ...]
-    choices: dict[str, tuple[Option, ...]]
+    form: FilterForm
+    needs: Facet
+    carried: Parameters
     wider: tuple[SearchLink, ...]
     selection: Selection
     further_page: int | None = None  # the page on which the sessions beyond `nearby_miles` start
@@ -76,7 +72,6 @@ class WhatsOnPage:
     continued_day: date | None = None  # the day that the next page starts with
     with_groups: bool = False
     has_venues: bool = False
-    age_error: str = ""
     has_need: bool = False
     has_general_sessions: bool = False
     typed_ages: Mapping[float, str] = field(default_factory=dict)
@@ -99,7 +94,7 @@ class WhatsOnPage:
 
 def build_whats_on_page(
     parsed: ParsedSelection, *, now: datetime, calendar: SchoolCalendar, breaks: tuple[SchoolBreak, ...]
-) -> WhatsOnPage:
+) -> WhatsOnResults:
     slots = find_slots(
         parsed.span.first, parsed.span.last, now=now, calendar=calendar, with_places=False, narrowed=parsed.narrowed
     )
@@ -114,8 +109,8 @@ def build_whats_on_page(
     sessions = present(tuple(row.slot for row in pages[page]), calendar)
     next_rows = pages.get(page + 1)
     asked = parsed.asked
-    terms = {facet: registry.vocabulary(facet) for facet in FILTERS}
-    return WhatsOnPage(
+    chips = _list_chips(parsed)
+    return WhatsOnResults(
         heading=_heading(parsed.span),
         total=len(slots),
         page=page,
@@ -131,22 +126,16 @@ def build_whats_on_page(
         further_page=min(further_pages, default=None),
         nearby_miles=nearby_miles,
         spans=tuple(_range_links(parsed, now, breaks)),
-        chosen=tuple(SearchLink(text, broader.href) for text, broader, _ in _active_filters(parsed, terms)),
+        chosen=chips,
         problems=tuple(problem.text for problem in parsed.problems),
         first=parsed.span.first,
         last=parsed.span.last,
         has_custom_dates=not parsed.span.code,
-        near=asked.near,
-        miles=asked.miles,
-        age=parsed.age_text,
-        age_error=next((problem.text for problem in parsed.problems if problem.parameter == "age"), ""),
+        form=build_filter_form(asked),
+        needs=build_facet("need", "Need", asked),
+        carried=get_carried(asked),
         typed_ages=parsed.ages,
-        distances=tuple(
-            Option(str(miles), f"within {miles} mile{pluralize(miles)}", str(miles) == asked.miles)
-            for miles in DISTANCES
-        ),
-        choices={facet: tuple(_options(terms[facet], parsed.narrowed.filters.get(facet, ()))) for facet in FILTERS},
-        wider=() if slots else tuple(_relaxed_links(parsed, terms, now, calendar)),
+        wider=() if slots else tuple(_relaxed_links(parsed, chips, now, calendar, breaks)),
         selection=parsed.selection,
         term_dates_notice=describe_missing_terms(calendar.find_unknown_day(parsed.span.first, parsed.span.last)),
     )
@@ -184,49 +173,29 @@ def _range_links(parsed: ParsedSelection, now: datetime, breaks: tuple[SchoolBre
             yield SearchLink(span.name, target.href, is_here=span.code == parsed.span.code)
 
 
-def _active_filters(parsed: ParsedSelection, terms: Terms) -> Iterator[tuple[str, Selection, SessionFilters]]:
-    """Yield each active filter's label, with the selection and session filters that result from removing it."""
-    narrowed, selection = parsed.narrowed, parsed.selection
-    if narrowed.near and narrowed.miles is not None:
-        text = f"Within {narrowed.miles:g} mile{pluralize(narrowed.miles)} of {narrowed.near.label}"
-        yield text, _selection(selection.without("miles")), replace(narrowed, miles=None)
-    for age, typed in parsed.ages.items():
-        others = tuple(other for other in parsed.ages if other != age)
-        yield (
-            f"Age {typed}",
-            _selection(selection.changed("age", format_ages(others)) if others else selection.without("age")),
-            replace(narrowed, age=None, other_ages=others),
-        )
-    for facet in FILTERS:
-        names = {term.code: term.name for term in terms[facet]}
-        for code in narrowed.filters.get(facet, ()):
-            remaining = tuple(other for other in narrowed.filters[facet] if other != code)
-            filters = {name: codes for name, codes in narrowed.filters.items() if name != facet}
-            broader = replace(narrowed, filters=filters | ({facet: remaining} if remaining else {}))
-            yield names.get(code, code), _selection(selection.without(facet, code)), broader
+def _list_chips(parsed: ParsedSelection) -> tuple[Chip, ...]:
+    chips = list(iter_chips(parsed.asked, parsed.selection, OWN_FACETS))
     if parsed.with_groups:
-        yield "With groups for parents", _selection(selection.without("groups")), replace(narrowed, with_groups=False)
-
-
-def _selection(query_string: object) -> Selection:
-    assert isinstance(query_string, Selection)  # QueryString's methods preserve the subclass
-    return query_string
-
-
-def _options(terms: Iterable[Term], chosen: Collection[str]) -> Iterator[Option]:
-    for term in terms:
-        yield Option(term.code, term.name, term.code in chosen)
+        chips.append(Chip("groups", "With groups for parents", parsed.selection.without("groups")))
+    return tuple(chips)
 
 
 def _relaxed_links(
-    parsed: ParsedSelection, terms: Terms, now: datetime, calendar: SchoolCalendar
+    parsed: ParsedSelection,
+    chips: Iterable[Chip],
+    now: datetime,
+    calendar: SchoolCalendar,
+    breaks: tuple[SchoolBreak, ...],
 ) -> Iterator[SearchLink]:
     """Yield links to broader selections that have results, with counts."""
     span = parsed.span
-    for text, selection, narrowed in islice(_active_filters(parsed, terms), MAX_RELAXATIONS):
+    narrowing = (chip for chip in chips if chip.parameter != "near")
+    for chip in islice(narrowing, MAX_RELAXATIONS):
+        remaining = QueryDict(urlencode(chip.remaining.parameters))
+        narrowed = parse_selection(remaining, today=now.date(), breaks=breaks).narrowed
         count = len(find_slots(span.first, span.last, now=now, calendar=calendar, with_places=False, narrowed=narrowed))
         if count:
-            yield SearchLink(f"Without “{text}”: {count}", selection.href)
+            yield SearchLink(f"Without “{chip.text}”: {count}", chip.href)
     for other in _get_later_ranges(span):
         slots = find_slots(
             other.first, other.last, now=now, calendar=calendar, with_places=False, narrowed=parsed.narrowed

@@ -17,3 +17,29 @@ for (const link of document.querySelectorAll("a[data-video-player]")) {
     player.focus();
   });
 }
+
+// A listing's URL has no postcode, because families share it. So its links to search, What's on and Places to go take
+// the filters from the page that the family came from. Nothing is stored.
+const CARRIED = ["near", "miles", "age", "cost", "access"];
+const FILTERED_PATH = /^\/local-offer\/((search|whats-on|places-to-go)\/)?$/;
+
+function takesFilters(url) {
+  return url.origin === location.origin && FILTERED_PATH.test(url.pathname);
+}
+
+function carryFilters(previous) {
+  const filters = [...previous.searchParams].filter(([name, value]) => CARRIED.includes(name) && value);
+  if (!filters.length) return;
+  for (const link of document.querySelectorAll("a[href]")) {
+    if (takesFilters(link) && !link.search && !link.hash) link.search = new URLSearchParams(filters);
+  }
+  for (const form of document.querySelectorAll("form[role=search]")) {
+    if (!takesFilters(new URL(form.action))) continue;
+    for (const [name, value] of [...filters, ["about", ""]]) {
+      form.append(Object.assign(document.createElement("input"), { type: "hidden", name, value }));
+    }
+  }
+}
+
+const hasOwnFilters = location.search || document.getElementById("filters");
+if (!hasOwnFilters && document.referrer && takesFilters(new URL(document.referrer))) carryFilters(new URL(document.referrer));

@@ -1,12 +1,14 @@
-// Applies the search filters without reloading the page. It fetches the page that the form would open and copies in
-// each element marked data-updates. Without this script the form is an ordinary GET form.
+// Applies the filters without reloading the page. It fetches the page that the form would open and copies in
+// each element marked data-updates. Those marked data-updates="on-submit" wait for a button, so that nothing is lost
+// while someone is typing. Without this script the form is an ordinary GET form.
+const MENU_LINKS = ".govuk-service-navigation__link";
 const panel = document.getElementById("filters");
 const status = document.getElementById("results-status");
 let shownQuery = location.search;
 let controller = new AbortController();
 
 // Copy in the new content, keeping the expanded facets, the focused control and its position on the screen.
-function replaceContent(page) {
+function replaceContent(page, isSubmitted) {
   for (const facet of panel.querySelectorAll("details")) {
     const replacement = page.getElementById(facet.id);
     if (replacement) replacement.open = facet.open;
@@ -14,10 +16,13 @@ function replaceContent(page) {
   const focused = panel.contains(document.activeElement) ? document.activeElement : null;
   const top = focused && focused.getBoundingClientRect().top;
   for (const region of document.querySelectorAll("[data-updates]")) {
+    if (region.dataset.updates === "on-submit" && !isSubmitted) continue;
     const replacement = page.getElementById(region.id);
     region.textContent = "";
     if (replacement) region.append(...replacement.childNodes);
   }
+  const menu = page.querySelectorAll(MENU_LINKS);
+  document.querySelectorAll(MENU_LINKS).forEach((link, index) => link.setAttribute("href", menu[index].getAttribute("href")));
   document.title = page.title;
   if (!focused) return;
   // A cleared checkbox is no longer offered if it has no results.
@@ -29,7 +34,7 @@ function replaceContent(page) {
 }
 
 // Return whether the results were updated.
-async function applyFilters(form) {
+async function applyFilters(form, isSubmitted) {
   controller.abort();
   controller = new AbortController();
   const filledFields = [...new FormData(form)].filter(([, value]) => value);
@@ -37,27 +42,27 @@ async function applyFilters(form) {
   try {
     const response = await fetch(url, { signal: controller.signal });
     if (!response.ok) throw new Error(response.statusText);
-    replaceContent(new DOMParser().parseFromString(await response.text(), "text/html"));
+    replaceContent(new DOMParser().parseFromString(await response.text(), "text/html"), isSubmitted);
   } catch (error) {
     if (error.name !== "AbortError") location.assign(url); // let the browser show what went wrong
     return false;
   }
   history.replaceState(null, "", url + location.hash);
   shownQuery = location.search;
-  const messages = document.querySelectorAll(".search-problems, #results-summary h1");
+  const messages = document.querySelectorAll(".search-problems, .govuk-error-summary, [data-announce]");
   status.textContent = [...messages].map((message) => message.textContent).join(" ");
   return true;
 }
 
 panel.addEventListener("change", ({ target }) => {
   // A text field changes as it loses the focus, and an update then would move the control being pressed.
-  if (target.type !== "text") applyFilters(target.form);
+  if (target.matches("select, [type=checkbox]")) applyFilters(target.form, false);
 });
 panel.addEventListener("submit", async (event) => {
   event.preventDefault();
   // On a phone the panel covers the results. Moving to another fragment closes it and focuses the count.
   const isCollapsible = document.getElementById("close-filters").offsetParent !== null;
-  if ((await applyFilters(event.target)) && isCollapsible) location.replace("#results-summary");
+  if ((await applyFilters(event.target, true)) && isCollapsible) location.replace("#results-summary");
 });
 // Opening the panel adds a history entry, which still has the earlier filters.
 addEventListener("popstate", () => {

@@ -191,6 +191,14 @@ class EmbeddedEngine:
             return _read_ids(db, rows_of(match_guides(columns)))
 
     @_recover_from_corruption
+    def find_having(self, facet: str, codes: Sequence[str], ids: Sequence[str]) -> frozenset[str]:
+        """Return those of `ids` that have any of a facet's codes, for either backend."""
+        with self._snapshot() as (db, columns):
+            has_code = unpacked(columns.having(facet, codes, all_of_them=False))
+            rows = db.execute(_ROWS_BY_ID, (json.dumps(ids),))
+            return frozenset(document_id for document_id, row in rows if has_code[row])
+
+    @_recover_from_corruption
     def find_stating(self, preference: Preference, ids: Sequence[str]) -> frozenset[str]:
         """Return those of `ids` that have data for a parsed filter, for either backend."""
         with self._snapshot() as (db, columns):

@@ -1,5 +1,6 @@
 """Mark the parsed filters that a result fails only because its listing does not say."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 
 from search.backends import embedded_engine
@@ -16,6 +17,15 @@ def mark_unknown_facts(result: SearchResult) -> SearchResult:
         unknown = tuple(each for each in hit.lacks if not _is_stated(hit, each, stating[each]))
         hits.append(hit._replace(unknown=unknown))
     return replace(result, hits=tuple(hits))
+
+
+def find_contradicting(preference: Preference, failing: Sequence[Hit]) -> frozenset[str]:
+    """Return the IDs of the hits that fail a cost or facility because their answer is "no"."""
+    ids = [hit.id for hit in failing]
+    if preference.is_access_need:
+        return embedded_engine().find_having("access_no", preference.codes, ids)
+    stating = embedded_engine().find_stating(preference, ids)
+    return frozenset(hit.id for hit in failing if _is_stated(hit, preference, stating))
 
 
 def _is_stated(hit: Hit, preference: Preference, stating_ids: frozenset[str]) -> bool:

@@ -1,0 +1,109 @@
+"""The filters that a family takes from page to page. They travel only in URLs and forms, and are never stored."""
+
+from collections.abc import Collection, Iterable, Iterator
+from dataclasses import replace
+from urllib.parse import urlencode
+
+from django.http import HttpRequest, QueryDict
+
+from localoffer.lib.text import strip_control_characters
+from localoffer.search.query_string import select_parameters
+from search.pipeline.ages import format_ages, read_ages
+from search.pipeline.parameters import MAX_CHOICES, Problem, SearchParameters, read_parameters
+from search.query import Intent, Preference
+
+CARRIED = ("near", "miles", "age", "cost", "access")
+MAX_TEXT = 200
+Parameters = tuple[tuple[str, str], ...]
+
+
+def read_shared_filters(parameters: QueryDict, page_name: str, own_facets: Collection[str] = ()) -> SearchParameters:
+    """Parse the carried filters and `own_facets` for a page that has no query, and no ranges or negated filters."""
+    age_text = strip_control_characters(", ".join(parameters.getlist("age")))[:MAX_TEXT]
+    ages, age_errors = read_ages(age_text)
+    selected = select_parameters(parameters, (*CARRIED, *own_facets))
+    selected["age"] = format_ages(ages)
+    asked = read_parameters(selected)
+    problems = [Problem("age", error) for error in age_errors]
+    for other in asked.demanded:
+        problems.append(Problem(other.filter, f"You cannot filter {page_name} by “{other.name}”, so we left it out."))
+    request = replace(asked.request, demands=())
+    return replace(asked, request=request, age=age_text, demanded=(), problems=(*problems, *asked.problems))
+
+
+def get_carried(asked: SearchParameters) -> Parameters:
+    """Return the usable filters to take to another page, whether they were chosen or typed in the query."""
+    request = asked.request
+    wanted = [each for each in request.preferences if not each.refused and not each.weak]
+    carried = []
+    if request.near:
+        carried.append(("near", asked.near or request.near.label))
+    if request.radius is not None:
+        carried.append(("miles", f"{request.radius:g}"))
+    if ages := dict.fromkeys((*request.ages, *_iter_exact_ages(wanted))):
+        carried.append(("age", format_ages(ages)))
+    for facet in ("cost", "access"):
+        # A need that any of several facilities would meet has no checkbox.
+        typed = [each.codes[0] for each in wanted if each.filter == facet and len(each.codes) == 1]
+        carried += [(facet, code) for code in dict.fromkeys((*request.filters.get(facet, ()), *typed))]
+    return tuple(carried)
+
+
+def select_carried(request: HttpRequest | None) -> Parameters:
+    """Return the carried filters as they arrived, for a page that only passes them on."""
+    parameters = request.GET if request else QueryDict()
+    pairs = [(name, value[:MAX_TEXT]) for name in CARRIED for value in parameters.getlist(name) if value]
+    return tuple(pairs[:MAX_CHOICES])
+
+
+def add_to_url(url: str, parameters: Parameters) -> str:
+    if not parameters:
+        return url
+    separator = "&" if "?" in url else "?"
+    return url + separator + urlencode(parameters)
+
+
+def carry_to_new_query(parameters: QueryDict) -> QueryDict:
+    """Fit the carried filters to a query that differs from the previous one, which a search box sends as `about`.
+
+    A place or age in the new query replaces the carried one. Otherwise a place in the previous query is kept.
+    """
+    if "about" not in parameters or parameters["about"] == parameters.get("q", ""):
+        return parameters
+    fitted = parameters.copy()
+    new = _read_query(parameters.get("q", ""))
+    if _find_location(new):
+        fitted.pop("near", None)
+    elif not parameters.get("near"):
+        previous = _read_query(parameters.get("about", ""), without=parameters.getlist("without"))
+        if location := _find_location(previous):
+            fitted["near"] = location
+    if any(each.ages and not each.weak for each in new.request.preferences):
+        fitted.pop("age", None)
+    # Guides have no price or facilities, so the filters for a day out would hide the answer.
+    if new.request.intent == Intent.ADVICE and not parameters["about"]:
+        fitted.pop("cost", None)
+        fitted.pop("access", None)
+    return fitted
+
+
+def _read_query(query: str, without: Collection[str] = ()) -> SearchParameters:
+    parameters = QueryDict(urlencode({"q": query, "without": without}, doseq=True))
+    return read_parameters(parameters, count_only=True)
+
+
+def _find_location(asked: SearchParameters) -> str:
+    """Return a postcode, or the place in "near Frome". A bare name may be part of a title: "Frome Tigers"."""
+    for part in asked.understood:
+        if not part.near:
+            continue
+        is_postcode = any(letter.isdigit() for letter in part.near.label)
+        if is_postcode or part.text.casefold() != part.near.label.casefold():
+            return part.near.label
+    return ""
+
+
+def _iter_exact_ages(preferences: Iterable[Preference]) -> Iterator[float]:
+    for preference in preferences:
+        if preference.ages and preference.ages[0] == preference.ages[1]:
+            yield preference.ages[0]
