@@ -49,12 +49,13 @@ def assert_no_horizontal_scroll(page: Page, width: int = 320) -> None:
 FIND_BROKEN_WORDS = r"""() => {
     const line = document.querySelector(".govuk-width-container").clientWidth;
     const isAddress = (text) => /@|\w\.\w|\//.test(text);
+    const offScreen = ".govuk-visually-hidden, .comment-form__trap";
     const broken = [];
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
     const range = document.createRange();
     while (walker.nextNode()) {
         const node = walker.currentNode;
-        if (!node.parentElement.checkVisibility()) continue;
+        if (!node.parentElement.checkVisibility() || node.parentElement.closest(offScreen)) continue;
         for (const chunk of node.data.matchAll(/\S+/g)) {
             if (isAddress(chunk[0])) continue;
             for (const word of chunk[0].matchAll(/[\p{L}\d]+/gu)) {
@@ -78,7 +79,7 @@ def assert_readable_with_large_text(page: Page) -> None:
     """
     page.evaluate("() => { document.documentElement.style.fontSize = '200%'; }")
     assert page.evaluate(FIND_BROKEN_WORDS) == []
-    assert_no_horizontal_scroll(page, page.viewport_size["width"])
+    assert page.evaluate("() => document.documentElement.scrollWidth") <= page.viewport_size["width"]
 
 
 def _wait_for_layout(page: Page) -> None:
