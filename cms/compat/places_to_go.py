@@ -1,9 +1,15 @@
-"""Adapters for the filters that chose the places to go."""
+"""Adapters for the filters that chose the places to go, and for their hours."""
+
+from collections.abc import Sequence
+from datetime import datetime
 
 from django.db.models import Q
 
+from localoffer.cards.hours import CHECK_HOURS, describe_opening
+from localoffer.listings.cards import format_written_hours
 from localoffer.listings.facets import get_schedules
-from localoffer.models import Service
+from localoffer.models import Schedule, Service
+from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.suggestions.suggester import Suggester
 from localoffer.suggestions.types import Evidence
 
@@ -31,3 +37,7 @@ def _get_evidence(listing: Service) -> Evidence:
         has_public_venue=any(venue.location_type == "physical" and not venue.mask_exact_address for venue in venues),
         tier=listing.tier,
     )
+
+
+def describe_hours(schedules: Sequence[Schedule], now: datetime, calendar: SchoolCalendar) -> str:
+    return describe_opening(schedules, now, calendar) or format_written_hours(schedules, now.date()) or CHECK_HOURS

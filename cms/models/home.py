@@ -11,6 +11,7 @@ from wagtail.admin.panels import FieldPanel, PageChooserPanel
 from wagtail.models import Page
 from wagtail.url_routing import RouteResult
 
+from localoffer.cards.sessions import present_dated_session
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.topics.availability import get_search_hint
 from localoffer.whats_on.selectors import get_week_highlights
@@ -77,11 +78,12 @@ class HomePage(CachedPrivacyMixin, PageApprovalMixin, Page):
     @request_cache_scope()
     def get_context(self, request: HttpRequest, *args: Any, **kwargs: Any) -> dict[str, Any]:
         context: dict[str, Any] = super().get_context(request, *args, **kwargs)
+        highlights = get_week_highlights(dates.now(), school_calendar(), limit=MAX_HIGHLIGHTS)
         return context | {
             "hint": get_search_hint() if self.example == DEFAULT_HINT else self.example,
             "start_url": self._get_start_url(),
             "max_topics": _MAX_TOPICS,
-            "this_week": get_week_highlights(dates.now(), school_calendar(), limit=MAX_HIGHLIGHTS),
+            "this_week": [present_dated_session(session) for session in highlights],
             "body": self._get_body_html(),
         }
 

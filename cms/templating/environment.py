@@ -28,6 +28,7 @@ from cms.translations import selectors as translations
 from governance.files import snapshot_html
 from governance.public import glossary, open_consultations
 from governance.public import sections as governance_sections
+from localoffer.cards.listings import present_related
 from localoffer.feedback.selectors import get_latest_change
 from localoffer.listings.related import get_listings_for_guide
 from localoffer.listings.sessions import has_sessions
@@ -148,6 +149,7 @@ def environment(**options: Any) -> Environment:
         "result_card": render_card,
         "add_to_url": add_to_url,
         "select_carried": select_carried,
+        "present_related": present_related,
         "filter_choices": render_choices,
         "browse_links": browse.get_links_by_facet,
         "age_links": browse.get_age_links,

@@ -1,4 +1,7 @@
-"""Text for search result cards, written for a reading age of 9 to 11."""
+"""The text of a listing's card, which the search index stores. `localoffer.cards` arranges it.
+
+It is written for a reading age of 9 to 11.
+"""
 
 import re
 from collections.abc import Collection, Iterable, Mapping
@@ -11,7 +14,9 @@ from localoffer.lib.formatting import format_price
 from localoffer.listings.facets import (
     FULL_PRICE,
     SESSION_KINDS,
+    VenueAccess,
     classify_prices,
+    get_access_by_venue,
     get_current_prices,
     get_price_words,
     get_schedules,
@@ -19,7 +24,8 @@ from localoffer.listings.facets import (
 from localoffer.listings.pictures import choose_picture
 from localoffer.listings.presenters.schools import present_school
 from localoffer.listings.presenters.text import opening_sentences
-from localoffer.listings.presenters.wording import choose_wording, describe_ages, needs_no_reassurance
+from localoffer.listings.presenters.venue_names import describe_venue
+from localoffer.listings.presenters.wording import choose_wording, describe_ages, needs_no_reassurance, needs_referral
 from localoffer.models import (
     AccessFact,
     Answer,
@@ -65,6 +71,10 @@ DIAGNOSES = {
 DISTANCE_UNKNOWN = "Distance not known"
 FLAGGED_WARNING = "These details may be out of date. Call first"
 SCHOOL_DATES = "School dates may differ. Call first"
+LAST_DAY = "Last day: "
+# The values of the "must_wait" field.
+FULL = "full"
+_WAITING_LIST = "waiting_list"
 
 
 def build_card(service: Service, *, on: date) -> Mapping[str, str]:
@@ -80,6 +90,10 @@ def build_card(service: Service, *, on: date) -> Mapping[str, str]:
         "not_on": format_cancellations(service, on),
         "closures": serialize_closures(get_cancellations(service, on)),
         "waiting": format_availability(service),
+        "must_wait": _classify_wait(service),
+        "booking": get_booking(service),
+        "alert": service.alert,
+        "referral": "Referral needed" if needs_referral(service) else "",
         "diagnosis": _format_diagnosis(service),
         "plan": Plan.NEEDED.label if service.plan == Plan.NEEDED else "",
         "doubt": FLAGGED_WARNING if service.flagged_on else "",
@@ -89,14 +103,57 @@ def build_card(service: Service, *, on: date) -> Mapping[str, str]:
         "organisation": service.organization.name if service.organization else "",
         "contact": format_contact(service, service.places.all()),
     }
+    venues = list(service.places.all())
+    if len(venues) == 1:
+        fields["where"] = describe_venue(venues[0].location, service.name)
+    fields |= _write_access(service, venues, on)
     if service.is_place_to_go:
         fields["is_place"] = "yes"
+        fields["written_hours"] = format_written_hours(get_schedules(service), on)
     elif service.kind == Kind.SERVICE and choose_wording(service).has_sessions:
         fields["runs_sessions"] = "yes"
     if school := present_school(service):
         fields |= {"school_type": school.type_name, "specialism": school.specialism}
         fields["right_to_request"] = school.right_to_request
     return {name: str(text) for name, text in fields.items() if text}
+
+
+def get_booking(service: Service) -> str:
+    """Return how to book, unless a family needs a referral instead."""
+    return "" if needs_referral(service) else service.booking
+
+
+def _classify_wait(service: Service) -> str:
+    if service.waiting_open is False:
+        return FULL
+    return _WAITING_LIST if service.waiting_weeks else ""
+
+
+def _write_access(service: Service, venues: Collection[ServiceAtLocation], on: date) -> dict[str, str]:
+    """Return fields for the access answers that all these venues share."""
+    if not venues:
+        return {}
+    by_venue = get_access_by_venue(service, on)
+    fields = {}
+    for answer in ("yes", "partly", "no"):
+        shared = frozenset.intersection(*(getattr(by_venue[venue], answer) for venue in venues))
+        fields[f"access_{answer}"] = " ".join(sorted(shared))
+    return fields
+
+
+def read_access(fields: Mapping[str, str]) -> VenueAccess:
+    """Return the access answers in a card's fields."""
+    return VenueAccess(
+        yes=frozenset(fields.get("access_yes", "").split()),
+        partly=frozenset(fields.get("access_partly", "").split()),
+        no=frozenset(fields.get("access_no", "").split()),
+    )
+
+
+def format_written_hours(schedules: Iterable[Schedule], on: date) -> str:
+    """Return opening times as they were written, for a place whose times give no dates."""
+    current = [schedule for schedule in schedules if is_upcoming(schedule, on)]
+    return summarise("; ".join(schedule.description for schedule in current if schedule.description))
 
 
 def _format_remote_delivery(service: Service) -> str:
@@ -108,20 +165,26 @@ def _format_remote_delivery(service: Service) -> str:
 
 
 def _format_diagnosis(service: Service) -> str:
-    if service.diagnosis == Diagnosis.NOT_NEEDED and needs_no_reassurance(service):
+    if service.diagnosis == Diagnosis.NOT_NEEDED and (service.is_place_to_go or needs_no_reassurance(service)):
         return ""
     return DIAGNOSES.get(Diagnosis(service.diagnosis), "")
 
 
 def build_venue_card(service: Service, places: list[ServiceAtLocation], *, on: date) -> Mapping[str, str]:
     """Return the fields that override the card for one of several venues. An empty value hides the field."""
-    return {
+    fields = {
+        "where": describe_venue(places[0].location, service.name),
         "when": format_times(get_schedules(service, places), on),
         "not_on": format_cancellations(service, on, places),
         "closures": serialize_closures(get_cancellations(service, on, places=places)),
         "contact": format_contact(service, places),
         **build_access_caveats(places),
+        **_write_access(service, places, on),
     }
+    if service.is_place_to_go:
+        fields["written_hours"] = format_written_hours(get_schedules(service, places), on)
+        fields["venue_ids"] = " ".join(str(place.pk) for place in places)
+    return fields
 
 
 def build_access_caveats(places: Iterable[ServiceAtLocation]) -> dict[str, str]:
@@ -211,7 +274,7 @@ def format_times(timetable: Collection[Schedule], on: date) -> str:
     If all have ended, return "Last day: 28 August 2026".
     """
     if ended := last_day(timetable, on):
-        return f"Last day: {format_date(ended)}"
+        return LAST_DAY + format_date(ended)
     in_order = sorted(timetable, key=lambda schedule: one_off_day(schedule) or date.min)
     labels = [_format_schedule(schedule, on) for schedule in in_order if is_upcoming(schedule, on)]
     shown = list(dict.fromkeys(filter(None, labels)))

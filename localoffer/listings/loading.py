@@ -38,7 +38,7 @@ WANTED_OR_CONFIDENTIAL = subquery("wanted_or_confidential")
 SUMMARY_FIELDS = (
     "slug", "name", "kind", "organization", "email", "fees", "carer", "minimum_age", "maximum_age", "maximum_age_with_plan",
     "waiting_open", "waiting_weeks", "waiting_as_of", "flagged_on", "status", "description", "plan", "diagnosis", "referral",
-    "alternate_name", "booking", "is_place_to_go",
+    "alternate_name", "booking", "also_called", "is_about_danger", "is_place_to_go", "photo", "drawing",
 )  # fmt: skip
 PAGE_RELATIONS = ("terms", "schedules", "answers", "languages", "service_areas")
 
@@ -95,6 +95,17 @@ def load_with_prices(services: QuerySet[Service]) -> list[Service]:
     return _link_summaries(_get_summary_query().fetch(wanted=services.order_by().values("pk")))
 
 
+def load_with_pictures(services: QuerySet[Service]) -> list[Service]:
+    """Like `load_with_prices()`, but also load the terms that `choose_picture()` reads."""
+    rows = _get_picture_query().fetch(wanted=services.order_by().values("pk"))
+    listings = _link_summaries(rows)
+    _set_children(listings, "terms", rows["terms"], "service_id")
+    terms = _get_terms()
+    for link in rows["terms"]:
+        link.term = terms.get(link.term_id) or link.term
+    return listings
+
+
 @cache_until_changed
 def _get_terms() -> dict[int, Term]:
     return _load_terms()
@@ -142,6 +153,12 @@ def _get_summary_parts() -> dict[str, QuerySet[Any]]:
 @cache
 def _get_summary_query() -> CombinedQuery:
     return CombinedQuery(_get_summary_parts(), _get_subqueries())
+
+
+@cache
+def _get_picture_query() -> CombinedQuery:
+    links = _get_related_model(Service, "terms")._default_manager.filter(service__in=WANTED)
+    return CombinedQuery(_get_summary_parts() | {"terms": links}, _get_subqueries())
 
 
 @cache

@@ -33,14 +33,17 @@ class Picture(NamedTuple):
     drawing: str = ""
 
 
+NO_PICTURE = Picture()
+
+
 def choose_picture(service: Service) -> Picture:
     """Return the picture of a listing that was fetched `with_parts`."""
     if service.photo_id:
         return Picture(photo=reverse("localoffer:service-thumbnail", args=[service.slug]))
     if service.drawing == Scene.NONE:
-        return Picture()
+        return NO_PICTURE
     if not service.drawing and _is_distressing(service):
-        return Picture()
+        return NO_PICTURE
     topics = _get_topics(service)
     if scene := service.drawing or _choose_scene(service, topics):
         return Picture(drawing=f"localoffer/scenes/{scene}.svg")

@@ -8,15 +8,18 @@ from typing import Any
 
 from django.db.models import Q, QuerySet
 
-from localoffer.listings.cards import FLAGGED_WARNING, SCHOOL_DATES, format_contact, format_wait
-from localoffer.listings.loading import load_with_parts, load_with_prices
+from localoffer.listings.cards import FLAGGED_WARNING, SCHOOL_DATES, format_contact, format_wait, get_booking
+from localoffer.listings.loading import load_with_parts, load_with_pictures
 from localoffer.listings.open_activities import (
     LISTED_KINDS,
     build_open_activities,
     get_open_activities,
     get_open_listings,
 )
+from localoffer.listings.pictures import NO_PICTURE, Picture, choose_picture
 from localoffer.listings.presenters.session_prices import SessionPrices
+from localoffer.listings.presenters.text import first_sentence
+from localoffer.listings.presenters.venue_names import describe_venue
 from localoffer.listings.presenters.wording import describe_ages, describe_requirements
 from localoffer.listings.session_filters import NO_FILTERS, SessionFilters, filter_slots
 from localoffer.models import Kind, Location, LocationType, Schedule, Service
@@ -73,6 +76,10 @@ class ListingSession:
     contact: str = ""  # set by `add_contacts()`
     is_support_group: bool = False
     unknown: tuple[str, ...] = ()  # the names of filtered facts that we cannot confirm
+    where: str = ""  # `place`, as a card gives it
+    summary: str = ""
+    picture: Picture = NO_PICTURE
+    booking: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -136,8 +143,9 @@ def _select_scheduled_activity(today: date) -> QuerySet[Service, Any]:
 
 def present_slots(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[ListingSession]:
     """Add the listings' details, masked for the public."""
-    services = load_with_prices(Service.objects.published().filter(pk__in={slot.service_id for slot in slots}))
+    services = load_with_pictures(Service.objects.published().filter(pk__in={slot.service_id for slot in slots}))
     listings = {service.pk: (service, get_text_masker(service), service.get_absolute_url()) for service in services}
+    pictures = {service.pk: choose_picture(service) for service in services}
     format_place = cache(_format_place)
     format_address = cache(_format_address)
     sessions = []
@@ -173,6 +181,10 @@ def present_slots(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[Listi
                 note=mask(slot.details.remove_repeats(slot.note)),
                 is_online=slot.is_online,
                 requirements=describe_requirements(service),
+                where=mask(_describe_where(slot, service)),
+                summary=first_sentence(mask(service.description)),
+                picture=pictures[service.pk],
+                booking=get_booking(service),
                 is_support_group=slot.kind == Kind.SUPPORT_GROUP,
                 unknown=slot.unknown,
             )
@@ -204,6 +216,14 @@ def _format_place(venue: str, locations: Iterable[Location], *, is_online: bool)
     if not venue:
         return ""
     return " or ".join(dict.fromkeys(location.name_and_label for location in locations))
+
+
+def _describe_where(slot: Slot, service: Service) -> str:
+    if slot.is_online:
+        return "Online"
+    if len(slot.locations) > 1 and not slot.venue:
+        return f"{len(slot.locations)} venues"
+    return " or ".join(dict.fromkeys(describe_venue(location, service.name) for location in slot.locations))
 
 
 def _format_address(location: Location) -> str:

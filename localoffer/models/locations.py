@@ -199,6 +199,16 @@ class Location(PreDeleteMixin, Tracked, ClusterableModel):
         return f"{prefix}{towns[0].name} {self.outcode}".strip()
 
     @property
+    def neighbourhood(self) -> str:
+        """The town, village or suburb in the address, unless the venue is confidential or the area is named after it."""
+        if self.mask_exact_address:
+            return ""
+        for town in _read_public_towns(self.city, self.address_1, self.name):
+            if not is_area_name(town.name):
+                return f"near {town.name}" if town.is_nearby else town.name
+        return ""
+
+    @property
     def name_and_label(self) -> str:
         """The public name and the label, without repeating a town from an address that was given as the name."""
         label = self.label

@@ -9,7 +9,7 @@ from uuid import UUID
 
 from django.db.models import QuerySet
 
-from localoffer.listings.cards import build_card
+from localoffer.listings.cards import build_card, build_venue_card
 from localoffer.listings.facets import VenueAccess, get_access_by_venue, get_cost_codes, get_schedules
 from localoffer.listings.loading import load_in_batches
 from localoffer.models import Flag, LocationType, Schedule, Service
@@ -38,7 +38,6 @@ class Place:
     access: VenueAccess
     location_id: UUID | None = None
     point: Point | None = None
-    label: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -173,11 +172,10 @@ def _build_places(listing: Service, today: date) -> Iterator[Place]:
         location = venue.location
         yield Place(
             listing,
-            card,
+            {**card, **build_venue_card(listing, [venue], on=today)},
             costs,
             get_schedules(listing, [venue]),
             access[venue],
             location_id=location.pk,
             point=location.get_distance_point(),
-            label=location.label if location.public_name in listing.name else location.name_and_label,
         )

@@ -1,15 +1,28 @@
-"""The schools finder's choices, and the links that remove a filter."""
+"""The schools finder's cards, its choices, and the links that remove a filter."""
 
 from collections.abc import Iterator
 from typing import Any
 
+from localoffer.cards.card import ListingCard
+from localoffer.cards.listings import Subject, present_listing
+from localoffer.listings.cards import DISTANCE_UNKNOWN
 from localoffer.listings.presenters.schools import TYPE_DESCRIPTIONS
-from localoffer.models import SchoolType
+from localoffer.models import Kind, SchoolType
 from localoffer.models.services.school import NEED_TERMS, PHASE_AGES
 from localoffer.schools.filters import SchoolFilters
-from localoffer.schools.selectors import get_recorded_needs
+from localoffer.schools.selectors import SchoolResult, get_recorded_needs
 from localoffer.search.filter_form import Chip, iter_chips
 from search import registry
+from search.lib.formatting import miles
+
+
+def present_school_card(school: SchoolResult, filters: SchoolFilters) -> ListingCard:
+    fields = {**school.card, "where": school.district}
+    subject = Subject(str(school.id), school.name, school.url, Kind.SETTING, "", fields, school.is_closed)
+    distance = ""
+    if filters.search.request.near:
+        distance = miles(school.miles) or DISTANCE_UNKNOWN
+    return present_listing(subject, distance=distance)
 
 
 def build_choices(filters: SchoolFilters) -> dict[str, list[dict[str, Any]]]:

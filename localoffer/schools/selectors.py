@@ -10,6 +10,7 @@ from uuid import UUID
 
 from localoffer.listings.cards import build_card
 from localoffer.listings.loading import load_with_parts
+from localoffer.listings.presenters.venue_names import describe_venue
 from localoffer.models import SchoolType, Service
 from localoffer.models.services.choices import NO_DIAGNOSIS
 from localoffer.models.services.listing import ServiceQuerySet
@@ -24,7 +25,7 @@ from signpost.geo import miles_between
 
 @dataclass(frozen=True, slots=True)
 class SchoolResult:
-    """`needs` has codes of the need vocabulary. `districts` has the label of each venue that can be located."""
+    """`needs` has codes of the need vocabulary. `districts` describes each venue that can be located."""
 
     id: UUID
     urn: int
@@ -131,8 +132,10 @@ def _build_result(service: Service, today: date) -> SchoolResult:
         places=service.school.specialist_places,
         is_closed=service.is_closed,
         card=build_card(service, on=today),
-        districts={point: venue.label for venue in venues if (point := venue.get_distance_point())},
-        district=venues[0].label if venues else "",
+        districts={
+            point: describe_venue(venue, service.name) for venue in venues if (point := venue.get_distance_point())
+        },
+        district=describe_venue(venues[0], service.name) if venues else "",
         phases=get_phases(service),
         base_needs=get_base_needs(service),
     )

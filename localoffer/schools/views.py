@@ -6,7 +6,12 @@ from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
 from localoffer.schools.filters import parse_filters
-from localoffer.schools.presenters import build_choices, get_needs_outside_register, iter_removal_links
+from localoffer.schools.presenters import (
+    build_choices,
+    get_needs_outside_register,
+    iter_removal_links,
+    present_school_card,
+)
 from localoffer.schools.selectors import find_schools
 from localoffer.search.filter_form import build_filter_form
 from search.lib.request_cache import request_cache_scope
@@ -20,11 +25,13 @@ JSON_FIELDS = ("urn", "name", "type", "needs", "places", "url")
 def schools(request: HttpRequest) -> HttpResponse:
     filters = parse_filters(request.GET)
     matches = find_schools(filters)
+    results = Paginator(matches.schools, PAGE_SIZE).get_page(request.GET.get("page"))
     context = {
         "filters": filters,
         "matches": matches,
-        "results": Paginator(matches.schools, PAGE_SIZE).get_page(request.GET.get("page")),
         "form": build_filter_form(filters.search),
+        "results": results,
+        "cards": [present_school_card(school, filters) for school in results],
         "choices": build_choices(filters),
         "needs_outside_register": get_needs_outside_register(filters),
         "chosen": list(iter_removal_links(filters)),

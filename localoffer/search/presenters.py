@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.text import Truncator
 
+from localoffer.listings.cards import read_access
 from localoffer.listings.facets import SESSION_KINDS
 from localoffer.listings.freshness import Freshness, Rules, freshness, load_rules
 from localoffer.listings.open_activities import ACTIVITY_KINDS
@@ -74,23 +75,15 @@ class Card:
     kind_name: str
     freshness: Freshness
     lacks: tuple[str, ...] = ()
-    is_public_holiday: bool = False  # the next session is on a public holiday
     has_begun: bool = False  # on the requested day, so show its times instead of its next date
     near_duplicates: tuple["Card", ...] = ()  # near-duplicates, grouped under this card
     caveats: tuple[str, ...] = ()  # for the requested facts that are unknown, met partly or met at only some venues
+    asked_access: tuple[str, ...] = ()  # the codes that have a badge because the family asked for them
+    names_a_day: bool = False  # the search does, so a place gives that day's hours
 
     @property
     def misses_a_filter(self) -> bool:
         return bool(self.lacks) or any(preference.is_access_need for preference in self.hit.lacks)
-
-    @property
-    def can_be_confirmed(self) -> bool:
-        return self.hit.kind not in INFORMATION_KINDS
-
-    @property
-    def has_sessions(self) -> bool:
-        """Whether its schedule lists sessions to go to, as opposed to opening hours."""
-        return self.hit.kind in SESSION_KINDS
 
 
 @dataclass(frozen=True, slots=True)
@@ -167,7 +160,7 @@ def build_results(
     review_rules = load_rules()
     is_guess = bool(request.cutoff and request.cutoff.is_guess)
     guesses = tuple(hit for hit in result.hits if is_guess and hit.only_fills and hit.id not in answer.support_ids)
-    cards = [_build_card(hit, asked, terms, review_rules, today, calendar) for hit in result.hits if hit not in guesses]
+    cards = [_build_card(hit, asked, terms, review_rules, today) for hit in result.hits if hit not in guesses]
     support = tuple(replace(card, lacks=()) for card in cards if card.hit.id in answer.support_ids)
     grouped = _group_duplicates(
         (card for card in cards if card.hit.id not in answer.support_ids),
@@ -224,9 +217,7 @@ def build_results(
         near_misses=tuple(card for card in grouped[end:] if card not in doubtful),
         to_check=tuple(to_check),
         guesses=() if support else guesses,
-        decisions=tuple(
-            _build_card(hit, asked, terms, review_rules, today, calendar) for hit in _named_decisions(answer)
-        ),
+        decisions=tuple(_build_card(hit, asked, terms, review_rules, today) for hit in _named_decisions(answer)),
         changes=changes,
         has_mentions=bool(
             result.total and request.words == asked.query.lower() and request.cutoff and request.cutoff.relevant
@@ -336,18 +327,28 @@ def _term_dates_notices(asked: SearchParameters, calendar: SchoolCalendar) -> li
     return [describe_missing_terms(min(unknown_days))]
 
 
-def _build_card(
-    hit: Hit, asked: SearchParameters, terms: Terms, review_rules: Rules, today: date, calendar: SchoolCalendar
-) -> Card:
+def _build_card(hit: Hit, asked: SearchParameters, terms: Terms, review_rules: Rules, today: date) -> Card:
+    without_badge = tuple(preference for preference in hit.unknown if not preference.is_access_need)
     return Card(
         with_requested_closures(hit, asked.request),
         PLACE_TO_GO if "is_place" in hit.card else _term_name(terms, "kind", hit.kind),
         freshness(hit.confirmed_on, today=today, rule=review_rules.of(hit.kind), is_flagged="doubt" in hit.card),
         lacks=unmatched_filters(hit, asked),
-        is_public_holiday=hit.next is not None and calendar.is_public_holiday(timezone.localdate(hit.next)),
         has_begun=_has_begun(hit, today),
-        caveats=list_caveats(hit, asked),
+        caveats=list_caveats(hit._replace(unknown=without_badge), asked),
+        asked_access=_get_asked_access(hit, asked),
+        names_a_day=bool(asked.request.wanted_codes("day")) or any(each.dates for each in asked.request.preferences),
     )
+
+
+def _get_asked_access(hit: Hit, asked: SearchParameters) -> tuple[str, ...]:
+    """Return the facilities that were ticked, and those in the query that the listing has or says nothing about."""
+    codes = list(asked.request.filters.get("access", ()))
+    provided = read_access(hit.card).yes
+    for preference in asked.request.preferences:
+        if preference.is_access_need:
+            codes += [code for code in preference.codes if code in provided or preference in hit.unknown]
+    return tuple(codes)
 
 
 def _has_begun(hit: Hit, today: date) -> bool:

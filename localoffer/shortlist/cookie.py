@@ -108,9 +108,18 @@ class MyList:
         return f"{reverse('localoffer:my-list')}?ids={self.text}"
 
     @property
+    def full_url(self) -> str:
+        return f"{settings.SITE_URL}{self.href}"
+
+    @property
     def mailto_url(self) -> str:
         """A `mailto:` URL for emailing the list's link (RFC 6068)."""
-        return f"mailto:?subject={quote('My Local Offer list')}&body={quote(settings.SITE_URL + self.href)}"
+        return f"mailto:?subject={quote('My Local Offer list')}&body={quote(self.full_url)}"
+
+    @property
+    def sms_url(self) -> str:
+        """An `sms:` URL for texting the list's link (RFC 5724)."""
+        return f"sms:?body={quote(self.full_url)}"
 
 
 def read_current_list(text: str) -> MyList:

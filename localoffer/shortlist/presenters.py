@@ -6,15 +6,17 @@ from datetime import date
 from uuid import UUID
 
 from localoffer.listings.cards import build_card
+from localoffer.listings.directions import get_directions_url
+from localoffer.listings.facets import get_schedules
 from localoffer.listings.freshness import Freshness, Rules, load_rules
 from localoffer.listings.loading import load_in_batches
 from localoffer.listings.presenters.confirmations import Confirmed, present_listing_confirmation
 from localoffer.listings.presenters.contacts import ContactMethod, get_contact_methods
 from localoffer.listings.presenters.schedules import Time, present_times
 from localoffer.listings.presenters.schools import SchoolFacts, present_school
-from localoffer.listings.presenters.text import opening_sentences
+from localoffer.listings.presenters.text import opening_sentences, paragraphs
 from localoffer.listings.presenters.wording import Wording, choose_wording, is_about_danger
-from localoffer.models import GuidePage, Location, Service, ServiceSlug
+from localoffer.models import GuidePage, Location, LocationType, Schedule, Service, ServiceSlug
 from localoffer.privacy.masking import masked
 from localoffer.schedules.timetable import Cancellation, get_cancellations, get_timetable
 from localoffer.shortlist.cookie import MyList
@@ -22,6 +24,13 @@ from localoffer.shortlist.guides import SavedGuide, load_guides
 from localoffer.shortlist.sessions import SavedSession, load_saved_sessions
 
 _NO_WORDING = Wording("", "", has_sessions=False, looks_after_children=False, has_disclaimer=False)
+
+
+@dataclass(frozen=True, slots=True)
+class SavedVenue:
+    location_id: UUID
+    address: str
+    directions_url: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,6 +55,21 @@ class SavedListing:
     school: SchoolFacts | None = None
     wording: Wording = _NO_WORDING
     times: tuple[Time, ...] = ()
+    schedules: tuple[Schedule, ...] = ()
+    venues: tuple[SavedVenue, ...] = ()
+    application: tuple[str, ...] = ()
+    website: str = ""
+
+    @property
+    def is_outing(self) -> bool:
+        return self.wording.has_sessions or "is_place" in self.facts
+
+    @property
+    def how_to_start(self) -> tuple[str, ...]:
+        """The paragraphs on referral and booking."""
+        if self.is_outing and "referral" not in self.facts:
+            return self.application
+        return (*paragraphs(self.wording.referral), *self.application)
 
 
 @dataclass(frozen=True, slots=True)
@@ -98,9 +122,27 @@ def build_saved_listing(service: Service, review_rules: Rules, today: date) -> S
         cancelled=get_cancellations(service, today),
         places=tuple(dict.fromkeys(filter(None, (_describe_location(at.location) for at in service.places.all())))),
         ways=get_contact_methods(service),
+        schedules=tuple(get_schedules(service)),
+        venues=_list_venues(service),
+        application=paragraphs(service.application_process),
+        website=service.url,
         freshness=review_rules.freshness(service, today=today),
         confirmed=present_listing_confirmation(service),
     )
+
+
+def _list_venues(service: Service) -> tuple[SavedVenue, ...]:
+    venues = []
+    for place in service.places.all():
+        location = place.location
+        address = _describe_location(location)
+        if location.mask_exact_address:
+            address = f"{address} (ask the provider for the address)".strip()
+        elif address and location.location_type == LocationType.POSTAL:
+            address = f"{address} (postal address only)"
+        if address:
+            venues.append(SavedVenue(location.pk, address, get_directions_url(location)))
+    return tuple(venues)
 
 
 def _describe_location(location: Location) -> str:

@@ -22,6 +22,7 @@ class SavedSession:
     key: SessionKey
     session: ListingSession
     change: str = ""
+    location_ids: tuple[UUID, ...] = ()
 
     @property
     def day(self) -> date:
@@ -54,7 +55,8 @@ def load_saved_sessions(keys: Collection[SessionKey], services: Mapping[UUID, Se
     saved = []
     for key, found in slots.items():
         if found and found.key in sessions:
-            saved.append(SavedSession(key, sessions[found.key], _describe_change(key, found.key)))
+            location_ids = tuple(location.pk for location in found.locations)
+            saved.append(SavedSession(key, sessions[found.key], _describe_change(key, found.key), location_ids))
         else:
             saved.append(_present_missing(key, services.get(key.service_id)))
     return sorted(saved, key=lambda item: (item.session.starts, item.session.title))

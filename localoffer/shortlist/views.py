@@ -12,6 +12,7 @@ from django.views.decorators.http import require_POST, require_safe
 from localoffer.listings.ical import CONTENT_TYPE, build_calendar
 from localoffer.listings.sessions import add_contacts
 from localoffer.models import Service
+from localoffer.shortlist.cards import build_entries
 from localoffer.shortlist.cookie import MAX_AGE, MyList, read_current_list, set_cookie
 from localoffer.shortlist.cookie import my_list as list_of
 from localoffer.shortlist.guides import load_guides
@@ -26,7 +27,12 @@ def my_list(request: HttpRequest) -> HttpResponse:
     is_copy = "ids" in request.GET
     shortlist = read_current_list(request.GET["ids"]) if is_copy else list_of(request)
     page = build_my_list_page(shortlist, is_copy=is_copy, today=dates.today())
-    context = {"page": page, "today": dates.today(), "nothing_added": request.GET.get("added") == "none"}
+    context = {
+        "page": page,
+        "entries": build_entries(page),
+        "today": dates.today(),
+        "nothing_added": request.GET.get("added") == "none",
+    }
     return render(request, "localoffer/shortlist/my_list.html", context)
 
 
@@ -48,12 +54,10 @@ def offline(request: HttpRequest) -> HttpResponse:
     Crisis services and guides about danger are left out because others may use the same phone.
     """
     page = build_my_list_page(list_of(request), is_copy=False, today=dates.today())
-    saved = [item for item in page.saved if not item.is_about_danger]
-    about_danger = {pk for pk, listing in page.listings.items() if listing.is_about_danger}
-    sessions = [item for item in page.sessions if item.key.service_id not in about_danger]
-    if not saved and not sessions:
+    entries = build_entries(page, is_offline=True)
+    if not entries:
         return HttpResponse(status=204)
-    context = {"saved": saved, "sessions": sessions, "listings": page.listings, "today": dates.today()}
+    context = {"entries": entries, "is_offline": True, "today": dates.today()}
     return render(request, "localoffer/shortlist/my_list_offline.html", context)
 
 

@@ -9,6 +9,8 @@ from urllib.parse import urlencode
 from django.http import QueryDict
 from django.utils.text import get_text_list
 
+from localoffer.cards.card import ListingCard, Tag
+from localoffer.cards.sessions import present_session
 from localoffer.listings.session_filters import NO_FILTERS
 from localoffer.listings.sessions import (
     Day,
@@ -88,8 +90,25 @@ class WhatsOnResults:
             groups.setdefault(self.folds.get(session.key, ""), []).append(session)
         return groups
 
-    def describe_ages(self, ages: Iterable[float]) -> str:
-        return str(get_text_list([self.typed_ages[age] for age in ages], "and"))
+    def present_card(self, session: ListingSession) -> ListingCard:
+        tags = []
+        if session.is_support_group:
+            tags.append(Tag("Support group", "purple"))
+        elif len(self.ages) > 1:
+            tags.append(self._describe_suited_ages(session))
+        if self.has_need and not session.is_general:
+            tags.append(Tag("For the need you chose", "blue"))
+        return present_session(session, tags)
+
+    def _describe_suited_ages(self, session: ListingSession) -> Tag:
+        if len(session.suited_ages) < len(self.ages):
+            names = [self.typed_ages[age] for age in session.suited_ages]
+            return Tag(f"Suits age {get_text_list(names, 'and')}")
+        if session.is_for_all_ages:
+            return Tag("For all ages")
+        if not session.ages:
+            return Tag("Ask about ages")
+        return Tag("Suits both ages" if len(self.ages) == 2 else f"Suits all {len(self.ages)} ages", "green")
 
 
 def build_whats_on_page(

@@ -11,6 +11,7 @@ MAX_NAME_WORDS = 5
 
 _POSTCODE = re.compile(r"\b[a-z]{1,2}\d[a-z\d]?(?: ?\d[a-z]{2})?\b", re.IGNORECASE)
 _SEPARATOR = re.compile(r"[,\n()]| [-–] | (?=(?:nr|near)\b)", re.IGNORECASE)
+_HOUSE_NUMBER = re.compile(r"^\d+[a-z]?(?:[-–]\d+[a-z]?)?(?: |$)", re.IGNORECASE)
 _NEAR = re.compile(r"(?:nr|near)\b[. ]*", re.IGNORECASE)
 _CENTRE = re.compile(r"^(?:city of|central) | (?:town|city) centre$", re.IGNORECASE)
 _NAME = re.compile(r"[^\W\d_](?:[^\W\d_]|[ .'’-]){2,39}")
@@ -44,6 +45,13 @@ def read_towns(town: str, street_address: str = "", venue_name: str = "") -> lis
             ending = parts[1:][-1:]
         towns += _read_names([part for part in reversed(ending or []) if not _LANDMARK.search(part)])
     return sorted(dict.fromkeys(towns), key=lambda found: found.is_nearby)
+
+
+def read_street(street_address: str) -> str:
+    """Return the street in an address, without a house number, or else the first part of the address."""
+    parts = [name for part in _split(street_address) if (name := _HOUSE_NUMBER.sub("", part))]
+    streets = [street[0] for part in parts if (street := _STREET.match(part))]
+    return next(iter(streets + parts), "")
 
 
 def town_key(name: str) -> str:

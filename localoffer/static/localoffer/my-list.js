@@ -1,4 +1,4 @@
-// Caches My list, so that its contact details can be read offline. No other page is cached.
+// Shares and prints My list, and caches it, so that its contact details can be read offline. No other page is cached.
 // templates/localoffer/shortlist/my_list_worker.js serves the copy. The list also works without this script.
 const MY_LIST = `${location.origin}/local-offer/my-list/`;
 const CACHE_NAME = "my-list";
@@ -21,6 +21,36 @@ async function updateCache() {
     await navigator.serviceWorker.register(`${MY_LIST}worker.js`);
   }
 }
+
+function enableSharing(panel) {
+  const link = document.getElementById("share-link");
+  const copy = document.getElementById("copy-link");
+  const status = copy.querySelector("[role=status]");
+
+  copy.hidden = false;
+  copy.querySelector("button").addEventListener("click", async () => {
+    link.select();
+    try {
+      await navigator.clipboard.writeText(link.value);
+      status.textContent = "Link copied";
+    } catch {
+      status.textContent = "The link is selected. Copy it from the box.";
+    }
+  });
+
+  panel.querySelector("summary").addEventListener("click", async (event) => {
+    if (panel.open || !navigator.share) return;
+    event.preventDefault();
+    try {
+      await navigator.share({ title: "My Local Offer list", url: link.value });
+    } catch {
+      panel.open = true; // it failed, or had no app that suited
+    }
+  });
+}
+
+const sharePanel = document.getElementById("share");
+if (sharePanel) enableSharing(sharePanel);
 
 // A phone's own print command is hard to find.
 const printList = document.getElementById("print-list");

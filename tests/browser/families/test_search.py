@@ -103,7 +103,7 @@ def test_filters_work_without_javascript(live_demonstration, open_page, size):
     follow(page.get_by_role("button", name="Apply filters"))
 
     expect(page.locator(".results-chosen")).to_contain_text("Activity")
-    labels = {tags.strip() for tags in page.locator(".card__tags").all_inner_texts()}
+    labels = {tags.strip() for tags in page.locator(".card__type").all_inner_texts()}
     assert labels - {"Place to go"} == {"Activity"}
 
 
@@ -262,7 +262,7 @@ def test_half_term_is_planned_for_two_children(live_demonstration, phone, settin
     phone.get_by_label("Children’s ages").fill("7 and 13")
     follow(phone.get_by_role("button", name="Apply filters"))
     phone.get_by_role("link", name="Tue 16").click()
-    club = phone.locator(".day", has_text="Tuesday 16").locator(".session", has_text="Ladle and Larder")
+    club = phone.locator(".day", has_text="Tuesday 16").locator(".card", has_text="Ladle and Larder")
     expect(club).to_contain_text("Suits both ages")
     follow(club.get_by_role("button"))
     thursday = phone.locator(".day", has_text="Thursday 18")
@@ -282,4 +282,4 @@ def test_whats_on_starts_on_the_first_screen(live_demonstration, open_page, has_
     page = open_page("phone", java_script_enabled=has_javascript)
     page.goto(live_demonstration + "/local-offer/whats-on/")
 
-    assert_on_first_screen(page, ".day .session a:visible, .day summary")
+    assert_on_first_screen(page, ".day .card a:visible, .day summary")

@@ -9,9 +9,10 @@ from django.apps import apps
 from django.db import connection
 from django.urls import reverse
 
+from localoffer.cards.hours import describe_opening
 from localoffer.imports.actions.run import import_services
 from localoffer.models import GuideIndexPage, Location, Schedule, Service, ServiceAtLocation, Status
-from localoffer.places_to_go.hours import check_days, describe_hours
+from localoffer.places_to_go.hours import check_days
 from localoffer.schedules.school_calendar import school_calendar
 from search.lib.dates import LONDON
 from search.models import Postcode
@@ -45,7 +46,7 @@ def sheet(tmp_path):
 
 
 def get_cards(client, **filters):
-    return {text(card.a): text(card) for card in page(client, PLACES, **filters).select(".place-card")}
+    return {text(card.a): text(card) for card in page(client, PLACES, **filters).select(".card")}
 
 
 def get_mapped(client, **filters):
@@ -89,7 +90,7 @@ def test_a_search_card_gives_a_places_hours_and_not_its_next_start(client):
 
 
 def test_each_place_has_its_own_drawing(client, sheet):
-    files = [image["src"].rpartition("/")[2] for image in page(client, PLACES).select(".place-card img")]
+    files = [image["src"].rpartition("/")[2] for image in page(client, PLACES).select(".card img")]
     assert files == ["park.svg", "museum.svg", "pool.svg", "soft-play.svg"]
 
 
@@ -177,7 +178,7 @@ def test_todays_hours(sheet):
         (25, 12, "Open today, 10am to 4pm. Bank holiday hours may differ"),
     ):
         now = datetime(2026, 12, day, hour, tzinfo=LONDON)
-        assert describe_hours(schedules, now, school_calendar()) == expected
+        assert describe_opening(schedules, now, school_calendar()) == expected
 
 
 def test_a_day_leaves_out_what_is_shut_and_puts_unknown_hours_last(client, sheet):
@@ -230,4 +231,4 @@ def test_an_editors_page_keeps_the_url(client, sheet):
     own.slug = "places-to-go"
     own.save()
     assert text(page(client, PLACES).h1) == own.title
-    assert page(client, get_menu_link(client)["href"]).select(".place-card")
+    assert page(client, get_menu_link(client)["href"]).select(".card")

@@ -6,10 +6,10 @@ from datetime import date, datetime, time
 import pytest
 from django import forms
 
+from localoffer.cards.hours import describe_opening
 from localoffer.imports.actions.run import import_services
 from localoffer.models import Schedule, Service
 from localoffer.oruk.serializers import serialize_schedule
-from localoffer.places_to_go.hours import describe_hours
 from localoffer.providers.editable_fields.schedules import TIMES
 from localoffer.schedules.occurrences import LONDON, SchoolCalendar, occurrences_of
 from localoffer.schedules.slots import load_slots
@@ -32,7 +32,7 @@ def test_limits_hold_every_year():
 def test_a_place_out_of_season_says_when_it_next_opens():
     now = datetime(2026, 11, 2, 9, tzinfo=LONDON)
 
-    assert describe_hours([mondays_in_may()], now, CALENDAR) == "Next open Monday 10 May, from 10am"
+    assert describe_opening([mondays_in_may()], now, CALENDAR) == "Next open Monday 10 May, from 10am"
 
 
 @pytest.mark.parametrize(

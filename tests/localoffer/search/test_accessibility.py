@@ -66,13 +66,13 @@ def test_partly_is_a_partial_match_whatever_the_text_says(client, query):
 def test_card_gives_the_caveat_for_the_needs_that_were_asked_for(client):
     add_club(venue("Hall", "SA", step_free="partly", hoist="partly", lift="partly"))
 
-    card = text(page(client, q="chess step free with a hoist").select_one(".card--result"))
+    card = text(page(client, q="chess step free with a hoist").select_one(".card"))
 
     assert f"Partly step-free: {NOTE}" in card
     assert f"Hoist (partly): {NOTE}" in card
     assert "Lift" not in card
     assert "Does not match" not in card
-    assert "Partly" not in text(page(client, q="chess").select_one(".card--result"))
+    assert "Partly" not in text(page(client, q="chess").select_one(".card"))
 
 
 def test_partly_meets_one_of_two_alternatives_only_if_the_other_is_yes(client):

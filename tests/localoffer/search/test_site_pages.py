@@ -158,7 +158,7 @@ def test_a_file_is_found_by_its_title_or_by_text_that_nothing_else_has(client, h
     for query in ("mileage handbook", "Gannet Wharf kiosk", "kiosk at gannet", "held in the week"):
         assert handbook.url in [each["url"] for each in search(client, query)["results"][:3]], query
         assert handbook.title in titles(page(client, q=query))[:3], query
-    assert "KB. From the page “Newsletter”." in text(page(client, q="gannet").select_one(".card--result"))
+    assert "KB. From the page “Newsletter”." in text(page(client, q="gannet").select_one(".card"))
     assert not find(client, "swimming")
 
 

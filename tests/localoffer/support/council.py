@@ -150,8 +150,12 @@ def titles(soup: BeautifulSoup) -> list[str]:
 
 
 def session_rows(soup: BeautifulSoup) -> list[str]:
-    """Return the text of each session's row, without its button."""
-    return [" ".join(map(text, row.select(".session__when, .session__body"))) for row in soup.select(".session")]
+    """Return the text of each session's card, starting with its time, and without its summary and button."""
+    rows = []
+    for card in soup.select(".card--compact"):
+        parts = card.select(".card__title, .card__where, .card__lines, .card__facts, .card__tags, .badges, dd")
+        rows.append(" ".join(map(text, [card.select_one(".card__lead"), *parts])))
+    return rows
 
 
 def text(element: Any) -> str:

@@ -5,10 +5,10 @@ from datetime import date, datetime, time, timedelta
 import pytest
 import vobject
 
+from localoffer.cards.hours import describe_opening
 from localoffer.imports.actions.run import import_services
 from localoffer.listings.sessions import find_slots
 from localoffer.models import Schedule, Service
-from localoffer.places_to_go.hours import describe_hours
 from localoffer.schedules.occurrences import LONDON
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.schedules.session_keys import SessionKey
@@ -82,8 +82,8 @@ def test_an_event_is_not_over_on_the_morning_that_it_ends(client, sleepover, set
 def test_a_place_is_open_until_the_morning(sleepover):
     schedules = list(Schedule.objects.all())
 
-    assert describe_hours(schedules, on(FRIDAY, 12), school_calendar()) == f"Open today, {HOURS}"
-    assert describe_hours(schedules, on(SATURDAY, 1), school_calendar()) == "Open now, until 9am"
+    assert describe_opening(schedules, on(FRIDAY, 12), school_calendar()) == f"Open today, {HOURS}"
+    assert describe_opening(schedules, on(SATURDAY, 1), school_calendar()) == "Open now, until 9am"
 
 
 def test_my_list_keeps_it_on_the_day_that_it_ends(sleepover):

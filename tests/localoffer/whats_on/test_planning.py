@@ -38,7 +38,7 @@ def weekday_club(name, kind="activity", timetable=(HOLIDAYS,), **fields):
 def get_rows(client, **filters):
     """Return each listing's rows from Monday to Friday."""
     rows = {}
-    for row in page(client, WHATS_ON, **{"from": "2027-02-15", "to": "2027-02-19"}, **filters).select(".session"):
+    for row in page(client, WHATS_ON, **{"from": "2027-02-15", "to": "2027-02-19"}, **filters).select(".card"):
         rows.setdefault(text(row.a), []).append(row)
     return rows
 
@@ -55,7 +55,7 @@ def get_events(client):
 @pytest.fixture
 def chosen(client, council):
     """Add one Saturday's swimming from its row."""
-    value = page(client, WHATS_ON, **{"from": SATURDAY}).select_one(".session button")["value"]
+    value = page(client, WHATS_ON, **{"from": SATURDAY}).select_one(".card button")["value"]
     press(client, "add", value)
     return value
 
@@ -77,7 +77,7 @@ def test_holiday_schemes_are_listed_but_not_opening_hours(client):
     assert list(rows) == ["Camp", "Larks Playscheme", "Owls", "Acorns"]
     assert "Waiting list: about 6 weeks" in text(rows["Acorns"][0].find_parent("details"))
     assert not any("3pm" in text(row) for row in rows["Acorns"])
-    assert [text(row.a) for row in page(client, WHATS_ON).select(".session")] == ["Saturday swimming"]
+    assert [text(row.a) for row in page(client, WHATS_ON).select(".card")] == ["Saturday swimming"]
 
 
 def test_a_holiday_event_on_weekdays_only_is_a_club_even_at_a_place_to_go(client):
@@ -233,7 +233,7 @@ def test_an_online_session_has_its_own_note_and_price_and_no_venue(client):
     CostOption.objects.create(service=swimming, option="Friday", amount=3)
     CostOption.objects.create(service=swimming, option="Online Saturday", amount=0)
 
-    row = page(client, WHATS_ON, cost="free", **{"from": SATURDAY}).select_one(".session")
+    row = page(client, WHATS_ON, cost="free", **{"from": SATURDAY}).select_one(".card")
     press(client, "add", row.button["value"])
 
     [event] = get_events(client)
@@ -291,7 +291,7 @@ def test_known_ages_come_first_each_day(client):
     import_services(clubs, source="clubs")
     Service.objects.filter(name="Cards").update(eligibility_description="Ages: Children, Teenagers, Adults")
 
-    tags = page(client, WHATS_ON, age="7, 13", **{"from": "2027-02-15"}).select(".session .govuk-tag")
+    tags = page(client, WHATS_ON, age="7, 13", **{"from": "2027-02-15"}).select(".card .govuk-tag")
 
     assert list(map(text, tags)) == ["Suits both ages", "Suits age 13", "For all ages", "Ask about ages"]
 
@@ -343,7 +343,7 @@ def test_holiday_club_has_a_row_for_each_age_group(client):
     groups = [{"byday": "MO,TU", "description": "Ages 5 to 11"}, {"byday": "TH,FR", "description": "Ages 12 to 17"}]
     import_services([weekday_club("Camp", timetable=[HOLIDAYS | group for group in groups])], source="clubs")
 
-    facts = [row.select_one(".listing__quiet") for row in get_rows(client)["Camp"]]
+    facts = [row.select_one(".card__facts") for row in get_rows(client)["Camp"]]
 
     assert [text(each).split(". ")[1] for each in facts] == ["Ages 5 to 11"] * 2 + ["Ages 12 to 17"] * 2
 
@@ -357,7 +357,7 @@ def test_a_week_long_event_has_a_row_for_each_child(client, tmp_path):
     )
     run("import_services", path)
 
-    facts = [row.select_one(".listing__quiet") for row in get_rows(client, age="6 and 10")["Otters"]]
+    facts = [row.select_one(".card__facts") for row in get_rows(client, age="6 and 10")["Otters"]]
 
     assert [text(each) for each in facts] == ["Ages 5 to 7", "Ages 8 to 12"] * 5
 

@@ -51,7 +51,7 @@ def calendar_of(client: Client, address: str = WHATS_ON + "calendar.ics", **para
 
 
 def sessions(soup) -> list[str]:
-    return [text(each) for each in soup.select(".session__title")]
+    return [text(each) for each in soup.select(".card__title")]
 
 
 def test_default_is_next_seven_days_in_order(client: Client) -> None:
@@ -71,7 +71,7 @@ def test_default_is_next_seven_days_in_order(client: Client) -> None:
 def test_flagged_listing_has_a_warning(client: Client) -> None:
     flag(service=Service.objects.get(name="Saturday swimming"), reason=Flag.Reason.CHANGED)
 
-    assert "may be out of date. Call first" in text(page(client, WHATS_ON).select_one(".session"))
+    assert "may be out of date. Call first" in text(page(client, WHATS_ON).select_one(".card"))
     assert "may be out of date. Call first" in calendar_of(client).vevent.description.value
 
 
@@ -157,7 +157,7 @@ def test_invalid_parameters_are_explained(client: Client, query: dict[str, str],
     soup = page(client, WHATS_ON, **query)
 
     assert message in text(soup.select_one(".govuk-error-summary"))
-    assert soup.select(".session") or "We could not find any sessions" in text(soup.main)
+    assert soup.select(".card") or "We could not find any sessions" in text(soup.main)
 
 
 @given(
@@ -180,7 +180,7 @@ def test_pagination(client: Client) -> None:
 
     first, second = page(client, WHATS_ON), page(client, WHATS_ON, page="2")
 
-    assert len(first.select(".day > ul .session")) == PAGE_SIZE
+    assert len(first.select(".day > ul .card")) == PAGE_SIZE
     assert len(sessions(first)) + len(sessions(second)) == 10 * 4 + 1
     assert sessions(page(client, WHATS_ON, page="1000000000")) == sessions(second)
 
@@ -405,7 +405,7 @@ def test_home_page_prefers_events_then_sessions_to_daily_places(client: Client) 
     soup = page(client, "/")
 
     assert sessions(soup) == ["Saturday swimming", "Club 0", "Club 1", "Fair"]
-    assert text(soup.select_one(".session-card__when")) == "Saturday 28 November, 10am to midday"
+    assert text(soup.select_one(".card__lead")) == "Saturday 28 November, 10am to midday"
 
 
 def test_events_and_daily_clubs_are_listed_by_day_and_full_ones_folded(client: Client) -> None:

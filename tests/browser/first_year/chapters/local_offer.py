@@ -135,7 +135,7 @@ def find_clubs(council):
     page = council.visitor("/local-offer/whats-on/")
     assert "Bootham Lego Club" not in read(page)
     select(page, "This weekend")
-    assert page.locator(".session__title").all_inner_texts() == ["Ouse Otters", "Sunday drumming"]
+    assert page.locator(".card__title").all_inner_texts() == ["Ouse Otters", "Sunday drumming"]
 
 
 def find_guides(council):

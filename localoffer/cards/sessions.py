@@ -1,0 +1,53 @@
+"""Build the card of one session, for What's on, the home page and My list."""
+
+from collections.abc import Iterable
+
+from django.utils import timezone
+from django.utils.text import capfirst
+
+from localoffer.cards.card import ListingCard, Tag, build_attendance_tags, drop_blanks
+from localoffer.listings.presenters.badges import Badge
+from localoffer.listings.sessions import ListingSession
+from search.lib.formatting import miles
+from signpost.dates import format_hours, format_time, format_weekday_day_month
+
+
+def present_session(session: ListingSession, tags: Iterable[Tag] = ()) -> ListingCard:
+    """Return the card for a list that has a heading for each day. `tags` say how it suits the family."""
+    starts = timezone.localtime(session.starts)
+    closes_at = timezone.localtime(session.ends).time() if session.ends else None
+    card = ListingCard(
+        title=session.title,
+        href=session.href,
+        picture=session.picture,
+        distance=miles(session.miles),
+        where=session.where,
+        lead=capfirst(format_hours(starts.time(), closes_at)),
+        list_name=f"{session.title} on {format_weekday_day_month(starts)} at {format_time(starts)}",
+    )
+    if session.is_cancelled:
+        return card._replace(is_cancelled=True, tags=(Tag("Cancelled", "red"),))
+
+    must_wait = session.is_full or session.has_waiting_list
+    wait = session.availability if must_wait else ""
+    spaces = "" if must_wait else session.availability
+    doubt = f"{session.doubt}." if session.doubt else ""
+    return card._replace(
+        summary=session.summary,
+        details=drop_blanks(session.note),
+        facts=drop_blanks(session.cost, session.ages, spaces),
+        warnings=drop_blanks(session.requirements, doubt),
+        badges=tuple(Badge(name, "unknown") for name in session.unknown),
+        tags=(*build_attendance_tags(session.booking, wait, is_full=session.is_full), *tags),
+        list_id=str(session.key or ""),
+    )
+
+
+def present_dated_session(session: ListingSession) -> ListingCard:
+    """Return the card for a list of sessions on different days."""
+    card = present_session(session)
+    day = format_weekday_day_month(timezone.localtime(session.starts))
+    card = card._replace(lead=f"{day}, {card.lead.lower()}")
+    if session.is_public_holiday:
+        return card._replace(lead_note="(public holiday: call to check)")
+    return card
