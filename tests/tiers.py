@@ -110,6 +110,7 @@ EVERYDAY = (
     "tests/localoffer/taxonomy/",
     "tests/localoffer/topics/test_pages.py",
     "tests/localoffer/webhooks/",
+    "tests/localoffer/whats_on/test_days.py",
     "tests/localoffer/whats_on/test_views.py",
     "tests/localoffer/when/test_reader.py",
     # Search.

@@ -11,7 +11,7 @@ from django.urls import reverse
 from localoffer.listings.session_filters import SessionFilters
 from localoffer.listings.sessions import DAYS_IN_WEEK
 from localoffer.search.carried import read_shared_filters
-from localoffer.search.query_string import QueryString, without_postcodes
+from localoffer.search.query_string import QueryString
 from search.lib import dates
 from search.parser.dates.school_holidays import named_break
 from search.pipeline.ages import format_age
@@ -56,8 +56,12 @@ class Selection(QueryString):
     @property
     def calendar(self) -> str:
         """The URL of the calendar file. Phones store it, so full postcodes are reduced to districts."""
-        parameters = ((name, without_postcodes(value)) for name, value in self.parameters if name != "page")
-        return Selection(tuple(parameters))._url_for("localoffer:whats-on-calendar")
+        return Selection(self.shared.parameters)._url_for("localoffer:whats-on-calendar")
+
+    @property
+    def printout(self) -> str:
+        """The URL of the whole period, to print. People pass it on, so full postcodes are reduced to districts."""
+        return Selection((*self.shared.parameters, ("print", "yes"))).href
 
     def _url_for(self, name: str) -> str:
         url = reverse(name)

@@ -35,8 +35,9 @@ from localoffer.whats_on.filters import (
     get_named_ranges,
     parse_selection,
 )
+from localoffer.whats_on.open_places import OpenPlaces, find_open_places
 from localoffer.whats_on.rows import Row, paginate_slots
-from localoffer.whats_on.selectors import split_by_distance
+from localoffer.whats_on.selectors import find_shown_slots, split_by_distance
 from search.pipeline.relaxations import MAX_RELAXATIONS
 from search.registry import SchoolBreak
 from signpost.caching.expiry import has_passed
@@ -52,7 +53,7 @@ class WhatsOnResults:
     """The context for the What's on page."""
 
     heading: str
-    total: int
+    total: int  # leaves out cancelled sessions, and those to check before you go
     page: int
     pages: int
     days: tuple[Day, ...]
@@ -78,6 +79,7 @@ class WhatsOnResults:
     has_general_sessions: bool = False
     typed_ages: Mapping[float, str] = field(default_factory=dict)
     term_dates_notice: str = ""
+    open_places: Mapping[date, OpenPlaces] = field(default_factory=dict)
 
     @property
     def ages(self) -> tuple[float, ...]:
@@ -114,9 +116,8 @@ class WhatsOnResults:
 def build_whats_on_page(
     parsed: ParsedSelection, *, now: datetime, calendar: SchoolCalendar, breaks: tuple[SchoolBreak, ...]
 ) -> WhatsOnResults:
-    slots = find_slots(
-        parsed.span.first, parsed.span.last, now=now, calendar=calendar, with_places=False, narrowed=parsed.narrowed
-    )
+    slots = find_shown_slots(parsed, now, calendar)
+    matches = [slot for slot in slots if not (slot.is_cancelled or slot.unknown)]
     nearby, further, nearby_miles = split_by_distance(slots)
     nearby_pages = dict(enumerate(paginate_slots(nearby) or [[]], start=1))
     further_pages = dict(enumerate(paginate_slots(further), start=len(nearby_pages) + 1))
@@ -127,19 +128,26 @@ def build_whats_on_page(
     present = present_unfiltered_slots if is_common_page else present_slots
     sessions = present(tuple(row.slot for row in pages[page]), calendar)
     next_rows = pages.get(page + 1)
+
+    open_places = find_open_places(parsed, slots) if pages is nearby_pages else {}
+    day_pages = _find_day_pages(pages, other_days=open_places)
+    days = {day: Day(day, ()) for day in open_places if day_pages[day] == page}
+    days |= {day.on: day for day in group_by_day(sessions)}
+
     asked = parsed.asked
-    chips = _list_chips(parsed)
+    chips = list_chips(parsed)
     return WhatsOnResults(
-        heading=_heading(parsed.span),
-        total=len(slots),
+        heading=describe_span(parsed.span),
+        total=len(matches),
         page=page,
         pages=page_count,
-        days=group_by_day(sessions),
+        days=tuple(days[day] for day in sorted(days)),
+        open_places=open_places,
         folds={row.slot.key: row.fold for row in pages[page] if row.fold},
-        day_pages=_find_day_pages(pages),
+        day_pages=day_pages,
         continued_day=next_rows[0].day if next_rows else None,
         with_groups=parsed.with_groups,
-        has_venues=any(slot.locations for slot in slots),
+        has_venues=any(slot.locations for slot in matches),
         has_need="need" in parsed.narrowed.filters,
         has_general_sessions=any(session.is_general for session in sessions),
         further_page=min(further_pages, default=None),
@@ -154,21 +162,30 @@ def build_whats_on_page(
         needs=build_facet("need", "Need", asked),
         carried=get_carried(asked),
         typed_ages=parsed.ages,
-        wider=() if slots else tuple(_relaxed_links(parsed, chips, now, calendar, breaks)),
+        wider=() if matches else tuple(_relaxed_links(parsed, chips, now, calendar, breaks)),
         selection=parsed.selection,
         term_dates_notice=describe_missing_terms(calendar.find_unknown_day(parsed.span.first, parsed.span.last)),
     )
 
 
-def _find_day_pages(pages: Mapping[int, list[Row]]) -> dict[date, int]:
+def _find_day_pages(pages: Mapping[int, list[Row]], other_days: Iterable[date]) -> dict[date, int]:
+    """Return the page on which each day starts, in date order. A day without rows follows the day before it."""
     first_pages: dict[date, int] = {}
+    last_pages: dict[date, int] = {}
     for number, rows in pages.items():
         for row in rows:
             first_pages.setdefault(row.day, number)
-    return first_pages
+            last_pages[row.day] = number
+
+    day_pages = {}
+    current = min(pages)
+    for day in sorted({*first_pages, *other_days}):
+        day_pages[day] = first_pages.get(day, current)
+        current = last_pages.get(day, current)
+    return day_pages
 
 
-def _heading(span: DateRange) -> str:
+def describe_span(span: DateRange) -> str:
     if span.first == span.last:
         days = format_weekday_day_month(span.first)
     elif span.first.month == span.last.month:
@@ -192,7 +209,7 @@ def _range_links(parsed: ParsedSelection, now: datetime, breaks: tuple[SchoolBre
             yield SearchLink(span.name, target.href, is_here=span.code == parsed.span.code)
 
 
-def _list_chips(parsed: ParsedSelection) -> tuple[Chip, ...]:
+def list_chips(parsed: ParsedSelection) -> tuple[Chip, ...]:
     chips = list(iter_chips(parsed.asked, parsed.selection, OWN_FACETS))
     if parsed.with_groups:
         chips.append(Chip("groups", "With groups for parents", parsed.selection.without("groups")))

@@ -9,6 +9,7 @@ from localoffer.listings.open_activities import ACTIVITY_KINDS
 from localoffer.listings.sessions import DAYS_IN_WEEK, ListingSession, find_slots, present_unfiltered_slots
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.schedules.slots import Recurrence, Slot
+from localoffer.whats_on.filters import ParsedSelection
 
 NEARBY_MILES = 10
 REPEATING = (Recurrence.HOLIDAY_CLUB, Recurrence.DAILY)
@@ -43,8 +44,18 @@ def group_repeats(slots: Iterable[Slot]) -> list[list[Slot]]:
     return list(groups.values())
 
 
-def drop_replaced(slots: Sequence[Slot]) -> list[Slot]:
-    """Leave out a cancelled session if the listing has another at the same time and venue."""
+def find_shown_slots(parsed: ParsedSelection, now: datetime, calendar: SchoolCalendar) -> list[Slot]:
+    """Return the sessions that no filter rules out. Cancelled ones are included, unless another takes their place."""
+    slots = find_slots(
+        parsed.span.first,
+        parsed.span.last,
+        now=now,
+        calendar=calendar,
+        narrowed=parsed.narrowed,
+        with_places=False,
+        with_cancelled=True,
+        with_unknown=True,
+    )
     running = {(slot.service_id, slot.starts, slot.venue) for slot in slots if not slot.is_cancelled}
     return [
         slot for slot in slots if not slot.is_cancelled or (slot.service_id, slot.starts, slot.venue) not in running

@@ -9,8 +9,11 @@ from localoffer.listings.ical import CONTENT_TYPE, MAX_EVENTS, build_calendar
 from localoffer.listings.sessions import add_contacts, find_slots, present_slots
 from localoffer.schedules.descriptions import describe_missing_terms
 from localoffer.schedules.school_calendar import school_breaks, school_calendar
-from localoffer.whats_on.filters import parse_selection
-from localoffer.whats_on.presenters import build_whats_on_page
+from localoffer.search.query_string import without_postcodes
+from localoffer.whats_on.filters import ParsedSelection, parse_selection
+from localoffer.whats_on.presenters import build_whats_on_page, describe_span, list_chips
+from localoffer.whats_on.printout import build_printout
+from localoffer.whats_on.selectors import find_shown_slots
 from search.lib import dates
 from search.lib.request_cache import request_cache_scope
 
@@ -20,8 +23,24 @@ from search.lib.request_cache import request_cache_scope
 def whats_on(request: HttpRequest) -> HttpResponse:
     breaks = school_breaks()
     parsed = parse_selection(request.GET, today=dates.today(), breaks=breaks)
+    if request.GET.get("print") == "yes":
+        return _render_printout(request, parsed)
     page = build_whats_on_page(parsed, now=dates.now(), calendar=school_calendar(), breaks=breaks)
     return render(request, "localoffer/whats_on/index.html", {"results": page, "today": dates.today()})
+
+
+def _render_printout(request: HttpRequest, parsed: ParsedSelection) -> HttpResponse:
+    calendar = school_calendar()
+    slots = find_shown_slots(parsed, dates.now(), calendar)
+    context = {
+        "heading": describe_span(parsed.span),
+        "filters": [without_postcodes(chip.text) for chip in list_chips(parsed)],
+        "activities": build_printout(slots, calendar),
+        "term_dates_notice": describe_missing_terms(calendar.find_unknown_day(parsed.span.first, parsed.span.last)),
+        "selection": parsed.selection,
+        "today": dates.today(),
+    }
+    return render(request, "localoffer/whats_on/printout.html", context)
 
 
 @require_safe

@@ -1,0 +1,45 @@
+"""The line under each day of What's on that names the places to go that are open."""
+
+from collections import defaultdict
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import date, timedelta
+
+from localoffer.places_to_go.links import get_places_url
+from localoffer.places_to_go.selectors import find_places_by_day
+from localoffer.schedules.slots import Slot
+from localoffer.search.carried import add_to_url, get_carried
+from localoffer.search.query_string import SearchLink
+from localoffer.whats_on.filters import ParsedSelection
+
+_PLACES_NAMED = 2
+
+
+@dataclass(frozen=True, slots=True)
+class OpenPlaces:
+    """The first few places that are open on a day. `href` lists them all, with the family's filters."""
+
+    named: tuple[SearchLink, ...]
+    more: int
+    href: str
+
+
+def find_open_places(parsed: ParsedSelection, slots: Iterable[Slot]) -> dict[date, OpenPlaces]:
+    """Return the places that pass the filters, for each day that has any besides those with a session in `slots`."""
+    listed = defaultdict(set)
+    for slot in slots:
+        listed[slot.starts.date()].add(slot.service_id)
+
+    span = parsed.span
+    days = [span.first + timedelta(days=offset) for offset in range((span.last - span.first).days + 1)]
+    carried = get_carried(parsed.asked)
+    lines = {}
+    for day, matches in find_places_by_day(parsed.asked.request, days).items():
+        sure = [match.place.listing for match in matches if not match.is_unsure]
+        others = [listing for listing in sure if listing.pk not in listed[day]]
+        if not others:
+            continue
+        named = tuple(SearchLink(listing.name, listing.get_absolute_url()) for listing in others[:_PLACES_NAMED])
+        href = add_to_url(get_places_url(), (*carried, ("day", day.isoformat())))
+        lines[day] = OpenPlaces(named, len(others) - len(named), href)
+    return lines
