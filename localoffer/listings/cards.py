@@ -25,7 +25,13 @@ from localoffer.listings.pictures import choose_picture
 from localoffer.listings.presenters.schools import present_school
 from localoffer.listings.presenters.text import opening_sentences
 from localoffer.listings.presenters.venue_names import describe_venue
-from localoffer.listings.presenters.wording import choose_wording, describe_ages, needs_no_reassurance, needs_referral
+from localoffer.listings.presenters.wording import (
+    choose_wording,
+    describe_ages,
+    get_booking,
+    needs_no_reassurance,
+    needs_referral,
+)
 from localoffer.models import (
     AccessFact,
     Answer,
@@ -44,6 +50,7 @@ from localoffer.models import (
     Tier,
 )
 from localoffer.schedules.closures import describe_imminent_closures, serialize_closures
+from localoffer.schedules.day_runs import join_day_runs
 from localoffer.schedules.descriptions import describe_pattern, describe_season, future_start, is_upcoming, one_off_day
 from localoffer.schedules.details import get_details
 from localoffer.schedules.occurrences import last_day
@@ -116,11 +123,6 @@ def build_card(service: Service, *, on: date) -> Mapping[str, str]:
         fields |= {"school_type": school.type_name, "specialism": school.specialism}
         fields["right_to_request"] = school.right_to_request
     return {name: str(text) for name, text in fields.items() if text}
-
-
-def get_booking(service: Service) -> str:
-    """Return how to book, unless a family needs a referral instead."""
-    return "" if needs_referral(service) else service.booking
 
 
 def _classify_wait(service: Service) -> str:
@@ -276,7 +278,8 @@ def format_times(timetable: Collection[Schedule], on: date) -> str:
     if ended := last_day(timetable, on):
         return LAST_DAY + format_date(ended)
     in_order = sorted(timetable, key=lambda schedule: one_off_day(schedule) or date.min)
-    labels = [_format_schedule(schedule, on) for schedule in in_order if is_upcoming(schedule, on)]
+    upcoming = join_day_runs(schedule for schedule in in_order if is_upcoming(schedule, on))
+    labels = [_format_schedule(schedule, on) for schedule in upcoming]
     shown = list(dict.fromkeys(filter(None, labels)))
     return "; ".join(shown[:PATTERNS_SHOWN]) + (" and other times" if len(shown) > PATTERNS_SHOWN else "")
 

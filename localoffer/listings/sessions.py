@@ -8,7 +8,7 @@ from typing import Any
 
 from django.db.models import Q, QuerySet
 
-from localoffer.listings.cards import FLAGGED_WARNING, SCHOOL_DATES, format_contact, format_wait, get_booking
+from localoffer.listings.cards import FLAGGED_WARNING, SCHOOL_DATES, format_contact, format_wait
 from localoffer.listings.loading import load_with_parts, load_with_pictures
 from localoffer.listings.open_activities import (
     LISTED_KINDS,
@@ -20,7 +20,7 @@ from localoffer.listings.pictures import NO_PICTURE, Picture, choose_picture
 from localoffer.listings.presenters.session_prices import SessionPrices
 from localoffer.listings.presenters.text import first_sentence
 from localoffer.listings.presenters.venue_names import describe_venue
-from localoffer.listings.presenters.wording import describe_ages, describe_requirements
+from localoffer.listings.presenters.wording import describe_ages, describe_requirements, get_booking
 from localoffer.listings.session_filters import NO_FILTERS, SessionFilters, filter_slots
 from localoffer.models import Kind, Location, LocationType, Schedule, Service
 from localoffer.models.services.listing import has_schedule

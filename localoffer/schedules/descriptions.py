@@ -13,7 +13,6 @@ DAY_NAMES = ("Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday",
 SEASONS = {"term_time": "in term time", "school_holidays": "in the school holidays"}
 _NTHS = {1: "first", 2: "second", 3: "third", 4: "fourth", 5: "fifth", -1: "last", -2: "second last"}
 _SHORTEST_RUN = 3
-_RUN_JOINER = " to "
 _PART = re.compile(r"([+-]?\d{1,2})?(MO|TU|WE|TH|FR|SA|SU)")
 
 
@@ -61,10 +60,15 @@ def describe_days(days: Collection[int]) -> str:
     parts = []
     for run in _find_runs(days):
         if len(run) >= _SHORTEST_RUN:
-            parts.append(DAY_NAMES[run[0]] + _RUN_JOINER + DAY_NAMES[run[-1]])
+            parts.append(f"{DAY_NAMES[run[0]]} to {DAY_NAMES[run[-1]]}")
         else:
             parts += [DAY_NAMES[day] for day in run]
     return join_with_and(parts)
+
+
+def has_run(days: Collection[int]) -> bool:
+    """Return whether enough of the days are consecutive to be named by the first and last."""
+    return any(len(run) >= _SHORTEST_RUN for run in _find_runs(days))
 
 
 def _find_runs(days: Collection[int]) -> list[list[int]]:
@@ -94,7 +98,7 @@ def _weekly(schedule: Timetable, interval: int) -> str:
     if not schedule.freq:
         return names
     if interval == 1:
-        return names if _RUN_JOINER in names else f"every {names}"
+        return names if has_run(days) else f"every {names}"
     if interval == 2:
         return f"every other {names}"
     return f"every {interval} weeks on {names}"

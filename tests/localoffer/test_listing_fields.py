@@ -86,9 +86,9 @@ def test_page_shows_each_field_under_its_heading_only_when_it_has_a_value(client
     full, empty = (page(client, service.get_absolute_url()) for service in (filled, blank))
 
     for field in (field for field in FIELDS if field.heading):
-        heading = full.find("h3" if field.subheading else "h2", string=field.subheading or field.heading)
-        assert field.format(example(field)) in text(heading.find_next_sibling("p"))
-        assert not empty.find("h2", string=field.heading)
+        fold = full.find("span", string=field.heading).find_parent("details")
+        assert f"{field.subheading} {field.format(example(field))}".strip() in text(fold)
+        assert not empty.find("span", string=field.heading)
 
 
 def test_api_matches_its_schema_and_can_be_imported_again(client, filled):

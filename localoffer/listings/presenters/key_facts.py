@@ -1,96 +1,106 @@
-"""The short facts that open a listing's page. Together they should fit on a phone's first screen."""
+"""The choices behind a listing's key facts: what each one says first, and what is folded beneath it."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from localoffer.listings.cards import format_cost, format_times
+from localoffer.listings.cards import format_cost
 from localoffer.listings.facets import get_schedules
+from localoffer.listings.presenters.badges import Badge
 from localoffer.listings.presenters.places import Place
-from localoffer.listings.presenters.text import first_sentence
-from localoffer.listings.presenters.wording import Wording, describe_requirements, needs_referral
-from localoffer.models import Answer, Schedule, Service
-from localoffer.schedules.descriptions import is_upcoming
+from localoffer.listings.presenters.text import FoldedText, fold_text, normalise
+from localoffer.listings.presenters.wording import Wording, describe_ages, get_booking, is_about_danger
+from localoffer.models import Kind, Reach, Schedule, Service
+from localoffer.schedules.descriptions import describe_season, is_upcoming, one_off_day
 from localoffer.schedules.details import get_details
 
-_MAX_INSTRUCTION_LENGTH = 100
-_AREAS_SHOWN = 4
+# These types are often for parents, who might take the age limit as their own.
+_KINDS_FOR_PARENTS = (Kind.SUPPORT_GROUP, Kind.EVENT, Kind.HELPLINE)
 
 
 @dataclass(frozen=True, slots=True)
 class KeyFacts:
-    """Each value is empty if it is unknown, or has no short form."""
+    """Each value is empty if it is unknown, or would only repeat another."""
 
-    when: str
-    skips_weeks: bool  # so the pattern alone does not tell a family when to come
-    where: str
-    requirements: str
-    cost: str
-    how_to_join: str
-    access: dict[str, list[str]]  # facilities by answer, where every venue gives the same one
+    leads_with_contact: bool
+    leads_with_next_date: bool
+    reach: str
+    ages: str
+    eligibility: FoldedText
+    session_cost: str  # the price that every session has, in place of the listing's
+    does_cost_vary: bool
+    joining_label: str
+    booking: str
+    instructions: FoldedText
+    shared_badges: tuple[Badge, ...]  # the answers that every venue gives
 
 
 def present_key_facts(service: Service, places: Sequence[Place], wording: Wording, today: date) -> KeyFacts:
-    """Summarise a listing that is masked and fetched `with_parts`."""
+    """Work out the key facts of a listing that is masked and fetched `with_parts`."""
     schedules = [schedule for schedule in get_schedules(service) if is_upcoming(schedule, today)]
+    usual_cost = format_cost(service, today)
+    costs = {get_details(schedule).cost or usual_cost for schedule in schedules}
+    has_one_other_cost = len(costs) == 1 and usual_cost not in costs
     return KeyFacts(
-        when=format_times(schedules, today),
-        skips_weeks=any(map(_skips_weeks, schedules)),
-        where=_describe_venues(places, service.name),
-        requirements=describe_requirements(service, with_referral=False),
-        cost=_describe_cost(service, schedules, today),
-        how_to_join=_describe_joining(service, wording),
-        access=_group_shared_access(places),
+        leads_with_contact=service.kind == Kind.HELPLINE or is_about_danger(service),
+        leads_with_next_date=wording.has_sessions and _needs_next_date(service, schedules),
+        reach=_describe_reach(service),
+        ages=_describe_audience(service),
+        eligibility=fold_text(service.eligibility_description),
+        session_cost=min(costs) if has_one_other_cost else "",
+        does_cost_vary=len(costs) > 1,
+        joining_label=_choose_joining_label(service),
+        booking=_describe_booking_once(service),
+        instructions=fold_text(service.application_process),
+        shared_badges=_find_shared_badges(places),
     )
 
 
+def _needs_next_date(service: Service, schedules: Sequence[Schedule]) -> bool:
+    """Single dates, and a place's weekly opening hours, already say when to come."""
+    if service.is_place_to_go:
+        return all(map(_skips_weeks, schedules))
+    return not all(map(one_off_day, schedules))
+
+
 def _skips_weeks(schedule: Schedule) -> bool:
-    return schedule.freq == "MONTHLY" or (schedule.interval or 1) > 1
+    is_seasonal = bool(describe_season(schedule))
+    return is_seasonal or schedule.freq == "MONTHLY" or (schedule.interval or 1) > 1
 
 
-def _describe_venue(place: Place, listing_name: str) -> str:
-    """Give the address if the venue has no name, or only repeats the listing's."""
-    if place.name in listing_name and place.address and not place.is_masked:
-        return ", ".join(place.address)
-    return place.name_and_area
+def _describe_reach(service: Service) -> str:
+    if service.reach == Reach.NATIONAL:
+        return "Covers the whole country"
+    names_its_area = any(area.name for area in service.service_areas.all())
+    if service.reach == Reach.CITY and not names_its_area:
+        return "Covers the whole area"
+    return ""
 
 
-def _describe_venues(places: Sequence[Place], listing_name: str) -> str:
-    if not places:
+def _describe_audience(service: Service) -> str:
+    ages = describe_ages(service)
+    if not ages:
+        return "" if service.eligibility_description.strip() else "No age limits given"
+    if service.kind in _KINDS_FOR_PARENTS:
+        return f"{ages} (the child or young person)"
+    return ages
+
+
+def _choose_joining_label(service: Service) -> str:
+    if service.is_place_to_go:
+        return "How to visit"
+    return "How to use it" if service.kind in (Kind.SERVICE, Kind.HELPLINE) else "How to join"
+
+
+def _describe_booking_once(service: Service) -> str:
+    """Leave the answer out if the provider's own instructions open with it."""
+    if not get_booking(service):
         return ""
-    if len(places) == 1:
-        return _describe_venue(places[0], listing_name)
-    areas = dict.fromkeys(place.area for place in places)
-    if all(areas) and len(areas) <= _AREAS_SHOWN:
-        return f"{len(places)} venues: {', '.join(areas)}"
-    return f"{len(places)} venues"
+    label = str(service.get_booking_display())
+    return "" if normalise(service.application_process).startswith(normalise(label)) else label
 
 
-def _describe_cost(service: Service, schedules: Sequence[Schedule], today: date) -> str:
-    usual = format_cost(service, today)
-    costs = {get_details(schedule).cost or usual for schedule in schedules} or {usual}
-    if len(costs) > 1:
-        return "Depends on the session"
-    return costs.pop()
-
-
-def _describe_joining(service: Service, wording: Wording) -> str:
-    """Return who must refer the family, or else the provider's first instruction."""
-    if needs_referral(service):
-        return wording.referral
-    instruction = first_sentence(service.application_process)
-    if instruction and len(instruction) <= _MAX_INSTRUCTION_LENGTH:
-        return instruction
-    return wording.referral
-
-
-def _group_shared_access(places: Sequence[Place]) -> dict[str, list[str]]:
+def _find_shared_badges(places: Sequence[Place]) -> tuple[Badge, ...]:
     if not places:
-        return {}
-    shared = set.intersection(*({(fact.point, fact.answer) for fact in place.access} for place in places))
-    facts = [fact for fact in places[0].access if (fact.point, fact.answer) in shared]
-    groups = {}
-    for answer in (Answer.YES, Answer.PARTLY, Answer.NO):
-        if names := [fact.point for fact in facts if fact.answer == answer.label]:
-            groups[str(answer.label)] = names
-    return groups
+        return ()
+    return tuple(badge for badge in places[0].badges if all(badge in place.badges for place in places))

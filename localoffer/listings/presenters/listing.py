@@ -19,8 +19,10 @@ from localoffer.listings.presenters.places import Place, get_access_features, pr
 from localoffer.listings.presenters.prices import Price, present_cost_note, present_prices
 from localoffer.listings.presenters.registrations import Registration, find_charity_numbers, present_registrations
 from localoffer.listings.presenters.schedules import (
+    ListedDate,
     Session,
     Time,
+    list_dates,
     present_sessions,
     present_term_dates_notice,
     present_times,
@@ -37,6 +39,15 @@ from localoffer.schedules.timetable import Cancellation, get_cancellations, get_
 
 DATES_SHOWN_FIRST = 3
 MAX_DATES = 30
+# The key fact that a field with a heading is folded into, by its section of the admin form.
+_FACTS_BY_SECTION: dict[str | None, str] = {
+    "eligibility": "who",
+    "delivery": "where",
+    "cost": "cost",
+    "referral": "joining",
+    "admissions": "joining",
+    "waiting": "joining",
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,6 +68,7 @@ class Detail:
     subheading: str
     paragraphs: tuple[str, ...]
     is_link: bool
+    fact: str = ""  # the key fact that it belongs to, if any
 
 
 @dataclass(frozen=True, slots=True)
@@ -131,6 +143,13 @@ class PublicListing:
     def contact_methods(self) -> tuple[ContactMethod, ...]:
         """The listing's own contacts, or else its venues'."""
         return self.ways or tuple(dict.fromkeys(way for place in self.places for way in place.ways))
+
+    @property
+    def dates(self) -> tuple[ListedDate, ...]:
+        """The coming sessions, with cancelled ones in their place. Empty for opening hours."""
+        if not self.wording.has_sessions:
+            return ()
+        return list_dates((*self.next_dates, *self.more_dates), self.cancelled)
 
     @property
     def not_on_next(self) -> tuple[Cancellation, ...]:
@@ -260,7 +279,8 @@ def _present_sections(service: Service) -> dict[str, list[Detail]]:
     sections: dict[str, list[Detail]] = {}
     for field in FIELDS:
         if field.heading and (text := paragraphs(field.format(getattr(service, field.name)))):
-            sections.setdefault(field.heading, []).append(Detail(field.subheading, text, field.type == "url"))
+            detail = Detail(field.subheading, text, field.type == "url", _FACTS_BY_SECTION.get(field.section, ""))
+            sections.setdefault(field.heading, []).append(detail)
     return sections
 
 

@@ -3,7 +3,10 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date
+from typing import Literal
 
+from localoffer.listings.directions import get_directions_url
+from localoffer.listings.presenters.badges import Badge
 from localoffer.listings.presenters.confirmations import Confirmed, present_confirmation
 from localoffer.listings.presenters.contacts import ContactMethod, present_contacts
 from localoffer.listings.presenters.prices import Price, present_prices
@@ -14,6 +17,7 @@ from search.documents import Point
 from signpost.caching.lookups import cache_until_changed
 
 _SETTINGS = {Answer.YES.value: "Indoors.", Answer.PARTLY.value: "Partly indoors.", Answer.NO.value: "Outdoors."}
+_BEST_ANSWER_FIRST: tuple[Literal["yes", "partly", "no"], ...] = ("yes", "partly", "no")
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,6 +51,20 @@ class Place:
     confirmed: Confirmed | None  # set only if the venue was confirmed more recently than the listing
     name_and_area: str = ""
     setting: str = ""  # whether it is indoors
+    directions_url: str = ""
+    badges: tuple[Badge, ...] = ()
+
+    @property
+    def title(self) -> str:
+        """The name that tells it from the listing's other venues."""
+        if self.name:
+            return self.name
+        return f"Venue in {self.area}" if self.area else "Venue"
+
+    @property
+    def access_notes(self) -> tuple[Access, ...]:
+        """The facilities that have more to say than their badge does."""
+        return tuple(fact for fact in self.access if fact.words or fact.url or (fact.confirmed and not self.asked))
 
 
 @cache_until_changed
@@ -86,7 +104,20 @@ def present_place(at: ServiceAtLocation, whole: date | None, today: date, points
         confirmed=_get_venue_confirmation(at, whole),
         name_and_area=location.name_and_label,
         setting=" ".join(_describe_setting(fact) for fact in indoors if fact.is_known),
+        directions_url=get_directions_url(location),
+        badges=_build_badges(known),
     )
+
+
+def _build_badges(facts: list[AccessFact]) -> tuple[Badge, ...]:
+    """Return one badge for each facility. If two of its answers disagree, the more cautious is shown."""
+    badges: dict[Term, Badge] = {}
+    for answer in _BEST_ANSWER_FIRST:
+        for fact in facts:
+            if fact.point and fact.answer == answer:
+                badges.pop(fact.point, None)
+                badges[fact.point] = Badge(fact.point.public_name, answer)
+    return tuple(badges.values())
 
 
 def _describe_setting(fact: AccessFact) -> str:

@@ -1,12 +1,13 @@
 """A listing's regular times and upcoming sessions."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime, time
 
 from localoffer.listings.cards import SCHOOL_DATES
 from localoffer.listings.presenters.text import without_repeats
 from localoffer.models import Schedule, Service
+from localoffer.schedules.day_runs import join_day_runs
 from localoffer.schedules.descriptions import (
     describe_missing_terms,
     describe_pattern,
@@ -17,8 +18,9 @@ from localoffer.schedules.descriptions import (
 )
 from localoffer.schedules.occurrences import SchoolCalendar, find_first_omitted_day, get_horizon, occurrences_of
 from localoffer.schedules.session_notes import get_full_description, get_unsure_words
-from localoffer.schedules.timetable import get_timetable
+from localoffer.schedules.timetable import Cancellation, get_timetable
 from signpost.caching.expiry import has_passed
+from signpost.dates import format_hours, format_time
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,11 +50,50 @@ class Session:
     doubt: str = ""
 
 
+@dataclass(frozen=True, slots=True)
+class ListedDate:
+    """A line in a listing's dates: a session, or one that was cancelled."""
+
+    day: date
+    opens: time
+    hours: str
+    place: str
+    is_public_holiday: bool = False
+    is_cancelled: bool = False
+    doubt: str = ""
+
+
+def list_dates(sessions: Sequence[Session], cancellations: Iterable[Cancellation]) -> tuple[ListedDate, ...]:
+    """Return the sessions in order, with the cancellations that fall between the first and the last."""
+    if not sessions:
+        return ()
+    held = [_list_session(session) for session in sessions]
+    lines = sorted([*held, *map(_list_cancellation, cancellations)], key=lambda line: (line.day, line.opens))
+    return tuple(line for line in lines[lines.index(held[0]) :] if line.day <= held[-1].day)
+
+
+def _list_session(session: Session) -> ListedDate:
+    opens = session.starts.time()
+    hours = format_hours(opens, session.ends.time() if session.ends else None)
+    return ListedDate(
+        session.starts.date(), opens, hours, session.place, session.is_public_holiday, doubt=session.doubt
+    )
+
+
+def _list_cancellation(cancellation: Cancellation) -> ListedDate:
+    hours = format_time(cancellation.opens) if cancellation.opens else ""
+    return ListedDate(cancellation.day, cancellation.opens or time.min, hours, cancellation.place, is_cancelled=True)
+
+
 def present_times(timetable: Iterable[tuple[Schedule, str]], today: date) -> tuple[Time, ...]:
     """Return the times that have not ended or been cancelled, merging identical times across venues."""
-    places: dict[Time, dict[str, None]] = {}
+    by_place: dict[str, list[Schedule]] = {}
     for item, place in timetable:
         if is_upcoming(item, today):
+            by_place.setdefault(place, []).append(item)
+    places: dict[Time, dict[str, None]] = {}
+    for place, schedules in by_place.items():
+        for item in join_day_runs(schedules):
             places.setdefault(_present_time(item, today), {})[place] = None
     return tuple(replace(item, places=tuple(filter(None, names))) for item, names in places.items())
 

@@ -1,9 +1,12 @@
 """Split a listing's free text into paragraphs and remove repetition."""
 
 import re
+from typing import NamedTuple
 
 MAX_INTRODUCTION_LENGTH = 200
 MIN_OPENING_LENGTH = 60
+# A fold that hides less than a few lines saves no space.
+_MAX_UNFOLDED_LENGTH = 320
 _REFERS_BACK = re.compile(r"\s+(?:It|That|This) means\b")
 _ABBREVIATIONS = ("Dr", "Mr", "Mrs", "Ms", "St", "e.g", "i.e")
 _SENTENCE_BREAK = re.compile(
@@ -11,6 +14,13 @@ _SENTENCE_BREAK = re.compile(
     + "".join(rf"(?<!\b{re.escape(word)}\.)" for word in _ABBREVIATIONS)
     + r"\s+(?=[\"“]?[A-Z])"
 )
+
+
+class FoldedText(NamedTuple):
+    """The paragraphs that are always shown, and those that open beneath them."""
+
+    shown: tuple[str, ...] = ()
+    folded: tuple[str, ...] = ()
 
 
 def paragraphs(text: str) -> tuple[str, ...]:
@@ -32,6 +42,14 @@ def split_introduction(text: str) -> tuple[str, tuple[str, ...]]:
 def first_sentence(text: str) -> str:
     first_line = text.strip().partition("\n")[0]
     return _SENTENCE_BREAK.split(first_line)[0].strip()
+
+
+def fold_text(text: str) -> FoldedText:
+    """Show short text whole. Fold long text after its opening sentences."""
+    if len(text) <= _MAX_UNFOLDED_LENGTH:
+        return FoldedText(paragraphs(text))
+    opening, rest = split_introduction(text)
+    return FoldedText((opening,), rest)
 
 
 def opening_sentences(text: str) -> str:

@@ -9,7 +9,7 @@ from django.utils.text import get_text_list
 
 from localoffer.lib.formatting import format_age_range
 from localoffer.listings.facets import SESSION_KINDS, get_schedules, get_weekdays
-from localoffer.models import Carer, Delivery, Diagnosis, Kind, Plan, Referral, Sector, Service, Tier
+from localoffer.models import Booking, Carer, Delivery, Diagnosis, Kind, Plan, Referral, Sector, Service, Tier
 from search.crisis.rules.phrases import is_crisis_service
 
 REFERRERS = {
@@ -76,6 +76,16 @@ def describe_ages(service: Service) -> str:
     if covers_everyone and service.is_place_to_go:
         return "All ages"
     return format_age_range(service.minimum_age, service.maximum_age, service.maximum_age_with_plan)
+
+
+def get_booking(service: Service) -> str:
+    """Return the `Booking` value to show, or "" if that is unknown or would not get a family in."""
+    if not service.booking or service.is_closed or needs_referral(service):
+        return ""
+    has_wait = service.waiting_open is False or bool(service.waiting_weeks)
+    if has_wait and service.booking == Booking.TURN_UP:
+        return ""
+    return service.booking
 
 
 def describe_requirements(service: Service, *, with_referral: bool = True) -> str:

@@ -1,13 +1,16 @@
 """The public listing page."""
 
 import json
+from copy import copy
 from datetime import date
 from typing import Any
+from urllib.parse import parse_qs, urlsplit
 
 import pytest
 
 import search.indexing.actions
 from localoffer.imports.actions.run import import_services
+from localoffer.listings.cards import format_times
 from localoffer.listings.questionnaire import SEN_REPORT_QUESTION
 from localoffer.models import (
     Location,
@@ -81,7 +84,23 @@ def publish_listing(**values: Any) -> str:
 
 
 def summary_rows(soup: Any) -> dict[str, str]:
-    return {text(row.dt): text(row.dd) for row in soup.select(".govuk-summary-list__row")}
+    """Return each key fact as it is first seen, without its folds or buttons."""
+    facts = copy(soup.select_one(".listing__facts"))
+    for hidden in facts.select("details, button, .govuk-visually-hidden"):
+        hidden.extract()
+    return {text(row.dt): text(row.dd) for row in facts.select(".govuk-summary-list__row")}
+
+
+def fact(soup: Any, name: str) -> Any:
+    return next(row.dd for row in soup.select(".govuk-summary-list__row") if text(row.dt) == name)
+
+
+def folds(soup: Any) -> dict[str, str]:
+    return {text(fold.summary): text(fold.div) for fold in soup.select("details")}
+
+
+def later_dates(soup: Any) -> list[str]:
+    return [text(line) for line in soup.select(".listing__dates li")]
 
 
 def contact_text(soup: Any) -> str:
@@ -96,22 +115,18 @@ def structured_data(soup: Any) -> dict[str, Any]:
     return json.loads(soup.select_one('script[type="application/ld+json"]').string)
 
 
-def access_rows(soup: Any) -> dict[str, list[str]]:
-    return {text(row.th): [text(cell) for cell in row.select("td")] for row in soup.select(".listing__access tbody tr")}
-
-
 def test_summary_shows_the_key_details(client):
     soup = page(client, publish_listing(**FULL))
 
     summary = summary_rows(soup)
-    assert list(summary) == ["When", "Where", "Who", "Cost", "How to join", "Access"]
+    assert list(summary) == ["When", "Where", "Who", "Cost", "How to join", "Access", "Languages"]
     assert summary["Who"] == (
         "Ages 5 to 18, or 25 with an EHC plan Children who like music. You do not need a diagnosis "
         "or an EHC plan. A parent or carer needs to stay."
     )
     assert summary["Cost"] == "Child or young person: £4.50 a session Parent or carer (Helper): Free"
-    assert summary["When"] == "Every Saturday, 10am to midday Not on: Saturday 5 December"
-    assert summary["Where"] == "Quill Hall, CV6"
+    assert summary["When"].startswith("Every Saturday, 10am to midday Not on: Saturday 5 December Next: ")
+    assert summary["Where"] == "Quill Hall 1 Hall Street, Coventry, CV6 1AA Get directions"
     assert "You do not need a referral." in contact_text(soup)
     assert "Ring us first." in contact_text(soup)
     assert "Details confirmed by the provider (manager) 3 weeks ago." in facts_text(soup)
@@ -136,13 +151,11 @@ def test_provider_text_is_not_rendered_as_html(client):
     assert soup.find("b") is None
 
 
-def test_accessibility_table_distinguishes_not_asked_from_no(client):
+def test_accessibility_distinguishes_not_asked_from_no(client):
     soup = page(client, publish_listing(**FULL))
-    facts = access_rows(soup)
 
-    assert facts["Hoist"] == ["Partly", "A ceiling hoist."]
-    assert facts["Lift"] == ["No", ""]
-    assert len(facts) == 2
+    assert [text(badge) for badge in fact(soup, "Access").select(".badge")] == ["Hoist: partly", "Lift: no"]
+    assert [text(note) for note in soup.select(".listing__access li")] == ["Hoist (partly): A ceiling hoist."]
     assert len(soup.select(".listing__not-asked li")) == Term.objects.of("access").exclude(code="indoors").count() - 2
 
 
@@ -197,13 +210,12 @@ def test_times_give_a_start_date_until_it_has_passed(client, start, words):
 def test_next_dates_and_cancellations_are_shown(client):
     soup = page(client, publish_listing(**FULL))
 
-    dates = soup.find("h2", string="Next dates").find_next("ul")
-    assert [text(item) for item in dates.select("li")] == [
-        "Saturday 28 November , 10am to midday",
-        "Saturday 12 December , 10am to midday",
-        "Saturday 19 December , 10am to midday",
+    assert "Next: Saturday 28 November, 10am to midday" in summary_rows(soup)["When"]
+    assert later_dates(soup)[:3] == [
+        "Saturday 5 December Cancelled",
+        "Saturday 12 December, 10am to midday",
+        "Saturday 19 December, 10am to midday",
     ]
-    assert "Not on: Saturday 5 December" in text(soup)
 
 
 def test_cancelled_event_shows_a_warning(client):
@@ -236,7 +248,7 @@ def test_cancellation_names_the_time_when_a_day_has_two_sessions(client):
 
     soup = page(client, url)
 
-    assert "Saturday 28 November , 2pm" in text(soup.find("h2", string="Next dates").find_next("ul").li)
+    assert "Next: Saturday 28 November, 2pm" in summary_rows(soup)["When"]
     assert "Not on: Saturday 28 November, 10am" in text(soup)
 
 
@@ -263,16 +275,17 @@ def test_a_summer_scheme_has_dates_in_winter(client):
     soup = page(client, url)
     calendar = client.get(soup.select_one("a[href^='/'][href$='.ics']")["href"])
 
-    assert "Monday 9 August" in text(soup.find("h2", string="Next dates").find_next("ul"))
+    assert later_dates(soup) == ["Monday 9 August, 10am"]
     assert calendar.text.count("BEGIN:VEVENT") == 2
 
 
 def test_times_stay_right_when_the_clocks_change(client, settings):
     settings.TODAY = date(2027, 3, 26)
 
-    dates = page(client, publish_listing(**FULL)).find("h2", string="Next dates").find_next("ul")
+    soup = page(client, publish_listing(**FULL))
 
-    assert [text(item).split(" , ")[1] for item in dates.select("li")] == ["10am to midday"] * 3
+    assert "Next: Saturday 27 March, 10am to midday" in summary_rows(soup)["When"]
+    assert later_dates(soup)[0] == "Saturday 3 April, 10am to midday"
 
 
 def test_confidential_venue_shows_only_its_area(client):
@@ -283,29 +296,43 @@ def test_confidential_venue_shows_only_its_area(client):
 
     assert "CV6" in shown
     assert "private" in shown
-    for secret in ("Safe House", "1 Hall Street", "1AA", "52.4281", "1.5083"):
+    for secret in ("Safe House", "1 Hall Street", "1AA", "52.4281", "1.5083", "Get directions"):
         assert secret not in shown
 
 
-def test_an_unnamed_venue_is_not_headed_by_a_bare_postcode(client):
-    soup = page(client, publish_listing(service_at_locations=[at("CV6 1AA", 52.428, -1.508, "")]))
+def test_directions_go_by_public_transport_from_no_stated_start(client):
+    url = publish_listing(**FULL)
 
-    assert text(soup.select_one(".listing__place h3")) == "Venue: CV6"
+    link = fact(page(client, f"{url}?near=CV1+5LP"), "Where").a
+
+    assert text(link).startswith("Get directions")
+    assert "noreferrer" in link["rel"]
+    assert parse_qs(urlsplit(link["href"]).query) == {
+        "api": ["1"],
+        "destination": ["1 Hall Street, Coventry, CV6 1AA"],
+        "travelmode": ["transit"],
+    }
 
 
-def test_places_each_have_their_own_times(client):
+def test_each_venues_prices_and_contacts_are_with_the_listings(client):
     places = [at("CV6 1AA", 52.428, -1.508, "North Hall"), at("CV3 1AA", 52.39, -1.48, "South Hall")]
-    for place, day in zip(places, ("MO", "TU"), strict=True):
-        place["schedules"] = [{"id": key(day), "freq": "WEEKLY", "byday": day, "opens_at": "09:30"}]
+    places[1]["cost_options"] = [{"id": key("south price"), "amount": 3}]
+    places[1]["phones"] = [{"id": key("south phone"), "number": "01632 960200"}]
 
-    soup = page(client, publish_listing(service_at_locations=places))
+    soup = page(client, publish_listing(email="sunbeams@example.org", service_at_locations=places))
 
-    sections = soup.select(".listing__place")
-    assert ["Every Monday, from 9:30am" in text(sections[0]), "Every Tuesday, from 9:30am" in text(sections[1])] == [
-        True,
-        True,
-    ]
-    assert "Tuesday" not in text(sections[0])
+    assert summary_rows(soup)["Cost"] == "At South Hall: £3"
+    assert folds(soup)["Contact the venue"] == "South Hall: Call 01632 960200"
+
+
+def test_the_same_hours_on_a_run_of_days_take_one_line(client):
+    days = [{"id": key(day), "freq": "WEEKLY", "byday": day, "opens_at": "10:00"} for day in ("TU", "WE", "TH", "FR")]
+    days[3]["opens_at"] = "11:00"
+
+    soup = page(client, publish_listing(schedules=days))
+
+    assert summary_rows(soup)["When"] == "Tuesday to Thursday, from 10am Every Friday, from 11am"
+    assert format_times(Schedule.objects.all(), TODAY) == "Tuesday to Thursday, 10am; Every Friday, 11am"
 
 
 def test_times_name_their_venue_when_there_are_several(client):
@@ -317,7 +344,7 @@ def test_times_name_their_venue_when_there_are_several(client):
 
     soup = page(client, publish_listing(service_at_locations=places))
 
-    assert summary_rows(soup)["When"] == (
+    assert summary_rows(soup)["When"].startswith(
         "Every Monday, from 9:30am, North Hall "
         "Every Friday, from 9:30am, North Hall and South Hall "
         "Every Tuesday, from 9:30am, South Hall"
@@ -338,7 +365,7 @@ def test_virtual_venue_details_are_shown_with_the_listing(client):
     soup = page(client, publish_listing(service_at_locations=[hall, online]))
 
     shown = summary_rows(soup)
-    assert shown["When"] == "Every Tuesday, from 9:30am, North Hall Every Monday, from 7pm, online or by phone"
+    assert shown["When"].startswith("Every Tuesday, from 9:30am, North Hall Every Monday, from 7pm, online or by phone")
     assert shown["Cost"] == "Online: £3"
     assert "Call 01632 960200" in contact_text(soup)
 
@@ -468,11 +495,7 @@ def test_a_role_that_repeats_who_confirmed_is_left_out(client):
 def test_schedule_notes_are_shown_without_repetition(client):
     soup = page(client, publish_listing(**EXTRA_DETAILS))
 
-    when = (
-        soup.select_one(".listing__details")
-        .find("dt", string=lambda words: words and words.strip() == "When")
-        .find_next("dd")
-    )
+    when = fact(soup, "When").ul
     assert [text(item) for item in when.select("li")] == [
         "Every Saturday, from 10am The quiet hour is at 11am. Ring the bell.",
         "Every Monday Bring a towel.",
@@ -483,12 +506,7 @@ def test_schedule_notes_are_shown_without_repetition(client):
 def test_organisation_description_is_shown(client):
     soup = page(client, publish_listing(**EXTRA_DETAILS))
 
-    heading = soup.find("h3", string="Run by Sunbeams CIC")
-    assert text(heading.find_previous("h2")) == "More information"
-    assert text(heading.find_next("p")) == "Parents began it in 2009."
-    assert "More about Sunbeams CIC All of us have disabled children." in [
-        text(item) for item in soup.select("details")
-    ]
+    assert folds(soup)["About Sunbeams CIC"] == "Parents began it in 2009. All of us have disabled children."
 
 
 @pytest.mark.parametrize("says", ["Sunbeams CIC", "Sunbeams", "Music for all.", None])
@@ -497,7 +515,7 @@ def test_redundant_organisation_description_is_omitted(client, says):
 
     soup = page(client, publish_listing(description="Music for all.", organization=organisation))
 
-    assert soup.find("h3", string="Run by Sunbeams CIC") is None
+    assert "About Sunbeams CIC" not in folds(soup)
 
 
 def test_registration_numbers_are_shown(client):
@@ -729,42 +747,66 @@ def test_related_listing_is_called_online_only_if_it_is(client):
 
 
 def key_facts(client: Any, **values: Any) -> dict[str, str]:
-    """Return the key facts without their "More" links, which must each have a target."""
-    soup = page(client, publish_listing(**values))
-    for link in soup.select(".listing__more"):
-        assert soup.select_one(link.extract()["href"])
-    return summary_rows(soup.select_one(".listing__facts"))
+    return summary_rows(page(client, publish_listing(**values)))
 
 
-def test_key_facts_are_short(client):
-    assert key_facts(client, **FULL) == {
-        "When": "Every Saturday, 10am to midday",
-        "Where": "Quill Hall, CV6",
-        "Who": "Ages 5 to 18, or 25 with an EHC plan",
-        "Cost": "£4.50",
-        "How to join": "Ring us first. Call 01632 960123",
-        "Access": "Partly: Hoist. No: Lift.",
-    }
+def test_the_summary_leads_and_each_fact_is_said_once(client):
+    soup = page(client, publish_listing(**FULL))
+    shown = text(soup.main)
+
+    assert shown.index("Music for all.") < shown.index("Key facts")
+    for words in ("Music for all.", "Every Saturday", "Hall Street", "Ages 5 to 18", "£4.50", "Ring us", "960123"):
+        assert shown.count(words) == 1, words
+    assert not soup.main.select("a[href^='#']")
 
 
-def test_key_facts_give_the_address_of_a_venue_named_like_its_listing(client):
+def test_the_summary_describes_the_page_to_search_engines(client):
+    soup = page(client, publish_listing(description='Music "for" all.\n\nWe sing.'))
+
+    assert soup.select_one("meta[name=description]")["content"] == 'Music "for" all.'
+
+
+def test_a_venue_named_like_its_listing_has_only_its_address(client):
     facts = key_facts(client, service_at_locations=[at("CV1 5LP", 52.35, -1.5, "Sunbeams")])
 
-    assert facts["Where"] == "1 Hall Street, Coventry, CV1 5LP"
+    assert facts["Where"] == "1 Hall Street, Coventry, CV1 5LP Get directions"
 
 
-def test_key_facts_say_what_a_family_needs_first(client):
-    facts = key_facts(client, application_process="Ring us.", send={"referral": ["gp"], "plan": "needed"})
+@pytest.mark.parametrize(
+    ("values", "expected"),
+    [
+        ({"send": {"booking": "book_first"}, "application_process": "Ring us."}, "Book first. Ring us."),
+        ({"send": {"booking": "turn_up"}, "application_process": "Just turn up, with socks."}, "Just turn up, with socks."),
+        ({"send": {"booking": "turn_up", "referral": ["gp"]}}, "You need a referral from a GP."),
+        ({"send": {"booking": "turn_up", "waiting": {"weeks": 3}}}, "Waiting list: about 3 weeks"),
+    ],
+)  # fmt: skip
+def test_there_is_one_answer_about_getting_in(client, values, expected):
+    facts = key_facts(client, email="a@example.org", **values)
 
-    assert facts["Who"].endswith("You need an EHC plan.")
-    assert facts["How to use it"] == "You need a referral from a GP."
+    assert facts["How to use it"] == f"{expected} a@example.org"
+
+
+def test_a_helpline_leads_with_its_contact(client):
+    assert next(iter(key_facts(client, send={"kind": "helpline"}))) == "How to use it"
 
 
 def test_key_facts_do_not_promise_what_only_one_venue_has(client):
-    facts = key_facts(client, service_at_locations=[*FULL["service_at_locations"], at("CV1 5LP", 52.35, -1.5, "Hut")])
+    venues = [*FULL["service_at_locations"], at("CV1 5LP", 52.35, -1.5, "Hut")]
 
-    assert facts["Where"].startswith("2 venues")
-    assert facts["Access"] == "See the venue details."
+    soup = page(client, publish_listing(service_at_locations=venues))
+
+    assert summary_rows(soup)["Access"] == "Ask about access before you go to: Hut."
+    assert folds(soup)["Access: Quill Hall"].startswith("Hoist: partly Lift: no")
+
+
+def test_a_long_list_of_venues_is_folded(client):
+    venues = [at("CV6 1AA", 52.4 + number / 100, -1.5, f"Hall {number}") for number in range(5)]
+
+    soup = page(client, publish_listing(service_at_locations=venues))
+
+    assert summary_rows(soup)["Where"].count("Get directions") == 3
+    assert folds(soup)["2 more venues"].count("Get directions") == 2
 
 
 def test_key_facts_give_a_monthly_sessions_next_date_and_own_price(client):
@@ -776,12 +818,12 @@ def test_key_facts_give_a_monthly_sessions_next_date_and_own_price(client):
     assert facts["Cost"] == "£3"
 
 
-def test_a_shortened_fact_stays_text(client):
+def test_a_long_fact_is_folded_in_place_and_stays_text(client):
     url = publish_listing()
-    Service.objects.update(fees="<b>Ask</b> us. " * 20)
+    rest = f"Ask <b>us</b> {'and ask ' * 50}again."
+    Service.objects.update(eligibility_description=f"For children.\n{rest}")
 
-    assert "Cost <b>Ask</b>" in facts_text(page(client, url))
+    soup = page(client, url)
 
-
-def test_a_thin_listing_does_not_repeat_its_key_facts(client):
-    assert not page(client, publish_listing(minimum_age=5, fees="£3")).select(".listing__details")
+    assert summary_rows(soup)["Who"] == "For children."
+    assert folds(fact(soup, "Who")) == {"More about who it is for": rest}

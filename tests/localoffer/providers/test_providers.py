@@ -298,7 +298,7 @@ def test_reporting_closure_hides_sessions_until_confirmed(client: Client, signed
     assert [item.reason for item in swimming.flags.open()] == ["closed"]
     assert "asks them to call first" in text(page(signed_in, url_for("providers")).main)
     assert swimming.name not in text(page(client, "/local-offer/whats-on/").main)
-    assert "Next dates" not in text(page(client, swimming.get_absolute_url()).main)
+    assert not page(client, swimming.get_absolute_url()).select(".listing__dates")
     assert "next" not in client.get("/local-offer/search.json?q=saturday+swimming").json()["results"][0]
     assert b"BEGIN:VEVENT" not in client.get(f"{swimming.get_absolute_url()}calendar.ics").content
 

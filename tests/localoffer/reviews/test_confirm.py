@@ -115,7 +115,7 @@ def test_accessibility_is_confirmed_separately(client: Client, council: None) ->
     assert facts == {"hoist": TODAY, "lift": None}
     club.refresh_from_db()
     assert club.checked_on is None
-    shown = text(page(client, club.get_absolute_url()).select_one(".listing__access"))
+    shown = text(page(client, club.get_absolute_url()).select_one(".listing__facts"))
     assert f"Asked on {format_date(TODAY)}, confirmed by the provider (Pool manager)" in shown
 
 

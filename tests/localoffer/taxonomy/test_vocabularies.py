@@ -276,8 +276,11 @@ def a_beach(name: str, *facts: dict[str, Any]) -> Service:
 
 def access_table(client: Client, listing: Service) -> dict[str, str]:
     """Return {access point: answer} from the listing's public page."""
-    rows = page(client, listing.get_absolute_url()).select(".listing__access tbody tr")
-    return {text(row.th): text(row.td) for row in rows}
+    answers = {}
+    for badge in page(client, listing.get_absolute_url()).select(".listing__facts .badge"):
+        point, _, answer = text(badge).partition(": ")
+        answers[point] = answer.capitalize() or "Yes"
+    return answers
 
 
 def api_access_facts(client: Client, listing: Service) -> list[dict[str, Any]]:
