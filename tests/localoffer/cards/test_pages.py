@@ -1,0 +1,127 @@
+"""A listing's card says the same on search, Places to go, What's on, the home page and My list."""
+
+from datetime import datetime
+
+import pytest
+
+import search.indexing.actions
+from localoffer.cards.card import Tag
+from localoffer.cards.sessions import present_session
+from localoffer.imports.actions.run import import_services
+from localoffer.listings.presenters.venue_names import describe_venue
+from localoffer.listings.sessions import ListingSession
+from localoffer.models import Booking, Location, Service
+from localoffer.schedules.occurrences import LONDON
+from tests.localoffer.shortlist.support import MY_LIST, get_listing_id, press_button
+from tests.localoffer.support.council import SEARCH, access_term, at, key, page, text
+from tests.localoffer.support.feeds import a_service
+
+pytestmark = pytest.mark.usefixtures("council")
+
+PLACES = "/local-offer/places-to-go/"
+WHATS_ON = "/local-offer/whats-on/"
+
+
+def get_card(client, title, address, **parameters):
+    cards = page(client, address, **parameters).select(".card")
+    return next(card for card in cards if text(card.select_one(".card__title")) == title)
+
+
+def hours(days, opens_at, closes_at):
+    return {"id": key(f"{days} {opens_at}"), "freq": "WEEKLY", "byday": days, "opens_at": opens_at, "closes_at": closes_at}  # fmt: skip
+
+
+def add_museum(*venues, schedules=()):
+    museum = a_service("Clock Museum", service_at_locations=list(venues), schedules=list(schedules))
+    import_services([museum], source="museum")
+    Service.objects.filter(name="Clock Museum").update(is_place_to_go=True, booking=Booking.TURN_UP)
+    search.indexing.actions.rebuild()
+
+
+def test_a_place_has_the_same_card_in_search_and_places_to_go(client):
+    add_museum(at("CV6 1AA", 52.4, -1.5, "Clock Museum"), schedules=[hours("TH,FR", "10:00", "16:00")])
+    Location.objects.get(name="Clock Museum").accessibility.create(point=access_term("step_free"), answer="yes")
+    Location.objects.get(name="Clock Museum").save()
+    search.indexing.actions.rebuild()
+
+    found = text(get_card(client, "Clock Museum", SEARCH, q="clock museum"))
+
+    assert found == text(get_card(client, "Clock Museum", PLACES))
+    assert "Place to go Hall Street Next open Thursday 26 November, 10am to 4pm" in found
+    assert "Just turn up Step-free access" in found
+    press_button(client, "add", get_listing_id("Clock Museum"))
+    assert "Next open Thursday 26 November, 10am to 4pm" in text(get_card(client, "Clock Museum", MY_LIST))
+    assert "Next open" not in text(get_card(client, "Clock Museum", f"{MY_LIST}offline/"))
+
+
+def test_a_search_gives_the_hours_of_its_venue_and_day(client):
+    near = at("CV6 1AA", 52.428, -1.508, "North Wing") | {"schedules": [hours("TH,SA", "10:00", "16:00")]}
+    far = at("CV1 5LP", 52.35, -1.505, "South Wing") | {"schedules": [hours("SA", "08:00", "09:00")]}
+    add_museum(near, far)
+
+    card = get_card(client, "Clock Museum", SEARCH, q="clock museum on saturday", near="CV6 1AA")
+
+    assert "North Wing and 1 other venue Open Saturday 28 November, 10am to 4pm" in text(card)
+
+
+def test_an_all_day_activity_does_not_start_at_midnight(client):
+    trail = a_service("Owl trail", send={"kind": "activity"}, schedules=[hours("SA", "00:00", "23:59")])
+    import_services([trail], source="trail")
+    search.indexing.actions.rebuild()
+
+    assert text(get_card(client, "Owl trail", SEARCH, q="owl").select_one(".card__lead")) == "Every Saturday, all day"
+
+
+@pytest.mark.parametrize("address", [f"{SEARCH}?q=saturday", WHATS_ON, "/", MY_LIST])
+def test_an_activity_has_its_picture_venue_booking_and_wait(client, address):
+    Service.objects.filter(name="Saturday swimming").update(booking=Booking.BOOK_FIRST)
+    search.indexing.actions.rebuild()
+    press_button(client, "add", get_listing_id("Saturday swimming"))
+
+    card = get_card(client, "Saturday swimming", address)
+
+    assert card.img["src"].endswith("/pool.svg")
+    assert text(card.select_one(".card__summary")) == "Swimming for disabled children."
+    assert "Quill Pool" in text(card)
+    assert text(card.select_one(".card__tags")) == "Full, with a wait of about 3 months (Nov 2026) Book first"
+
+
+def test_a_facility_that_was_asked_for_shows_as_not_known(client):
+    card = get_card(client, "Saturday swimming", SEARCH, q="swimming with a hoist")
+
+    assert text(card.select_one(".badge--unknown")) == "Hoist: not known"
+    assert text(card).count("Hoist") == 1
+    assert "Hoist" not in text(get_card(client, "Saturday swimming", SEARCH, q="swimming"))
+
+
+def a_session(**values):
+    return ListingSession(datetime(2026, 11, 28, 10, tzinfo=LONDON), None, "Judo", "/judo/", **values)
+
+
+def test_nobody_is_told_to_turn_up_to_a_full_session():
+    session = a_session(booking=Booking.TURN_UP, is_full=True, availability="Currently full")
+
+    assert present_session(session).tags == (Tag("Currently full", "red"),)
+
+
+def test_a_cancelled_session_says_only_that():
+    card = present_session(a_session(booking=Booking.BOOK_FIRST, is_cancelled=True, key="saturday"))
+
+    assert (card.is_cancelled, card.tags, card.list_id) == (True, (Tag("Cancelled", "red"),), "")
+
+
+@pytest.mark.parametrize(
+    ("values", "expected"),
+    [
+        ({"name": "Moat House", "address_1": "2 Mill Road, Wood End"}, "Moat House, Wood End"),
+        ({"name": "Moat House", "city": "Atherstone"}, "Moat House, Atherstone"),
+        ({"name": "Scout Hut, Mill Lane, Coventry"}, "Scout Hut"),
+        ({"name": "Clock Museum", "address_1": "Unit 4, 12 Mill Road"}, "Mill Road"),
+        ({"name": "Clock Museum"}, "CV2"),
+        ({"name": "Refuge", "address_1": "2 Mill Road, Wood End", "mask_exact_address": True}, "CV2"),
+    ],
+)
+def test_a_venue_is_named_unless_it_is_confidential(values, expected):
+    location = Location(**{"city": "Coventry", "postal_code": "CV2 1AA", **values})
+
+    assert describe_venue(location, "The Clock Museum") == expected
