@@ -173,7 +173,7 @@ def build_results(
     doubtful = [card for card in grouped if _needs_checking(card, asked)]
     to_check = list(doubtful)
     for each in unconfirmed:
-        card = _build_card(each.hit, asked, terms, review_rules, today, calendar)
+        card = _build_card(each.hit, asked, terms, review_rules, today)
         to_check.append(replace(card, caveats=(*card.caveats, *_describe_unconfirmed(each, terms))))
     chosen = _active_filters(query_string, asked)
     carried = get_carried(asked)
