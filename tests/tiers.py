@@ -105,6 +105,7 @@ EVERYDAY = (
     "tests/localoffer/schools/test_finder.py",
     "tests/localoffer/search/test_answers.py",
     "tests/localoffer/search/test_controls.py",
+    "tests/localoffer/search/test_filter_form.py",
     "tests/localoffer/search/test_result_card.py",
     "tests/localoffer/shortlist/test_on_the_day.py",
     "tests/localoffer/shortlist/test_views.py",

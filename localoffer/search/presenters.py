@@ -236,7 +236,10 @@ def build_results(
 def _needs_checking(card: Card, asked: SearchParameters) -> bool:
     """Return whether all that keeps a card from the results is a fact that is unknown or only partly true."""
     hit = card.hit
-    return hit.only_fills and bool(hit.lacks and card.caveats) and not card.lacks and not lacks_words(hit, asked)
+    if not hit.only_fills or card.lacks or lacks_words(hit, asked):
+        return False
+    is_about_a_visit = any(each.filter in SHARED_FACETS or each.is_about_attending for each in hit.lacks)
+    return is_about_a_visit and bool(card.caveats)
 
 
 def _describe_unconfirmed(unconfirmed: Unconfirmed, terms: Terms) -> list[str]:
@@ -458,8 +461,8 @@ def _active_filters(query_string: QueryString, asked: SearchParameters) -> tuple
 
 
 def _facets(asked: SearchParameters, counts: Counts) -> tuple[Facet, ...]:
-    facets = (build_facet(name, title, asked, counts) for name, title in FACET_NAMES.items())
-    return tuple(facet for facet in facets if facet.choices)
+    first, *others = (build_facet(name, title, asked, counts) for name, title in FACET_NAMES.items())
+    return tuple(facet for facet in (replace(first, is_open=True), *others) if facet.choices)
 
 
 def _term_name(terms: Terms, facet: str, code: str) -> str:

@@ -69,8 +69,6 @@ def test_search_and_filter_by_keyboard(live_demonstration, desktop):
     desktop.keyboard.press("Enter")
     expect(desktop.locator("#sorts strong")).to_have_text("nearest")
 
-    press_tab_until(desktop, "Cost")
-    desktop.keyboard.press("Enter")
     press_tab_until(desktop, "Under £5")
     desktop.keyboard.press("Space")
     expect(desktop.get_by_label("Your filters")).to_contain_text("Under £5")
@@ -140,7 +138,7 @@ def test_mistyped_postcode_is_corrected_by_keyboard_on_a_phone(live_demonstratio
     page.keyboard.press("Enter")
     press_tab_until(page, "Postcode or place", max_presses=5)
     page.keyboard.type("CV6")
-    press_tab_until(page, "Age", max_presses=3)
+    press_tab_until(page, "Children’s ages", max_presses=3)
     page.keyboard.type("7")
     page.keyboard.press("Enter")
 

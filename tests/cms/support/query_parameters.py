@@ -17,7 +17,7 @@ PARAMETERS_BY_URL = {
     "/local-offer/search/suggestions.json": ("q",),
     "/local-offer/whats-on/": WHATS_ON,
     "/local-offer/whats-on/calendar.ics": WHATS_ON,
-    "/local-offer/places-to-go/": ("near", "miles", "age", "access", "cost", "page"),
+    "/local-offer/places-to-go/": ("near", "miles", "age", "access", "cost", "day", "page"),
     "/local-offer/schools/": ("near", "miles", "age", "need", "type", "phase", "page"),
     "/local-offer/my-list/calendar.ics": ("ids",),
     "/local-offer/my-list/": ("ids", "then"),

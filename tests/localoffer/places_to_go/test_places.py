@@ -66,9 +66,11 @@ def test_a_spreadsheet_fills_the_page_and_the_menu(client, sheet):
     assert get_menu_link(client)["href"] == PLACES
 
 
-@pytest.mark.parametrize(("query", "is_offered"), [("days out", True), ("wheelchair day out", True), ("lego", False)])
+@pytest.mark.parametrize(
+    ("query", "is_offered"), [("days out", True), ("wheelchair day out", True), ("how do I appeal", False)]
+)
 def test_a_search_for_any_outing_offers_the_page(client, sheet, query, is_offered):
-    links = page(client, "/local-offer/search/", q=query).select(f"#results a[href='{PLACES}']")
+    links = page(client, "/local-offer/search/", q=query).select(f".outing-links a[href^='{PLACES}']")
 
     assert bool(links) == is_offered
 

@@ -451,7 +451,7 @@ def test_card_says_what_does_not_match(client):
     cards = {text(card.select_one(".card__title")): text(card) for card in soup.select(".card")}
     assert "Does not match" not in cards["Saturday swimming"]
     assert "Check with the provider: Saturday" in cards["Swimming teachers"]
-    group = soup.find("h2", string="More that may help")
+    group = soup.find("h2", string="Check before you go")
     assert "Swimming teachers" in text(group.find_next("ul"))
 
 
@@ -563,7 +563,7 @@ def test_partial_matches_have_their_own_heading(client):
     ("query", "heading", "first_line"),
     [
         ("swimming teachers", "1 result", "More that may help"),
-        ("swimming club on sunday", "no exact matches", "These might help"),
+        ("swimming club on sunday", "no exact matches", "Check before you go"),
     ],
 )
 def test_heading_does_not_count_partial_matches(client, query, heading, first_line):
@@ -590,7 +590,7 @@ def test_unknown_place_is_reported_and_ignored(client):
     assert soup.find("a", string="Change place")["href"] == "#filters"
 
 
-@pytest.mark.parametrize(("parameter", "value"), [("age", "seven"), ("age", "-3"), ("miles", "far"), ("miles", "-1")])
+@pytest.mark.parametrize(("parameter", "value"), [("age", "teen"), ("age", "-3"), ("miles", "far"), ("miles", "-1")])
 def test_invalid_number_is_reported(client, parameter, value):
     soup = page(client, q="swimming", near="cv6", **{parameter: value})
 
@@ -601,7 +601,7 @@ def test_invalid_number_is_reported(client, parameter, value):
 def test_custom_distance_stays_selected(client):
     chosen = page(client, near="cv6", miles="7").select_one("#miles option[selected]")
 
-    assert (chosen["value"], text(chosen)) == ("7", "within 7 miles")
+    assert (chosen["value"], text(chosen)) == ("7", "Within 7 miles")
 
 
 def test_age_filter(client):
@@ -645,7 +645,7 @@ def test_facet_counts_match_results(client):
     for choice in soup.select(".filters__option"):
         count = int(choice.select_one(".facet__count").find(string=True))
 
-        assert f"{count} result" in text(toggle(client, choice).h1)
+        assert text(toggle(client, choice).h1).startswith(f"{count} result" if count else "No ")
 
 
 def test_a_filter_that_would_find_nothing_is_not_offered(client):

@@ -168,7 +168,7 @@ def test_date_range_is_always_future_ordered_and_bounded(query: dict[str, str], 
     parameters = QueryDict(mutable=True)
     parameters.update(query)
 
-    with patch("localoffer.whats_on.filters.read_parameters", return_value=SearchParameters(SearchRequest())):
+    with patch("localoffer.whats_on.filters.read_shared_filters", return_value=SearchParameters(SearchRequest())):
         parsed = parse_selection(parameters, today=today, breaks=())
 
     assert today <= parsed.span.first <= parsed.span.last < parsed.span.first + timedelta(days=MAX_DAYS)

@@ -1,0 +1,137 @@
+"""Search, What's on and Places to go share a form, and pass its filters to each other."""
+
+from urllib.parse import parse_qs, urlsplit
+
+import pytest
+from django.http import QueryDict
+
+from cms.templating import components
+from localoffer.models import Service
+from localoffer.search.carried import carry_to_new_query
+from tests.localoffer.search.support import add_listings
+from tests.localoffer.support.council import at, page, text
+from tests.localoffer.support.feeds import a_service
+
+pytestmark = pytest.mark.usefixtures("council")
+
+LANDING = "/local-offer/"
+SEARCH = "/local-offer/search/"
+WHATS_ON = "/local-offer/whats-on/"
+PLACES = "/local-offer/places-to-go/"
+PAGES = (SEARCH, WHATS_ON, PLACES)
+FAMILY = {"near": ["CV6 1AA"], "miles": ["5"], "age": ["7, 13"], "cost": ["free"], "access": ["step_free"]}
+
+
+def a_maze(name, fields=None, **answers):
+    facts = [{"description": "", "send": {"point": point, "answer": answer}} for point, answer in answers.items()]
+    venue = at("CV6 1AA", 52.428, -1.508, f"{name} site", accessibility=facts)
+    return a_service(name, service_at_locations=[venue], send={"kind": "activity"}, **(fields or {}))
+
+
+@pytest.fixture
+def mazes(council):
+    add_listings(
+        a_maze("Level maze", {"fees": "Free", "maximum_age": 10}, step_free="yes", indoors="no"),
+        a_maze("Mirror maze", {"fees": "£12"}, step_free="no", indoors="yes"),
+        a_maze("Hedge maze"),
+    )
+    Service.objects.filter(name__endswith="maze").update(is_place_to_go=True)
+
+
+def read_query(link):
+    return parse_qs(urlsplit(link["href"]).query)
+
+
+def get_hidden_fields(form):
+    return {field["name"]: [field["value"]] for field in form.select("input[type=hidden]")}
+
+
+def get_titles(element):
+    return [text(title) for title in element.select(".card__title")]
+
+
+def get_titles_to_check(soup):
+    return get_titles(soup.find("h2", string="Check before you go").find_next("ul"))
+
+
+def test_the_pages_have_the_same_fields_in_the_same_order(client, mazes):
+    for path in PAGES:
+        form = page(client, path).select_one("#filters form")
+        in_view = [field["id"] for field in form.select("input[id], select") if not field.find_parent("details")]
+
+        assert in_view[:12] == [
+            *("near", "miles", "age"),
+            *(f"filter-cost-{code}" for code in ("free", "under_5", "under_10", "carer_free")),
+            *(f"filter-access-{code}" for code in ("step_free", "changing_places", "low_sensory_times", "secure_site")),
+            "filter-access-indoors",
+        ], path
+
+
+def test_the_other_facilities_are_folded_until_one_is_chosen(client, mazes):
+    assert not page(client, PLACES, access="step_free").select_one("#facet-access").has_attr("open")
+    assert page(client, PLACES, access="hoist").select_one("#facet-access[open] #filter-access-hoist[checked]")
+
+
+def test_the_filters_are_chips_on_each_page_and_go_with_every_link_to_another(client, mazes):
+    for path in PAGES:
+        soup = page(client, path, **FAMILY | {"age": "7 and 13"})
+        chips = {text(chip)[len("Remove: ") : -2]: chip for chip in soup.select(".results-chosen a")}
+        menu = [link for link in soup.select("header a") if urlsplit(link["href"]).path in (LANDING, *PAGES)]
+        links = soup.select(".outing-links a") + menu
+
+        assert list(chips) == ["Near CV6 1AA", "Within 5 miles", "Age 7", "Age 13", "Free", "Step-free access"]
+        assert read_query(chips["Age 7"]) == FAMILY | {"age": ["13"]}
+        assert [read_query(link) for link in links] == [FAMILY] * 5
+        assert get_hidden_fields(soup.select_one("form[role=search]")) == FAMILY | {"about": [""]}
+    assert "CV6" not in repr(components._rendered)
+
+
+def test_the_landing_page_passes_the_filters_on(client):
+    form = page(client, LANDING, **FAMILY).select_one("form[role=search]")
+
+    assert get_hidden_fields(form) == FAMILY | {"about": [""]}
+
+
+def test_what_was_typed_in_a_query_is_carried(client, mazes):
+    soup = page(client, q="free days out with wheelchair access for 7 and 13 year olds within 5 miles of cv61aa")
+
+    assert read_query(soup.select_one(f".outing-links a[href^='{PLACES}']")) == FAMILY
+
+
+@pytest.mark.parametrize(
+    ("sent", "expected"),
+    [
+        ("about=maze near cv61aa&q=swimming", {"near": "CV6 1AA"}),
+        ("about=maze near cv61aa&q=swimming&without=near:CV6 1AA", {}),
+        ("about=&q=swimming&near=CV3&age=7&cost=free", {"near": "CV3", "age": "7", "cost": "free"}),
+        ("about=&q=swimming in cv6 for a 13 year old&near=CV3&age=7", {}),
+        ("about=swimming in cv6&q=swimming in cv6&near=CV3", {"near": "CV3"}),
+        ("about=&q=how do I appeal an EHCP refusal&near=CV3&cost=free", {"near": "CV3"}),
+    ],
+)
+def test_a_new_query_keeps_what_it_does_not_replace(sent, expected):
+    fitted = carry_to_new_query(QueryDict(sent))
+
+    assert {name: fitted[name] for name in FAMILY if name in fitted} == expected
+
+
+@pytest.mark.parametrize("path", [SEARCH, PLACES])
+@pytest.mark.parametrize("chosen", [{"access": "step_free"}, {"cost": "free"}])
+def test_an_unknown_fact_is_listed_to_check_and_a_no_is_left_out(client, mazes, path, chosen):
+    soup = page(client, path, q="maze", **chosen)
+
+    assert get_titles(soup) == ["Level maze", "Hedge maze"]
+    assert get_titles_to_check(soup) == ["Hedge maze"]
+
+
+def test_an_unknown_fact_from_the_query_is_listed_to_check(client, mazes):
+    assert get_titles_to_check(page(client, q="step free maze")) == ["Hedge maze"]
+
+
+def test_places_can_be_indoors(client, mazes):
+    assert get_titles(page(client, PLACES, access="indoors")) == ["Mirror maze", "Hedge maze"]
+
+
+def test_places_that_suit_every_child_come_first(client, mazes):
+    assert get_titles(page(client, PLACES, age="7 and 13")) == ["Hedge maze", "Mirror maze", "Level maze"]
+    assert "Level maze" not in get_titles(page(client, PLACES, age="12 and 13"))
