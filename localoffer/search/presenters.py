@@ -156,7 +156,7 @@ def build_results(
 ) -> Results:
     """Return the results page for a parsed query and its search result."""
     query_string, request, result = QueryString.of(asked), answer.request, answer.result
-    terms = {facet: {term.code: term for term in registry.vocabulary(facet)} for facet in ("kind", *SHARED_FACETS)}
+    terms = {facet: {term.code: term for term in registry.vocabulary(facet)} for facet in ("kind", "cost")}
     review_rules = load_rules()
     is_guess = bool(request.cutoff and request.cutoff.is_guess)
     guesses = tuple(hit for hit in result.hits if is_guess and hit.only_fills and hit.id not in answer.support_ids)
@@ -236,23 +236,20 @@ def build_results(
 def _needs_checking(card: Card, asked: SearchParameters) -> bool:
     """Return whether all that keeps a card from the results is a fact that is unknown or only partly true."""
     hit = card.hit
-    if not hit.only_fills or card.lacks or lacks_words(hit, asked):
+    if not hit.only_fills or hit.kind in INFORMATION_KINDS or card.lacks or lacks_words(hit, asked):
         return False
-    is_about_a_visit = any(each.filter in SHARED_FACETS or each.is_about_attending for each in hit.lacks)
-    return is_about_a_visit and bool(card.caveats)
+    return any(each.filter in SHARED_FACETS or each.is_about_attending for each in hit.lacks)
 
 
 def _describe_unconfirmed(unconfirmed: Unconfirmed, terms: Terms) -> list[str]:
-    """Return the listing's own words for a facility that it partly has, then a caveat for the unknown facts."""
+    """Return caveats for an unknown cost and a facility that is partly there. An unknown facility has a badge."""
     caveats = []
-    unknown = []
     for chosen in unconfirmed.filters:
-        if partly := unconfirmed.hit.card.get(PARTLY_PREFIX + chosen.codes[0]):
+        if chosen.filter == "cost":
+            costs = " or ".join(_term_name(terms, "cost", code) for code in chosen.codes)
+            caveats.append(f"Check with the provider: {costs}")
+        elif partly := unconfirmed.hit.card.get(PARTLY_PREFIX + chosen.codes[0]):
             caveats.append(partly)
-        else:
-            unknown.append(" or ".join(_term_name(terms, chosen.filter, code) for code in chosen.codes))
-    if unknown:
-        caveats.append(f"Check with the provider: {', '.join(unknown)}")
     return caveats
 
 
