@@ -6,7 +6,7 @@ from typing import Any
 
 from django.utils.text import capfirst
 
-from localoffer.cards.card import ListingCard
+from localoffer.cards.card import ListingCard, Tag
 from localoffer.cards.listings import Subject, present_listing
 from localoffer.listings.cards import DISTANCE_UNKNOWN
 from localoffer.places_to_go.filters import PlaceFilters, get_named_days
@@ -35,6 +35,8 @@ def present_place(match: Match, request: SearchRequest) -> _PlaceCard:
         day=match.day,
         asked_access=request.filters.get("access", ()),
     )
+    if not match.suits_every_child:
+        card = card._replace(tags=(*card.tags, Tag("Suits only some of the ages")))
     return _PlaceCard(match, card)
 
 

@@ -125,3 +125,11 @@ def test_a_venue_is_named_unless_it_is_confidential(values, expected):
     location = Location(**{"city": "Coventry", "postal_code": "CV2 1AA", **values})
 
     assert describe_venue(location, "The Clock Museum") == expected
+
+
+def test_a_place_says_if_it_suits_only_one_child(client):
+    add_museum(at("CV6 1AA", 52.4, -1.5))
+    Service.objects.filter(name="Clock Museum").update(maximum_age=10)
+
+    assert "Suits only some" in text(get_card(client, "Clock Museum", PLACES, age="7 and 13"))
+    assert "Suits only some" not in text(get_card(client, "Clock Museum", PLACES, age="7 and 9"))

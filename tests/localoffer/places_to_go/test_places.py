@@ -61,7 +61,7 @@ def get_menu_link(client):
 def test_a_spreadsheet_fills_the_page_and_the_menu(client, sheet):
     cards = get_cards(client)
     assert list(cards) == ["Abbey Park", "Clock Museum", "Colliery Pool", "Tumbles"]
-    assert "Dawn to dusk CV3 Free Step-free access Changing Places toilet" in cards["Abbey Park"]
+    assert "CV3 Dawn to dusk Swings and a lake. Free Step-free access Changing Places toilet" in cards["Abbey Park"]
     assert "9am to 6pm" in cards["Tumbles"]
     assert get_menu_link(client)["href"] == PLACES
 
@@ -87,8 +87,8 @@ def test_a_search_card_gives_a_places_hours_and_not_its_next_start(client):
     park = a_service("Heron Park", service_at_locations=[at("CV6 1AA", 52.4, -1.5)], schedules=all_day)
     import_services([park | {"send": {"kind": "activity"}}], source="feed", accept_suggestions=True)
 
-    card = page(client, "/local-offer/search/", q="heron park").select_one(".card__top")
-    assert text(card) == "Place to go Every day, all day"
+    card = page(client, "/local-offer/search/", q="heron park").select_one(".card__lead")
+    assert text(card) == "Open today, all day"
 
 
 def test_each_place_has_its_own_drawing(client, sheet):

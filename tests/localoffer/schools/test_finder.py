@@ -52,7 +52,7 @@ def test_a_town_is_a_place_and_is_named_on_cards(client, schools):
     found = page(client, FINDER_URL, near="atherstone", miles=1)
 
     assert titles(found) == ["Birch", "Damson"]
-    assert "Atherstone CV6" in text(found.select_one(".card"))
+    assert "miles, Atherstone" in text(found.select_one(".card"))
 
 
 def test_json_counts_only_specialist_places(client, schools):

@@ -159,4 +159,4 @@ def test_whats_on_lists_only_the_sessions_at_a_venue_with_the_access(client):
     fridays = [{"id": key("fridays"), "freq": "WEEKLY", "byday": "FR", "opens_at": "10:00"}]
     add_club(venue("Barn", step_free="yes"), venue("Loft", step_free="no"), name="Art club", schedules=fridays)
 
-    assert sessions(client, access="step_free") == ["10am Art club Barn, CV6", "10am Chess club Hall, CV6"]
+    assert sessions(client, access="step_free") == ["10am Art club Barn", "10am Chess club Hall"]

@@ -106,7 +106,7 @@ def test_a_card_asks_the_family_to_check_a_fact_that_is_not_known(client):
     card = page(client, q="chess on saturday with a hoist").select_one(".card")
 
     assert text(card.select_one(".card__lacks")) == "Does not match: Saturday"
-    assert "Check with the provider: Hoist" in text(card)
+    assert "Hoist: not known" in text(card)
 
 
 def test_a_guide_is_not_said_to_miss_a_need_or_type():

@@ -146,9 +146,9 @@ def test_card_with_several_venues_describes_one(client):
     from_nowhere = text(page(client, q="yoga").select_one(".card"))
 
     assert "Next: Friday 27 November, 10am" in from_home
-    assert "less than 0.1 miles, CV6 and 1 other venue" in from_home
+    assert "less than 0.1 miles, Near hall and 1 other venue" in from_home
     assert "Next: Wednesday 25 November, 10am" in from_nowhere
-    assert "CV1 and 1 other venue" in from_nowhere
+    assert "Far hall and 1 other venue" in from_nowhere
     assert ("01632 960301" in from_home, "01632 960302" in from_nowhere) == (True, True)
 
 
@@ -162,7 +162,7 @@ def test_venue_without_dates_shows_its_own_days(client):
     card = text(page(client, q="yoga", near="CV6 1AA").select_one(".card"))
 
     assert "Every Monday" in card
-    assert "less than 0.1 miles, CV6" in card
+    assert "less than 0.1 miles, Near hall" in card
     assert "Wednesday" not in card
 
 
@@ -426,7 +426,7 @@ def parsed_filter_text(soup):
 @pytest.mark.parametrize(
     ("kind", "lead"),
     [
-        ("service", "Waiting list: about 2 years"),
+        ("service", "Waiting list: about 2 years (Nov 2026)"),
         ("helpline", "Call 01632 960301"),
         ("activity", "Next: Monday 30 November, 9am"),
     ],
@@ -471,7 +471,7 @@ def test_card_shows_key_details(client):
         "Next: Saturday 28 November, 10am",
         "Free",
         "Ages 5 to 11",
-        "CV6",
+        "Quill Pool",
         "Full, with a wait of about 3 months",
         "No diagnosis needed",
     ):
@@ -488,14 +488,14 @@ def test_unconfirmed_listing_is_labelled(client):
 def test_closed_and_out_of_area_are_labelled(client):
     content = text(page(client, q="mended").select_one(".card"))
 
-    assert "Closed for now" in content
+    assert "Temporarily closed" in content
     assert "Outside Coventry" in content
 
 
 def test_distance_is_shown_with_a_location(client):
     soup = page(client, q="lessons", near="CV6 1AA")
 
-    assert "1.3 miles, CV1" in text(soup.select_one(".card"))
+    assert "1.3 miles, Town baths" in text(soup.select_one(".card"))
 
 
 def test_location_filter_keeps_remote_services(client):
@@ -515,7 +515,7 @@ def test_distant_venue_is_not_treated_as_remote(client):
     search.indexing.actions.rebuild()
 
     assert titles(page(client, q="chess", near="CV6 1AA", miles="3", literal="1")) == []
-    assert "16 miles, B13" in text(page(client, q="chess", near="CV6 1AA").select_one(".card"))
+    assert "16 miles, Far school" in text(page(client, q="chess", near="CV6 1AA").select_one(".card"))
 
 
 def test_unlocated_venue_is_not_treated_as_remote(client):

@@ -25,7 +25,7 @@ def test_a_guide_is_listed_shared_and_printed_after_its_url_changes(client, guid
     guide.save_revision().publish()
 
     soup = page(client, MY_LIST)
-    shared = page(Client(), soup.find("a", string="Get a link to this list")["href"])
+    shared = page(Client(), soup.select_one("#share-link")["value"])
 
     assert card_titles(soup) == card_titles(shared) == ["Sleep", "Sleep clinic"]
     assert text(soup.select_one(".card .print-only")).endswith("/local-offer/guides/bedtime/")

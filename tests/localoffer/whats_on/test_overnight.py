@@ -54,7 +54,7 @@ def test_pages_and_calendars_say_that_it_ends_the_next_morning(client, sleepover
 def test_all_day(client, sleepover):
     Schedule.objects.update(opens_at="00:00", closes_at="23:59")
 
-    assert session_rows(page(client, WHATS_ON))[0].startswith("all day Sleepover")
+    assert session_rows(page(client, WHATS_ON))[0].startswith("All day Sleepover")
     assert get_event(client).dtstart.value == FRIDAY
 
 

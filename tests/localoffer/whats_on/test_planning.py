@@ -170,7 +170,8 @@ def test_chosen_sessions_are_listed_by_day_shared_and_removed(client, chosen):
         headings = [text(day) for day in soup.select(".saved-day")]
         assert headings == ["Tuesday 16 February", "Thursday 18 February", "Saturday 20 February"]
         assert "Quill Pool, 1 Hall Street" in session_rows(soup)[2]
-        assert not soup.select(".session__change, .card")
+        assert len(soup.select(".card")) == 3
+        assert "Changed" not in text(soup.main)
     press(client, "remove", days[1])
     assert [event.dtstart.value.day for event in get_events(client)] == [18, 20]
 
@@ -191,7 +192,8 @@ def test_a_later_change_reaches_the_list_and_its_calendar(client, chosen, model,
     model.objects.update(**change)
 
     [after] = get_events(client)
-    assert message in text(page(client, MY_LIST).select_one(".session__change"))
+    card = page(client, MY_LIST).select_one(".card")
+    assert message in " ".join(map(text, [card.select(".govuk-tag")[-1], *card.select(".card__lines")]))
     assert (after.uid.value, after.summary.value) == (before.uid.value, summary)
 
 
@@ -262,7 +264,7 @@ def test_a_row_has_requirements_each_days_note_and_no_sibling_price(client):
     row = text(get_rows(client)["Acorns"][1])
 
     assert "You need an EHC plan, a diagnosis and a referral." in row
-    assert "3pm Acorns Quiet session" in row
+    assert "3pm Quiet session" in row
     assert "£45" in row
     assert "£15" not in row
 
@@ -331,12 +333,12 @@ def test_each_session_has_its_own_ages_and_cost(client, tmp_path):
         return [row.partition("Judo ")[2] for row in session_rows(page(client, WHATS_ON, **filters)) if "Judo" in row]
 
     teens, both, juniors = find()
-    assert (teens, juniors) == ("Age 12 and over. £5", "Ages 5 to 11. Free")
-    assert both == "Groups: Ages 5 to 11, Cost: £3; Ages: Year 8 to 11, Cost: £5 Age 5 and over. Free or £5 or £3"
-    assert find(age="14") == [teens, "Ages: Year 8 to 11. £5"]
+    assert (teens, juniors) == ("£5 Age 12 and over", "Free Ages 5 to 11")
+    assert both == "Groups: Ages 5 to 11, Cost: £3; Ages: Year 8 to 11, Cost: £5 Free or £5 or £3 Age 5 and over"
+    assert find(age="14") == [teens, "£5 Ages: Year 8 to 11"]
     listing = page(client, "/local-offer/services/judo/")
     assert "Cost: £3" in [line.get_text() for line in listing.select(".listing__lines .listing__quiet")]
-    assert find(cost="under_5") == ["Ages 5 to 11. £3", juniors]
+    assert find(cost="under_5") == ["£3 Ages 5 to 11", juniors]
 
 
 def test_holiday_club_has_a_row_for_each_age_group(client):
@@ -345,7 +347,7 @@ def test_holiday_club_has_a_row_for_each_age_group(client):
 
     facts = [row.select_one(".card__facts") for row in get_rows(client)["Camp"]]
 
-    assert [text(each).split(". ")[1] for each in facts] == ["Ages 5 to 11"] * 2 + ["Ages 12 to 17"] * 2
+    assert [text(each) for each in facts] == ["Ages 5 to 11"] * 2 + ["Ages 12 to 17"] * 2
 
 
 def test_a_week_long_event_has_a_row_for_each_child(client, tmp_path):

@@ -60,9 +60,9 @@ def test_default_is_next_seven_days_in_order(client: Client) -> None:
     soup = page(client, WHATS_ON)
 
     assert session_rows(soup) == [
-        "9am to 10am Chess Chess hall, CV6",
-        "10am to midday Friday club Friday club hall, CV6",
-        "10am to midday Saturday swimming Quill Pool, CV6. Ages 5 to 11. Free Full, with a wait of about 3 months (Nov 2026)",
+        "9am to 10am Chess Chess hall",
+        "10am to midday Friday club Friday club hall",
+        "10am to midday Saturday swimming Quill Pool Free Ages 5 to 11 Full, with a wait of about 3 months (Nov 2026)",
     ]
     assert [text(each) for each in soup.select("h3.govuk-heading-m")] == ["Friday 27 November", "Saturday 28 November"]
     assert text(soup.select_one("[aria-current=page].chip")) == "Next 7 days"
@@ -366,7 +366,7 @@ def test_public_holidays_are_marked(client: Client) -> None:
 
 def test_home_page_marks_a_public_holiday(client: Client, settings) -> None:
     import_services([club("Saturday club", "SA")], source="clubs")
-    warning = "Public holiday: call before you go."
+    warning = "(public holiday: call to check)"
 
     settings.TODAY = date(2026, 12, 21)
     assert warning in text(page(client, "/"))
