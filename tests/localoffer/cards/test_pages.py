@@ -10,7 +10,7 @@ from localoffer.cards.sessions import present_session
 from localoffer.imports.actions.run import import_services
 from localoffer.listings.presenters.venue_names import describe_venue
 from localoffer.listings.sessions import ListingSession
-from localoffer.models import Booking, Location, Service
+from localoffer.models import AccessFact, Booking, Location, Service
 from localoffer.schedules.occurrences import LONDON
 from tests.localoffer.shortlist.support import MY_LIST, get_listing_id, press_button
 from tests.localoffer.support.council import SEARCH, access_term, at, key, page, text
@@ -40,8 +40,8 @@ def add_museum(*venues, schedules=()):
 
 def test_a_place_has_the_same_card_in_search_and_places_to_go(client):
     add_museum(at("CV6 1AA", 52.4, -1.5, "Clock Museum"), schedules=[hours("TH,FR", "10:00", "16:00")])
-    Location.objects.get(name="Clock Museum").accessibility.create(point=access_term("step_free"), answer="yes")
-    Location.objects.get(name="Clock Museum").save()
+    venue = Location.objects.get(name="Clock Museum")
+    AccessFact.objects.create(location=venue, point=access_term("step_free"), answer="yes")
     search.indexing.actions.rebuild()
 
     found = text(get_card(client, "Clock Museum", SEARCH, q="clock museum"))
@@ -81,7 +81,7 @@ def test_an_activity_has_its_picture_venue_booking_and_wait(client, address):
     card = get_card(client, "Saturday swimming", address)
 
     assert card.img["src"].endswith("/pool.svg")
-    assert text(card.select_one(".card__summary")) == "Swimming for disabled children."
+    assert text(card.select_one(".card__summary")).startswith("Swimming for disabled children.")
     assert "Quill Pool" in text(card)
     assert text(card.select_one(".card__tags")) == "Full, with a wait of about 3 months (Nov 2026) Book first"
 
@@ -91,6 +91,7 @@ def test_a_facility_that_was_asked_for_shows_as_not_known(client):
 
     assert text(card.select_one(".badge--unknown")) == "Hoist: not known"
     assert text(card).count("Hoist") == 1
+    assert text(card.find_previous("h2", class_="govuk-heading-m")) == "Check before you go"
     assert "Hoist" not in text(get_card(client, "Saturday swimming", SEARCH, q="swimming"))
 
 

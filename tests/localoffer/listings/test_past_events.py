@@ -100,7 +100,9 @@ def test_related_activity_shows_that_it_has_ended(client: Client, monkeypatch) -
     hit = Hit("1", "activity", "Summer camp", "/", "", "", card={"when": "Last day: 28 August 2026", "cost": "£5"})
     monkeypatch.setattr("localoffer.listings.views.get_similar_listings", lambda service: (hit,))
 
-    assert "Summer camp Activity £5 Last day: 28 August 2026." in text(page(client, create_event().get_absolute_url()).main)
+    assert "Summer camp Activity £5 Last day: 28 August 2026." in text(
+        page(client, create_event().get_absolute_url()).main
+    )
 
 
 def test_an_event_without_a_last_day_is_not_over(settings) -> None:

@@ -743,7 +743,11 @@ def test_related_listing_is_called_online_only_if_it_is(client):
 
     rows = page(client, address, status=410).select(".hits li")
 
-    assert set(map(text, rows)) == {"Chat Service Online or by phone", "Quiz Service Online or by phone", "Music Service"}
+    assert set(map(text, rows)) == {
+        "Chat Service Online or by phone",
+        "Quiz Service Online or by phone",
+        "Music Service",
+    }
 
 
 def key_facts(client: Any, **values: Any) -> dict[str, str]:

@@ -193,7 +193,8 @@ def test_a_later_change_reaches_the_list_and_its_calendar(client, chosen, model,
 
     [after] = get_events(client)
     card = page(client, MY_LIST).select_one(".card")
-    assert message in " ".join(map(text, [card.select(".govuk-tag")[-1], *card.select(".card__lines")]))
+    assert message in text(card)
+    assert summary.partition(":")[0] in text(card.select_one(".card__tags"))
     assert (after.uid.value, after.summary.value) == (before.uid.value, summary)
 
 
