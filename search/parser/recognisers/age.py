@@ -31,6 +31,9 @@ _PERSON = (
     r"daughter who|stepson|stepdaughter|foster child|little one|eldest|oldest|youngest|one is|other is|who|whos|brothers|sisters)"
 )
 _IS = r"(?: (?:is|are|is only|who is|whos|aged?|of|just|just turned|has just turned|turned|both|only|s))*"
+_AGE_VERBS = frozenset(
+    {"is", "are", "s", "hes", "shes", "whos", "theyre", "age", "aged", "turned", "just", "only", "both", "of"}
+)
 _UNIT = r"(?: ?(?:y o|y|yo|yr|yrs|years?)(?: olds?| of age)?|(?:y|yr)old)"
 # "For 2 years" is a duration.
 _UNIT_OLD = r"(?: ?(?:y o|y|yo|yr|yrs)(?: olds?| of age)?| ?years? (?:olds?|of age)|(?:y|yr)old)"
@@ -288,14 +291,21 @@ def _ranges(stream: TokenStream) -> Iterator[Ages]:
 
 def _explicit(stream: TokenStream) -> Iterator[Ages]:
     for match, span in stream.find(_EXPLICIT):
-        numbers = [
-            match[name]
-            for name in ("aged", "aged_too", "old", "old_too", "also", "years", "also_olds", "olds", "digits")
-        ]
+        names = ("aged", "aged_too", "old", "old_too", "also", "years", "also_olds", "olds", "digits")
+        numbers = [match[name] for name in names if not _is_a_pronoun(match, name)]
         limit = MAX_IMPLICIT_AGE if match["old"] else MAX_AGE
         for age in (_number(number) for number in numbers if number):
             if age <= limit:
                 yield Ages(_from_number(stream, span, match["person"]), age, age)
+
+
+def _is_a_pronoun(match: re.Match[str], group: str) -> bool:
+    """Return whether "one" after a person picks out a child ("twins one has autism"), instead of giving an age."""
+    if group not in ("old", "old_too") or match[group] != "one":
+        return False
+    has_unit = match.end(group) < match.end()
+    follows_verb = match["person"].split()[-1] in _AGE_VERBS
+    return not (has_unit or follows_verb)
 
 
 def _bare(stream: TokenStream) -> Iterator[Ages]:

@@ -32,6 +32,9 @@ def read(text):
         ("he is in yr 7", ["11-12"]),
         ("y10", ["14-15"]),
         ("year one", ["5-6"]),
+        ("my son is one", ["1"]),
+        ("girl one year old", ["1"]),
+        ("kids 7 and one in a buggy", ["7"]),
         ("starting reception", ["4-5"]),
         ("key stage 2", ["7-11"]),
         ("toddler group", ["1-3"]),
@@ -88,6 +91,8 @@ def test_ages_are_recognised(typed, values):
         "i cant pick him up at 3",
         "doesnt finish school at 3",
         "still at work at 5",
+        "three kids one in a wheelchair",
+        "twins one has autism",
         "",
     ],
 )
