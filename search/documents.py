@@ -52,17 +52,23 @@ GUIDE_KINDS = ("guide", "apply")
 ADVICE_KINDS = ("guide", "apply", "contact", "decision")
 # The kinds that a child goes to.
 PLACE_KINDS = ("activity", "event", "childcare", "setting")
+# The second `kind` code of a listing that is a place to go, such as a park or a museum.
+PLACE = "place"
+# The `access` code of a venue that is under cover.
+INDOORS = "indoors"
 LEISURE_TOPIC = "things-to-do"
 # The `focus` code of a document that is not meant for particular needs.
 ALL_NEEDS = "all_needs"
 # The `focus` code of a listing that is full.
 NO_SPACES = "no_spaces"
+# The `focus` codes of a listing that has a wait for a place, and of one with no session after today.
+HAS_WAIT, ENDING = "has_wait", "ending"
 # Facets whose codes are combined with AND ("step-free and a hoist"). The others use OR.
 CONJUNCTIVE_FACETS = frozenset({"access"})
 # The kinds of the site's other pages and its files, which are results only if `SearchRequest.page_ids` has them.
 PAGE, TOPIC, TRANSLATION, STRATEGY, CONSULTATION = "page", "topic", "translation", "strategy", "consultation"
-FILE = "file"
-PAGE_KINDS = (PAGE, TOPIC, TRANSLATION, STRATEGY, CONSULTATION, FILE)
+FILE, PRIORITY = "file", "priority"
+PAGE_KINDS = (PAGE, TOPIC, TRANSLATION, STRATEGY, CONSULTATION, FILE, PRIORITY)
 # A glossary entry is never a result. It is shown above them.
 DEFINITION = "definition"
 SITE_KINDS = (*PAGE_KINDS, DEFINITION)
@@ -139,6 +145,7 @@ class SearchDocument:
     - `card`: display text for the results page (cost, ages, times, waiting list).
     - `signs`: match keys for de-duplication (postcodes, phone numbers and URLs).
     - `sessions`: every session, but only if some have their own ages or price.
+    - `is_place_to_go`: it has the `kind` code PLACE as well as its own.
     """
 
     id: str
@@ -162,6 +169,11 @@ class SearchDocument:
     card: Mapping[str, str] = field(default_factory=lambda: MappingProxyType({}))
     signs: frozenset[str] = frozenset()
     sessions: tuple[DocumentSession, ...] = ()
+    is_place_to_go: bool = False
+
+    @property
+    def kind_codes(self) -> list[str]:
+        return [self.kind, PLACE] if self.is_place_to_go else [self.kind]
 
     @property
     def reaches_anywhere(self) -> bool:

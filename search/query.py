@@ -145,7 +145,7 @@ class Preference:
 
     @property
     def is_access_need(self) -> bool:
-        return self.filter == "access" and bool(self.codes) and not self.refused
+        return self.filter == "access" and bool(self.codes) and not (self.refused or self.weak)
 
     @property
     def is_about_attending(self) -> bool:
@@ -212,6 +212,7 @@ class SearchRequest:
     - `says_more_than_filters`: the query has a subject, even if all its words were parsed as filters.
     - `names_a_type`: the query asks for a type of listing, such as a club, whichever type is now selected.
     - `intent`: whether the query asks for advice, something to attend or a school.
+    - `wants_outing`: the query asks for somewhere to go, so places to go lead.
 
     Filters:
 
@@ -261,6 +262,7 @@ class SearchRequest:
     without_session: frozenset[str] = frozenset()
     session_gaps: Mapping[Preference, frozenset[str]] = field(default_factory=lambda: MappingProxyType({}))
     other_ages: tuple[float, ...] = ()
+    wants_outing: bool = False
 
     @property
     def ages(self) -> tuple[float, ...]:
@@ -360,6 +362,14 @@ class Advice(NamedTuple):
 
     guide_ids: frozenset[str] = frozenset()
     place_ids: frozenset[str] = frozenset()
+
+
+class LeisureListings(NamedTuple):
+    """The activities, events and places among some results, the places alone, and those that cannot be attended."""
+
+    leisure_ids: frozenset[str]
+    place_ids: frozenset[str]
+    unavailable_ids: frozenset[str]
 
 
 class Definition(NamedTuple):

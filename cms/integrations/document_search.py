@@ -1,4 +1,4 @@
-"""Index the strategies and plans in force, and open consultations, as the public reads them.
+"""Index the strategies and plans in force, their priorities, and open consultations, as the public reads them.
 
 The daily refresh picks up the dates on which an edition takes effect and a consultation opens or closes.
 """
@@ -9,17 +9,31 @@ from typing import Any
 from bs4 import BeautifulSoup
 from django.db.models import Model, QuerySet
 from django.db.models.signals import post_save
+from django.utils import timezone
 
 from governance.documents.approval_status import BEGUN
 from governance.documents.selectors import get_document_overview
 from governance.ledger import visibility
-from governance.models import Consultation, Decision, Document, Edition, Erasure, Pin, Withholding
+from governance.models import (
+    Consultation,
+    Decision,
+    Document,
+    Edition,
+    Erasure,
+    Pin,
+    PlanAction,
+    PlanAmendment,
+    PlanYear,
+    Priority,
+    Withholding,
+)
 from governance.models.redaction import reader
+from governance.plan import selectors as plans
 from governance.prior_approvals import selectors as prior_approvals
 from governance.signals import record_changed
 from localoffer.listings.presenters.text import opening_sentences
 from search import registry
-from search.documents import CONSULTATION, STRATEGY, SearchDocument
+from search.documents import CONSULTATION, PRIORITY, STRATEGY, SearchDocument
 from search.indexing import outbox
 from signpost.dates import format_date
 
@@ -27,8 +41,11 @@ from signpost.dates import format_date
 def register() -> None:
     registry.register_source(registry.build_row_source(STRATEGY, build_strategy_documents))
     registry.register_source(registry.build_row_source(CONSULTATION, build_consultation_documents))
+    registry.register_source(registry.build_row_source(PRIORITY, build_priority_documents))
     record_changed.connect(_on_record_changed)
     post_save.connect(_on_consultation_save, sender=Consultation)
+    for plan_model in (Priority, PlanAction, PlanAmendment):
+        post_save.connect(_on_plan_save, sender=plan_model)
     for model in (Withholding, Erasure):
         post_save.connect(_on_redaction, sender=model)
 
@@ -68,6 +85,37 @@ def _build_strategy(document: Document, edition: Edition, pin: Pin | None) -> Se
     )
 
 
+def build_priority_documents(pks: Collection[int] | None) -> list[SearchDocument]:
+    """Return the priorities of the approved, public plans that are running, or else of the latest one."""
+    today = timezone.localdate()
+    with reader.unredacted(), reader.as_the_public(reader.Redactor()):
+        approved = plans.approved_years(today)
+        main = plans.current_year(today, years=approved)
+        current = [year for year in approved if year == main or year.starts_on <= today <= year.ends_on]
+        return [
+            _build_priority(year, progress)
+            for year in current
+            if not (year.edition.is_withheld or year.edition.document.is_withheld)
+            for progress in plans.priorities_with_progress(year, today)
+            if (pks is None or progress.priority.pk in pks) and not progress.priority.is_withheld
+        ]
+
+
+def _build_priority(year: PlanYear, progress: plans.PriorityProgress) -> SearchDocument:
+    priority = progress.priority
+    actions = (f"{each.action.title}\n{each.action.description}" for each in progress.actions)
+    return SearchDocument(
+        id=f"{PRIORITY}:{priority.pk}",
+        kind=PRIORITY,
+        url=priority.get_absolute_url(),
+        title=priority.title,
+        summary=f"{year}, priority {priority.number}. {opening_sentences(priority.description)}".strip(),
+        terms="Council plan priority",
+        body="\n".join((priority.description, priority.origin, *actions)),
+        reach="city",
+    )
+
+
 def build_consultation_documents(pks: Collection[int] | None) -> list[SearchDocument]:
     """The draft under consultation is left out, because no board has approved it."""
     with reader.unredacted(), reader.as_the_public(reader.Redactor()):
@@ -99,6 +147,15 @@ def _on_consultation_save(instance: Consultation, **kwargs: Any) -> None:
     outbox.enqueue_rows(CONSULTATION, [instance.pk])
 
 
+def _on_plan_save(instance: Priority | PlanAction | PlanAmendment, **kwargs: Any) -> None:
+    """Follow corrections and amendments, which change an approved plan without a new edition."""
+    if isinstance(instance, PlanAmendment):
+        instance = instance.action
+    pk = instance.priority_id if isinstance(instance, PlanAction) else instance.pk
+    approved = Priority.objects.filter(pk=pk, year__edition__state__in=BEGUN)
+    outbox.enqueue_rows(PRIORITY, approved.values_list("pk", flat=True))
+
+
 def _on_redaction(**kwargs: Any) -> None:
     """Queue everything, because any snapshot may repeat the text."""
     _queue(Edition.objects.all())
@@ -108,3 +165,5 @@ def _queue(editions: QuerySet[Edition]) -> None:
     rows = list(editions.values_list("document", "consultations"))
     outbox.enqueue_rows(STRATEGY, (document for document, _ in rows))
     outbox.enqueue_rows(CONSULTATION, (consultation for _, consultation in rows if consultation))
+    priorities = Priority.objects.filter(year__edition__document__in={document for document, _ in rows})
+    outbox.enqueue_rows(PRIORITY, priorities.values_list("pk", flat=True))

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
-from datetime import date, time
+from datetime import date, time, timedelta
 from decimal import Decimal
 
 from localoffer.lib.values.prices import FREE_FOR_ALL, states_price
@@ -26,11 +26,13 @@ from localoffer.models.services.choices import NO_DIAGNOSIS, WITHOUT_DIAGNOSIS
 from localoffer.schedules.descriptions import is_upcoming
 from localoffer.schedules.occurrences import LONGEST_EVENT, SchoolCalendar, rule_days, weekdays
 from localoffer.schedules.school_calendar import school_calendar
+from localoffer.schedules.yearly_limits import get_yearly_limits
 from search.documents import DAY_PARTS, DAYS, PERIOD, half_hours, slots
 
 FULL_PRICE = ("", Payer.CHILD, Payer.FAMILY)
 FREE_CODES = frozenset({"free", "under_5", "under_10"})
 SESSION_KINDS = (Kind.ACTIVITY, Kind.EVENT, Kind.SUPPORT_GROUP)
+_STARTS_SOON = timedelta(weeks=4)
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,13 +55,14 @@ class VenueAccess:
 def get_facet_codes(service: Service, *, on: date, calendar: SchoolCalendar) -> dict[str, frozenset[str]]:
     """Return the codes of `service` (fetched `with_parts`) by facet, including query-only facets with no filter."""
     running = [schedule for schedule in get_schedules(service) if is_upcoming(schedule, on)]
+    in_season = [schedule for schedule in running if not _is_out_of_season(schedule, on)]
     facets: dict[str, set[str]] = {
         "need": {NO_DIAGNOSIS} if service.diagnosis in WITHOUT_DIAGNOSIS else set(),
         "topic": set(),
         "kind": {service.kind},
-        "day": get_weekdays(running),
+        "day": get_weekdays(in_season),
         "time": get_day_parts(running),
-        "slot": get_slots(running),
+        "slot": get_slots(in_season),
         "hour": set(half_hours(get_time_ranges(running))),
         "rhythm": get_frequencies(running),
         "season": get_seasons(running, calendar),
@@ -79,6 +82,20 @@ def get_facet_codes(service: Service, *, on: date, calendar: SchoolCalendar) -> 
         facets["access_partly"] = {code for venue in venues for code in venue.partly}
         facets["access_no"] = {code for venue in venues for code in venue.no}
     return {facet: frozenset(map(str, values)) for facet, values in facets.items() if values}
+
+
+def _is_out_of_season(schedule: Schedule, on: date) -> bool:
+    """Return whether a repeating session neither runs at this time of year nor starts soon.
+
+    Its weekday would promise a session that a family cannot go to for months. A search for its dates still finds it.
+    """
+    if schedule.is_one_off or schedule.season == Season.SCHOOL_HOLIDAYS:
+        return False
+    soon = on + _STARTS_SOON
+    if schedule.valid_from and schedule.valid_from > soon:
+        return True
+    months = get_yearly_limits(schedule).months
+    return bool(months) and on.month not in months and soon.month not in months
 
 
 def get_access_by_venue(service: Service, on: date) -> dict[ServiceAtLocation, VenueAccess]:

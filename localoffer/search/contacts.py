@@ -7,9 +7,9 @@ from localoffer.shared_contacts.blocks import SharedContactBlock
 from localoffer.shared_contacts.selectors import get_names
 from localoffer.shared_contacts.standard import LOCAL_OFFER_TEAM, get_standard_contacts
 from search.lib import analysis
-from search.parser import HAPPENING
 from search.parser.vocabulary import generic_words
-from search.query import Preference, SearchRequest
+from search.pipeline.urgent_results import NO_ACTIVITIES
+from search.query import SearchRequest
 
 _VERB = r"(?:contact(?:ing)?|(?:tele)?phone|ring|call|email|get in touch with|get hold of)"
 _DETAILS = r"(?:(?:contact|(?:tele)?phone|email) (?:details|numbers?|address)|number|address)"
@@ -32,8 +32,7 @@ def render_contacts(request: SearchRequest) -> list[str]:
 
 def exclude_activities(request: SearchRequest) -> SearchRequest:
     """Return the request for the results below a contact, where "team" does not mean a sports team."""
-    no_activities = Preference("kind", HAPPENING, refused=True)
-    return replace(request, demands=(*request.demands, no_activities))
+    return replace(request, demands=(*request.demands, NO_ACTIVITIES))
 
 
 def _find_keys(request: SearchRequest) -> list[str]:

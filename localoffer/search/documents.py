@@ -1,7 +1,7 @@
 """Build search documents for listings and guides. This is the Local Offer's only source of search documents."""
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from functools import cache
 from itertools import groupby
 from uuid import UUID
@@ -28,11 +28,11 @@ from localoffer.models import (
     ServiceAtLocation,
     Term,
 )
-from localoffer.models.services.choices import NO_DIAGNOSIS
+from localoffer.models.services.choices import NO_DIAGNOSIS, PLACE_TO_GO
 from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.privacy.masking import masked
 from localoffer.schedules.holiday_schemes import is_holiday_only
-from localoffer.schedules.occurrences import SchoolCalendar, occurrences
+from localoffer.schedules.occurrences import SchoolCalendar, last_day, occurrences
 from localoffer.schedules.school_calendar import load_school_calendar, school_breaks
 from localoffer.schedules.session_notes import get_full_description
 from localoffer.search.schools import get_school_codes, get_school_types
@@ -42,9 +42,12 @@ from localoffer.taxonomy.all_needs import is_for_all_needs
 from search import registry
 from search.documents import (
     ALL_NEEDS,
+    ENDING,
+    HAS_WAIT,
     HORIZON_DAYS,
     MIXED_ACCESS,
     NO_SPACES,
+    PLACE,
     SCHOOL,
     SEVERAL_VENUES,
     DocumentPlace,
@@ -67,9 +70,11 @@ MAX_OCCURRENCES = 200
 FIXED_FACETS: dict[str, tuple[tuple[str, str], ...]] = {
     "kind": (
         *((str(code), str(label)) for code, label in Kind.choices),
+        (PLACE, PLACE_TO_GO),
         *((str(code), str(label)) for code, label in GuideKind.choices),
         ("decision", "Council decision"),
         ("strategy", "Strategy or plan"),
+        ("priority", "Plan priority"),
         ("consultation", "Consultation"),
         ("topic", "Topic"),
         ("page", "Information page"),
@@ -199,7 +204,7 @@ def build_service_document(service: Service, calendar: SchoolCalendar, terms: Na
     inferred = _infer_codes(
         service, terms, exclude={facet for facet, values in facet_codes.items() if values != {NO_DIAGNOSIS}}
     )
-    if _is_holiday_camp(service, calendar):
+    if service.is_place_to_go or _is_holiday_camp(service, calendar):
         inferred = {**inferred, "kind": frozenset({Kind.ACTIVITY.value})}
     hidden_codes = _focus(service, service.name, summary, (service.minimum_age, service.maximum_age))
     if inferred.get("need", frozenset()) - {NO_DIAGNOSIS}:
@@ -207,8 +212,7 @@ def build_service_document(service: Service, calendar: SchoolCalendar, terms: Na
         hidden_codes["focus"] |= get_described_need_codes(inferred["need"])
     if hasattr(service, "school"):
         hidden_codes = get_school_codes(service, hidden_codes["focus"])
-    if service.waiting_open is False:
-        hidden_codes["focus"] |= {NO_SPACES}
+    hidden_codes["focus"] |= _get_availability_codes(service, today)
     if len(places) > 1:
         hidden_codes["venues"] = frozenset({SEVERAL_VENUES, *([] if places[0].access is None else [MIXED_ACCESS])})
     is_located = any(place.point for place in places)
@@ -238,8 +242,21 @@ def build_service_document(service: Service, calendar: SchoolCalendar, terms: Na
             **({} if is_located or service.reaches_anywhere else {"far": DISTANCE_UNKNOWN}),
         },
         signs=get_match_keys(service),
+        is_place_to_go=bool(service.is_place_to_go),
     )
     return add_sessions(document, service, today, calendar)
+
+
+def _get_availability_codes(service: Service, today: date) -> set[str]:
+    """Return the `focus` codes for the reasons that a family could not attend now."""
+    codes = set()
+    if service.waiting_open is False:
+        codes.add(NO_SPACES)
+    if service.waiting_weeks:
+        codes.add(HAS_WAIT)
+    if last_day(get_schedules(service), today + timedelta(days=1), is_event=service.kind == Kind.EVENT):
+        codes.add(ENDING)
+    return codes
 
 
 def _is_holiday_camp(service: Service, calendar: SchoolCalendar) -> bool:

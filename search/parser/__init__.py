@@ -7,7 +7,7 @@ A query is first read as a request. If that shows it to want advice, it is read 
 
 from dataclasses import dataclass, replace
 
-from search.documents import ADVICE_KINDS
+from search.documents import ADVICE_KINDS, INDOORS, PLACE
 from search.parser import vocabulary
 from search.parser.dates import calendar_dates
 from search.parser.dates.times import clock_times
@@ -15,9 +15,11 @@ from search.parser.intent import asks_for_leisure, asks_how, decide_intent, is_t
 from search.parser.recognisers import keywords, location, time, topic
 from search.parser.recognisers.age import find_ages, find_birth_dates, find_invalid_ages
 from search.parser.recognisers.cost import find_costs
+from search.parser.recognisers.governance import find_plan_subject
+from search.parser.recognisers.outings import read_outing
 from search.parser.recognisers.schools import read_schools
 from search.parser.recognisers.topic import MEANING
-from search.parser.recognisers.whats_on import HAPPENING, read_exercise, read_weather, read_whats_on
+from search.parser.recognisers.whats_on import HAPPENING, INDOOR, OUTDOOR, read_exercise, read_weather, read_whats_on
 from search.parser.state import BUILT_IN_NAMES, ParserState
 from search.parser.tokens import TokenStream
 from search.parser.types import NEGATION_PREFIX, Note, ParserContext, Part, PlaceMention
@@ -73,6 +75,7 @@ class ParsedQuery:
     intent: Intent = Intent.UNKNOWN
     subject: str = ""
     wants_leisure: bool = False
+    wants_outing: bool = False
 
 
 def parse_query(text: str, knowledge: ParserContext) -> ParsedQuery:
@@ -80,10 +83,13 @@ def parse_query(text: str, knowledge: ParserContext) -> ParsedQuery:
     # Removing a filter does not change what the query asks for.
     state = _read(text, replace(knowledge, without=()), wants_advice=False)
     filters = [part.preference for part in state.parts if part.preference]
-    intent = decide_intent(state.stream, filters)
-    wants_leisure = intent == Intent.ATTEND and asks_for_leisure(state.stream, filters)
-    if intent == Intent.ADVICE or knowledge.without:
-        state = _read(text, knowledge, wants_advice=intent == Intent.ADVICE)
+    # "What is the council doing about special schools" asks neither for a school nor for advice on choosing one.
+    is_about_plans = bool(find_plan_subject(text))
+    intent = Intent.UNKNOWN if is_about_plans else decide_intent(state.stream, filters)
+    wants_leisure = intent == Intent.ATTEND and (state.wants_outing or asks_for_leisure(state.stream, filters))
+    describes_problem = intent == Intent.ADVICE or is_about_plans
+    if describes_problem or knowledge.without:
+        state = _read(text, knowledge, wants_advice=describes_problem)
     stream = state.stream
     words = keywords.extract_keywords(state)
     subject = ""
@@ -92,8 +98,12 @@ def parse_query(text: str, knowledge: ParserContext) -> ParsedQuery:
         state.hints += words
         words = subject.split()
     parts = time.with_hours(_merge_alternatives(state.parts), state)
+    if state.wants_outing:
+        parts = [_weaken_need(part) for part in parts]
     preferences = list(dict.fromkeys(part.preference for part in parts if part.preference))
     weak_preferences = [Preference("kind", ADVICE_KINDS, weak=True)] if asks_how(stream) else []
+    if state.wants_outing:
+        weak_preferences += _get_outing_preferences(state)
     explained = {at for part in parts for at in range(part.span.first, part.span.end)}
     return ParsedQuery(
         words=" ".join(words),
@@ -109,6 +119,7 @@ def parse_query(text: str, knowledge: ParserContext) -> ParsedQuery:
         intent=intent,
         subject=subject,
         wants_leisure=wants_leisure,
+        wants_outing=state.wants_outing,
     )
 
 
@@ -138,7 +149,24 @@ def _recognise(state: ParserState) -> None:
         read_weather(state)
         read_exercise(state)
         read_whats_on(state)
+        read_outing(state)
         read_schools(state)
+
+
+def _get_outing_preferences(state: ParserState) -> list[Preference]:
+    preferences = [Preference("kind", (PLACE,), weak=True)]
+    if INDOOR in state.asides:
+        preferences.append(Preference("access", (INDOORS,), weak=True))
+    if OUTDOOR in state.asides:
+        preferences.append(Preference("access_no", (INDOORS,), weak=True))
+    return preferences
+
+
+def _weaken_need(part: Part) -> Part:
+    """A park is for every child, whichever needs its listing names."""
+    if part.filter != "need" or not part.preference or part.preference.refused:
+        return part
+    return replace(part, preference=replace(part.preference, weak=True))
 
 
 def _read_costs(state: ParserState) -> None:

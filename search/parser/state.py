@@ -42,6 +42,7 @@ class ParserState:
         self.story_times: list[str] = []
         self.notes: list[Note] = []
         self.asks_where = False
+        self.wants_outing = False
         self.long_phrases: list[Span] = []
 
     def prefer(

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import cache, lru_cache
 
+from search.documents import INDOORS
 from search.lib.analysis import plain, stem, stop_words
 from search.lib.data_files import lines, rows
 from search.parser.phrases import Phrases
@@ -15,7 +16,7 @@ from search.registry import Term
 NAMED_FACETS = ("need", "access", "language")
 # English is the default language, and in a query it usually means the school subject.
 # "Indoors" is a search term, and not an access need that a venue could fail to meet.
-IGNORED_TERMS = frozenset({("language", "en"), ("access", "indoors")})
+IGNORED_TERMS = frozenset({("language", "en"), ("access", INDOORS)})
 MAX_NAME_WORDS = 6
 
 
@@ -142,7 +143,7 @@ def known_words() -> frozenset[str]:
         ),
         *(
             line.replace(",", " ")
-            for name in ("everyday_words.csv", "narrower_words.csv", "leisure_activities.txt")
+            for name in ("everyday_words.csv", "narrower_words.csv", "outing_words.csv", "leisure_activities.txt")
             for line in lines(name)
         ),
         *lines("time_and_money_words.txt"),

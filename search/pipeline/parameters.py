@@ -150,7 +150,14 @@ def read_parameters(parameters: QueryDict, *, count_only: bool = False) -> Searc
     correction = None if literal or is_translated else correct_query(truncated)
     translation = translate_query(truncated, language) if is_translated else ""
     corrected_query = translation if is_translated else correction.text if correction else truncated
-    parsed = ParsedQuery(truncated) if literal else _parse(corrected_query, without, thesaurus.active_thesaurus())
+    asks_for_help = parameters.get(HELP_NOW[0]) == HELP_NOW[1]
+    assessment = assess(
+        add_translated_danger(query, translation), corrected=corrected_query, language=language, in_danger=asks_for_help
+    )
+    if literal:
+        parsed = ParsedQuery(truncated)
+    else:
+        parsed = _parse(corrected_query, without, thesaurus.active_thesaurus(), assessment.is_emergency)
     near = _near(typed["near"], problems) if typed["near"] else parsed.near
     ages = () if any(item.filter == "age" for item in demanded) else _ages(typed["age"], problems)
     hard = _ExplicitFilters(filters, typed, merge_filters(demanded), ages, parsed.preferences, near)
@@ -160,10 +167,6 @@ def read_parameters(parameters: QueryDict, *, count_only: bool = False) -> Searc
         problems.append(Problem("area", outside))
     if parsed.asks_where and not near and not typed["near"]:
         problems.append(Problem("near", f"Tell us a postcode or a part of {area().label} to see what is near you."))
-    asks_for_help = parameters.get(HELP_NOW[0]) == HELP_NOW[1]
-    assessment = assess(
-        add_translated_danger(query, translation), corrected=corrected_query, language=language, in_danger=asks_for_help
-    )
     if literal:
         request = SearchRequest(parsed.words)
     else:
@@ -187,6 +190,7 @@ def read_parameters(parameters: QueryDict, *, count_only: bool = False) -> Searc
         language=language,
         intent=parsed.intent,
         wants_leisure=parsed.wants_leisure,
+        wants_outing=parsed.wants_outing,
     )
     if is_translated:
         request = apply_translation(request, translation)
@@ -299,6 +303,8 @@ def _semantic_text(text: str, parsed: ParsedQuery) -> str:
     """
     if parsed.subject:
         return parsed.subject
+    if parsed.wants_outing:
+        return parsed.words
     if not parsed.asides and _is_out_of_vocabulary(parsed.words):
         return ""
     wants_exercise = SPORT in parsed.asides
@@ -347,8 +353,9 @@ def _clean(text: str, longest: int) -> str:
 
 
 @cache_per_request
-def _parse(text: str, without: tuple[str, ...], synonyms: thesaurus.Thesaurus) -> ParsedQuery:
-    return parse_query(text, replace(_parser_context(synonyms), without=frozenset(without)))
+def _parse(text: str, without: tuple[str, ...], synonyms: thesaurus.Thesaurus, is_emergency: bool) -> ParsedQuery:
+    context = replace(_parser_context(synonyms), without=frozenset(without), is_emergency=is_emergency)
+    return parse_query(text, context)
 
 
 @cache_per_request

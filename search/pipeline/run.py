@@ -10,7 +10,7 @@ from search.indexing import daily_refresh, outbox
 from search.pipeline import urgent_results
 from search.pipeline.advice import find_advice, lead_with_guide
 from search.pipeline.browsing import rank_for_browsing
-from search.pipeline.browsing.leisure import find_non_leisure, lead_with_activity
+from search.pipeline.browsing.leisure import find_ended, find_non_leisure, lead_with_activity, lead_with_attendable
 from search.pipeline.browsing.specialists import lead_with_need, rank_for_need
 from search.pipeline.exact_title import promote_title_matches
 from search.pipeline.guesses.close_guides import find_close_guides, find_unsafe_guides, offer_guides
@@ -18,6 +18,7 @@ from search.pipeline.guesses.unknown_facts import mark_unknown_facts
 from search.pipeline.sessions import recount_facets, require_same_session, require_same_venue
 from search.pipeline.site.definitions import find_definition
 from search.pipeline.site.pages import include_pages, place_best_file, place_pages
+from search.pipeline.site.priorities import lead_with_priority
 from search.pipeline.site.promotions import add_promoted
 from search.pipeline.site.stubs import place_stubs
 from search.pipeline.site.translations import lead_with_translations
@@ -70,7 +71,7 @@ def execute_search(request: SearchRequest, *, relevant_only: bool = False) -> Se
         support = ()
     elif support:
         advice = Advice()
-    request = replace(request, excluded=request.excluded | advice.place_ids)
+    request = replace(request, excluded=request.excluded | advice.place_ids | find_ended(request))
     guide_ids: frozenset[str] = frozenset()
     if relevant_only and request.question:
         guide_ids = find_close_guides(request, assessment)
@@ -84,7 +85,11 @@ def execute_search(request: SearchRequest, *, relevant_only: bool = False) -> Se
     result = recount_facets(result, replace(selected, excluded=request.excluded, cutoff=request.cutoff))
     result = lead_with_guide(result, request, advice)
     result = lead_with_activity(result, request)
-    result = place_pages(promote_title_matches(result, request), request)
+    result = promote_title_matches(result, request)
+    if not assessment.is_emergency:
+        result = lead_with_attendable(result, request)
+    result = place_pages(result, request)
+    result = lead_with_priority(result, request)
     result = lead_with_need(result, need_leaders)
     result = place_best_file(result, request)
     result = lead_with_translations(result, request)

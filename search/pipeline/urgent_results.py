@@ -6,7 +6,7 @@ from functools import cache
 
 from search.backends import local_engine
 from search.crisis.assessment import Assessment, assess
-from search.documents import LEISURE_TOPIC
+from search.documents import LEISURE_TOPIC, PLACE
 from search.lib import analysis
 from search.lib.data_files import lines
 from search.models import CrisisTheme
@@ -14,7 +14,8 @@ from search.parser import HAPPENING
 from search.query import Concept, Cutoff, Hit, Preference, SearchRequest, SearchResult, any_of
 from search.semantic import example_phrases
 
-NO_LEISURE = (Preference("kind", HAPPENING, refused=True), Preference("topic", (LEISURE_TOPIC,), refused=True))
+NO_ACTIVITIES = Preference("kind", (*HAPPENING, PLACE), refused=True)
+NO_LEISURE = (NO_ACTIVITIES, Preference("topic", (LEISURE_TOPIC,), refused=True))
 # Names of activities that are just as common in a description of danger: "running away", "left overnight".
 AMBIGUOUS_ACTIVITIES = frozenset(
     {"running", "climbing", "swim", "pool", "park", "playground", "forest", "outdoors", "overnight", "residential"}
@@ -109,7 +110,7 @@ def _support_request(names: Sequence[str]) -> SearchRequest:
 
 
 def _asks_for_leisure(request: SearchRequest, assessment: Assessment) -> bool:
-    leisure = {*HAPPENING, LEISURE_TOPIC}
+    leisure = {*HAPPENING, PLACE, LEISURE_TOPIC}
     if not leisure.isdisjoint((*request.filters.get("kind", ()), *request.filters.get("topic", ()))):
         return True
     dangers = assessment.dangers

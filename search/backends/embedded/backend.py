@@ -31,10 +31,10 @@ from search.backends.embedded.ordering import (
     get_first_page,
     order_rows,
 )
-from search.backends.leisure import match_non_leisure
+from search.backends.leisure import match_ended, match_leisure, match_non_leisure, match_unavailable
 from search.backends.next_occurrence import occurrence_filter
 from search.backends.unknown_facts import match_stated
-from search.documents import SITE_KINDS, SearchDocument
+from search.documents import PLACE, SITE_KINDS, SearchDocument
 from search.query import (
     MAX_RELATED_DECISIONS,
     PAGE_SIZE,
@@ -43,6 +43,7 @@ from search.query import (
     Cutoff,
     Definition,
     Hit,
+    LeisureListings,
     Preference,
     SearchRequest,
     SearchResult,
@@ -171,6 +172,15 @@ class EmbeddedEngine:
             return pages | files | schools.find_named(db, columns, request.corrected_question)
 
     @_recover_from_corruption
+    def find_priority(self, request: SearchRequest) -> tuple[Hit, ...]:
+        """Return the plan priority that is about the request's subject, if there is one, for either backend."""
+        with self._snapshot() as (db, columns):
+            ids = _read_ids(db, rows_of(site_pages.match_priority(db, columns, request)))
+        if not ids:
+            return ()
+        return self.search(SearchRequest(page_ids=ids, cutoff=Cutoff(ids, frozenset(), is_guess=False))).hits
+
+    @_recover_from_corruption
     def find_advice(self, request: SearchRequest) -> Advice:
         """Return the guide to lead with and the places to leave out, for either backend."""
         with self._snapshot() as (db, columns):
@@ -211,6 +221,21 @@ class EmbeddedEngine:
         """Return the IDs to leave out of a list of things to do, for either backend."""
         with self._snapshot() as (db, columns):
             return _read_ids(db, rows_of(match_non_leisure(columns)))
+
+    @_recover_from_corruption
+    def find_ended(self, kinds: Sequence[str]) -> frozenset[str]:
+        """Return the IDs of the listings of these kinds whose last session is over, for either backend."""
+        with self._snapshot() as (db, columns):
+            return _read_ids(db, rows_of(match_ended(columns) & columns.having("kind", kinds, all_of_them=False)))
+
+    @_recover_from_corruption
+    def classify_leisure(self, ids: Sequence[str]) -> LeisureListings:
+        """Sort the IDs on a page into the groups of `LeisureListings`, for either backend."""
+        with self._snapshot() as (db, columns):
+            rows = db.execute(_ROWS_BY_ID, (json.dumps(ids),)).fetchall()
+            places = columns.having("kind", (PLACE,), all_of_them=False)
+            groups = map(unpacked, (match_leisure(columns), places, match_unavailable(columns)))
+            return LeisureListings(*(frozenset(key for key, row in rows if group[row]) for group in groups))
 
     @_recover_from_corruption
     def find_translations(self, language: str) -> frozenset[str]:

@@ -8,13 +8,15 @@ from collections.abc import Sequence
 
 import numpy as np
 
-from search.backends.embedded.columns import Bits, Columns, row_bits, rows_of
+from search.backends.embedded.columns import Bits, Columns, row_bits, rows_of, unpacked
+from search.backends.embedded.cutoff import CONFIDENT_SIMILARITY, SOME_WORDS_SIMILARITY
 from search.backends.embedded.matching import ConceptMatcher, having_all
 from search.documents import (
     CONSULTATION,
     DEFINITION,
     FILE,
     PAGE_KINDS,
+    PRIORITY,
     SCHOOL,
     SITE_KINDS,
     STRATEGY,
@@ -24,6 +26,7 @@ from search.documents import (
 from search.lib import analysis
 from search.lib.language_codes import ENGLISH
 from search.query import Concept, Intent, SearchRequest, Variant, any_of, verbatim
+from search.semantic import embeddings
 
 # This many of a strategy's title words are unlikely to be about something else.
 MIN_TITLE_WORDS = 3
@@ -41,6 +44,8 @@ def match_pages(db: sqlite3.Connection, columns: Columns, request: SearchRequest
     matcher = ConceptMatcher(db, columns, concepts if has_subject else [any_of([text])], verbatim=verbatim(text))
     full = matcher.with_all()
     pages = full & _of_kind(columns, *PAGE_KINDS) & ~_of_kind(columns, FILE)
+    if not request.with_decisions:
+        pages &= ~_of_kind(columns, PRIORITY)  # Its title names a subject on which a family wants help, not a plan.
     if request.language != ENGLISH:
         pages &= ~_of_kind(columns, TRANSLATION)  # These come from `match_translations`.
     if request.intent == Intent.ADVICE and request.is_a_story and not request.with_decisions:
@@ -84,6 +89,23 @@ def match_files(db: sqlite3.Connection, columns: Columns, request: SearchRequest
     rows = rows_of(found)
     best = np.argsort(-matcher.scores(rows), kind="stable")[:MAX_FILES]
     return row_bits(rows[best], columns.size)
+
+
+def match_priority(db: sqlite3.Connection, columns: Columns, request: SearchRequest) -> Bits:
+    """Return the priority that is closest to the request's subject, if any is about it."""
+    rows = rows_of(_of_kind(columns, PRIORITY) & columns.alive)
+    vector = embeddings.embed_query(request.meant)
+    if vector is None or not len(rows):
+        return columns.nobody
+    matcher = ConceptMatcher(db, columns, request.concepts)
+    similarity = embeddings.cosine_similarity(vector, columns.meanings[rows])
+    has_all_words = unpacked(matcher.with_all())[rows]
+    has_some_words = unpacked(matcher.with_some())[rows]
+    is_similar = similarity >= np.where(has_some_words, CONFIDENT_SIMILARITY, SOME_WORDS_SIMILARITY)
+    is_about_it = has_all_words | is_similar
+    scores = embeddings.hybrid_score(matcher.scores(rows), np.ones(len(rows)), similarity)
+    best = np.argsort(-scores[is_about_it], kind="stable")[:1]
+    return row_bits(rows[is_about_it][best], columns.size)
 
 
 def match_translations(columns: Columns, language: str) -> Bits:

@@ -29,7 +29,7 @@ from search.lib import analysis, dates
 from search.semantic import embeddings
 
 # Increment this when the tables or tokenisation change. An older file is emptied and must be rebuilt.
-SCHEMA = 24
+SCHEMA = 25
 LOCK_TIMEOUT_SECONDS = 20
 FULL_TEXT_BATCH_SIZE = 200
 # The duration of an occurrence with no end time.
@@ -319,7 +319,7 @@ def _fingerprint(document: SearchDocument, values: tuple[object, ...]) -> str:
 def _content_values(document: SearchDocument) -> tuple[object, ...]:
     """The columns from `kind` to `alike`."""
     codes, told = _lists(document.codes), _lists(document.told)
-    codes["kind"] = [document.kind]
+    codes["kind"] = document.kind_codes
     places = [
         {
             "at": place.point and (place.point.latitude, place.point.longitude),

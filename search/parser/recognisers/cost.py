@@ -34,7 +34,7 @@ _CARER = re.compile(
 )
 _FREE = re.compile(
     r"(?<!\bstep )"
-    r"\b(?:(?:for |totally |completely |that are |thats |which is |anything )?free(?: of (?:charge|cost))?|no (?:cost|charge|fee|money)|(?:im |were )?(?:skint|brassic)(?= .*\b(?:to do|activit|club|days? out))|cost(?:s|ing)? nothing|(?:dont|doesnt|not|without) (?:having to )?(?:cost anything|pay(?:ing)?)|nothing to pay|wont cost(?! (?:too |much|a |the |an )))\b"
+    r"\b(?:(?:for |totally |completely |that are |thats |which is )?free(?: of (?:charge|cost))?|no (?:cost|charge|fee|money)|(?:im |were )?(?:skint|brassic)(?= .*\b(?:to do|activit|club|days? out))|cost(?:s|ing)? nothing|(?:dont|doesnt|not|without) (?:having to )?(?:cost anything|pay(?:ing)?)|nothing to pay|wont cost(?! (?:too |much|a |the |an )))\b"
     r"(?! (?:school|transport|taxi|nursery|childcare|hours|time|bus|places? at nursery|from|prescription|travel|swim lessons? at school|sheet|fall|kick|meal|meals|spirit)\b)"
 )
 _CHEAP = re.compile(

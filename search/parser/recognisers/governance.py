@@ -2,7 +2,7 @@
 
 import re
 
-from search.lib.analysis import plain
+from search.lib.analysis import plain, stop_words
 from search.lib.request_cache import cache_per_request
 
 _COUNCIL = r"(?:the )?(?:council|local authority|la)"
@@ -14,6 +14,11 @@ _GOVERNANCE_TERMS = re.compile(
     r"who (?:agreed|closed|cut|put up|raised|signed off)|when (?:was|were) (?:\w+ ){1,5}(?:agreed|adopted|signed off)|"
     rf"(?:is|are|was) {_COUNCIL} (?:going to |\w+ing\b)|why (?:did|has|have) {_COUNCIL} (?:\w+ )?(?:clos|cut|rais|chang|put|stop)\w*|"
     rf"{_COUNCIL}s? (?:is |are |has |have )?(?:plans?|planning|agreed?|doing about|building|closing|cutting))\b"
+)
+# A question about the work in hand, as opposed to one about a past decision or a board.
+_PLANS = re.compile(
+    rf"\b(?:{_COUNCIL}s? (?:is |are |has |have )?(?:going to|doing|done|plans?|planning|building|improving)(?: (?:to )?do)?|"
+    r"(?:being done|are you doing) (?:about|to)|plans? (?:to (?:build|open)|for (?:more|new|a new))|priorities)\b"
 )
 # The same words used for games, aids, or decisions about or by one child.
 _OTHER_SENSES = re.compile(
@@ -30,4 +35,14 @@ _OTHER_SENSES = re.compile(
 @cache_per_request
 def asks_about_decisions(text: str) -> bool:
     """Return whether `text` is about council decisions. Never raises."""
-    return bool(_GOVERNANCE_TERMS.search(_OTHER_SENSES.sub("", " ".join(plain(text)))))
+    words = _OTHER_SENSES.sub("", " ".join(plain(text)))
+    return bool(_GOVERNANCE_TERMS.search(words) or _PLANS.search(words))
+
+
+@cache_per_request
+def find_plan_subject(text: str) -> str:
+    """Return the subject of a question about the council's plans, or "" for any other query."""
+    words = " ".join(plain(text))
+    if not _PLANS.search(words):
+        return ""
+    return " ".join(word for word in _PLANS.sub("", words).split() if word not in stop_words())

@@ -19,12 +19,14 @@ _OPEN_QUESTION = re.compile(
     r"planned|happening|bored|nothing|entertain\w*|occup(?:y|ied)|busy|outings?|(?:go|get) out(?: of the house)?)\b"
 )
 _ANYTHING_ON = re.compile(r"thing (?:going on|happening|on(?: for| near| in| around|$))\b")
-_OUTING = re.compile(r"\b(?:some|any)where (?:\w+ ){1,3}to (?:go|take)\b")
-_RAIN = re.compile(r"\b(?:raining|rainy(?: days?)?|it rains|in the rain|(?:wet|bad) weather|(?<=on a )wet(?: day)?)\b")
+_SOMEWHERE_TO_GO = re.compile(r"\b(?:some|any)where (?:\w+ ){1,3}to (?:go|take)\b")
+RAIN = re.compile(
+    r"\b(?:raining|(?<=its )pouring(?: down)?|(?:chucking|tipping) it down|rainy(?: days?)?|it rains|in the rain|(?:wet|bad) weather|(?<=on a )wet(?: day)?)\b"
+)
 _EXERCISE = re.compile(
     r"\b(?:(?:to|will) (?:tire|wear) (?:him|her|them|the kids) out|(?:burn|run) (?:off )?(?:\w+ ){0,2}energy|let off steam)\b"
 )
-SPORT = "sport"
+SPORT, INDOOR, OUTDOOR = "sport", "indoor", "outdoor"
 _OUTDOORS = ("outdoor", "forest", "playground", "farm", "allotment", "gardening", "cycling", "fun day")
 _NOT_LEISURE = re.compile(r"\b(?:help|support|advice|services?|someone|somebody|open now)\b")
 _FILLER = frozenset({"shall", "else", "round", "nearby", "locally", "interesting", "up", "open"})
@@ -34,17 +36,17 @@ _LINKING_WORDS = frozenset(
 )  # fmt: skip
 # These give a time, but ask for something else: "playscheme", "open now".
 _OTHER_SUBJECT = re.compile(r"scheme|\bhaf\b|\bnow\b", re.IGNORECASE)
-_OUTING_FILTERS = SCHEDULE_FACETS | {"age", "need", "near", "miles", "cost", "access"}
+OUTING_FILTERS = SCHEDULE_FACETS | {"age", "need", "near", "miles", "cost", "access"}
 
 
 def read_weather(state: ParserState) -> None:
     """Rule out outdoor places on a wet day. As a search term, "rain" would find nothing else."""
-    for _, span in state.stream.find(_RAIN):
+    for _, span in state.stream.find(RAIN):
         state.stream.take(span)
         if state.is_wanted("words", "not-outdoors"):
             preference = Preference("words", words="outdoors", concepts=(any_of(_OUTDOORS),), refused=True)
             state.add("words", "not-outdoors", span, "Not outdoors", preference=preference)
-            state.asides.append("indoor")
+            state.asides.append(INDOOR)
 
 
 def read_exercise(state: ParserState) -> None:
@@ -62,7 +64,7 @@ def read_whats_on(state: ParserState) -> None:
     stream = state.stream
     # A date may have consumed the "on".
     spans = [span for _, span in stream.find(_WHATS_ON) if _ON.match(stream.after(span.end))]
-    if not any(part.filter == "kind" for part in state.parts) and _OUTING.search(" ".join(stream.words)):
+    if not any(part.filter == "kind" for part in state.parts) and _SOMEWHERE_TO_GO.search(" ".join(stream.words)):
         spans.append(Span(0, len(stream.words)))
     if spans := spans or _take_open_question(state):
         state.prefer("kind", state.known("kind", HAPPENING), spans[0], name="Things to do")
@@ -74,7 +76,7 @@ def _take_open_question(state: ParserState) -> list[Span]:
     # The question is the same after the user has removed its day.
     facets.update(SCHEDULE_FACETS.intersection(key.partition(":")[0] for key in state.knowledge.without))
     text = " ".join(stream.words)
-    asks_when = not facets.isdisjoint(SCHEDULE_FACETS) or _ANYTHING_ON.search(text) or _RAIN.search(text)
+    asks_when = not facets.isdisjoint(SCHEDULE_FACETS) or _ANYTHING_ON.search(text) or RAIN.search(text)
     if not asks_when or "kind" in facets or _NOT_LEISURE.search(text):
         return []
     spans = [span for _, span in stream.find(_OPEN_QUESTION)]
@@ -91,7 +93,7 @@ def _is_only_a_time_off(state: ParserState) -> bool:
     """Return whether the query gives a date or a holiday and little else: "half term autistic 7 year old"."""
     if any(state.stream.words[at] not in _LINKING_WORDS for at in state.stream.left()):
         return False
-    if any(part.filter not in _OUTING_FILTERS or _OTHER_SUBJECT.search(part.text) for part in state.parts):
+    if any(part.filter not in OUTING_FILTERS or _OTHER_SUBJECT.search(part.text) for part in state.parts):
         return False
     return any(part.preference.dates or part.value == "school_holidays" for part in state.parts if part.preference)
 

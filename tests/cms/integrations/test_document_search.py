@@ -5,12 +5,15 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
+from cms.integrations.document_search import build_priority_documents
 from governance.consultations.actions import circulations, consultations
 from governance.models import Post, Withholding
+from governance.plan.actions import amendments
 from governance.redaction.actions import lift, withhold
 from search.indexing import actions as indexing_actions
 from tests.factories import governance as making
 from tests.governance.support import approval_rounds as rounds
+from tests.governance.support import plans
 
 
 @pytest.fixture
@@ -107,3 +110,42 @@ def test_a_private_circulation_is_not_indexed(client, cast, edition):
     )
 
     assert not find(client, "playgrounds")
+
+
+PLAN_QUESTION = "what is the council doing about supported internships"
+
+
+def test_a_question_about_the_councils_work_finds_a_priority_once_it_is_approved(client, cast):
+    plan = plans.draft_plan(cast)
+    url = plan.priority.get_absolute_url()
+    indexing_actions.rebuild()
+    assert url not in find(client, PLAN_QUESTION)
+
+    rounds.adopt(cast, plan.year.edition)
+
+    assert find(client, PLAN_QUESTION)[0] == url
+    assert url not in find(client, "supported internships")
+    assert url not in find(client, "what is the council doing about potholes")
+
+
+@pytest.mark.parametrize("change", ["withdrawn", "redacted"])
+def test_an_action_that_leaves_the_public_plan_leaves_its_priority(client, cast, change):
+    plan = plans.draft_plan(cast)
+    rounds.adopt(cast, plan.year.edition)
+    question = "what is the council doing to grow internships"
+    assert "internships" in get_priority_text(plan.priority)
+    assert find(client, question)
+
+    if change == "withdrawn":
+        amendments.withdraw_action(action=plan.action, reason="No funding.", by=cast.lead)
+    else:
+        redact(plan.action, "title")
+    find(client, question)
+
+    assert "internships" not in get_priority_text(plan.priority)
+    assert not [each for each in indexing_actions.check() if each.source == "priority"]
+
+
+def get_priority_text(priority):
+    [document] = build_priority_documents([priority.pk])
+    return document.body

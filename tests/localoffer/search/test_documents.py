@@ -13,7 +13,7 @@ from localoffer.models import BankHoliday, CheckedBy, Location, Schedule, School
 from localoffer.reviews.actions.confirm import Confirmer, confirm
 from localoffer.search import documents
 from search import registry
-from search.documents import ALL_NEEDS, Point, SearchDocument
+from search.documents import ALL_NEEDS, ENDING, Point, SearchDocument
 from search.models import KnownPlace, Note
 from tests.localoffer.support.feeds import a_service, at_a_place
 
@@ -296,3 +296,40 @@ def test_a_listing_without_a_specialism_is_for_all_needs(
     result = document(import_listing(name, attributes=attributes, send={"tier": tier}))
 
     assert (ALL_NEEDS in result.codes["focus"]) is is_for_all
+
+
+def test_the_type_filter_offers_places_to_go(client) -> None:
+    park = import_listing("Abbey Park")
+    park.is_place_to_go = True
+    park.save()
+    import_listing("Judo")
+
+    found = client.get("/local-offer/search.json", {"kind": "place"}).json()
+
+    assert [each["title"] for each in found["results"]] == ["Abbey Park"]
+    assert registry.Term("place", "Place to go") in registry.vocabulary("kind")
+
+
+@pytest.mark.parametrize(
+    ("limits", "has_day"),
+    [
+        ({"months": [4, 5, 6]}, False),
+        ({"months": [12, 1]}, True),
+        ({"valid_from": date(2027, 4, 1)}, False),
+        ({"valid_from": date(2026, 12, 5)}, True),
+    ],
+)
+def test_a_club_has_its_weekday_only_in_or_near_its_season(limits: dict[str, Any], has_day: bool) -> None:
+    service = import_listing(schedules=[{"byday": "SA", "freq": "WEEKLY", "opens_at": "10:00"}])
+    service.schedules.update(**limits)
+
+    assert ("day" in document(service).codes) is has_day
+    assert document(service).occurrences  # so that a search for its dates finds it
+
+
+@pytest.mark.parametrize(("last", "is_ending"), [(date(2026, 11, 24), True), (date(2026, 11, 25), False)])
+def test_document_says_when_no_session_follows_today(last: date, is_ending: bool) -> None:
+    service = import_listing(schedules=[{"byday": "TU,WE", "freq": "WEEKLY", "opens_at": "10:00"}])
+    service.schedules.update(valid_to=last)
+
+    assert (ENDING in document(service).codes["focus"]) is is_ending

@@ -551,3 +551,13 @@ def test_a_hit_shows_the_session_that_matches(index):
     [hit] = index.search(SearchRequest(age=15)).hits
 
     assert (hit.next, hit.place, hit.card) == (second, "Nuneaton", card)
+
+
+def test_a_place_to_go_has_that_type_as_well_as_its_own(index):
+    index.put("test", [club("park", is_place_to_go=True), club("judo")])
+
+    counts = {item.value: item.count for item in index.search(SearchRequest()).facets["kind"]}
+
+    assert counts == {"activity": 2, "place": 1}
+    assert result_ids(index, SearchRequest(filters={"kind": ("place",)})) == ["park"]
+    assert result_ids(index, SearchRequest(preferences=(Preference("kind", ("place",), weak=True),)))[0] == "park"

@@ -1,9 +1,14 @@
 """A search for things to do lists leisure, and leads with it."""
 
+from datetime import datetime, timedelta
+
 import pytest
 
 from search.backends import engine
+from search.documents import ENDING, HAS_WAIT, NO_SPACES
+from search.lib import dates
 from search.pipeline.browsing.leisure import lead_with_activity
+from search.pipeline.urgent_results import NO_LEISURE
 from search.query import Cutoff, Hit, Intent, Preference, SearchRequest, SearchResult
 from tests.search.support.queries import find_ids, run_search
 
@@ -71,3 +76,61 @@ def test_only_an_activity_that_matches_overtakes_a_guide(only_fills, first):
     )
 
     assert lead_with_activity(SearchResult(1, 1, 1, (guide, park)), request).hits[0].id == first
+
+
+@pytest.fixture
+def places(db, source):
+    source.put("club", "Autism days out club", kind="activity", codes={"cost": {"free"}})
+    source.put("disco", "Silent disco in the library", kind="event")
+    source.put("barn", "Play barn", kind="activity", codes={"access": {"indoors"}}, is_place_to_go=True)
+    source.put("park", "Abbey Park", kind="activity", codes={"cost": {"free"}}, is_place_to_go=True)
+    source.put("libraries", "Libraries and their calm corners", kind="service", is_place_to_go=True)
+    engine().put("memory", source.values())
+
+
+def test_a_day_out_leads_with_places(places):
+    assert set(find_ids("days out")[:2]) == {"barn", "park"}
+    assert find_ids("free days out")[:2] == ["park", "club"]
+    assert find_ids("somewhere to go when it rains")[0] == "barn"
+
+
+def test_a_place_leads_a_search_for_what_it_is(places):
+    assert find_ids("library")[:2] == ["libraries", "disco"]
+
+
+def test_a_place_is_left_out_with_other_leisure_in_an_emergency(places):
+    request = SearchRequest(demands=NO_LEISURE)
+
+    assert [hit.id for hit in engine().search(request).hits] == ["libraries"]
+
+
+@pytest.mark.parametrize("code", [NO_SPACES, HAS_WAIT])
+def test_an_activity_with_room_comes_before_one_without(db, source, code):
+    source.put("full", "Football football", kind="activity", codes={"focus": {code}})
+    source.put("open", "Rovers", kind="activity", summary="Football for all.", terms="Football")
+    engine().put("memory", source.values())
+
+    assert find_ids("football") == ["open", "full"]
+    assert find_ids("football football")[0] == "full"  # its exact name
+
+
+def test_a_passing_mention_does_not_overtake_a_full_activity(db, source):
+    source.put("full", "Climbing club", kind="activity", codes={"focus": {NO_SPACES}})
+    source.put("youth", "Youth club", kind="activity", terms="Climbing")
+    engine().put("memory", source.values())
+
+    assert find_ids("climbing on a wall")[0] == "full"
+
+
+def test_a_session_that_has_ended_is_not_offered(db, source, monkeypatch):
+    now = datetime(2026, 11, 24, 15, tzinfo=dates.LONDON)
+    monkeypatch.setattr(dates, "now", lambda: now)
+    for name, hour in (("morning", 9), ("running", 14)):
+        start = now.replace(hour=hour)
+        ends = {start: start + timedelta(hours=2)}
+        source.put(name, f"{name} disco", kind="event", codes={"focus": {ENDING}}, occurrences=(start,), ends=ends)
+    source.put("course", "Disco course", kind="activity", codes={"focus": {ENDING}})
+    engine().put("memory", source.values())
+
+    assert find_ids("things to do") == ["running"]
+    assert find_ids("disco") == ["running", "course"]
