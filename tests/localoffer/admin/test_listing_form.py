@@ -29,7 +29,17 @@ def open_fields(response):
 
 
 def test_a_blank_form_shows_only_the_essentials(editor):
-    essentials = {"name", "kind", "description", "is_place_to_go", "minimum_age", "maximum_age", "url", "email"}
+    essentials = {
+        "name",
+        "kind",
+        "description",
+        "booking",
+        "is_place_to_go",
+        "minimum_age",
+        "maximum_age",
+        "url",
+        "email",
+    }
     assert open_fields(editor.get(ADD)) == essentials
 
 
