@@ -38,6 +38,7 @@ class Place:
     access: VenueAccess
     location_id: UUID | None = None
     point: Point | None = None
+    label: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -170,12 +171,14 @@ def _build_places(listing: Service, today: date) -> Iterator[Place]:
         yield Place(listing, card, costs, get_schedules(listing), VenueAccess())
     for venue in venues:
         location = venue.location
+        venue_card = build_venue_card(listing, [venue], on=today)
         yield Place(
             listing,
-            {**card, **build_venue_card(listing, [venue], on=today)},
+            {**card, **venue_card},
             costs,
             get_schedules(listing, [venue]),
             access[venue],
             location_id=location.pk,
             point=location.get_distance_point(),
+            label=venue_card["where"],
         )

@@ -47,7 +47,7 @@ def _load_opening_times() -> dict[str, list[Schedule]]:
     """Return the schedules of every place to go, by listing. Their text is not masked, so never show it."""
     is_of_place = Q(service__is_place_to_go=True) | Q(service_at_location__service__is_place_to_go=True)
     listing_id = Coalesce("service", "service_at_location__service")
-    by_listing = defaultdict(list)
+    by_listing: dict[str, list[Schedule]] = defaultdict(list)
     for schedule in Schedule.objects.filter(is_of_place).annotate(listing_id=listing_id):
         by_listing[str(schedule.listing_id)].append(schedule)
     return dict(by_listing)
