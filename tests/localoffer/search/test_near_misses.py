@@ -55,8 +55,14 @@ def test_each_filter_gives_the_number_of_results_beside_it(client, query):
     for box in soup.select("#filters [type=checkbox]"):
         number = int(re.findall(r"\d+", text(soup.find("label", {"for": box["id"]})))[-1])
         filtered = page(client, q=query, **{box["name"]: box["value"]})
+        if not number:
+            assert box["name"] in ("cost", "access")  # the shared fields are always offered
+            assert not re.search(r"\d result", text(filtered.h1))
+            continue
         suggestions = re.findall(r"(\d+) suggestion", text(filtered.h1))
-        assert len(titles(filtered)) == number + sum(map(int, suggestions))
+        heading = filtered.find("h2", string="Check before you go")
+        to_check = heading.find_next("ul").select(".card") if heading and box["name"] in ("cost", "access") else []
+        assert len(titles(filtered)) - len(to_check) == number + sum(map(int, suggestions))
         assert f": {number} result" in text(filtered.h1)
 
 
