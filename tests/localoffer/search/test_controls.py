@@ -18,7 +18,7 @@ def get_sorts(soup):
 def test_one_button_counts_the_filters(client):
     soup = page(client, q="swimming", near="cv6", age="7", need="autism")
 
-    [button] = soup.select("#results-summary a")
+    [button] = soup.select("#results-summary a:not(.chip)")
 
     assert button.get_text() == "Filters (3 selected)"
 
@@ -30,11 +30,11 @@ def test_filters_are_named_above_a_list_without_a_query(client):
 def test_new_search_keeps_the_place_and_age(client):
     fields = page(client, q="swimming", near="cv6", age="7").select("form[role=search] [type=hidden]")
 
-    assert {field["name"]: field["value"] for field in fields} == {"near": "cv6", "age": "7"}
+    assert {field["name"]: field["value"] for field in fields} == {"near": "cv6", "age": "7", "about": "swimming"}
 
 
 def test_removing_the_place_stops_sorting_by_distance(client):
-    [chip] = page(client, q="swimming", near="cv6", sort="near").select("#filters .chip")
+    [chip] = page(client, q="swimming", near="cv6", sort="near").select("#results-summary .chip")
 
     assert chip["href"] == f"{SEARCH}?q=swimming"
 
