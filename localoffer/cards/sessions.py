@@ -6,7 +6,6 @@ from django.utils import timezone
 from django.utils.text import capfirst
 
 from localoffer.cards.card import ListingCard, Tag, build_attendance_tags, drop_blanks
-from localoffer.listings.presenters.badges import Badge
 from localoffer.listings.sessions import ListingSession
 from search.lib.formatting import miles
 from signpost.dates import format_hours, format_time, format_weekday_day_month
@@ -37,7 +36,7 @@ def present_session(session: ListingSession, tags: Iterable[Tag] = ()) -> Listin
         details=drop_blanks(session.note),
         facts=drop_blanks(session.cost, session.ages, spaces),
         warnings=drop_blanks(session.requirements, doubt),
-        badges=tuple(Badge(name, "unknown") for name in session.unknown),
+        badges=session.unknown,
         tags=(*build_attendance_tags(session.booking, wait, is_full=session.is_full), *tags),
         list_id=str(session.key or ""),
     )

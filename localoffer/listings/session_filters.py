@@ -17,7 +17,7 @@ from localoffer.listings.presenters.session_prices import SessionPrices
 from localoffer.models import AccessFact, Kind, Location, Reach, Service, ServiceAtLocation, ServiceTerm
 from localoffer.models.services.choices import NO_DIAGNOSIS
 from localoffer.schedules.details import includes_age
-from localoffer.schedules.slots import AgeFit, Slot, limit_to_locations
+from localoffer.schedules.slots import AgeFit, Slot, UnknownFacts, limit_to_locations
 from localoffer.taxonomy.all_needs import find_general_listings
 from search import registry
 from search.lib.request_cache import cache_per_request
@@ -118,18 +118,22 @@ def _limit_to_access(slots: Iterable[Slot], codes: Sequence[str]) -> Iterator[Sl
             yield _mark_unknown(slot, *(names[code] for code in codes))
             continue
 
-        unconfirmed = {}
+        unconfirmed: dict[UUID, UnknownFacts] = {}
         for location in slot.locations:
             access = venues.get((slot.service_id, location.pk), VenueAccess())
             answers = {code: access.meets(code) for code in codes}
             if False not in answers.values():
-                unconfirmed[location.pk] = [names[code] for code in codes if answers[code] is None]
+                unconfirmed[location.pk] = tuple(
+                    (names[code], "partly" if code in access.partly else "unknown")
+                    for code in codes
+                    if answers[code] is None
+                )
         if not unconfirmed:
             continue
 
         fewest = min(unconfirmed.values(), key=len)
         best = [pk for pk, unknown in unconfirmed.items() if unknown == fewest]
-        yield from limit_to_locations([_mark_unknown(slot, *fewest)], best)
+        yield from limit_to_locations([slot._replace(unknown=slot.unknown + fewest)], best)
 
 
 @cache_until_changed
@@ -187,4 +191,5 @@ def _add_distances(slots: Iterable[Slot], near: Near, radius: float | None) -> I
 
 
 def _mark_unknown(slot: Slot, *names: str) -> Slot:
-    return slot._replace(unknown=(*slot.unknown, *names))
+    facts: UnknownFacts = tuple((name, "unknown") for name in names)
+    return slot._replace(unknown=slot.unknown + facts)

@@ -17,6 +17,7 @@ from localoffer.listings.open_activities import (
     get_open_listings,
 )
 from localoffer.listings.pictures import NO_PICTURE, Picture, choose_picture
+from localoffer.listings.presenters.badges import Badge
 from localoffer.listings.presenters.session_prices import SessionPrices
 from localoffer.listings.presenters.text import first_sentence
 from localoffer.listings.presenters.venue_names import describe_venue
@@ -75,7 +76,7 @@ class ListingSession:
     requirements: str = ""
     contact: str = ""  # set by `add_contacts()`
     is_support_group: bool = False
-    unknown: tuple[str, ...] = ()  # the names of filtered facts that we cannot confirm
+    unknown: tuple[Badge, ...] = ()  # the filtered facts that we cannot confirm
     where: str = ""  # `place`, as a card gives it
     summary: str = ""
     picture: Picture = NO_PICTURE
@@ -186,7 +187,7 @@ def present_slots(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[Listi
                 picture=pictures[service.pk],
                 booking=get_booking(service),
                 is_support_group=slot.kind == Kind.SUPPORT_GROUP,
-                unknown=slot.unknown,
+                unknown=tuple(Badge(name, answer) for name, answer in slot.unknown),
             )
         )
     return sessions

@@ -24,6 +24,7 @@ from search.query import SearchRequest
 
 NOT_AVAILABLE = "This listing is not available"
 THUMBNAIL = "fill-480x320|format-jpeg"
+_SIMILAR_SHOWN = 3
 
 
 @require_safe
@@ -37,7 +38,8 @@ def service(request: HttpRequest, slug: str) -> HttpResponse:
     if not instance.is_public:
         return _not_available(request, instance)
     listing = present_listing(instance, now=dates.now(), calendar=school_calendar())
-    context = {"listing": listing, "slug": slug, "hits": get_similar_listings(instance), "today": dates.today()}
+    similar = get_similar_listings(instance)[:_SIMILAR_SHOWN]
+    context = {"listing": listing, "slug": slug, "hits": similar, "today": dates.today()}
     context["structured_data"] = build_structured_data(listing, settings.SITE_URL + instance.get_absolute_url())
     return render(request, "localoffer/listings/listing.html", context)
 

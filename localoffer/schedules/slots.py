@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable, Iterator
 from datetime import date, datetime, time
 from enum import IntEnum, auto
 from functools import cache
-from typing import Any, NamedTuple
+from typing import Any, Literal, NamedTuple
 from uuid import UUID
 
 from django.db.models import QuerySet
@@ -37,6 +37,8 @@ LOCATION_FIELDS = (
 MIN_DAILY_DAYS = 5
 # A holiday club runs on this many days of the week in school holidays only.
 MIN_HOLIDAY_CLUB_DAYS = 3
+# The name and answer of each filtered fact that we cannot confirm.
+UnknownFacts = tuple[tuple[str, Literal["partly", "unknown"]], ...]
 
 
 class Recurrence(IntEnum):
@@ -81,7 +83,7 @@ class Slot(NamedTuple):
     is_online: bool = False
     details: SessionDetails = NO_DETAILS
     must_wait: bool = False  # the listing is full or has a waiting list
-    unknown: tuple[str, ...] = ()  # the names of filtered facts that we cannot confirm
+    unknown: UnknownFacts = ()
 
     @property
     def day_code(self) -> str:

@@ -64,7 +64,7 @@ def _present_activity(sessions: list[ListingSession]) -> PrintedActivity:
     first = sessions[0]
     notices = [first.booking, first.availability, first.requirements]
     notices += [session.doubt for session in sessions]
-    if unknown := dict.fromkeys(name for session in sessions for name in session.unknown):
+    if unknown := dict.fromkeys(badge.name for session in sessions for badge in session.unknown):
         notices.append(f"Check before you go: {', '.join(unknown)}")
     if any(session.is_public_holiday for session in sessions):
         notices.append("Call before you go on a public holiday")

@@ -105,6 +105,14 @@ def test_a_session_with_an_unknown_fact_is_under_check_before_you_go(client, fil
     assert unknown in text(friday.details.select_one(".badge--unknown"))
 
 
+def test_a_facility_that_is_partly_there_says_so(client):
+    answer("Quill Pool", "hoist", Answer.PARTLY)
+
+    saturday = get_day(page(client, WHATS_ON, access="hoist"), "2026-11-28")
+
+    assert "Hoist: partly" in text(saturday.details)
+
+
 def test_the_printout_has_every_date_and_each_activity_once(client):
     camps = [club(f"Camp {number}", "MO,TU,WE,TH,FR", "09:00", "15:00") for number in range(15)]
     import_services([*camps, club("Friday disco", "FR", "18:00", "20:00")], source="clubs")
