@@ -12,6 +12,8 @@ from search.query import Hit, Intent, SearchRequest, SearchResult
 
 # The ranking resumes after this many places, so that a guide or an event is not buried under them all.
 LEADING_PLACES = 4
+# Without a cutoff the ranking runs on into passing mentions, so only this many results can overtake a full listing.
+_CLOSE_RESULTS = 3
 
 
 def find_ended(request: SearchRequest) -> frozenset[str]:
@@ -32,7 +34,8 @@ def lead_with_attendable(result: SearchResult, request: SearchRequest) -> Search
     if not matches or analysis.plain(result.hits[0].title) == analysis.plain(request.question):
         return result
     listings = embedded_engine().classify_leisure([hit.id for hit in matches])
-    leisure = [hit for hit in matches if hit.id in listings.leisure_ids]
+    close = result.hits if request.cutoff else result.hits[:_CLOSE_RESULTS]
+    leisure = [hit for hit in close if hit.id in listings.leisure_ids]
     ordered = iter(_put_unavailable_last(leisure, listings.unavailable_ids, request))
     leisure_ids = {hit.id for hit in leisure}
     hits = tuple(next(ordered) if hit.id in leisure_ids else hit for hit in result.hits)
