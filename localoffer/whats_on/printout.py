@@ -7,6 +7,7 @@ from datetime import date, timedelta
 from typing import NamedTuple
 
 from localoffer.listings.sessions import ListingSession, add_contacts, present_slots
+from localoffer.models import Booking
 from localoffer.schedules.descriptions import join_with_and
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.schedules.slots import Slot
@@ -37,6 +38,7 @@ class PrintedDates:
 class PrintedActivity:
     title: str
     href: str
+    venue: str  # empty if its dates are at different venues
     dates: tuple[PrintedDates, ...]
     notices: str
     contact: str
@@ -55,21 +57,25 @@ def _present_activity(sessions: list[ListingSession]) -> PrintedActivity:
     for session in sessions:
         days[_get_details(session)].append(session.starts.date())
 
+    venues = {details.where for details in days}
+    only_venue = venues.pop() if len(venues) == 1 else ""
     lines = []
     for details in sorted(days, key=lambda details: details.is_cancelled):
         when = f"{_describe_days(days[details])}, {details.hours}"
-        facts = _join_sentences([details.where, details.ages, details.cost, details.note])
+        where = "" if only_venue else details.where
+        facts = _join_sentences([where, details.ages, details.cost, details.note])
         lines.append(PrintedDates(when, facts, details.is_cancelled))
 
     first = sessions[0]
-    notices = [first.booking, first.availability, first.requirements]
+    booking = str(Booking(first.booking).label) if first.booking else ""
+    notices = [booking, first.availability, first.requirements]
     notices += [session.doubt for session in sessions]
     if unknown := dict.fromkeys(badge.name for session in sessions for badge in session.unknown):
         notices.append(f"Check before you go: {', '.join(unknown)}")
     if any(session.is_public_holiday for session in sessions):
         notices.append("Call before you go on a public holiday")
     contact = _join_sentences(session.contact for session in sessions)
-    return PrintedActivity(first.title, first.href, tuple(lines), _join_sentences(notices), contact)
+    return PrintedActivity(first.title, first.href, only_venue, tuple(lines), _join_sentences(notices), contact)
 
 
 def _get_details(session: ListingSession) -> _Details:

@@ -15,7 +15,9 @@ from search.parser.state import ParserState
 from search.parser.tokens import Span, TokenStream
 from search.parser.types import NEGATION_PREFIX, Part
 
-# These mean an outing, whatever else the query says.
+# A guide or a service answers these, even about a day out.
+_WANTS_HELP = re.compile(r"\b(?:help (?:with|paying|to pay)|advice|afford|discounts?|grants?|funding)\b")
+# These mean an outing, however the family describes itself.
 _OUTING = re.compile(
     r"\b(?:(?:day|morning|afternoon|trip)s? out(?! of)|(?:day|family) trips?|outings?|excursions?|attractions?|"
     r"out for (?:the|an?) (?:day|morning|afternoon)|(?:places?|(?:some|any)?where|things) (?:\w+ ){0,3}(?:to|we can|can we) visit)\b"
@@ -82,6 +84,8 @@ def _find_cue(state: ParserState) -> Span | None:
     if not all(_suits_an_outing(part, state) for part in state.parts):
         return None
     text = " ".join(state.stream.words)
+    if _WANTS_HELP.search(text):
+        return None
     if match := _OUTING.search(text):
         return _get_span(text, match)
     if _WANTS_SOMETHING_ELSE.search(text):

@@ -26,7 +26,9 @@ RAIN = re.compile(
 _EXERCISE = re.compile(
     r"\b(?:(?:to|will) (?:tire|wear) (?:him|her|them|the kids) out|(?:burn|run) (?:off )?(?:\w+ ){0,2}energy|let off steam)\b"
 )
-SPORT, INDOOR, OUTDOOR = "sport", "indoor", "outdoor"
+SPORT = "sport"
+INDOOR = "indoor"
+OUTDOOR = "outdoor"
 _OUTDOORS = ("outdoor", "forest", "playground", "farm", "allotment", "gardening", "cycling", "fun day")
 _NOT_LEISURE = re.compile(r"\b(?:help|support|advice|services?|someone|somebody|open now)\b")
 _FILLER = frozenset({"shall", "else", "round", "nearby", "locally", "interesting", "up", "open"})

@@ -3,7 +3,7 @@
 import pytest
 
 from localoffer.imports.actions.run import import_services
-from localoffer.models import AccessFact, Answer, CostOption, Location, Phone, Schedule, Service
+from localoffer.models import AccessFact, Answer, Booking, CostOption, Location, Phone, Schedule, Service
 from localoffer.whats_on.rows import PAGE_SIZE
 from tests.localoffer.support.council import access_term, club, page, text
 
@@ -116,6 +116,7 @@ def test_a_facility_that_is_partly_there_says_so(client):
 def test_the_printout_has_every_date_and_each_activity_once(client):
     camps = [club(f"Camp {number}", "MO,TU,WE,TH,FR", "09:00", "15:00") for number in range(15)]
     import_services([*camps, club("Friday disco", "FR", "18:00", "20:00")], source="clubs")
+    Service.objects.update(booking=Booking.BOOK_FIRST)
     camp = Service.objects.get(name="Camp 0")
     Phone.objects.create(service=camp, number="01632 960123")
     Schedule.objects.filter(service_at_location__service=camp).update(except_dates=["2027-02-18"])
@@ -126,7 +127,9 @@ def test_the_printout_has_every_date_and_each_activity_once(client):
 
     activities = {text(each.h3): text(each) for each in printout.select(".printed-activity")}
     assert len(printout.select(".printed-activity")) == len(activities) == 16
-    assert "Mon 15 Feb to Wed 17 Feb and Fri 19 Feb, 9am to 3pm. Camp 0 hall, 1 Hall Street" in activities["Camp 0"]
+    assert "Mon 15 Feb to Wed 17 Feb and Fri 19 Feb, 9am to 3pm." in activities["Camp 0"]
+    assert activities["Camp 0"].count("Camp 0 hall, 1 Hall Street") == 1
+    assert "Book first" in activities["Camp 0"]
     assert "Cancelled: Thu 18 Feb" in activities["Camp 0"]
     assert "Call 01632 960123" in activities["Camp 0"]
     assert "/local-offer/services/friday-disco/" in activities["Friday disco"]

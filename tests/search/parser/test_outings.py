@@ -36,6 +36,8 @@ def test_only_the_subject_of_an_outing_is_required(knowledge, typed, subject):
         "a day out of school",
         "a club that has days out",
         "things to do for a 14 year old",
+        "help with the cost of days out",
+        "cant afford a day out",
     ],
 )
 def test_other_requests_are_not_outings(knowledge, typed):
