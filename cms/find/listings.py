@@ -22,7 +22,7 @@ from localoffer.models import (
     ServiceAnswer,
     ServiceAtLocation,
 )
-from localoffer.models.services.queryset import IS_PUBLISHED
+from localoffer.models.services.listing import IS_PUBLISHED
 from localoffer.privacy import masking
 
 _RELATED_FIELDS: dict[Any, tuple[str, ...]] = {

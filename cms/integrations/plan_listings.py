@@ -8,8 +8,8 @@ from django.urls import Resolver404, resolve
 
 from governance.plan import listings
 from localoffer.models import Service
+from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.models.services.merge import get_current_listing_id
-from localoffer.models.services.queryset import ServiceQuerySet
 from localoffer.privacy import masking
 
 

@@ -28,7 +28,7 @@ from localoffer.models import (
     Term,
     Webhook,
 )
-from localoffer.models.services.queryset import IS_PUBLISHED, IS_PUBLISHED_OR_HIDDEN, IS_REGISTER_ONLY, is_over
+from localoffer.models.services.listing import IS_PUBLISHED, IS_PUBLISHED_OR_HIDDEN, IS_REGISTER_ONLY, is_over
 from localoffer.permissions import has_active_permission
 from localoffer.reports.selectors import find_unpublished_years
 from localoffer.schedules.school_calendar import school_calendar

@@ -16,7 +16,7 @@ from django.urls import reverse
 
 from localoffer.listings.link_lists import Link, build_links
 from localoffer.models import AnnualReport, CoverageRow, GuidePage, Service, ShortBreaksStatement
-from localoffer.models.services.queryset import ServiceQuerySet
+from localoffer.models.services.listing import ServiceQuerySet
 from search.lib import dates
 from signpost.caching.lookups import cache_until_changed
 from signpost.dates import AcademicYear

@@ -5,7 +5,7 @@ from typing import Any
 from django.db.models import Q, QuerySet
 
 from localoffer.models import Flag, Kind, Service, Status
-from localoffer.models.services.queryset import ServiceQuerySet
+from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.schedules.holiday_schemes import match_holiday_schemes
 from signpost.database.compiled import as_subquery, cache_sql
 

@@ -8,7 +8,7 @@ from django.urls import reverse
 from localoffer.listings.presenters.wording import is_about_danger
 from localoffer.models import Kind, Service
 from localoffer.models.browse.illustrations import TERM_ILLUSTRATIONS, Illustration
-from localoffer.models.services.queryset import ABUSE_PATTERN
+from localoffer.models.services.listing import ABUSE_PATTERN
 from localoffer.models.services.scenes import Scene
 from localoffer.taxonomy.sorts import PLACE_ROLES, Role, read_description, read_name
 from search.documents import LEISURE_TOPIC

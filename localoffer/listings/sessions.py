@@ -24,7 +24,7 @@ from localoffer.listings.presenters.venue_names import describe_venue
 from localoffer.listings.presenters.wording import describe_ages, describe_requirements, get_booking
 from localoffer.listings.session_filters import NO_FILTERS, SessionFilters, filter_slots
 from localoffer.models import Kind, Location, LocationType, Schedule, Service
-from localoffer.models.services.queryset import has_schedule
+from localoffer.models.services.listing import has_schedule
 from localoffer.privacy.masking import get_text_masker, masked
 from localoffer.schedules.occurrences import SchoolCalendar, get_horizon
 from localoffer.schedules.school_calendar import school_breaks

@@ -16,7 +16,7 @@ from django.utils import timezone
 from localoffer.listings.link_checker import listings_with_broken_links
 from localoffer.listings.loading import load_with_parts
 from localoffer.models import ChangedListing, Service, WebLink
-from localoffer.models.services.queryset import ServiceQuerySet
+from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.privacy.masking import find_leaks
 from signpost.caching.lookups import cache_until_changed
 

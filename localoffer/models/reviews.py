@@ -16,9 +16,8 @@ from localoffer.models.base import History, Tracked
 from localoffer.models.locations import AccessFact
 from localoffer.models.organisations import Organization
 from localoffer.models.services.choices import CheckedBy, Kind
-from localoffer.models.services.listing import Service
+from localoffer.models.services.listing import Service, ServiceQuerySet
 from localoffer.models.services.parts import ServiceAtLocation
-from localoffer.models.services.queryset import ServiceQuerySet
 from search.lib import dates
 from signpost.dates import format_date
 

@@ -12,7 +12,7 @@ from django.db.models import Q
 
 from localoffer.listings.loading import load_with_parts
 from localoffer.models import Organization, Service, ServiceAtLocation
-from localoffer.models.services.queryset import get_organization_masking_prefetches
+from localoffer.models.services.listing import get_organization_masking_prefetches
 from localoffer.oruk.last_modified import changed_since, format_utc, last_changes
 from localoffer.oruk.pagination import ResultSet, from_sequence
 from localoffer.oruk.parameters import Parameters

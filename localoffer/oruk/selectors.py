@@ -12,7 +12,7 @@ from django.db.models.functions import Coalesce
 
 from localoffer.listings.loading import BATCH_SIZE, load_with_prices
 from localoffer.models import LocationType, Organization, Reach, Schedule, Service, ServiceAtLocation, ServiceTerm
-from localoffer.models.services.queryset import ServiceQuerySet, get_organization_masking_prefetches
+from localoffer.models.services.listing import ServiceQuerySet, get_organization_masking_prefetches
 from localoffer.privacy.masking import get_text_masker, masked_organization
 from localoffer.schedules.occurrences import DAYS
 from search.areas.current import area

@@ -13,7 +13,7 @@ from localoffer.listings.cards import build_card, build_venue_card
 from localoffer.listings.facets import VenueAccess, get_access_by_venue, get_cost_codes, get_schedules
 from localoffer.listings.loading import load_in_batches
 from localoffer.models import Flag, LocationType, Schedule, Service
-from localoffer.models.services.queryset import ServiceQuerySet
+from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.places_to_go.hours import check_days
 from localoffer.privacy.masking import masked
 from localoffer.schedules.details import includes_age

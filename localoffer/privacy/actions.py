@@ -13,7 +13,7 @@ from uuid import uuid4
 from django.db.models import Model, Q, prefetch_related_objects
 
 from localoffer.models import AccessFact, Comment, Contact, Location, Organization, Service
-from localoffer.models.services.queryset import ServiceQuerySet
+from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.privacy.masking import (
     COMMENT_TEXT_FIELDS,
     Secret,

@@ -6,7 +6,7 @@ from collections.abc import Collection
 from django.db.models import Exists, OuterRef, Q
 
 from localoffer.models import Kind, Schedule, SchoolTerm, Season, Service
-from localoffer.models.services.queryset import has_schedule
+from localoffer.models.services.listing import has_schedule
 from localoffer.schedules.occurrences import SchoolCalendar, Timetable
 from search.documents import LEISURE_TOPIC
 

@@ -13,7 +13,7 @@ from localoffer.listings.loading import load_with_parts
 from localoffer.listings.presenters.venue_names import describe_venue
 from localoffer.models import SchoolType, Service
 from localoffer.models.services.choices import NO_DIAGNOSIS
-from localoffer.models.services.queryset import ServiceQuerySet
+from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.privacy.masking import masked
 from localoffer.schools.filters import SchoolFilters
 from localoffer.search.school_provision import get_base_needs, get_phases

@@ -29,7 +29,7 @@ from localoffer.models import (
     Term,
 )
 from localoffer.models.services.choices import NO_DIAGNOSIS, PLACE_TO_GO
-from localoffer.models.services.queryset import ServiceQuerySet
+from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.privacy.masking import masked
 from localoffer.schedules.holiday_schemes import is_holiday_only
 from localoffer.schedules.occurrences import SchoolCalendar, last_day, occurrences

@@ -7,7 +7,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from localoffer.lib.sendiass import is_sendiass
 from localoffer.models import AnnualReport, GuidePage, GuideTerm, Schedule, Service, ServiceTerm, Term
-from localoffer.models.services.queryset import ServiceQuerySet, has_schedule
+from localoffer.models.services.listing import ServiceQuerySet, has_schedule
 from localoffer.search.query_string import QueryString
 from localoffer.taxonomy.listed_pages import get_listed_pages
 from search import registry

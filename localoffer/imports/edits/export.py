@@ -11,7 +11,7 @@ from localoffer.imports.edits.columns import FieldColumn, TermsColumn, get_colum
 from localoffer.imports.formats.csv_table import VERSION_HEADING
 from localoffer.imports.types import digest
 from localoffer.models import Service
-from localoffer.models.services.queryset import ServiceQuerySet
+from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.privacy.masking import get_text_masker
 from signpost.exports.control_characters import strip_control_characters
 from signpost.tables.cells import normalise_text

@@ -20,7 +20,7 @@ from django.urls import reverse
 
 from localoffer.listings.freshness import Rules, load_rules
 from localoffer.models import CallReason, Organization, ReviewLink, ReviewRequest, ReviewSettings, Service
-from localoffer.models.services.queryset import ServiceQuerySet
+from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.reviews.tokens import make_token, new_link
 from localoffer.schedules.school_calendar import load_bank_holidays, school_breaks
 from search.areas.current import area

@@ -95,10 +95,9 @@ def test_flagged_listing_has_a_warning(client: Client) -> None:
 def test_date_and_search_filters(client: Client, query: dict[str, str], expected: list[str]) -> None:
     place = at("CV4 7AL", 52.384, -1.56, "Far hall")
     place["schedules"] = [{"id": key("fridays"), "freq": "WEEKLY", "byday": "FR", "opens_at": "10:00"}]
-    import_services(
-        [a_service("Friday club", minimum_age=12, service_at_locations=[place], send={"kind": "activity"})],
-        source="clubs",
-    )
+    friday_club = a_service("Friday club", minimum_age=12, service_at_locations=[place], send={"kind": "activity"})
+    import_services([friday_club], source="clubs")
+    CostOption.objects.create(service=Service.objects.get(name="Friday club"), amount=5)
 
     assert sessions(page(client, WHATS_ON, **query)) == expected
 
