@@ -12,7 +12,7 @@ from localoffer.listings.cards import FLAGGED_WARNING, FULL, LAST_DAY, read_acce
 from localoffer.listings.facets import SESSION_KINDS
 from localoffer.listings.freshness import Freshness, load_rules
 from localoffer.listings.pictures import Picture
-from localoffer.listings.presenters.badges import MAIN_ACCESS, Badge, build_access_badges
+from localoffer.listings.presenters.badges import Badge, build_access_badges, build_outing_badges
 from localoffer.listings.related import INFORMATION_KINDS
 from localoffer.models import Kind, Schedule, Service
 from localoffer.models.services.choices import PLACE_TO_GO
@@ -191,13 +191,11 @@ def _build_badges(subject: Subject, asked: Collection[str]) -> tuple[Badge, ...]
     if subject.kind in INFORMATION_KINDS:
         return ()
     access = read_access(subject.fields)
-    unasked: Collection[str] = ()
     if subject.is_place or subject.has_sessions:
-        # A list of what a venue lacks would crowd the card, but steps can stop a family at the door.
-        unasked = (MAIN_ACCESS & access.yes) | {"step_free"}
-    if not (asked or unasked):
+        return build_outing_badges(access, asked)
+    if not asked:
         return ()
-    return build_access_badges(access, asked, unasked=unasked)
+    return build_access_badges(access, asked, unasked=())
 
 
 def _describe_checks(subject: Subject) -> str:

@@ -113,7 +113,7 @@ def build_card(service: Service, *, on: date) -> Mapping[str, str]:
     venues = list(service.places.all())
     if len(venues) == 1:
         fields["where"] = describe_venue(venues[0].location, service.name)
-    fields |= _write_access(service, venues, on)
+    fields |= write_access(service, venues, on)
     if service.is_place_to_go:
         fields["is_place"] = "yes"
         fields["written_hours"] = format_written_hours(get_schedules(service), on)
@@ -131,7 +131,7 @@ def _classify_wait(service: Service) -> str:
     return _WAITING_LIST if service.waiting_weeks else ""
 
 
-def _write_access(service: Service, venues: Collection[ServiceAtLocation], on: date) -> dict[str, str]:
+def write_access(service: Service, venues: Collection[ServiceAtLocation], on: date) -> dict[str, str]:
     """Return fields for the access answers that all these venues share."""
     if not venues:
         return {}
@@ -181,7 +181,7 @@ def build_venue_card(service: Service, places: list[ServiceAtLocation], *, on: d
         "closures": serialize_closures(get_cancellations(service, on, places=places)),
         "contact": format_contact(service, places),
         **build_access_caveats(places),
-        **_write_access(service, places, on),
+        **write_access(service, places, on),
     }
     if service.is_place_to_go:
         fields["written_hours"] = format_written_hours(get_schedules(service, places), on)

@@ -8,7 +8,14 @@ from typing import Any
 
 from django.db.models import Q, QuerySet
 
-from localoffer.listings.cards import FLAGGED_WARNING, SCHOOL_DATES, format_contact, format_wait
+from localoffer.listings.cards import (
+    FLAGGED_WARNING,
+    SCHOOL_DATES,
+    format_contact,
+    format_wait,
+    read_access,
+    write_access,
+)
 from localoffer.listings.loading import load_with_parts, load_with_pictures
 from localoffer.listings.open_activities import (
     LISTED_KINDS,
@@ -17,7 +24,7 @@ from localoffer.listings.open_activities import (
     get_open_listings,
 )
 from localoffer.listings.pictures import NO_PICTURE, Picture, choose_picture
-from localoffer.listings.presenters.badges import Badge
+from localoffer.listings.presenters.badges import Badge, build_outing_badges
 from localoffer.listings.presenters.session_prices import SessionPrices
 from localoffer.listings.presenters.text import first_sentence
 from localoffer.listings.presenters.venue_names import describe_venue
@@ -76,6 +83,7 @@ class ListingSession:
     requirements: str = ""
     contact: str = ""  # set by `add_contacts()`
     is_support_group: bool = False
+    access: tuple[Badge, ...] = ()  # set by `add_contacts()`
     unknown: tuple[Badge, ...] = ()  # the filtered facts that we cannot confirm
     where: str = ""  # `place`, as a card gives it
     summary: str = ""
@@ -198,16 +206,17 @@ present_unfiltered_slots = cache_until_changed(present_slots)
 
 
 def add_contacts(sessions: Sequence[ListingSession]) -> list[ListingSession]:
-    """Add a public phone number or email address to each session, preferring its own venue's."""
+    """Add a public phone number or email address to each session, preferring its own venue's, and its main access."""
     listings = Service.objects.published().filter(pk__in={each.key.service_id for each in sessions if each.key})
     services = {service.pk: masked(service) for service in load_with_parts(listings)}
     completed = []
     for session in sessions:
-        contact = ""
         if session.key and (service := services.get(session.key.service_id)):
             places = [place for place in service.places.all() if _format_address(place.location) in session.addresses]
             contact = format_contact(service, places or service.places.all())
-        completed.append(replace(session, contact=contact))
+            access = read_access(write_access(service, places, session.starts.date()))
+            session = replace(session, contact=contact, access=build_outing_badges(access))
+        completed.append(session)
     return completed
 
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import replace
-from urllib.parse import urlencode
+from urllib.parse import urlencode, urlsplit
 
 from django.http import HttpRequest, QueryDict
 
@@ -11,6 +11,7 @@ from localoffer.search.query_string import select_parameters
 from search.pipeline.ages import format_ages, read_ages
 from search.pipeline.parameters import MAX_CHOICES, Problem, SearchParameters, read_parameters
 from search.query import Intent, Preference
+from signpost.inputs.csrf import get_safe_referer
 
 CARRIED = ("near", "miles", "age", "cost", "access")
 MAX_TEXT = 200
@@ -51,7 +52,16 @@ def get_carried(asked: SearchParameters) -> Parameters:
 
 def select_carried(request: HttpRequest | None) -> Parameters:
     """Return the carried filters as they arrived, for a page that only passes them on."""
-    parameters = request.GET if request else QueryDict()
+    return _select(request.GET if request else QueryDict())
+
+
+def select_carried_here(request: HttpRequest) -> Parameters:
+    """Return the filters in the URL, or else those of the page before. Never use this on a page that is cached."""
+    previous = urlsplit(get_safe_referer(request, otherwise=""))
+    return _select(request.GET) or _select(QueryDict(previous.query))
+
+
+def _select(parameters: QueryDict) -> Parameters:
     pairs = [(name, value[:MAX_TEXT]) for name in CARRIED for value in parameters.getlist(name) if value]
     return tuple(pairs[:MAX_CHOICES])
 
@@ -66,18 +76,22 @@ def add_to_url(url: str, parameters: Parameters) -> str:
 def carry_to_new_query(parameters: QueryDict) -> QueryDict:
     """Fit the carried filters to a query that differs from the previous one, which a search box sends as `about`.
 
-    A place or age in the new query replaces the carried one. Otherwise a place in the previous query is kept.
+    A place or age in the new query replaces the carried one. Otherwise a place in the previous query is kept,
+    and so are its ages and facilities if it was about something to do.
     """
     if "about" not in parameters or parameters["about"] == parameters.get("q", ""):
         return parameters
     fitted = parameters.copy()
     new = _read_query(parameters.get("q", ""))
+    previous = _read_query(parameters.get("about", ""), without=parameters.getlist("without"))
     if _find_location(new):
         fitted.pop("near", None)
-    elif not parameters.get("near"):
-        previous = _read_query(parameters.get("about", ""), without=parameters.getlist("without"))
-        if location := _find_location(previous):
-            fitted["near"] = location
+    elif not parameters.get("near") and (location := _find_location(previous)):
+        fitted["near"] = location
+    if previous.request.intent == Intent.ATTEND and new.request.intent != Intent.ADVICE:
+        for name, value in get_carried(previous):
+            if name in ("age", "access") and not parameters.get(name):
+                fitted.appendlist(name, value)
     if any(each.ages and not each.weak for each in new.request.preferences):
         fitted.pop("age", None)
     # Guides have no price or facilities, so the filters for a day out would hide the answer.

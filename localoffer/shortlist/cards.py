@@ -6,7 +6,9 @@ from datetime import datetime
 from localoffer.cards.card import ListingCard, Tag, drop_blanks
 from localoffer.cards.listings import Subject, present_listing
 from localoffer.cards.sessions import present_session
+from localoffer.listings.cards import read_access
 from localoffer.listings.pictures import NO_PICTURE
+from localoffer.listings.presenters.badges import build_outing_badges
 from localoffer.schedules.occurrences import get_horizon, occurrences
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.shortlist.guides import SavedGuide
@@ -101,6 +103,7 @@ def _present_session(saved: SavedSession, listing: SavedListing | None) -> Entry
     venues: tuple[SavedVenue, ...] = ()
     if listing and not session.is_cancelled:
         venues = tuple(venue for venue in listing.venues if venue.location_id in saved.location_ids)
+        card = card._replace(badges=build_outing_badges(read_access(listing.facts)))
     if venues:
         card = card._replace(where="")
     return Entry(card, listing, session=saved, venues=venues)

@@ -12,6 +12,7 @@ from django.views.decorators.http import require_POST, require_safe
 from localoffer.listings.ical import CONTENT_TYPE, build_calendar
 from localoffer.listings.sessions import add_contacts
 from localoffer.models import Service
+from localoffer.search.carried import select_carried_here
 from localoffer.shortlist.cards import build_entries
 from localoffer.shortlist.cookie import MAX_AGE, MyList, read_current_list, set_cookie
 from localoffer.shortlist.cookie import my_list as list_of
@@ -29,6 +30,7 @@ def my_list(request: HttpRequest) -> HttpResponse:
     page = build_my_list_page(shortlist, is_copy=is_copy, today=dates.today())
     context = {
         "page": page,
+        "carried": select_carried_here(request),
         "entries": build_entries(page),
         "today": dates.today(),
         "nothing_added": request.GET.get("added") == "none",

@@ -38,6 +38,8 @@ class PrintedDates:
 class PrintedActivity:
     title: str
     href: str
+    summary: str
+    must_wait: bool
     venue: str  # empty if its dates are at different venues
     dates: tuple[PrintedDates, ...]
     notices: str
@@ -69,13 +71,23 @@ def _present_activity(sessions: list[ListingSession]) -> PrintedActivity:
     first = sessions[0]
     booking = str(Booking(first.booking).label) if first.booking else ""
     notices = [booking, first.availability, first.requirements]
+    notices += [badge.text for badge in first.access if all(badge in session.access for session in sessions)]
     notices += [session.doubt for session in sessions]
     if unknown := dict.fromkeys(badge.name for session in sessions for badge in session.unknown):
         notices.append(f"Check before you go: {', '.join(unknown)}")
     if any(session.is_public_holiday for session in sessions):
         notices.append("Call before you go on a public holiday")
     contact = _join_sentences(session.contact for session in sessions)
-    return PrintedActivity(first.title, first.href, only_venue, tuple(lines), _join_sentences(notices), contact)
+    return PrintedActivity(
+        title=first.title,
+        href=first.href,
+        summary=first.summary,
+        must_wait=first.is_full or first.has_waiting_list,
+        venue=only_venue,
+        dates=tuple(lines),
+        notices=_join_sentences(notices),
+        contact=contact,
+    )
 
 
 def _get_details(session: ListingSession) -> _Details:

@@ -156,7 +156,7 @@ def _recognise(state: ParserState) -> None:
 def _get_outing_preferences(state: ParserState) -> list[Preference]:
     preferences = [Preference("kind", (PLACE,), weak=True)]
     if INDOOR in state.asides:
-        preferences.append(Preference("access", (INDOORS,), weak=True))
+        preferences.append(Preference("access", (INDOORS,)))
     if OUTDOOR in state.asides:
         preferences.append(Preference("access_no", (INDOORS,), weak=True))
     return preferences

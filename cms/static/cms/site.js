@@ -18,10 +18,10 @@ for (const link of document.querySelectorAll("a[data-video-player]")) {
   });
 }
 
-// A listing's URL has no postcode, because families share it. So its links to search, What's on and Places to go take
+// A listing's URL has no postcode, because families share it. So its links to the pages below take
 // the filters from the page that the family came from. Nothing is stored.
 const CARRIED = ["near", "miles", "age", "cost", "access"];
-const FILTERED_PATH = /^\/local-offer\/((search|whats-on|places-to-go)\/)?$/;
+const FILTERED_PATH = /^\/local-offer\/((search|whats-on|places-to-go|my-list)\/)?$/;
 
 function takesFilters(url) {
   return url.origin === location.origin && FILTERED_PATH.test(url.pathname);

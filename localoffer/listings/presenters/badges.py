@@ -45,3 +45,11 @@ def build_access_badges(
         elif term.code in asked:
             badges.append(Badge(term.name, "unknown"))
     return tuple(badges)
+
+
+def build_outing_badges(access: VenueAccess, asked: Collection[str] = ()) -> tuple[Badge, ...]:
+    """Return the badges for somewhere to go.
+
+    A list of what a venue lacks would crowd a card, but steps can stop a family at the door.
+    """
+    return build_access_badges(access, asked, unasked=(MAIN_ACCESS & access.yes) | {"step_free"})

@@ -121,7 +121,9 @@ def _build_badges(facts: list[AccessFact]) -> tuple[Badge, ...]:
 
 
 def _describe_setting(fact: AccessFact) -> str:
-    return " ".join(filter(None, (_SETTINGS[fact.answer], fact.description, fact.details)))
+    setting = _SETTINGS[fact.answer]
+    notes = [note for note in (fact.description, fact.details) if note.rstrip(".") not in ("", setting.rstrip("."))]
+    return " ".join([setting, *notes])
 
 
 def _present_access(fact: AccessFact) -> Access:

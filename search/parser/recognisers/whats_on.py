@@ -47,7 +47,7 @@ def read_weather(state: ParserState) -> None:
         state.stream.take(span)
         if state.is_wanted("words", "not-outdoors"):
             preference = Preference("words", words="outdoors", concepts=(any_of(_OUTDOORS),), refused=True)
-            state.add("words", "not-outdoors", span, "Not outdoors", preference=preference)
+            state.add("words", "not-outdoors", span, "Indoors", preference=preference)
             state.asides.append(INDOOR)
 
 

@@ -13,9 +13,11 @@ async function getCachedPage() {
 
 self.addEventListener("fetch", (event) => {
   const url = event.request.url.split("#")[0];
+  // A link to the list may carry the family's filters. With `ids`, it is someone else's list.
+  const isOwnList = url.split("?")[0] === MY_LIST && !new URL(url).searchParams.has("ids");
   if (url === `${MY_LIST}forget/`) {
     event.waitUntil(caches.delete(CACHE_NAME)); // immediately, even when offline
-  } else if (url === MY_LIST) {
+  } else if (isOwnList) {
     event.respondWith(fetch(event.request).catch(getCachedPage));
   } else if (event.request.destination === "style") {
     event.respondWith(caches.match(url).then((cached) => cached || fetch(event.request)));

@@ -1,8 +1,9 @@
 """Search, What's on and Places to go share a form, and pass its filters to each other."""
 
-from urllib.parse import parse_qs, urlsplit
+from urllib.parse import parse_qs, urlencode, urlsplit
 
 import pytest
+from bs4 import BeautifulSoup
 from django.http import QueryDict
 
 from cms.templating import components
@@ -92,6 +93,21 @@ def test_the_landing_page_passes_the_filters_on(client):
     assert get_hidden_fields(form) == FAMILY | {"about": [""]}
 
 
+def test_my_list_passes_on_the_filters_of_the_page_before(client):
+    previous = f"http://testserver{PLACES}?{urlencode(FAMILY, doseq=True)}"
+
+    response = client.get("/local-offer/my-list/", headers={"Referer": previous})
+
+    form = BeautifulSoup(response.content, "html.parser").select_one("form[role=search]")
+    assert get_hidden_fields(form) == FAMILY | {"about": [""]}
+
+
+def test_a_rainy_day_is_carried_as_indoors(client, mazes):
+    soup = page(client, q="rainy day ideas")
+
+    assert read_query(soup.select_one(f".outing-links a[href^='{PLACES}']")) == {"access": ["indoors"]}
+
+
 def test_what_was_typed_in_a_query_is_carried(client, mazes):
     soup = page(client, q="free days out with wheelchair access for 7 and 13 year olds within 5 miles of cv61aa")
 
@@ -104,6 +120,8 @@ def test_what_was_typed_in_a_query_is_carried(client, mazes):
         ("about=maze near cv61aa&q=swimming", {"near": "CV6 1AA"}),
         ("about=maze near cv61aa&q=swimming&without=near:CV6 1AA", {}),
         ("about=&q=swimming&near=CV3&age=7&cost=free", {"near": "CV3", "age": "7", "cost": "free"}),
+        ("about=step free days out for a 7 year old&q=museum", {"age": "7", "access": "step_free"}),
+        ("about=step free days out for a 7 year old&q=how do I appeal an EHCP refusal", {}),
         ("about=&q=swimming in cv6 for a 13 year old&near=CV3&age=7", {}),
         ("about=swimming in cv6&q=swimming in cv6&near=CV3", {"near": "CV3"}),
         ("about=&q=how do I appeal an EHCP refusal&near=CV3&cost=free", {"near": "CV3"}),

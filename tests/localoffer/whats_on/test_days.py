@@ -117,6 +117,8 @@ def test_the_printout_has_every_date_and_each_activity_once(client):
     camps = [club(f"Camp {number}", "MO,TU,WE,TH,FR", "09:00", "15:00") for number in range(15)]
     import_services([*camps, club("Friday disco", "FR", "18:00", "20:00")], source="clubs")
     Service.objects.update(booking=Booking.BOOK_FIRST)
+    Service.objects.filter(name="Camp 1").update(waiting_open=False)
+    answer("Camp 0 hall", "step_free", Answer.YES)
     camp = Service.objects.get(name="Camp 0")
     Phone.objects.create(service=camp, number="01632 960123")
     Schedule.objects.filter(service_at_location__service=camp).update(except_dates=["2027-02-18"])
@@ -129,7 +131,8 @@ def test_the_printout_has_every_date_and_each_activity_once(client):
     assert len(printout.select(".printed-activity")) == len(activities) == 16
     assert "Mon 15 Feb to Wed 17 Feb and Fri 19 Feb, 9am to 3pm." in activities["Camp 0"]
     assert activities["Camp 0"].count("Camp 0 hall, 1 Hall Street") == 1
-    assert "Book first" in activities["Camp 0"]
+    assert "Book first. Step-free access." in activities["Camp 0"]
+    assert text(printout.find("h2", string="Full or waiting list").find_next("h3")) == "Camp 1"
     assert "Cancelled: Thu 18 Feb" in activities["Camp 0"]
     assert "Call 01632 960123" in activities["Camp 0"]
     assert "/local-offer/services/friday-disco/" in activities["Friday disco"]

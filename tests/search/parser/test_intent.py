@@ -65,7 +65,7 @@ def test_a_date_with_another_subject_does_not(knowledge, typed):
 
 
 def test_rain_rules_out_outdoor_places(knowledge):
-    assert set(names("rainy day ideas", knowledge)) == {"Not outdoors", "Things to do"}
+    assert set(names("rainy day ideas", knowledge)) == {"Indoors", "Things to do"}
 
 
 @pytest.mark.parametrize(("hour", "first", "last"), [(16, 8, 8), (17, 14, 15)])
@@ -95,7 +95,7 @@ def test_a_process_or_a_worry_asks_for_advice(knowledge, typed):
 
 
 def test_a_wet_day_is_about_the_weather(knowledge):
-    assert "Not outdoors" in names("somewhere to go on a wet sunday", knowledge)
+    assert "Indoors" in names("somewhere to go on a wet sunday", knowledge)
 
 
 def test_a_question_about_a_wait_looks_for_the_service(knowledge):
