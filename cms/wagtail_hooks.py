@@ -13,8 +13,8 @@ from wagtail.images import get_image_model
 from wagtail.permissions import register_permission_policy
 
 from cms.accounts import audit
+from cms.accounts import home_task as accounts_task
 from cms.accounts.bulk_actions import BULK_ACTIONS
-from cms.accounts.home_task import add_role_tasks
 from cms.admin import dashboard, index_pages, menu, page_approval, workflow_reports
 from cms.alerts.admin import AlertBannerViewSet
 from cms.compat import admin_api
@@ -50,6 +50,7 @@ from governance.data_protection import subject_access
 from governance.documents.attachments import DOCUMENT_PAGES_HOOK
 from localoffer.listings.link_checker import PAGE_URLS_HOOK
 from localoffer.shared_contacts.presenters import MAIN_CONTACT_HOOK
+from signpost.home import tasks
 
 register_permission_policy(get_image_model(), media_permissions.get_image_policy(), exact_class=True)
 
@@ -65,6 +66,8 @@ hooks.register("register_admin_urls", safety_advice.admin_urls)
 hooks.register("register_log_actions", register_safety_advice_actions)
 hooks.register("construct_homepage_summary_items", dashboard.remove_site_summary, order=1000)
 hooks.register("construct_homepage_panels", checklist.add_checklist_panel)
+hooks.register("construct_homepage_panels", tasks.add_panel)
+hooks.register(tasks.TASKS_HOOK, checklist.get_tasks)
 hooks.register("register_log_actions", completion.register_log_actions)
 hooks.register("register_log_actions", audit.register_log_actions)
 hooks.register("register_admin_urls", translation_admin.admin_urls, order=-1)
@@ -74,7 +77,7 @@ hooks.register("register_page_header_buttons", download_admin.header_buttons)
 hooks.register("register_admin_urls", starter_admin.admin_urls)
 hooks.register("after_edit_page", starter_admin.return_after_edit, order=1000)
 hooks.register("register_settings_menu_item", starter_admin.menu_item)
-hooks.register("construct_homepage_panels", starter_admin.add_updates_panel)
+hooks.register(tasks.TASKS_HOOK, starter_admin.get_tasks)
 hooks.register("register_admin_urls", site_import_hooks.get_admin_urls)
 hooks.register("register_settings_menu_item", site_import_hooks.get_menu_item)
 hooks.register("register_admin_urls", legal_admin.admin_urls)
@@ -86,8 +89,8 @@ hooks.register("register_admin_urls", sufficiency_admin.admin_urls)
 hooks.register("register_reports_menu_item", sufficiency_admin.menu_item)
 hooks.register("register_admin_urls", links_admin.admin_urls)
 hooks.register("register_reports_menu_item", links_admin.menu_item)
-hooks.register("construct_homepage_panels", links_task.add_task, order=1)
-hooks.register("construct_homepage_panels", add_role_tasks)
+hooks.register(tasks.TASKS_HOOK, links_task.get_tasks, order=1)
+hooks.register(tasks.TASKS_HOOK, accounts_task.get_tasks)
 hooks.register("construct_homepage_panels", header.add_header)
 hooks.register("construct_homepage_panels", dashboard.move_page_reviews_up)
 hooks.register("construct_homepage_panels", dashboard.remove_author_panels)

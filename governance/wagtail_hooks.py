@@ -61,6 +61,7 @@ from governance.data_protection.actions.erase_comments import ERASE_LOG_ACTION
 from governance.documents import attachments, permissions
 from governance.redaction import permissions as redaction_permissions
 from signpost.blocks import choosers
+from signpost.home.tasks import TASKS_HOOK
 
 # Use `exact_class`, because Wagtail may register its own policy later.
 register_permission_policy(Page, permissions.PagePolicy(Page))
@@ -94,7 +95,8 @@ action_registry.register(data_protection_actions.ACTIONS)
 action_registry.register(redaction_actions.COMMON_ACTIONS)
 action_registry.register(data_protection_actions.COMMON_ACTIONS)
 
-hooks.register("construct_homepage_panels", dashboard_views.add_tasks_panel)
+hooks.register(TASKS_HOOK, dashboard_views.get_tasks)
+hooks.register("construct_homepage_panels", dashboard_views.add_warnings_panel)
 hooks.register("construct_homepage_panels", home_panel.add_next_meeting_panel)
 hooks.register("construct_homepage_panels", add_tracker_panel)
 hooks.register("construct_homepage_panels", replace_recent_edits_panel)

@@ -20,9 +20,11 @@ from localoffer.feedback.admin.comments import ACTIONS
 from localoffer.feedback.admin.safeguarding import AlertListView
 from localoffer.reports.admin.annual_reports import ACTIONS as REPORT_ACTIONS
 from localoffer.shared_contacts import admin as shared_contacts_admin
+from signpost.home.tasks import TASKS_HOOK
 
 hooks.register("register_admin_urls", shared_contacts_admin.admin_urls)
 hooks.register("construct_homepage_panels", dashboard.add_work_panel)
+hooks.register(TASKS_HOOK, dashboard.get_tasks)
 for action in BULK_ACTIONS:
     hooks.register("register_bulk_action", action)
 

@@ -1,11 +1,15 @@
-"""Adapters for the governance admin: an officer's task, and recognising its forms."""
+"""Adapters for the home page's tasks, and for recognising the governance admin's forms."""
 
 from typing import Any
 
 from django.http import HttpRequest
+from wagtail.admin.ui.components import Component
 
+from cms.accounts import home_task as accounts_task
 from cms.compat.members import OldConstructor
+from cms.links import home_task as links_task
 from governance.admin.dashboard import base
+from signpost.home.tasks import add_tasks
 
 
 class Task(base.Task, metaclass=OldConstructor):
@@ -15,6 +19,14 @@ class Task(base.Task, metaclass=OldConstructor):
         if "sentence" in kwargs:
             kwargs["title"] = kwargs.pop("sentence")
         return base.Task(*args, **kwargs)
+
+
+def add_role_tasks(request: HttpRequest, panels: list[Component]) -> None:
+    add_tasks(panels, accounts_task.get_tasks(request.user))
+
+
+def add_links_task(request: HttpRequest, panels: list[Component]) -> None:
+    add_tasks(panels, links_task.get_tasks(request.user))
 
 
 def is_governance_post(request: HttpRequest) -> bool:

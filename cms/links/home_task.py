@@ -4,32 +4,33 @@ Counting them reads every page, so it is not repeated each time that someone sav
 lasts an hour, or until a page is published or removed, the link checker's total changes or the report is opened.
 """
 
+from collections.abc import Iterator
+from typing import Any
+
 from django.core.cache import caches
 from django.db.models import Count, Max
-from django.http import HttpRequest
 from django.template.defaultfilters import pluralize
 from django.urls import reverse
-from wagtail.admin.ui.components import Component
 from wagtail.models import Page
 
 from cms.links.selectors import find_broken_links
 from cms.starter.permissions import can_manage
 from localoffer.models import WebLink
 from signpost.caching.lookups import cache_until_changed
-from signpost.home.tasks import Group, TaskRow, add_tasks
+from signpost.home.tasks import Group, TaskRow
 
 _CACHE_KEY = "broken-link-count"
 _MAX_AGE_SECONDS = 3600
 
 
-def add_task(request: HttpRequest, panels: list[Component]) -> None:
+def get_tasks(user: Any) -> Iterator[TaskRow]:
     # The first check saves officers a query for their page permissions.
-    if not request.user.has_perm("localoffer.change_service") or not can_manage(request.user):
+    if not user.has_perm("localoffer.change_service") or not can_manage(user):
         return
     if count := _get_count():
         context = f"{count:,} broken link{pluralize(count)} in pages, shared contacts and the footer"
-        row = TaskRow(Group.HOUSEKEEPING, "Fix links in pages", context, "Fix links", reverse("broken-links"))
-        add_tasks(panels, [row])
+        url = reverse("broken-links")
+        yield TaskRow(Group.HOUSEKEEPING, "Fix links in pages", context, "Fix links", url, can_email_context=True)
 
 
 def store_count(count: int) -> None:

@@ -1,6 +1,6 @@
 """The set-up checklist on a superuser's dashboard, and the links to its second part, the launch checklist."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -27,7 +27,7 @@ from localoffer.models import SchoolTerm
 from search.crisis import local_contacts
 from search.models import CouncilArea, CrisisContact
 from signpost.caching.page_tree import PageNode
-from signpost.home.tasks import Group, TaskRow, add_tasks
+from signpost.home.tasks import Group, TaskRow
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,11 +62,14 @@ class LaunchMenuItem(MenuItem):
 def add_checklist_panel(request: Any, panels: list[Component]) -> None:
     if request.user.is_superuser:
         panels.append(ChecklistPanel(get_steps(request)))
-    elif can_use_launch_checklist(request.user) and not completion.is_finished():
+
+
+def get_tasks(user: Any) -> Iterator[TaskRow]:
+    if not user.is_superuser and can_use_launch_checklist(user) and not completion.is_finished():
         # Only a link, because the launch checklist runs searches.
         context = "The launch checklist shows which pages, contacts and listings are still missing"
-        row = TaskRow(Group.DUE_SOON, "Launch your site", context, "Open checklist", reverse("onboarding:launch"))
-        add_tasks(panels, [row])
+        url = reverse("onboarding:launch")
+        yield TaskRow(Group.DUE_SOON, "Launch your site", context, "Open checklist", url, can_email_context=True)
 
 
 def get_steps(request: Any) -> list[Step]:

@@ -1,16 +1,17 @@
 """The starter pages' URLs, menu entry and dashboard task."""
 
+from typing import Any
+
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.urls import URLResolver, include, path, reverse
 from wagtail.admin.menu import MenuItem
-from wagtail.admin.ui.components import Component
 from wagtail.admin.utils import get_valid_next_url_from_request
 from wagtail.models import Page
 
 from cms.starter import permissions, views
 from cms.starter.selectors import StarterPage, get_progress
 from signpost.caching.lookups import cache_until_changed
-from signpost.home.tasks import Group, TaskRow, add_tasks
+from signpost.home.tasks import Group, TaskRow
 
 
 def admin_urls() -> list[URLResolver]:
@@ -44,10 +45,11 @@ def menu_item() -> MenuItem:
     return _StarterMenuItem(views.TITLE, reverse("starter:index"), name="starter-pages", icon_name="doc-full")
 
 
-def add_updates_panel(request: HttpRequest, panels: list[Component]) -> None:
+def get_tasks(user: Any) -> list[TaskRow]:
     tasks = _find_update_tasks()
-    if tasks and permissions.can_manage(request.user):
-        add_tasks(panels, tasks)
+    if tasks and permissions.can_manage(user):
+        return tasks
+    return []
 
 
 @cache_until_changed
@@ -62,4 +64,4 @@ def _build_update_task(starter: StarterPage) -> TaskRow:
     else:
         group = Group.DUE_SOON
         title = "Check Signpost’s new starter text"
-    return TaskRow(group, title, starter.page.draft_title, "Compare text", starter.update_url)
+    return TaskRow(group, title, starter.page.draft_title, "Compare text", starter.update_url, can_email_context=True)

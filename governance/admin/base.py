@@ -59,9 +59,14 @@ def can_view_governance(user: Any) -> bool:
 
 def get_current_person(request: HttpRequest) -> Person | None:
     """Return the signed-in user's `Person`, or None if the account is not linked to one."""
-    if "_person" not in vars(request):
-        vars(request)["_person"] = Person.objects.filter(user=request.user.pk).first()
-    person: Person | None = vars(request)["_person"]
+    return get_person(request.user)
+
+
+def get_person(user: Any) -> Person | None:
+    """Return the account's `Person`. It is cached on the user, as Django caches permissions."""
+    if not hasattr(user, "_person_cache"):
+        user._person_cache = Person.objects.filter(user=user.pk).first()
+    person: Person | None = user._person_cache
     return person
 
 

@@ -11,7 +11,7 @@ from django.urls import reverse
 from wagtail.admin.ui.components import Component
 
 from localoffer.admin import todo
-from localoffer.admin.task_labels import LABELS
+from localoffer.admin.task_labels import LABELS, OVERDUE
 from localoffer.coverage.selectors import CoverageStatus, get_checklist
 from localoffer.feedback.safeguarding import has_safeguarding_mailbox
 from localoffer.imports.actions.plan import UNDECIDED
@@ -22,7 +22,7 @@ from search.crisis import local_contacts
 from search.lib import dates
 from search.models import CrisisContact
 from signpost.caching.lookups import cache_until_changed
-from signpost.home.tasks import TaskRow, add_tasks
+from signpost.home.tasks import TaskRow
 
 # A task line: its count, noun, description and URL.
 Line = tuple[int, str, str, str]
@@ -58,12 +58,15 @@ def get_task_lines(user: PermissionsMixin, *, today: date) -> Iterator[Line]:
         yield line[1:]
 
 
-def _build_rows(user: PermissionsMixin) -> Iterator[TaskRow]:
+def get_tasks(user: PermissionsMixin) -> Iterator[TaskRow]:
+    if not _can_change_directory(user):
+        return
     for key, count, noun, description, url in _find_lines(user, dates.today()):
         if key == "guide:links":  # the Broken links report has a task that covers every page
             continue
         group, title, button = LABELS[key]
-        yield TaskRow(group, title, f"{count:,} {noun}{pluralize(count)} {description}", button, url)
+        context = f"{count:,} {noun}{pluralize(count)} {description}"
+        yield TaskRow(group, title, context, button, url, is_overdue=key in OVERDUE, can_email_context=True)
 
 
 def _find_lines(user: PermissionsMixin, today: date) -> Iterator[_KeyedLine]:
@@ -182,11 +185,12 @@ def _webhook_lines() -> Iterator[_KeyedLine]:
         yield "webhooks", count, "webhook", "switched off after failed deliveries", reverse("webhooks:index")
 
 
-def add_work_panel(request: HttpRequest, panels: list[Component]) -> None:
-    """Add the tasks and panel for users who can change something in the directory."""
+def _can_change_directory(user: PermissionsMixin) -> bool:
     codenames = ("change_service", "change_comment", "change_patch", "change_webhook")
+    return any(user.has_perm(f"localoffer.{codename}") for codename in codenames)
+
+
+def add_work_panel(request: HttpRequest, panels: list[Component]) -> None:
     user = request.user
-    if isinstance(user, PermissionsMixin) and any(user.has_perm(f"localoffer.{codename}") for codename in codenames):
-        add_tasks(panels, _build_rows(user))
-        if user.has_perm("localoffer.view_service"):
-            panels.append(WorkPanel(user))
+    if isinstance(user, PermissionsMixin) and _can_change_directory(user) and user.has_perm("localoffer.view_service"):
+        panels.append(WorkPanel(user))

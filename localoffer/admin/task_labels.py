@@ -49,3 +49,15 @@ LABELS = {
     "guide:review": (Group.HOUSEKEEPING, "Review older guides", "Review guides"),
     "webhooks": (Group.DUE_SOON, "Restart data sharing", "View webhooks"),
 }
+
+# The tasks that count work whose date has passed. The weekly email lists them as late.
+OVERDUE = frozenset(
+    {
+        f"{_NEW_LISTINGS}&ordering=due_on",
+        f"{_CLAIMS}&ordering=due_on",
+        "comment:overdue",
+        "report",
+        "listing:unconfirmed",
+        "guide:review",
+    }
+)

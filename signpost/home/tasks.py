@@ -1,12 +1,18 @@
-"""The one list of tasks on the admin home page."""
+"""A user's tasks, which the admin home page and the weekly email both show."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
+from datetime import date
 from enum import Enum
 from typing import Any
 
+from django.db.models import Model
+from django.http import HttpRequest
+from wagtail import hooks
 from wagtail.admin.ui.components import Component
 
+# Each function registered under this name takes a user, and returns or yields their `TaskRow`s.
+TASKS_HOOK = "register_tasks"
 # In a longer list, housekeeping is collapsed if there is anything more pressing.
 SHORT_LIST = 6
 
@@ -19,12 +25,29 @@ class Group(Enum):
 
 @dataclass(frozen=True, slots=True)
 class TaskRow:
+    """One task. Its `title` is emailed, so anything private belongs in `context`."""
+
     group: Group
     title: str
     context: str
     button: str
     url: str
     when: str = ""
+    due_on: date | None = None
+    # Set this if the work is late but has no one deadline, such as a count of overdue listings.
+    is_overdue: bool = False
+    # The context is left out of emails unless this is set.
+    can_email_context: bool = False
+    # The governance record, which an email names if it is not exempt or redacted.
+    subject: Model | None = None
+
+    def is_late(self, today: date) -> bool:
+        return self.is_overdue or (self.due_on is not None and self.due_on < today)
+
+
+def get_tasks(user: Any) -> list[TaskRow]:
+    """Return the user's tasks from every app."""
+    return [row for get_rows in hooks.get_hooks(TASKS_HOOK) for row in get_rows(user)]
 
 
 class TasksPanel(Component):
@@ -45,8 +68,12 @@ class TasksPanel(Component):
         return {"groups": groups}
 
 
+def add_panel(request: HttpRequest, panels: list[Component]) -> None:
+    add_tasks(panels, get_tasks(request.user))
+
+
 def add_tasks(panels: list[Component], rows: Iterable[TaskRow]) -> None:
-    """Add to the list of tasks from a `construct_homepage_panels` hook. The first call creates the panel."""
+    """Add rows to the home page alone. The first call creates the panel."""
     panel = next((each for each in panels if isinstance(each, TasksPanel)), None)
     if panel is None:
         panel = TasksPanel()

@@ -1,7 +1,7 @@
 """Governance on the admin home page: the user's tasks, and any problems that the last integrity check found."""
 
 from datetime import date
-from typing import Any, cast
+from typing import Any
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
@@ -10,7 +10,7 @@ from django.utils import timezone
 from wagtail.admin.ui.components import Component
 
 from governance.admin.approvals import next_steps
-from governance.admin.base import can_view_governance, get_current_person, read_only_view
+from governance.admin.base import can_view_governance, get_current_person, get_person, read_only_view
 from governance.admin.dashboard import own_actions, todo
 from governance.admin.plan.owner_views import can_own_actions
 from governance.admin.record_urls import get_detail_url, get_item_url, get_record_url
@@ -29,7 +29,7 @@ from governance.models import (
     PriorApproval,
     Submission,
 )
-from signpost.home.tasks import TaskRow, add_tasks
+from signpost.home.tasks import TaskRow
 
 
 @read_only_view
@@ -52,26 +52,37 @@ class WarningsPanel(Component):
         }
 
 
-def add_tasks_panel(request: HttpRequest, panels: list[Component]) -> None:
+def add_warnings_panel(request: HttpRequest, panels: list[Component]) -> None:
     if can_view_governance(request.user):
         panels.append(WarningsPanel())
-    person = get_current_person(request) if can_own_actions(request.user) else None
+
+
+def get_tasks(user: Any) -> list[TaskRow]:
+    person = get_person(user) if can_own_actions(user) else None
     if person is None:
-        return
-    person.user = cast("Any", request.user)  # whose permissions are already loaded
+        return []
+    person.user = user  # whose permissions are already loaded
     today = timezone.localdate()
     tasks = list(own_actions.iter_plan_tasks(person, today))
-    if can_view_governance(request.user):
+    if can_view_governance(user):
         tasks += todo.get_tasks(person, on=today)
     else:
         tasks += own_actions.iter_meeting_tasks(person, today)
     tasks.sort(key=lambda task: task.on)
-    add_tasks(panels, [_build_row(task, today) for task in tasks])
+    return [_build_row(task, today) for task in tasks]
 
 
 def _build_row(task: todo.Task, today: date) -> TaskRow:
-    url = task.url or _shortcut(task) or get_task_url(task)
-    return TaskRow(task.get_group(today), task.title, task.context, task.action, url, task.describe_date(today))
+    return TaskRow(
+        group=task.get_group(today),
+        title=task.title,
+        context=task.context,
+        button=task.action,
+        url=task.url or _shortcut(task) or get_task_url(task),
+        when=task.describe_date(today),
+        due_on=task.on if task.is_deadline else None,
+        subject=task.subject,
+    )
 
 
 def _shortcut(task: todo.Task) -> str:

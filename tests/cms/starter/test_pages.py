@@ -269,18 +269,15 @@ def add_unsafe_guide(shipped):
     return get(current.name).page
 
 
-def test_only_a_safety_update_is_urgent(rf, editor, shipped):
+def test_only_a_safety_update_is_urgent(editor, shipped):
     run("--publish")
     release_change(shipped)
     add_unsafe_guide(shipped).latest_revision.publish()
     correct_safety_advice()
-    request = rf.get("/admin/")
-    request.user = editor
-    panels = []
 
-    admin.add_updates_panel(request, panels)
+    rows = admin.get_tasks(editor)
 
-    assert {row.context: row.group.value for row in panels[0].rows} == {"one": "Due soon", "Sleep": "Urgent"}
+    assert {row.context: row.group.value for row in rows} == {"one": "Due soon", "Sleep": "Urgent"}
 
 
 @pytest.mark.parametrize("is_edited", [True, False])
