@@ -37,6 +37,12 @@ class Review:
         return self.edition.standing_on(self.on)
 
 
+def find_replacement(edition: Edition) -> Edition | None:
+    """Return the document's next edition, if one is being drafted or is on its way to coming into force."""
+    under_way = (EditionState.DRAFTING, EditionState.IN_GOVERNANCE, EditionState.ADOPTED)
+    return edition.document.editions.filter(state__in=under_way).exclude(pk=edition.pk).last()
+
+
 def register(on: date | None = None) -> list[Review]:
     """Return every edition in force, ordered by review date or else by end date. Those with neither come last."""
     on = on or timezone.localdate()

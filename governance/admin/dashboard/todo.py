@@ -11,7 +11,6 @@ from governance.admin.dashboard import (
     data_protection,
     decisions,
     documents,
-    external,
     meetings,
     prior_approvals,
     rounds,
@@ -43,11 +42,10 @@ def get_tasks(person: Person, *, on: date | None = None) -> list[Task]:
         *(_clerk_sources(clerked, person, on) if clerked else ()),
         scrutiny.response_tasks(person, clerked, on),
         decisions.sign_off_tasks(chaired, person),
-        conditions.review_tasks(chaired, person),
-        *(_lead_officer_sources(led, person, on) if led else ()),
+        *(_lead_officer_sources(led, on) if led else ()),
         prior_approvals.check_tasks(led, person),
         decisions.override_tasks(person),
-        documents.correction_tasks(led, person),
+        documents.edition_tasks(led, person, on),
     ]
     if boards := _bodies_with_post(appointments, Post.SCRUTINY_OFFICER):
         not_clerked = [board for board in boards if board not in clerked]  # a clerk has every overdue action already
@@ -65,9 +63,7 @@ def _bodies_with_post(appointments: list[Appointment], *posts: Post) -> list[Bod
 
 def _clerk_sources(bodies: list[Body], clerk: Person, on: date) -> list[TaskSource]:
     run_here = [body for body in bodies if not body.is_recorded_elsewhere]
-    minuted_elsewhere = [body for body in bodies if body.has_minutes_elsewhere]
     return [
-        external.decision_tasks(minuted_elsewhere, clerk),
         meetings.meeting_tasks(run_here),
         meetings.tabled_paper_tasks(bodies),
         meetings.called_off_meeting_tasks(run_here),
@@ -77,8 +73,6 @@ def _clerk_sources(bodies: list[Body], clerk: Person, on: date) -> list[TaskSour
         meetings.overdue_action_tasks(bodies, on),
         meetings.outcome_tasks(bodies, clerk),
         meetings.public_summary_tasks(run_here, clerk),
-        documents.minor_change_tasks(bodies, clerk),
-        documents.unscheduled_submission_tasks(run_here),
         conditions.clerk_tasks(bodies, on),
         decisions.publication_tasks(bodies, clerk),
         decisions.query_tasks(bodies),
@@ -93,14 +87,8 @@ def _clerk_sources(bodies: list[Body], clerk: Person, on: date) -> list[TaskSour
     ]
 
 
-def _lead_officer_sources(bodies: list[Body], lead: Person, on: date) -> list[TaskSource]:
+def _lead_officer_sources(bodies: list[Body], on: date) -> list[TaskSource]:
     return [
-        documents.draft_tasks(bodies, lead),
-        external.send_tasks(bodies),
-        conditions.change_tasks(bodies),
-        documents.implication_tasks(bodies),
-        documents.implication_review_tasks(bodies),
-        documents.review_tasks(bodies, on),
         rounds.review_tasks(bodies, on),
         rounds.open_round_tasks(bodies),
     ]

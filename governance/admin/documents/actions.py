@@ -5,6 +5,7 @@ from governance.admin.decisions.forms import MakePublicForm
 from governance.admin.documents.forms import AmendDocumentForm, AmendEditionForm, EndReviewForm, ReviewForm
 from governance.admin.documents.implication_forms import ImplicationForm, RequireImplicationForm, ReviewImplicationsForm
 from governance.approvals.selectors import expected_implications, expected_route
+from governance.documents import review_dates
 from governance.documents.actions import editions, implications, reviews
 from governance.meetings.actions import private_session
 
@@ -29,7 +30,12 @@ EDITION = {
         form=ReviewForm,
     ),
     "begin-review": GovernanceAction(
-        "Start review", "Review started: {about}.", reviews.begin_review, "edition", reviews.validate_begin_review
+        "Start review",
+        "Review started: {about}.",
+        reviews.begin_review,
+        "edition",
+        reviews.validate_begin_review,
+        is_listed=lambda edition: review_dates.find_replacement(edition) is None,
     ),
     "end-review": GovernanceAction(
         "Close review with no changes",

@@ -34,30 +34,26 @@ from governance.text_corrections.actions import find_correctable_text
 
 
 @dataclass
-class EditionFacts:
-    edition: Edition
-    request: HttpRequest
+class SharedFacts:
+    """The facts without a reader, as a lead officer who may edit the draft would find them."""
 
-    @property
-    def by(self) -> Person | None:
-        return get_current_person(self.request)
+    edition: Edition
+
+    @cached_property
+    def is_lead(self) -> bool:
+        return True
+
+    @cached_property
+    def may_read(self) -> bool:
+        return True
+
+    @cached_property
+    def may_edit(self) -> bool:
+        return True
 
     @property
     def is_draft(self) -> bool:
         return self.edition.state == EditionState.DRAFTING
-
-    @cached_property
-    def is_lead(self) -> bool:
-        return self.by is not None and not permissions.validate_document_lead(self.edition.document, self.by)
-
-    @cached_property
-    def may_read(self) -> bool:
-        return can_read_draft(self.edition, self.request.user)
-
-    @cached_property
-    def may_edit(self) -> bool:
-        page = self.edition.page
-        return page is not None and page.specific_deferred.permissions_for_user(self.request.user).can_edit()
 
     @cached_property
     def expected_route(self) -> Route | None:
@@ -128,6 +124,30 @@ class EditionFacts:
 
     def get_action_url(self, name: str) -> str:
         return reverse("governance_admin:act", args=["edition", self.edition.pk, name])
+
+
+@dataclass
+class EditionFacts(SharedFacts):
+    """The facts for the user who is reading the page."""
+
+    request: HttpRequest
+
+    @property
+    def by(self) -> Person | None:
+        return get_current_person(self.request)
+
+    @cached_property
+    def is_lead(self) -> bool:
+        return self.by is not None and not permissions.validate_document_lead(self.edition.document, self.by)
+
+    @cached_property
+    def may_read(self) -> bool:
+        return can_read_draft(self.edition, self.request.user)
+
+    @cached_property
+    def may_edit(self) -> bool:
+        page = self.edition.page
+        return page is not None and page.specific_deferred.permissions_for_user(self.request.user).can_edit()
 
     def get_actions(self, *names: str) -> list[AvailableAction]:
         """Validate the named actions, and return those that the user can take."""

@@ -1,127 +1,127 @@
-"""Choose an edition's next step. The steps at a board are in `board_steps` and `decision_steps`."""
+"""Show an edition's next step on its page, with the reader's own buttons."""
 
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+
+from django.template.defaultfilters import pluralize
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.admin.documents.page import board_steps, decision_steps
+from governance.admin.action_views import registry as action_registry
+from governance.admin.base import AvailableAction, get_blocking_errors
+from governance.admin.decisions.conditions import presenters as condition_presenters
 from governance.admin.documents.page.facts import EditionFacts
-from governance.admin.documents.page.steps import WAITING_FOR_LEAD, NextStep, link, link_to_decision
-from governance.admin.documents.page.task_list import DraftTask
-from governance.admin.record_urls import get_detail_url
-from governance.documents import approval_status, review_dates
-from governance.models import PriorApproval, TextCorrection
-from governance.states import CORRECTABLE, EditionState
-from governance.text_corrections import selectors as correction_selectors
-from governance.text_corrections.permissions import validate_checker
+from governance.admin.documents.page.task_list import DraftTask, find_due_task
+from governance.admin.next_steps import editions
+from governance.admin.next_steps.edition_step import EditionStep, link
+from governance.decisions import sign_off
+from governance.decisions.actions import confirm
+from governance.meetings.actions import external as external_meetings
+from governance.models import Condition, Decision, Submission
 from signpost.dates import format_date
 
-_NOTHING_DUE = "No action is needed"
-_WAITING_FOR_CHECK = "Waiting for a second officer"
+
+@dataclass(frozen=True, slots=True)
+class NextStep:
+    """`actions` are the reader's ways to move the edition on, best first."""
+
+    step: EditionStep
+    detail: str
+    actions: Sequence[AvailableAction] = ()
+    links: Sequence[AvailableAction] = ()
+    # The steps that other people can take meanwhile.
+    meanwhile: Sequence[EditionStep] = ()
+
+    @property
+    def timing(self) -> str:
+        if days := self.step.get_days_late(timezone.localdate()):
+            return f"{days} day{pluralize(days)} late."
+        if self.step.people and self.step.due_on:
+            return f"Due {format_date(self.step.due_on)}."
+        return ""
+
+    @property
+    def main(self) -> AvailableAction | None:
+        return next(iter(self.actions), None)
+
+    @property
+    def others(self) -> list[AvailableAction]:
+        """Every other link, once each."""
+        by_url = {each.url: each for each in (*self.actions[1:], *self.links)}
+        return [each for url, each in by_url.items() if self.main is None or url != self.main.url]
 
 
 def get_next_step(facts: EditionFacts, tasks: list[DraftTask]) -> NextStep:
-    edition = facts.edition
+    """Return the reader's own step if they have one, or else the first."""
+    steps = list(editions.iter_steps(facts, timezone.localdate()))
+    step = next((each for each in steps if _is_own(facts, each)), steps[0])
+    meanwhile = {each.title: each for each in steps if each.waits_for and each.title != step.title}
+    shown = NextStep(step, step.detail, _list_actions(facts, step), step.links, list(meanwhile.values()))
     if facts.is_draft:
-        return _prepare(facts, tasks)
-    if step := decision_steps.find_call_in_step(facts) or _find_correction_step(facts):
-        return step
-    if edition.state == EditionState.ADOPTED:
-        return _take_effect(facts)
-    if edition.state == EditionState.IN_FORCE:
-        return _review(facts)
-    if facts.open_submission:
-        return board_steps.get_step(facts, facts.open_submission)
-    if facts.submission:
-        return decision_steps.get_step(facts, facts.submission)
-    return NextStep(_NOTHING_DUE, f"This edition is {edition.get_state_display().lower()}.")
+        return _add_draft_links(facts, shown, find_due_task(tasks))
+    if isinstance(step.subject, Condition):
+        return _add_condition_status(facts, shown, step.subject)
+    if isinstance(step.subject, Decision) and not step.subject.is_settled:
+        return _add_sign_off_links(facts, shown, step.subject)
+    if facts.open_submission and external_meetings.is_waiting(facts.open_submission):
+        return _add_external_links(facts, shown, facts.open_submission)
+    if "end-review" in step.actions and shown.main:
+        url = reverse("governance_admin:edition-new", query={"document": facts.edition.document_id})
+        return replace(shown, links=[link("Start a new edition", url)])
+    return shown
 
 
-def _prepare(facts: EditionFacts, tasks: list[DraftTask]) -> NextStep:
-    due = next((task for task in tasks if task.button), tasks[-1])
-    detail = due.hint if facts.is_lead else "The lead officer is preparing this draft, and will submit it."
-    actions = []
-    if due.url and due.button:
-        actions.append(link(due.button, due.url))
-    links = []
-    if referral := facts.referral:
-        detail = f"The {referral.body} referred it back: {referral.reasons}"
-        links.append(link_to_decision(referral))
-    if not facts.is_lead:
-        return NextStep(WAITING_FOR_LEAD, detail, actions, links)
-    if facts.may_edit and (facts.text_errors or referral):
-        links.append(link("Import from Word", reverse("word:revise", args=[facts.edition.page_id])))
-    if facts.workshop is None and any(stage.is_workshop for stage in facts.expected_stages):
-        links.append(link("Plan workshop", reverse("workshops_admin:plan", args=[facts.edition.pk])))
-    if referral:
-        links += facts.get_actions("resubmit")
-    return NextStep(WAITING_FOR_LEAD, detail, actions, links)
+def _is_own(facts: EditionFacts, step: EditionStep) -> bool:
+    return facts.by is not None and facts.by.pk in step.people
 
 
-def _find_correction_step(facts: EditionFacts) -> NextStep | None:
-    if facts.edition.page_id is None:
-        return _find_upload_step(facts)
-    if facts.edition.state not in CORRECTABLE:
-        return None
-    correction = correction_selectors.find_open(facts.edition)
-    if correction is None:
-        return None
-    sent = f"The correction sent on {format_date(timezone.localdate(correction.pin.pinned_at))}"
-    if correction.state == TextCorrection.State.SENT:
-        heading = _WAITING_FOR_CHECK
-        detail = f"{sent} is waiting to be checked."
-        is_theirs = facts.by is not None and not validate_checker(correction.pin, facts.by)
-    else:
-        heading = WAITING_FOR_LEAD
-        detail = f"{sent} was returned: {correction.return_reason}"
-        is_theirs = facts.is_lead
-    opener = link("Open correction", get_detail_url(correction))
-    if is_theirs:
-        return NextStep(heading, detail, [opener])
-    return NextStep(heading, detail, links=[opener])
+def _list_actions(facts: EditionFacts, step: EditionStep) -> list[AvailableAction]:
+    if step.subject and step.actions:
+        kind = action_registry.get_kind(step.subject)
+        return action_registry.get_available(kind, step.subject, facts.by, names=step.actions)
+    return [link(step.button, step.url)] if _is_own(facts, step) else []
 
 
-def _find_upload_step(facts: EditionFacts) -> NextStep | None:
-    """Return the step for a change to a document that was added when it was already in force."""
-    approval = facts.edition.prior_approvals.filter(state__in=PriorApproval.OPEN).last()
-    if approval is None:
-        return None
-    links = [link("Open correction", get_detail_url(approval))]
-    if approval.state == PriorApproval.State.SENT:
-        return NextStep(_WAITING_FOR_CHECK, "A change to its file or details is waiting to be checked.", links=links)
-    return NextStep(WAITING_FOR_LEAD, "A change to its file or details was returned.", links=links)
+def _add_draft_links(facts: EditionFacts, shown: NextStep, task: DraftTask) -> NextStep:
+    actions = [link(task.button, task.url)] if task.url and task.button else []
+    links = list(shown.links)
+    if facts.is_lead:
+        if facts.may_edit and (facts.text_errors or facts.referral):
+            links.append(link("Import from Word", reverse("word:revise", args=[facts.edition.page_id])))
+        if facts.workshop is None and any(stage.is_workshop for stage in facts.expected_stages):
+            links.append(link("Plan workshop", reverse("workshops_admin:plan", args=[facts.edition.pk])))
+        if facts.referral:
+            links += facts.get_actions("resubmit")
+    elif not facts.may_read and not facts.referral:  # a task's hint can quote the draft
+        shown = replace(shown, detail="")
+    return replace(shown, actions=actions, links=links)
 
 
-def _take_effect(facts: EditionFacts) -> NextStep:
-    edition = facts.edition
-    if edition.effective_on:
-        detail = f"This edition has been approved. It takes effect on {format_date(edition.effective_on)}."
-        return NextStep("Waiting for its start date", detail, facts.get_actions("into-force"))
-    if passage := edition.latest_passage:
-        for decision in approval_status.acceptances(passage).values():
-            if step := decision_steps.find_notice_step(facts, decision):
-                return step
-    return NextStep("Waiting for a start date", "This edition has been approved, but is not in force yet.")
+def _add_condition_status(facts: EditionFacts, shown: NextStep, condition: Condition) -> NextStep:
+    progress = condition_presenters.get_next_step(condition, facts.by)
+    actions = [link(progress.label, progress.url)] if progress.url else shown.actions
+    return replace(shown, detail=f"{shown.detail} {progress.status}", actions=actions)
 
 
-def _review(facts: EditionFacts) -> NextStep:
-    edition = facts.edition
-    successors = edition.document.editions.filter(state__in=(EditionState.IN_GOVERNANCE, EditionState.ADOPTED))
-    if successor := successors.last():
-        detail = "This edition is in force. The next one has been submitted."
-        return NextStep(_NOTHING_DUE, detail, links=[link("View the next edition", get_detail_url(successor))])
-    if edition.under_review_since:
-        detail = f"{edition.standing} The review ends with a new edition, or with no changes."
-        actions = facts.get_actions("end-review")
-        if actions:
-            url = reverse("governance_admin:edition-new", query={"document": edition.document_id})
-            actions.append(link("Start a new edition", url))
-        return NextStep(WAITING_FOR_LEAD, detail, actions)
-    review = review_dates.Review(edition, timezone.localdate())
-    if review.is_due or review.is_past_its_end:
-        detail = "This edition is in force. It is due for review."
-        return NextStep(WAITING_FOR_LEAD, detail, facts.get_actions("begin-review"))
-    if edition.review_due_on is None:
-        detail = "This edition is in force. It has no review date."
-        return NextStep(WAITING_FOR_LEAD, detail, facts.get_actions("review"))
-    detail = f"This edition is in force. Its review is due by {format_date(edition.review_due_on)}."
-    return NextStep(_NOTHING_DUE, detail)
+def _add_sign_off_links(facts: EditionFacts, shown: NextStep, decision: Decision) -> NextStep:
+    """Let a vice-chair confirm in the chair's place, and the clerk correct the sign-off of a condition."""
+    if not get_blocking_errors(confirm.validate_confirmation, decision=decision, by=facts.by):
+        return replace(shown, actions=[link("Confirm decision", sign_off.get_url(decision))])
+    links = list(shown.links)
+    for condition in Condition.objects.filter(discharge=decision):
+        progress = condition_presenters.get_next_step(condition, facts.by)
+        shown = replace(shown, detail=f"{shown.detail} {progress.status}")
+        links.append(link(progress.label, progress.url))
+    return replace(shown, links=links)
+
+
+def _add_external_links(facts: EditionFacts, shown: NextStep, submission: Submission) -> NextStep:
+    links = list(shown.links)
+    if facts.item and facts.may_read:
+        papers = link("Download the papers", reverse("governance_admin:submission-papers", args=[submission.pk]))
+        links.append(papers)
+        if facts.is_lead and not shown.step.people:
+            shown = replace(shown, actions=[papers])
+    if facts.item:
+        links += [replace(action, label="Correct the date") for action in facts.get_actions("correct-date")]
+    return replace(shown, links=[*links, *facts.get_actions("send", "their-decision")])

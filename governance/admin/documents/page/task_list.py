@@ -6,7 +6,7 @@ from enum import StrEnum
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.admin.documents.page.facts import EditionFacts
+from governance.admin.documents.page.facts import SharedFacts
 from governance.admin.record_urls import get_detail_url
 from governance.approvals.selectors import workshop_routes
 from governance.meetings.draft_papers.selectors import current_appendices
@@ -48,7 +48,7 @@ class DraftTask:
         return "due"
 
 
-def list_tasks(facts: EditionFacts) -> list[DraftTask]:
+def list_tasks(facts: SharedFacts) -> list[DraftTask]:
     """Return the tasks in order, with links to the forms that the user may fill in."""
     workshop = _workshop(facts)
     for_lead = [workshop, _people(facts), _implications(facts), _papers(facts), _submit(facts, workshop)]
@@ -57,7 +57,13 @@ def list_tasks(facts: EditionFacts) -> list[DraftTask]:
     return [_text(facts), *for_lead]
 
 
-def _text(facts: EditionFacts) -> DraftTask:
+def find_due_task(tasks: list[DraftTask]) -> DraftTask:
+    """Return the first task that can be done now, or else a planned workshop, or else the last."""
+    due = [task for task in tasks if task.button] or [task for task in tasks if task.status == Status.PLANNED]
+    return due[0] if due else tasks[-1]
+
+
+def _text(facts: SharedFacts) -> DraftTask:
     title = "Text"
     edition = facts.edition
     url = ""
@@ -79,7 +85,7 @@ def _text(facts: EditionFacts) -> DraftTask:
     return DraftTask(title, Status.SAVED, f"Last saved on {format_date(saved_on)}.", url)
 
 
-def _workshop(facts: EditionFacts) -> DraftTask:
+def _workshop(facts: SharedFacts) -> DraftTask:
     title = "Workshop"
     url = reverse("workshops_admin:complete", args=[facts.edition.pk])
     if workshop := facts.workshop:
@@ -98,7 +104,7 @@ def _workshop(facts: EditionFacts) -> DraftTask:
     return DraftTask(title, Status.NOT_NEEDED, "No approval route starts with a workshop.")
 
 
-def _people(facts: EditionFacts) -> DraftTask:
+def _people(facts: SharedFacts) -> DraftTask:
     title = "People involved"
     edition = facts.edition
     is_started = edition.engagements.filter(is_removed=False).exists()
@@ -116,7 +122,7 @@ def _people(facts: EditionFacts) -> DraftTask:
     return DraftTask(title, Status.NOT_STARTED, hint, url, "Log engagement")
 
 
-def _implications(facts: EditionFacts) -> DraftTask:
+def _implications(facts: SharedFacts) -> DraftTask:
     title = "Implications"
     lines = facts.statements
     if not lines:
@@ -135,7 +141,7 @@ def _implications(facts: EditionFacts) -> DraftTask:
     return DraftTask(title, Status.COMPLETED, f"Signed off: {'; '.join(written)}.", facts.get_url("papers"))
 
 
-def _papers(facts: EditionFacts) -> DraftTask:
+def _papers(facts: SharedFacts) -> DraftTask:
     title = "Papers"
     url = facts.get_action_url("papers")
     note = facts.edition.cover_notes.last()
@@ -151,7 +157,7 @@ def _papers(facts: EditionFacts) -> DraftTask:
     return DraftTask(title, Status.OPTIONAL, "Background, a contact officer and appendices for the boards.", url)
 
 
-def _submit(facts: EditionFacts, workshop: DraftTask) -> DraftTask:
+def _submit(facts: SharedFacts, workshop: DraftTask) -> DraftTask:
     title = "Check and submit"
     if facts.expected_route is None:
         return DraftTask(title, Status.NOT_READY, "No approval route is ready to use. Ask a clerk to set one up.")

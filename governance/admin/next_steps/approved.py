@@ -1,0 +1,113 @@
+"""The steps of an approved edition: corrections, coming into force and review."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import date
+
+from django.utils import timezone
+
+from governance.admin.next_steps import decisions
+from governance.admin.next_steps.edition_step import (
+    EditionStep,
+    build_check_step,
+    build_lead_step,
+    get_action_url,
+    link,
+)
+from governance.admin.record_urls import get_detail_url
+from governance.documents import approval_status, review_dates
+from governance.models import Edition, PriorApproval, TextCorrection
+from governance.states import CORRECTABLE
+from governance.text_corrections import selectors as correction_selectors
+from governance.text_corrections.permissions import list_checkers
+from signpost.dates import format_date
+
+
+def iter_correction_steps(edition: Edition, today: date) -> Iterator[EditionStep]:
+    if edition.page_id is None:
+        if approval := edition.prior_approvals.filter(state__in=PriorApproval.OPEN).last():
+            yield _check_upload(edition, approval, today)
+    elif edition.state in CORRECTABLE and (correction := correction_selectors.find_open(edition)):
+        yield _check_correction(edition, correction, today)
+
+
+def _check_correction(edition: Edition, correction: TextCorrection, today: date) -> EditionStep:
+    sent_on = timezone.localdate(correction.pin.pinned_at)
+    sent = f"The correction sent on {format_date(sent_on)}"
+    if correction.state == TextCorrection.State.SENT:
+        step = replace(
+            build_check_step("Check a correction"),
+            people={each.pk for each in list_checkers(correction.pin)},
+            button="Check correction",
+            detail=f"{sent} is waiting to be checked.",
+        )
+    else:
+        step = build_lead_step(edition, today, "Resend or withdraw a returned correction")
+        step = replace(step, button="Open correction", detail=f"{sent} was returned: {correction.return_reason}")
+    url = get_detail_url(correction)
+    return replace(step, since=correction.checked_on or sent_on, url=url, links=[link("Open correction", url)])
+
+
+def _check_upload(edition: Edition, approval: PriorApproval, today: date) -> EditionStep:
+    """Return the step for a change to a document that was added when it was already in force."""
+    if approval.state == PriorApproval.State.SENT:
+        detail = "A change to its file or details is waiting to be checked."
+        step = build_check_step("Check a document already in force")
+    else:
+        detail = "A change to its file or details was returned."
+        step = build_lead_step(edition, today, "Correct or withdraw a returned document")
+    url = get_detail_url(approval)
+    since = approval.checked_on or approval.sent_on
+    links = [link("Open correction", url)]
+    return replace(step, since=since, url=url, button="Open correction", is_task=False, detail=detail, links=links)
+
+
+def get_start_step(edition: Edition, today: date) -> EditionStep:
+    step = EditionStep(
+        title="Come into force", waits_for="Start date", heading="Waiting for its start date", subject=edition
+    )
+    if edition.effective_on:
+        detail = f"This edition has been approved. It takes effect on {format_date(edition.effective_on)}."
+        return replace(step, due_on=edition.effective_on, detail=detail, actions=("into-force",))
+    if passage := edition.latest_passage:
+        for decision in approval_status.acceptances(passage).values():
+            if notice := decisions.find_notice_step(decision, today):
+                return notice
+    return replace(step, detail="This edition has been approved, but is not in force yet.")
+
+
+def get_review_step(edition: Edition, today: date) -> EditionStep:
+    if replacement := review_dates.find_replacement(edition):
+        links = [link("View the next edition", get_detail_url(replacement))]
+        detail = "This edition is in force. The next one is under way."
+        return EditionStep(title="No action is needed", detail=detail, links=links)
+    review = review_dates.Review(edition, today)
+    if edition.under_review_since:
+        return replace(
+            build_lead_step(edition, today, "Close the review or start a new edition"),
+            since=edition.under_review_since,
+            due_on=edition.review_due_on or edition.period_ends,
+            url=get_detail_url(edition),
+            button="Close review",
+            detail=f"{edition.standing} The review ends with a new edition, or with no changes.",
+            actions=("end-review",),
+        )
+    if review.is_due or review.is_past_its_end:
+        return replace(
+            build_lead_step(edition, today, "Review the edition in force"),
+            due_on=edition.review_due_on or edition.period_ends,
+            url=get_detail_url(edition),
+            button="Start review",
+            detail="This edition is in force. It is due for review.",
+            actions=("begin-review",),
+        )
+    if edition.review_due_on is None:
+        return replace(
+            build_lead_step(edition, today, "Set a review date"),
+            url=get_action_url(edition, "review"),
+            button="Set review date",
+            detail="This edition is in force. It has no review date.",
+            actions=("review",),
+        )
+    detail = f"This edition is in force. Its review is due by {format_date(edition.review_due_on)}."
+    return EditionStep(title="No action is needed", detail=detail)

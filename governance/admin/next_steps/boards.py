@@ -1,0 +1,142 @@
+"""The steps of an edition that a board has yet to decide on."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import date
+
+from django.utils import timezone
+
+from governance import permissions
+from governance.admin.approvals import next_steps
+from governance.admin.documents.page.facts import SharedFacts
+from governance.admin.next_steps.edition_step import (
+    EditionStep,
+    build_clerk_step,
+    build_lead_step,
+    build_meeting_step,
+    get_action_url,
+    link,
+)
+from governance.admin.record_urls import get_detail_url
+from governance.decisions.actions import amend
+from governance.documents import implications
+from governance.meetings import papers
+from governance.meetings.actions import external as external_meetings
+from governance.models import AgendaItem, Edition, Person, Submission
+from governance.rules import attendance
+from governance.states import SubmissionState
+from signpost.dates import format_weekday_date
+
+
+def iter_steps(facts: SharedFacts, submission: Submission, today: date) -> Iterator[EditionStep]:
+    if next_steps.awaits_ruling(submission):
+        yield _rule_on_change(facts.edition, submission, today)
+    elif external_meetings.is_waiting(submission):
+        yield _at_external_board(facts, submission, today)
+    elif facts.item:
+        yield _on_agenda(facts.item, submission, today)
+    else:
+        yield _add_to_agenda(submission, today)
+    yield from _iter_implication_steps(facts, submission, today)
+
+
+def _rule_on_change(edition: Edition, submission: Submission, today: date) -> EditionStep:
+    step = build_clerk_step(submission.body, today, "Decide whether a change is minor")
+    clerks = Person.objects.filter(pk__in=step.people)
+    return replace(
+        step,
+        people={
+            each.pk for each in clerks if not amend.validate_change_assessment(passage=submission.passage, by=each)
+        },
+        since=timezone.localdate(submission.submitted_at),
+        url=get_detail_url(edition),
+        button="Review change",
+        detail="It was resubmitted with changes.",
+        subject=submission.passage,
+        actions=("minor", "material"),
+    )
+
+
+def _add_to_agenda(submission: Submission, today: date) -> EditionStep:
+    detail = "It has been submitted, and needs a place on an agenda."
+    if not permissions.has_clerk(submission.body, today):
+        detail += " That body has no clerk. Appoint one under Committees and boards."
+    return replace(
+        build_clerk_step(submission.body, today, "Add a draft to an agenda"),
+        since=timezone.localdate(submission.submitted_at),
+        url=next_steps.schedule_url(submission),
+        button="Add to agenda",
+        detail=detail,
+    )
+
+
+def _on_agenda(item: AgendaItem, submission: Submission, today: date) -> EditionStep:
+    meeting = item.meeting
+    day = attendance.day_of(meeting)
+    if meeting.starts_at <= timezone.now():
+        step = build_clerk_step(submission.body, today, "Record the decision")
+        step = replace(step, since=day, url=get_detail_url(item), button="Record decision")
+    elif submission.state == SubmissionState.SCHEDULED:
+        step = build_clerk_step(submission.body, today, "Publish the papers")
+        step = replace(
+            step, due_on=papers.notice(meeting).due_on, url=get_detail_url(meeting), button="Prepare the agenda"
+        )
+    else:
+        step = build_meeting_step(submission.body, day)
+    return replace(
+        step,
+        is_task=False,
+        detail=f"It is item {item.display_number} on {format_weekday_date(day)}.",
+        links=[link("View meeting", get_detail_url(meeting))],
+    )
+
+
+def _at_external_board(facts: SharedFacts, submission: Submission, today: date) -> EditionStep:
+    edition = facts.edition
+    body = submission.body
+    if facts.item is None:
+        return replace(
+            build_lead_step(edition, today, "Get a draft’s papers ready for its board"),
+            since=timezone.localdate(submission.submitted_at),
+            url=get_action_url(edition, "send"),
+            button="Enter the meeting date",
+            note=str(body),
+            detail=f"Another team runs the {body}. Ask its clerk which meeting will take this draft.",
+            actions=("send",),
+        )
+    day = attendance.day_of(facts.item.meeting)
+    meets = f"Date of their meeting: {format_weekday_date(day)}."
+    if day > today:
+        detail = f"{meets} The lead officer sends the papers to its clerk, because Signpost does not."
+        return replace(build_meeting_step(body, day), detail=detail)
+    return replace(
+        build_clerk_step(body, today, "Record the board’s decision"),
+        since=day,
+        url=get_action_url(edition, "their-decision"),
+        button="Record their decision",
+        detail=meets,
+        subject=edition,
+        actions=("their-decision",),
+    )
+
+
+def _iter_implication_steps(facts: SharedFacts, submission: Submission, today: date) -> Iterator[EditionStep]:
+    """Yield a step if the lead officer still owes the board implications. The clerk can carry on meanwhile."""
+    lines = implications.of_edition(facts.edition, body=submission.body)
+    if missing := [line.name for line in lines if line.is_missing]:
+        step = build_lead_step(facts.edition, today, "Add the required implications")
+        detail = f"The lead officer must add these implications: {'; '.join(missing)}."
+        step = replace(step, button="Add implications", detail=detail, actions=("implication",))
+    elif any(line.needs_review for line in lines):
+        step = build_lead_step(facts.edition, today, "Confirm or renew the implications")
+        detail = "The text has changed, so the lead officer must confirm or renew the implications."
+        step = replace(step, button="Review implications", detail=detail, actions=("review-implications",))
+    else:
+        return
+    yield replace(
+        step,
+        since=timezone.localdate(submission.submitted_at),
+        due_on=papers.notice(facts.item.meeting).due_on if facts.item else None,
+        url=get_action_url(facts.edition, step.actions[0]),
+        note=str(submission.body),
+    )

@@ -1,0 +1,226 @@
+"""The steps of an edition whose decision has been recorded: sign-off, conditions and call-in."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import date, timedelta
+
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.text import Truncator, capfirst
+
+from governance.admin.decisions.conditions import presenters
+from governance.admin.next_steps.edition_step import (
+    EditionStep,
+    build_clerk_step,
+    build_lead_step,
+    build_meeting_step,
+    link,
+    link_to_decision,
+)
+from governance.admin.record_urls import get_detail_url
+from governance.decisions import sign_off, text_changes
+from governance.decisions.condition_items import selectors as condition_items
+from governance.decisions.delegates import selectors as delegates
+from governance.decisions.selectors import CONFIRM_WITHIN, call_ins_open
+from governance.documents import amendments
+from governance.models import Condition, Decision, Edition, Pin, Submission, Terms
+from governance.rules import attendance, effective_dates
+from governance.states import CallInState, ConditionState
+from signpost.dates import format_date
+
+# How long a delegate has to answer for themselves before the clerk is asked to follow it up.
+_DELEGATE_WAIT = timedelta(days=7)
+
+
+def iter_steps(edition: Edition, submission: Submission, today: date) -> Iterator[EditionStep]:
+    decisions = Decision.objects.exclude_replaced().filter(submission=submission)
+    decision = decisions.select_related("body", "confirmation", "agenda_item").order_by("pk").last()
+    if decision and not decision.is_settled:
+        yield _confirm(decision, today)
+    elif decision and (steps := _list_condition_steps(edition, decision, today)):
+        yield from steps
+    elif decision and (notice := find_notice_step(decision, today)):
+        yield notice
+    else:
+        yield replace(
+            build_lead_step(edition, today, "Check the board’s decision"),
+            url=reverse("governance_admin:edition-decisions", args=[edition.pk]),
+            button="View decisions",
+            detail=f"The {submission.body} has considered it, but it has not moved to the next stage.",
+        )
+
+
+def find_call_in_step(edition: Edition, today: date) -> EditionStep | None:
+    call_in = call_ins_open().filter(decision__submission__passage__edition=edition).first()
+    if call_in is None:
+        return None
+    body = call_in.decision.body
+    if call_in.state == CallInState.RECEIVED:
+        step = build_clerk_step(body, today, "Decide whether this call-in is valid")
+    else:
+        step = build_clerk_step(body, today, "Record the outcome of this call-in")
+        hearer = "full Council" if call_in.state == CallInState.TO_COUNCIL else "scrutiny"
+        step = replace(step, waits_for=capfirst(hearer), heading=f"Waiting for {hearer} to hear the call-in")
+    return replace(
+        step,
+        since=timezone.localdate(call_in.received_at),
+        url=get_detail_url(call_in),
+        button="Open call-in",
+        is_task=False,
+        detail=f"The decision of the {body} has been called in, and is suspended until the call-in is heard.",
+        links=[link_to_decision(call_in.decision)],
+    )
+
+
+def find_notice_step(decision: Decision, today: date) -> EditionStep | None:
+    """Return the step for a decision that the call-in rules keep from taking effect."""
+    errors = effective_dates.blocking_errors(decision)
+    if not errors:
+        return None
+    is_sent_back = effective_dates.is_sent_back(decision)
+    title = "Have a called-in decision reconsidered" if is_sent_back else "Start a decision’s call-in period"
+    return replace(
+        build_clerk_step(decision.body, today, title),
+        since=effective_dates.day_of(decision),
+        url=get_detail_url(decision),
+        button="Open decision",
+        is_task=False,
+        detail=" ".join(errors),
+        subject=effective_dates.granted_by(decision),
+        actions=("publish",),
+        links=[link_to_decision(decision)],
+    )
+
+
+def _confirm(decision: Decision, today: date) -> EditionStep:
+    recorded_on = timezone.localdate(decision.recorded_at)
+    return replace(
+        _get_sign_off_step(decision, today),
+        since=recorded_on,
+        due_on=recorded_on + CONFIRM_WITHIN,
+        is_task=False,
+        detail=f"Recorded: {decision.get_outcome_display().lower()}. The record has not been confirmed yet.",
+        subject=decision,
+        links=[link_to_decision(decision)],
+    )
+
+
+def _get_sign_off_step(decision: Decision, today: date) -> EditionStep:
+    body = decision.body
+    if sign_off.get_open_queries().filter(decision=decision).exists():
+        step = build_clerk_step(body, today, "Correct the record")
+        return replace(step, url=sign_off.get_url(decision), button="Read query")
+    if sign_off.lacks_public_summary(decision):
+        step = build_clerk_step(body, today, "Write the public summary")
+        return replace(step, url=get_detail_url(decision), button="Open decision")
+    step = EditionStep(
+        title="Confirm the decision", waits_for=f"Chair, {body}", heading=f"Waiting for the chair of the {body}"
+    )
+    if decision.decided_by_id:
+        step = replace(step, waits_for="Decision-maker", heading="Waiting for the decision-maker")
+    method = sign_off.get_method(decision)
+    if method == Terms.Confirming.SHEET:
+        heading = f"Waiting for a second officer of the {body}"
+        return replace(step, waits_for=f"Second officer, {body}", heading=heading, actions=("confirm-from-sheet",))
+    if method == Terms.Confirming.CHAIR:
+        people = {each.pk for each in sign_off.find_confirmers(decision)}
+        return replace(step, people=people, url=sign_off.get_url(decision), button="Confirm decision")
+    if sign_off.find_link_holders(decision):
+        return step
+    return replace(build_clerk_step(body, today, "Send a sign-off link to the chair"), actions=("send-link",))
+
+
+def _list_condition_steps(edition: Edition, decision: Decision, today: date) -> list[EditionStep]:
+    conditions = decision.conditions.filter(suspensive=True, state=ConditionState.OPEN).order_by("number")
+    url = reverse("governance_admin:edition-decisions", args=[edition.pk])
+    view_all = link(f"View conditions ({len(conditions)} to meet)", f"{url}#conditions-section")
+    steps = []
+    for condition in conditions:
+        for step in _iter_condition_steps(edition, condition, today):
+            step = replace(
+                step,
+                since=step.since or effective_dates.day_of(decision),
+                due_on=step.due_on or condition.due_on,
+                note=f"{decision.body}, condition {condition.number}",
+                detail=_describe_condition(condition),
+                subject=step.subject if condition.discharge else condition,
+                links=[*step.links, view_all],
+            )
+            steps.append(step)
+    return steps
+
+
+def _iter_condition_steps(edition: Edition, condition: Condition, today: date) -> Iterator[EditionStep]:
+    decision = condition.decision
+    if condition.discharge:
+        yield _confirm(condition.discharge, today)
+        return
+    changes_url = presenters.get_changes_url(decision)
+    if presenters.needs_changes(condition):
+        title = "Revise your changes to the text" if condition.evidence else "Change the text"
+        yield replace(build_lead_step(edition, today, title), url=changes_url, button="Make the changes")
+        return
+    sent = text_changes.get_sent_version(condition)
+    links = [link("Read the changes", changes_url)] if sent else []
+    if condition_items.needs_meeting(condition):
+        yield replace(_take_to_board(condition, today), links=links)
+    elif sent:
+        yield from (replace(step, links=links) for step in _iter_review_steps(condition, sent, today))
+    else:
+        step = build_clerk_step(decision.body, today, "Sign off a condition")
+        yield replace(step, url=presenters.get_discharge_url(condition), button="Record sign-off")
+    if sent and _was_edited_since_sent(edition, decision):
+        step = build_lead_step(edition, today, "Send your latest changes")
+        yield replace(step, url=changes_url, button="Send for sign-off")
+
+
+def _was_edited_since_sent(edition: Edition, decision: Decision) -> bool:
+    if amendments.find_decision_awaiting_changes(edition) is None:
+        return False
+    is_all_sent = not any(map(presenters.needs_changes, text_changes.list_open(decision)))
+    return is_all_sent and text_changes.has_unsent_changes(decision)
+
+
+def _take_to_board(condition: Condition, today: date) -> EditionStep:
+    body = condition.decision.body
+    item = condition_items.find_item(condition)
+    if item is None:
+        step = build_clerk_step(body, today, "Take a condition to the board")
+        return replace(step, url=presenters.get_listing_url(condition), button="Add to agenda")
+    if item.meeting.starts_at > timezone.now():
+        return build_meeting_step(body, attendance.day_of(item.meeting))
+    step = build_clerk_step(body, today, "Sign off a condition")
+    return replace(step, url=get_detail_url(item), button="Record sign-off")
+
+
+def _iter_review_steps(condition: Condition, sent: Pin, today: date) -> Iterator[EditionStep]:
+    """Yield the step of whoever signs off the changes, and the clerk's if they cannot do it here or are slow."""
+    body = condition.decision.body
+    changes_url = presenters.get_changes_url(condition.decision)
+    sent_on = timezone.localdate(sent.pinned_at)
+    is_chair = condition.discharging == Condition.Discharging.CHAIR
+    step = EditionStep(
+        title="Accept or return changes",
+        waits_for=f"Chair, {body}" if is_chair else "Named officer",
+        heading=f"Waiting for the chair of the {body}" if is_chair else "Waiting for the named officer",
+        since=sent_on,
+        url=delegates.get_url(condition),
+        button="Read the changes",
+    )
+    signers = delegates.list_delegates(condition)
+    able = {each.pk for each in signers if not delegates.validate_can_act(each, condition)}
+    if able:
+        yield replace(step, people=able)
+    is_overdue = condition.due_on is not None and condition.due_on < today
+    if not able or is_overdue or today >= sent_on + _DELEGATE_WAIT:
+        chase = build_clerk_step(body, today, "Get the changes signed off")
+        yield replace(chase, since=sent_on, url=changes_url, button="Arrange sign-off")
+    if condition.is_external:
+        yield replace(step, title="Check the changes", people={each.pk for each in signers}, url=changes_url)
+
+
+def _describe_condition(condition: Condition) -> str:
+    owner = condition.owner_title or str(condition.owner or "no owner")
+    if condition.due_on:
+        owner += f", by {format_date(condition.due_on)}"
+    return f"Approved subject to a condition, which must be met first: {Truncator(condition.text).words(25)} ({owner})."

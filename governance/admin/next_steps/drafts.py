@@ -1,0 +1,68 @@
+"""The next step of a draft, which is the first that is due on its task list."""
+
+from dataclasses import replace
+from datetime import date
+
+from django.utils import timezone
+
+from governance.admin.documents.page.facts import SharedFacts
+from governance.admin.documents.page.task_list import DraftTask, find_due_task, list_tasks
+from governance.admin.next_steps.edition_step import EditionStep, build_lead_step, link_to_decision
+from governance.admin.record_urls import get_detail_url
+from governance.documents.drafting.selectors import get_sent_at
+from governance.states import EditionState
+
+
+def get_step(facts: SharedFacts, today: date) -> EditionStep:
+    edition = facts.edition
+    task = find_due_task(list_tasks(facts))
+    step = replace(
+        build_lead_step(edition, today, _name_task(facts, task)),
+        since=_get_last_saved_on(facts),
+        due_on=_get_due_on(facts),
+        url=get_detail_url(edition),
+        button="Open draft",
+        detail=task.hint,
+    )
+    if referral := facts.referral:
+        step = replace(
+            step,
+            title="Revise the draft and resubmit it",
+            since=timezone.localdate(referral.recorded_at),
+            note=f"referred back by the {referral.body}",
+            detail=f"The {referral.body} referred it back: {referral.reasons}",
+            links=[link_to_decision(referral)],
+        )
+    if sent_at := get_sent_at(edition):
+        step = replace(step, since=timezone.localdate(sent_at), note="sent by the editor")
+        if task.title != "Workshop":
+            step = replace(step, title="Check the editor’s draft and submit it", note="")
+    return step
+
+
+def _name_task(facts: SharedFacts, task: DraftTask) -> str:
+    if task.title == "Workshop":
+        return "Complete the workshop" if facts.workshop else "Plan the workshop"
+    if not task.button:
+        return "Ask a clerk for an approval route"
+    if task.title == "Check and submit":
+        return "Finish the draft and submit it"
+    return task.button
+
+
+def _get_last_saved_on(facts: SharedFacts) -> date | None:
+    page = facts.edition.page
+    if page is None or page.latest_revision_created_at is None:
+        return None
+    return timezone.localdate(page.latest_revision_created_at)
+
+
+def _get_due_on(facts: SharedFacts) -> date | None:
+    """Return the workshop's date, then the date that it set, or else the review date of the edition to be replaced."""
+    workshop = facts.workshop
+    if workshop and not workshop.is_completed:
+        return workshop.held_on
+    if workshop and workshop.draft_due_on and facts.last_submission is None:
+        return workshop.draft_due_on
+    in_force = facts.edition.document.editions.filter(state=EditionState.IN_FORCE).first()
+    return in_force.review_due_on if in_force else None

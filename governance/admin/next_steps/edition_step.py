@@ -1,0 +1,66 @@
+"""A step of an edition, and the people it can wait for."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from django.db.models import Model
+from django.urls import reverse
+
+from governance import permissions
+from governance.admin.base import AvailableAction
+from governance.admin.next_steps.step import Step
+from governance.admin.record_urls import get_detail_url
+from governance.models import Body, Decision, Edition, Post
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EditionStep(Step):
+    # `waits_for` as the heading of the edition's page.
+    heading: str = "No action is needed"
+    # A few words for a list to show after the edition's name. They never quote the record.
+    note: str = ""
+    # False if it is already a task of a meeting or a decision, which may cover several editions.
+    is_task: bool = True
+    # The record that the step is about, and the names of its admin actions that move the edition on.
+    subject: Model | None = None
+    actions: Sequence[str] = ()
+    # Related pages, for any reader.
+    links: Sequence[AvailableAction] = ()
+
+
+def build_lead_step(edition: Edition, today: date, title: str) -> EditionStep:
+    leads = permissions.holders(post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=today)
+    people = {each.pk for each in leads}
+    heading = "Waiting for the lead officer"
+    return EditionStep(title=title, waits_for="Lead officer", heading=heading, people=people, subject=edition)
+
+
+def build_clerk_step(body: Body, today: date, title: str) -> EditionStep:
+    clerks = permissions.holders(post=Post.CLERK, body=body, on=today)
+    people = {each.pk for each in clerks}
+    heading = f"Waiting for the clerk of the {body}"
+    if body.is_recorded_elsewhere:
+        heading = f"Waiting for the clerk who enters the decisions of the {body}"
+    return EditionStep(title=title, waits_for=f"Clerk, {body}", heading=heading, people=people, note=str(body))
+
+
+def build_meeting_step(body: Body, day: date) -> EditionStep:
+    heading = f"Waiting for the {body} to meet"
+    return EditionStep(title="Hold the meeting", waits_for=str(body), heading=heading, due_on=day)
+
+
+def build_check_step(title: str) -> EditionStep:
+    return EditionStep(title=title, waits_for="Second officer", heading="Waiting for a second officer")
+
+
+def get_action_url(edition: Edition, name: str) -> str:
+    return reverse("governance_admin:act", args=["edition", edition.pk, name])
+
+
+def link(label: str, url: str) -> AvailableAction:
+    return AvailableAction(label, [], url)
+
+
+def link_to_decision(decision: Decision) -> AvailableAction:
+    return link("View decision", get_detail_url(decision))
