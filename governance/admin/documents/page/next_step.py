@@ -33,6 +33,14 @@ class NextStep:
     meanwhile: Sequence[EditionStep] = ()
 
     @property
+    def heading(self) -> str:
+        return self.step.heading
+
+    @property
+    def title(self) -> str:
+        return self.step.title if self.step.waits_for else ""
+
+    @property
     def timing(self) -> str:
         if days := self.step.get_days_late(timezone.localdate()):
             return f"{days} day{pluralize(days)} late."

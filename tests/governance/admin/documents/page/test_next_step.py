@@ -85,7 +85,7 @@ def test_a_board_that_another_team_runs(cast, lead, clerk, edition):
     cast.board.official_record = Body.OfficialRecord.EXTERNAL
     registers.save_record(row=cast.board, by=approval_rounds.BY)
     approval_rounds.submit(cast, edition)
-    assert lead.get(page(edition)).context["now"].main.name == "send"
+    assert lead.get(page(edition)).context["step"].main.name == "send"
 
     external.send_to_board(edition=edition, meeting_on=timezone.localdate() + timedelta(days=9), by=cast.lead)
     assert read_step(lead, edition) == ("Waiting for the SEND Board to meet", "Download the papers")
@@ -99,7 +99,7 @@ def test_a_decision_that_is_called_in(cast, edition):
     item = making.item(cabinet, making.submit(edition, making.route(cabinet), cast))
     decision = making.settle(cabinet, making.record(cabinet, item, reasons="Needed.", alternatives="None."))
     clerk = officers.signed_in(cabinet.clerk, role="Governance officer")
-    assert clerk.get(page(edition)).context["now"].main.name == "publish"
+    assert clerk.get(page(edition)).context["step"].main.name == "publish"
 
     publish.publish_notice(decision=decision, by=cabinet.clerk)
     assert read_step(clerk, edition) == ("Waiting for its start date",)
