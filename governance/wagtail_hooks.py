@@ -31,8 +31,9 @@ from governance.admin.decisions.viewsets import DecisionAdmin
 from governance.admin.discard import actions as discard_actions
 from governance.admin.discard.home_panel import replace_recent_edits_panel
 from governance.admin.documents import actions as document_actions
+from governance.admin.documents import page_editor
 from governance.admin.documents import views as document_views
-from governance.admin.documents.progress import add_own_drafts_panel
+from governance.admin.documents.progress import add_own_drafts_panel, get_returned_tasks
 from governance.admin.documents.start import redirect_new_page
 from governance.admin.draft_papers import actions as draft_paper_actions
 from governance.admin.evidence import viewsets as evidence
@@ -101,7 +102,9 @@ hooks.register("construct_homepage_panels", home_panel.add_next_meeting_panel)
 hooks.register("construct_homepage_panels", add_tracker_panel)
 hooks.register("construct_homepage_panels", replace_recent_edits_panel)
 hooks.register("construct_homepage_panels", add_own_drafts_panel)
+hooks.register(TASKS_HOOK, get_returned_tasks)
 hooks.register("before_create_page", redirect_new_page)
+hooks.register("before_edit_page", page_editor.subscribe_editor)
 hooks.register("after_edit_page", document_views.continue_to_submit)
 hooks.register("before_serve_document", attachments.check_document_access)
 hooks.register(choosers.PRIVATE_FILE_HOOK, attachments.is_hidden_from_current_user)
@@ -147,6 +150,7 @@ def governance_viewsets() -> list[ViewSet]:
         reports.ReportViewSet(),
         scrutiny.ScrutinyViewSet(),
         workshops.WorkshopViewSet(),
+        page_editor.DraftPageViewSet(),
     ]
 
 

@@ -13,6 +13,7 @@ from wagtail.images import get_image_model
 from wagtail.models import Page, Revision
 
 from cms.word.revision import RawBlock, list_pictures
+from governance.documents.drafting import comments
 from governance.documents.pages import GovernedPage
 from signpost.blocks.links import convert_to_references
 from signpost.blocks.raw_data import map_strings
@@ -34,6 +35,8 @@ def save_draft(page: Page, blocks: list[RawBlock], *, parent: Page | None = None
         page.slug = find_available_slug(parent, _make_slug(page.title))
         page.live, page.owner = False, user
         parent.add_child(instance=page)
+    if isinstance(page, GovernedPage):
+        comments.subscribe(page, user)
     for comment in get_displaced_comments(page, blocks):
         comment.contentpath, comment.position = "title", ""
         comment.save(update_position=True)

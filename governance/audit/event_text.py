@@ -71,6 +71,7 @@ _DOCUMENTS = {
     "indicator.readdressed": "removed the title from the URL of {what}",
     "edition.placed": "created the draft of {what}",
     "edition.sent_to_lead": "sent {what} to the lead officer",
+    "edition.returned_to_editor": "returned {what} to the editor",
     "edition.submitted": "submitted {what}",
     "edition.withdrawn": "withdrew {what}",
     "edition.taken_back": "returned {what} to draft",

@@ -1,11 +1,14 @@
-"""The email that gives a reviewer their link."""
+"""Emails about a circulation: a reviewer's link, and the arrival of their comments."""
 
 from copy import copy
 
 from django.template.loader import render_to_string
+from django.urls import reverse
 
-from governance.emails import absolute_url
-from governance.models import Person, Reviewer
+from governance.documents.drafting import comments
+from governance.documents.drafting.selectors import get_leads
+from governance.emails import absolute_url, notify, quote_name
+from governance.models import Consultation, Person, Reviewer
 from governance.models.redaction.reader import Redactor
 from signpost.mail import send_notification
 
@@ -20,3 +23,13 @@ def send_invitation(reviewer: Reviewer, sender: Person) -> None:
     }
     body = render_to_string("governance/mail/review_invitation.txt", context)
     send_notification(reviewer.email, f"Please comment: {consultation.title}", body)
+
+
+def notify_comments(circulation: Consultation) -> None:
+    """Email the lead officers, who deal with a circulation's comments, unless they have turned comment emails off."""
+    edition = circulation.edition
+    url = absolute_url(reverse("circulations_admin:detail", args=[circulation.pk]))
+    subject = f"New comments on {quote_name(edition, 'a draft')}"
+    message = f"A reviewer has commented on the circulated draft. Sign in to read their comments:\n\n{url}"
+    leads = [lead for lead in get_leads(edition) if not comments.has_opted_out(edition, lead.user)]
+    notify(leads, subject, message)

@@ -25,6 +25,7 @@ from wagtail.models import COMMENTS_RELATION_NAME, Page, Revision
 
 from governance.documents import amendments, approval_status, serializers
 from governance.documents.drafting.permissions import writes_for_lead
+from governance.documents.drafting.selectors import is_open_to_editors
 from governance.documents.permissions import GovernedPagePermissions
 from governance.files import snapshot_html
 from governance.models import Edition
@@ -76,10 +77,15 @@ class PassageLock(BaseLock):
 
 
 class SettledLock(BaseLock):
-    """Restrict editing to governance officers once the edition is no longer a draft."""
+    """Restrict editing to governance officers once the edition is no longer a draft.
+
+    Editors can also make the changes that a condition needs, once the lead officer has returned the text to them.
+    """
 
     def for_user(self, user: Any) -> bool:
-        return not user.has_perm(VIEW_GOVERNANCE_PERMISSION)
+        if user.has_perm(VIEW_GOVERNANCE_PERMISSION):
+            return False
+        return not is_open_to_editors(self.object.edition)
 
     def get_message(self, user: Any) -> str:
         if not self.for_user(user):
@@ -111,10 +117,13 @@ class EditionPanel(Panel):
                 "is_drafted": edition is not None and edition.state == EditionState.DRAFTING,
                 "is_correctable": edition is not None and edition.state in CORRECTABLE,
                 "changes_for": amendments.find_decision_awaiting_changes(edition) if edition else None,
-                "writes_for_lead": edition is not None and writes_for_lead(self.request.user, edition),
+                "may_send": edition is not None and self._may_send(edition),
                 "perms": PermWrapper(self.request.user),
                 "may_see": self.request.user.has_perm(VIEW_GOVERNANCE_PERMISSION),
             }
+
+        def _may_send(self, edition: Edition) -> bool:
+            return is_open_to_editors(edition) and writes_for_lead(self.request.user, edition)
 
 
 class GovernedPage(Page):

@@ -10,6 +10,7 @@ from wagtail.admin import messages
 from governance.admin.approvals.forms import SelectMeetingForm, SubmitForm
 from governance.admin.approvals.next_steps import meetings_for
 from governance.admin.base import action_view, form_view, get_blocking_errors, render_admin, run_action
+from governance.admin.documents import open_comments
 from governance.admin.documents.page.facts import EditionFacts
 from governance.admin.documents.page.task_list import list_tasks
 from governance.admin.documents.views import get_edition, get_edition_crumbs, get_parallel_warnings
@@ -44,6 +45,7 @@ def submit(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
         "action_errors": errors,
         "edition": edition,
         "tasks": list_tasks(EditionFacts(edition, request))[:-1],
+        "comment_groups": open_comments.list_groups(edition, request),
         "routes": [(route, approval_routes.board_stages(route)) for route in usable],
         "warnings": get_parallel_warnings(edition),
     }

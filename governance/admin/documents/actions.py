@@ -2,11 +2,18 @@
 
 from governance.admin.action_views.base import GovernanceAction
 from governance.admin.decisions.forms import MakePublicForm
-from governance.admin.documents.forms import AmendDocumentForm, AmendEditionForm, EndReviewForm, ReviewForm
+from governance.admin.documents.forms import (
+    AmendDocumentForm,
+    AmendEditionForm,
+    EndReviewForm,
+    ReturnToEditorForm,
+    ReviewForm,
+)
 from governance.admin.documents.implication_forms import ImplicationForm, RequireImplicationForm, ReviewImplicationsForm
 from governance.approvals.selectors import expected_implications, expected_route
 from governance.documents import review_dates
 from governance.documents.actions import editions, implications, reviews
+from governance.documents.drafting import actions as drafting
 from governance.meetings.actions import private_session
 
 DOCUMENT = {
@@ -52,6 +59,14 @@ EDITION = {
         "edition",
         editions.validate_amend_edition,
         form=AmendEditionForm,
+    ),
+    "return-to-editor": GovernanceAction(
+        "Return to the editor",
+        "Returned to the editor: {about}.",
+        drafting.return_to_editor,
+        "edition",
+        drafting.validate_return,
+        form=ReturnToEditorForm,
     ),
     "make-public": GovernanceAction(
         "Make public",

@@ -122,3 +122,10 @@ class EndReviewForm(BaseActionForm):
     intro = "If changes are needed, start a new edition instead. The review ends when that edition takes effect."
     reason = forms.CharField(widget=textarea(3), label="Review findings")
     review_by = forms.DateField(widget=DayInput(), label="Next review date")
+
+
+class ReturnToEditorForm(BaseActionForm):
+    intro = (
+        "Its editors get an email, and a task until they send it back. Your note is added to the draft as a comment."
+    )
+    note = forms.CharField(widget=textarea(5), max_length=5000, label="What needs to change")

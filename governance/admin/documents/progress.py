@@ -1,5 +1,6 @@
 """An editor's view of a draft. It has the route as the public would see it, or the expected one, and no other governance data."""
 
+from collections.abc import Iterator
 from functools import partial
 from typing import Any
 
@@ -7,18 +8,21 @@ from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
+from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 from wagtail.admin.ui.components import Component
 from wagtail.models import Page
 from wagtail.permissions import policy_registry
 
 from governance.admin.base import can_view_governance, render_admin, run_action
+from governance.admin.documents import open_comments
 from governance.admin.documents.page.facts import EditionFacts
 from governance.admin.documents.page.route import list_steps
 from governance.documents import approval_status
 from governance.documents.drafting import actions, permissions, selectors
 from governance.models import Edition
-from signpost.home.tasks import TasksPanel
+from signpost.dates import format_date
+from signpost.home.tasks import Group, TaskRow, TasksPanel
 
 
 def get_draft_url(edition: Edition, user: Any) -> str:
@@ -46,6 +50,9 @@ def progress(request: HttpRequest, pk: int) -> HttpResponse:
         edition=edition,
         draft_status=selectors.describe_status(edition),
         sent_at=selectors.get_sent_at(edition),
+        returned_at=selectors.get_returned_at(edition),
+        is_editable=selectors.is_open_to_editors(edition),
+        comment_groups=open_comments.list_groups(edition, request),
         leads=selectors.get_leads(edition),
         blocking_errors=actions.validate_send(edition=edition, user=request.user),
         route=route,
@@ -53,6 +60,19 @@ def progress(request: HttpRequest, pk: int) -> HttpResponse:
         is_public=approval_status.is_public(edition),
         is_officer=can_view_governance(request.user),
     )
+
+
+def get_returned_tasks(user: Any) -> Iterator[TaskRow]:
+    for edition, returned_at in selectors.list_returned_drafts(user):
+        yield TaskRow(
+            Group.DUE_SOON,
+            "Revise the draft and send it back",
+            str(edition),
+            "Open draft",
+            reverse("drafts:progress", args=[edition.pk]),
+            when=f"Returned on {format_date(timezone.localdate(returned_at))}",
+            subject=edition,
+        )
 
 
 class _OwnDraftsPanel(Component):

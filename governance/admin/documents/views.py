@@ -17,7 +17,8 @@ from governance.admin.record_urls import get_detail_url
 from governance.approvals import selectors as approval_selectors
 from governance.documents import amendments
 from governance.documents.drafting.actions import list_adoptable_pages
-from governance.documents.drafting.selectors import get_leads
+from governance.documents.drafting.permissions import writes_for_lead
+from governance.documents.drafting.selectors import get_leads, is_open_to_editors
 from governance.exports import edition as edition_export
 from governance.ledger import visibility
 from governance.models import Document, Edition
@@ -46,6 +47,8 @@ def editions(request: HttpRequest) -> HttpResponse:
 def continue_to_submit(request: HttpRequest, page: Page) -> HttpResponse | None:
     """Open the draft's task list, or the form that sends its changes, after "Save and continue" (an `after_edit_page` hook)."""
     edition = Edition.objects.filter(page_id=page.pk).first() if "continue-to-submit" in request.POST else None
+    if edition and is_open_to_editors(edition) and writes_for_lead(request.user, edition):
+        return redirect("drafts:progress", edition.pk)
     if edition and (decision := amendments.find_decision_awaiting_changes(edition)):
         return redirect("governance_admin:decision-changes", decision.pk)
     if edition and edition.state in CORRECTABLE:

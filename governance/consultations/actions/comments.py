@@ -6,10 +6,12 @@ from collections.abc import Collection, Mapping
 from typing import Any
 
 from django.db import transaction
+from django.utils import timezone
 from django.utils.crypto import salted_hmac
 from wagtail.log_actions import log
 
 from governance import permissions
+from governance.consultations import emails
 from governance.consultations.actions.consultations import PRIVATE, validate_lead
 from governance.consultations.permissions import can_review
 from governance.consultations.screening import get_screening
@@ -44,16 +46,22 @@ def submit_comment(
 
 
 def submit_review(*, reviewer: Reviewer, texts: Mapping[int, str], form_id: str) -> list[ConsultationComment]:
-    """Save a reviewer's comments, given by section number. Sending the same form twice saves them once."""
+    """Save a reviewer's comments, given by section number. Sending the same form twice saves them once.
+
+    The lead officers get one email a day for each reviewer, and none for a comment that is held for safeguarding."""
     if not can_review(reviewer):
         raise_if_errors([NOT_OPEN])
     if reviewer.comments.count() + len(texts) > MAX_COMMENTS_PER_LINK:
         message = f"You can send up to {MAX_COMMENTS_PER_LINK} comments with one link. Ask for another link."
         raise_if_errors([ErrorDetail(message, code="too_many_comments")])
+    sent_today = reviewer.comments.for_officers().filter(received_on=timezone.localdate())
+    is_first_today = not sent_today.exists()
     saved = []
     for section, text in texts.items():
         token = salted_hmac(reviewer.token, f"{form_id}\n{section}\n{text}", algorithm="sha256").hexdigest()
         saved.append(_receive(reviewer.consultation, section, text, token, reviewer=reviewer))
+    if is_first_today and sent_today.exists():
+        emails.notify_comments(reviewer.consultation)
     return saved
 
 

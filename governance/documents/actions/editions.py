@@ -13,6 +13,7 @@ from wagtail.models import Page
 from governance import permissions
 from governance.documents import approval_status
 from governance.documents.actions import snapshots
+from governance.documents.drafting import comments
 from governance.documents.pages import GovernedPage
 from governance.exceptions import ActionError, raise_if_errors
 from governance.ledger import chain
@@ -128,6 +129,8 @@ def create_edition(
             source=source,
         )
         chain.save_with_entry(edition, action="edition.created", by=by)
+        if page:
+            comments.subscribe(page, page.owner)
         record_changed.send(sender=Edition, pk=edition.pk)
         return edition
 
@@ -199,6 +202,7 @@ def create_draft(
         if page is None:
             source = current_text(document) if copy_current else None
             page = _create_page(document, title=title, slug=f"{document.slug}-{slug}", owner=owner, source=source)
+        comments.subscribe(page, owner)
         return create_edition(
             document=document,
             slug=slug,

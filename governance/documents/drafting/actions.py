@@ -1,20 +1,22 @@
-"""Start a draft, and send it to the lead officer. Here `by` is a user, because an editor need not be under People."""
+"""Start a draft, and pass it between its editors and its lead officer.
+
+In an editor's actions `by` is a user, because an editor need not be under People.
+"""
 
 from datetime import date
 from typing import Any
 
 from django.utils import timezone
-from wagtail.models import Page
+from wagtail.models import Comment, Page
 
 from governance.documents.actions import editions, snapshots
-from governance.documents.drafting import emails, permissions, selectors
+from governance.documents.drafting import comments, emails, permissions, selectors
 from governance.documents.pages import GovernedPage
 from governance.exceptions import ActionError, raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Account, Actor
 from governance.models import Body, Document, Edition, Person, Post
-from governance.permissions import validate_post
-from governance.states import EditionState
+from governance.permissions import validate_document_lead, validate_post
 from signpost.errors import ErrorDetail
 
 _NOT_ALLOWED = ErrorDetail("Only an editor or a lead officer can start a draft.", code="not_editor_or_lead")
@@ -106,6 +108,9 @@ def send_to_lead(*, edition: Edition, by: Any) -> Edition:
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
         raise_if_errors(validate_send(edition=edition, user=by))
         chain.append_row(edition, action=selectors.SENT, by=Account(by.pk))
+        comments.subscribe(edition.page, by)
+        for lead in selectors.get_leads(edition):
+            comments.subscribe(edition.page, lead.user)
         emails.notify_sent(edition, by)
         return edition
 
@@ -113,7 +118,7 @@ def send_to_lead(*, edition: Edition, by: Any) -> Edition:
 def validate_send(*, edition: Edition, user: Any) -> list[str]:
     if edition.page is None or not permissions.writes_for_lead(user, edition):
         return [ErrorDetail("Only an editor can send this draft to its lead officer.", code="not_editor")]
-    if edition.state != EditionState.DRAFTING:
+    if not selectors.is_open_to_editors(edition):
         return [ErrorDetail("This is no longer a draft.", code="edition_not_draft")]
     if not selectors.get_leads(edition).exists():
         message = f"The {edition.document.overseen_by} has no lead officer. Ask its clerk to appoint one."
@@ -122,3 +127,35 @@ def validate_send(*, edition: Edition, user: Any) -> list[str]:
     if sent_at and not edition.page.revisions.filter(user=user, created_at__gt=sent_at).exists():
         return [ErrorDetail("If you change the text, you can send it again.", code="already_sent")]
     return snapshots.validate_snapshot(edition=edition)
+
+
+def return_to_editor(*, edition: Edition, note: str, by: Person) -> Edition:
+    """Give the draft's editors a task and an email, until one of them sends it back.
+
+    The note is a Wagtail comment on the title, so it is hidden, found and erased like any other.
+    """
+    with chain.write_transaction():
+        edition = Edition.objects.select_for_update().get(pk=edition.pk)
+        raise_if_errors(validate_return(edition=edition, by=by))
+        if not note.strip():
+            raise ActionError([ErrorDetail("Enter what the editor needs to change.", code="note_required")])
+        comment = Comment.objects.create(page_id=edition.page_id, user=by.user, contentpath="title", text=note.strip())
+        comment.log_create(page_revision=comment.page.latest_revision, user=by.user)
+        comments.subscribe(comment.page, by.user)
+        chain.append_row(edition, action=selectors.RETURNED, by=by)
+        emails.notify_returned(edition, by)
+        return edition
+
+
+def validate_return(*, edition: Edition, by: Person) -> list[str]:
+    if errors := validate_document_lead(edition.document, by):
+        return errors
+    if by.user is None:
+        return [ErrorDetail("You need an account to leave a note.", code="no_account")]
+    if not selectors.is_being_written(edition):
+        return [ErrorDetail("The text cannot be changed now.", code="edition_not_draft")]
+    if selectors.get_returned_at(edition):
+        return [ErrorDetail("It is already with the editor. Add a comment to the text.", code="already_returned")]
+    if not selectors.list_editors(edition):
+        return [ErrorDetail("No editor who can open this draft has worked on it.", code="no_editor")]
+    return []

@@ -8,15 +8,25 @@ from django.urls import reverse
 
 from governance.documents.drafting import selectors
 from governance.emails import absolute_url, notify, quote_name
-from governance.models import Edition, Pin
+from governance.models import Edition, Person, Pin
 from signpost.mail import send_notification
 
 
 def notify_sent(edition: Edition, sender: Any) -> None:
     url = absolute_url(reverse("governance_admin:edition", args=[edition.pk]))
     subject = f"{quote_name(edition, 'A draft')} is ready for you to check"
-    message = f"{sender} has sent you this draft. Check it, then submit it for approval:\n\n{url}"
+    message = f"{sender} has sent you this draft. Check it, then send it on for approval:\n\n{url}"
     notify(selectors.get_leads(edition), subject, message)
+
+
+def notify_returned(edition: Edition, lead: Person) -> None:
+    """Email the editors. The note is left out, so that it can still be made exempt or erased."""
+    url = absolute_url(reverse("drafts:progress", args=[edition.pk]))
+    subject = f"{quote_name(edition, 'A draft')} has been returned to you"
+    message = f"{lead} has asked for changes. Read their note, edit the text and send it back:\n\n{url}\n"
+    for editor in selectors.list_editors(edition):
+        if editor.email:
+            send_notification(editor.email, subject, message)
 
 
 def notify_published(edition: Edition, pin: Pin) -> None:

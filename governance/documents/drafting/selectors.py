@@ -1,14 +1,18 @@
-"""Find an editor's drafts, and when they were sent to the lead officer."""
+"""Find an editor's drafts, and whether each is with its editors or its lead officer."""
 
 from datetime import datetime
-from typing import Any
+from typing import Any, NamedTuple
 
-from django.db.models import Q, QuerySet
+from django.contrib.auth import get_user_model
+from django.db.models import CharField, Exists, OuterRef, Q, QuerySet, Value
+from django.db.models.functions import Concat
 from django.utils import timezone
 from wagtail.models import PageLogEntry
 
 from governance import permissions
-from governance.documents.drafting.permissions import get_led_bodies
+from governance.documents import amendments
+from governance.documents.drafting.permissions import get_led_bodies, writes_for_lead
+from governance.ledger.actors import account_reference
 from governance.ledger.serializers import subject_of
 from governance.models import Edition, LedgerEntry, Person, Post
 from governance.redaction.permissions import can_read_draft
@@ -16,6 +20,14 @@ from governance.states import EditionState
 from signpost.caching.lookups import cache_until_changed
 
 SENT = "edition.sent_to_lead"
+RETURNED = "edition.returned_to_editor"
+# The ledger subject of the edition in an outer query.
+_OUTER_EDITION = Concat(Value("edition:"), OuterRef("pk"), output_field=CharField())
+
+
+class _Move(NamedTuple):
+    action: str
+    at: datetime
 
 
 def get_leads(edition: Edition) -> QuerySet[Person]:
@@ -25,19 +37,61 @@ def get_leads(edition: Edition) -> QuerySet[Person]:
 
 
 def get_sent_at(edition: Edition) -> datetime | None:
-    """Return when the draft was last sent to the lead officer, unless it has been submitted since."""
-    if edition.state != EditionState.DRAFTING:
+    """Return when an editor sent the text to the lead officer, if it is still with them."""
+    return _get_handover_time(edition, SENT)
+
+
+def get_returned_at(edition: Edition) -> datetime | None:
+    """Return when the lead officer returned the text to its editors, if it is still with them."""
+    return _get_handover_time(edition, RETURNED)
+
+
+def _get_handover_time(edition: Edition, action: str) -> datetime | None:
+    if edition.state not in (EditionState.DRAFTING, EditionState.IN_GOVERNANCE):
         return None
-    return _find_sent_at(subject_of(edition))
+    latest = _find_latest_move(subject_of(edition))
+    if latest is None or latest.action != action:
+        return None
+    if edition.state == EditionState.IN_GOVERNANCE and not _is_for_unsent_changes(edition, latest.at):
+        return None
+    return latest.at
 
 
 @cache_until_changed
-def _find_sent_at(subject: str) -> datetime | None:
-    actions = (SENT, "edition.submitted", "edition.drafting", "edition.taken_back")
+def _find_latest_move(subject: str) -> _Move | None:
+    actions = (SENT, RETURNED, "edition.submitted", "edition.drafting", "edition.taken_back")
     latest = LedgerEntry.objects.filter(subject=subject, action__in=actions).last()
-    if latest is None or latest.action != SENT:
+    if latest is None:
         return None
-    return datetime.fromisoformat(latest.at)
+    return _Move(latest.action, datetime.fromisoformat(latest.at))
+
+
+def _is_for_unsent_changes(edition: Edition, handed_at: datetime) -> bool:
+    """Return whether a handover was for the changes that are now due, and nothing has gone for sign-off since."""
+    decision = amendments.find_decision_awaiting_changes(edition)
+    if decision is None or decision.original.recorded_at > handed_at:
+        return False
+    return not edition.pins.filter(pinned_at__gt=handed_at).exists()
+
+
+def is_being_written(edition: Edition) -> bool:
+    """Return whether the edition is a draft, or a condition of its approval needs new text."""
+    return edition.state == EditionState.DRAFTING or amendments.find_decision_awaiting_changes(edition) is not None
+
+
+def is_open_to_editors(edition: Edition) -> bool:
+    """Return whether editors can change the text: a draft, or a condition's changes that were returned to them."""
+    return edition.state == EditionState.DRAFTING or bool(get_returned_at(edition) or get_sent_at(edition))
+
+
+def list_editors(edition: Edition) -> list[Any]:
+    """Return the users who started, edited or sent the draft for a lead officer, and can still edit it."""
+    if edition.page is None:
+        return []
+    edits = PageLogEntry.objects.filter(page=edition.page_id, action="wagtail.edit")
+    took_part = Q(pk=edition.page.owner_id) | Q(pk__in=edits.values("user")) | Q(pk__in=get_sender_ids(edition))
+    users = get_user_model().objects.filter(took_part, is_active=True).order_by("pk")
+    return [user for user in users if writes_for_lead(user, edition)]
 
 
 def get_sender_ids(edition: Edition) -> list[int]:
@@ -49,8 +103,9 @@ def get_sender_ids(edition: Edition) -> list[int]:
 def list_own_drafts(user: Any) -> list[Edition]:
     """Return the unpublished editions that the user has worked on for a lead officer, and may still read."""
     edited = PageLogEntry.objects.filter(user=user, action="wagtail.edit").values("page")
+    sent = LedgerEntry.objects.filter(subject=_OUTER_EDITION, action=SENT, actor=account_reference(user.pk))
     editions = (
-        Edition.objects.filter(Q(page__owner=user) | Q(page__in=edited))
+        Edition.objects.filter(Q(page__owner=user) | Q(page__in=edited) | Q(Exists(sent)))
         .filter(state__in=(EditionState.DRAFTING, EditionState.IN_GOVERNANCE, EditionState.ADOPTED))
         .exclude(document__overseen_by__in=get_led_bodies(user))
         .order_by("-pk")
@@ -58,7 +113,29 @@ def list_own_drafts(user: Any) -> list[Edition]:
     return [edition for edition in editions if can_read_draft(edition, user)]
 
 
+def list_returned_drafts(user: Any) -> list[tuple[Edition, datetime]]:
+    """Return the user's own drafts that are waiting for their editors, with when each was returned."""
+    if not _has_returns():
+        return []
+    returned = []
+    for edition in list_own_drafts(user):
+        returned_at = get_returned_at(edition)
+        if returned_at and writes_for_lead(user, edition):
+            returned.append((edition, returned_at))
+    return returned
+
+
+@cache_until_changed
+def _has_returns() -> bool:
+    """Return whether any unapproved edition has been returned. This spares most home pages a query."""
+    returns = LedgerEntry.objects.filter(subject=_OUTER_EDITION, action=RETURNED)
+    unapproved = Edition.objects.filter(state__in=(EditionState.DRAFTING, EditionState.IN_GOVERNANCE))
+    return unapproved.filter(Exists(returns)).exists()
+
+
 def describe_status(edition: Edition) -> str:
     if get_sent_at(edition):
         return "With the lead officer"
+    if get_returned_at(edition):
+        return "Returned to the editor"
     return edition.get_state_display()

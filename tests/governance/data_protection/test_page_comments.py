@@ -18,7 +18,7 @@ from governance.rules.types import Privacy
 from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.governance.data_protection.support import COMMENT_TEXT, add_comment_thread, erase_row
-from tests.governance.support import approval_rounds, governed_page
+from tests.governance.support import approval_rounds, governed_page, officers
 from tests.governance.support.database_dump import rows_containing
 
 pytestmark = pytest.mark.django_db
@@ -45,7 +45,8 @@ def standard_page(page):
 
 
 def test_editor_saves_a_comment_and_emails_only_a_link(cast, lead, page, mailoutbox):
-    PageSubscription.objects.create(page=page, user=cast.chair.user, comment_notifications=True)
+    editor = officers.of_role("Editor").session["_auth_user_id"]
+    PageSubscription.objects.create(page=page, user_id=editor, comment_notifications=True)
     url = reverse("wagtailadmin_pages:edit", args=[page.pk])
     fields = {
         "TOTAL_FORMS": "1",
