@@ -11,7 +11,7 @@ from governance.admin.documents.page.facts import EditionFacts
 from governance.admin.documents.page.next_step import get_next_step
 from governance.admin.documents.page.route import list_steps
 from governance.admin.documents.page.tabs import TABS
-from governance.admin.documents.page.task_list import list_tasks
+from governance.admin.documents.page.task_list import list_reader_tasks
 from governance.admin.documents.progress import get_draft_url
 from governance.admin.record_urls import get_detail_url
 from governance.approvals import selectors as approval_selectors
@@ -81,7 +81,7 @@ def edition(request: HttpRequest, pk: int, tab: str = "overview") -> HttpRespons
     """Show the edition's route and next step, above one of its tabs."""
     edition = get_edition(pk)
     facts = EditionFacts(edition, request)
-    tasks = list_tasks(facts) if facts.is_draft else []
+    tasks = list_reader_tasks(facts) if facts.is_draft else []
     return render_admin(
         request,
         f"documents/tabs/{tab}",

@@ -9,6 +9,7 @@ from django.utils import timezone
 from django.utils.text import Truncator, capfirst
 
 from governance.admin.decisions.conditions import presenters
+from governance.admin.next_steps import drafts
 from governance.admin.next_steps.edition_step import (
     EditionStep,
     build_clerk_step,
@@ -23,6 +24,7 @@ from governance.decisions.condition_items import selectors as condition_items
 from governance.decisions.delegates import selectors as delegates
 from governance.decisions.selectors import CONFIRM_WITHIN, call_ins_open
 from governance.documents import amendments
+from governance.documents.drafting.selectors import get_sent_at
 from governance.models import Condition, Decision, Edition, Pin, Submission, Terms
 from governance.rules import attendance, effective_dates
 from governance.states import CallInState, ConditionState
@@ -158,7 +160,10 @@ def _iter_condition_steps(edition: Edition, condition: Condition, today: date) -
     changes_url = presenters.get_changes_url(decision)
     if presenters.needs_changes(condition):
         title = "Revise your changes to the text" if condition.evidence else "Change the text"
-        yield replace(build_lead_step(edition, today, title), url=changes_url, button="Make the changes")
+        if get_sent_at(edition):
+            title = "Check the editor’s changes and send them for sign-off"
+        step = replace(build_lead_step(edition, today, title), url=changes_url, button="Make the changes")
+        yield drafts.wait_if_returned(edition, step)
         return
     sent = text_changes.get_sent_version(condition)
     links = [link("Read the changes", changes_url)] if sent else []
@@ -171,7 +176,7 @@ def _iter_condition_steps(edition: Edition, condition: Condition, today: date) -
         yield replace(step, url=presenters.get_discharge_url(condition), button="Record sign-off")
     if sent and _was_edited_since_sent(edition, decision):
         step = build_lead_step(edition, today, "Send your latest changes")
-        yield replace(step, url=changes_url, button="Send for sign-off")
+        yield drafts.wait_if_returned(edition, replace(step, url=changes_url, button="Send for sign-off"))
 
 
 def _was_edited_since_sent(edition: Edition, decision: Decision) -> bool:

@@ -3,14 +3,19 @@
 from dataclasses import replace
 from datetime import date
 
+from django.urls import reverse
 from django.utils import timezone
 
 from governance.admin.documents.page.facts import SharedFacts
 from governance.admin.documents.page.task_list import DraftTask, find_due_task, list_tasks
 from governance.admin.next_steps.edition_step import EditionStep, build_lead_step, link_to_decision
 from governance.admin.record_urls import get_detail_url
-from governance.documents.drafting.selectors import get_sent_at
+from governance.documents.drafting.selectors import get_returned_at, get_sent_at
+from governance.models import Edition
 from governance.states import EditionState
+from signpost.dates import format_date
+
+REVISE = "Revise the draft and send it back"
 
 
 def get_step(facts: SharedFacts, today: date) -> EditionStep:
@@ -37,7 +42,28 @@ def get_step(facts: SharedFacts, today: date) -> EditionStep:
         step = replace(step, since=timezone.localdate(sent_at), note="sent by the editor")
         if task.title != "Workshop":
             step = replace(step, title="Check the editor’s draft and submit it", note="")
-    return step
+    return wait_if_returned(edition, step)
+
+
+def wait_if_returned(edition: Edition, lead_step: EditionStep) -> EditionStep:
+    """Return the editors' step in place of the lead officer's, while the text has been returned to them.
+
+    It names no people, because an editor need not be under People. Their task comes from `progress.get_returned_tasks`.
+    """
+    returned_at = get_returned_at(edition)
+    if returned_at is None:
+        return lead_step
+    returned_on = timezone.localdate(returned_at)
+    return EditionStep(
+        title=REVISE,
+        waits_for="Editor",
+        heading="Waiting for the editor",
+        since=returned_on,
+        due_on=lead_step.due_on,
+        url=reverse("drafts:progress", args=[edition.pk]),
+        button="Open draft",
+        detail=f"The lead officer returned it on {format_date(returned_on)}, with a comment.",
+    )
 
 
 def _name_task(facts: SharedFacts, task: DraftTask) -> str:

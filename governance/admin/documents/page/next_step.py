@@ -16,6 +16,7 @@ from governance.admin.next_steps import editions
 from governance.admin.next_steps.edition_step import EditionStep, link
 from governance.decisions import sign_off
 from governance.decisions.actions import confirm
+from governance.documents.drafting.selectors import get_returned_at
 from governance.meetings.actions import external as external_meetings
 from governance.models import Condition, Decision, Submission
 from signpost.dates import format_date
@@ -100,6 +101,9 @@ def _add_draft_links(facts: EditionFacts, shown: NextStep, task: DraftTask) -> N
             links.append(link("Plan workshop", reverse("workshops_admin:plan", args=[facts.edition.pk])))
         if facts.referral:
             links += facts.get_actions("resubmit")
+        links += facts.get_actions("return-to-editor")
+        if get_returned_at(facts.edition):
+            actions = []
     elif not facts.may_read and not facts.referral:  # a task's hint can quote the draft
         shown = replace(shown, detail="")
     return replace(shown, actions=actions, links=links)
@@ -108,7 +112,10 @@ def _add_draft_links(facts: EditionFacts, shown: NextStep, task: DraftTask) -> N
 def _add_condition_status(facts: EditionFacts, shown: NextStep, condition: Condition) -> NextStep:
     progress = condition_presenters.get_next_step(condition, facts.by)
     actions = [link(progress.label, progress.url)] if progress.url else shown.actions
-    return replace(shown, detail=f"{shown.detail} {progress.status}", actions=actions)
+    links = list(shown.links)
+    if facts.is_lead and condition.changes_text:
+        links += facts.get_actions("return-to-editor")
+    return replace(shown, detail=f"{shown.detail} {progress.status}", actions=actions, links=links)
 
 
 def _add_sign_off_links(facts: EditionFacts, shown: NextStep, decision: Decision) -> NextStep:

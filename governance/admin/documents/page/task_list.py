@@ -3,15 +3,20 @@
 from dataclasses import dataclass, replace
 from enum import StrEnum
 
+from django.template.defaultfilters import pluralize
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.admin.documents.page.facts import SharedFacts
+from governance.admin.documents import open_comments
+from governance.admin.documents.page.facts import EditionFacts, SharedFacts
 from governance.admin.record_urls import get_detail_url
 from governance.approvals.selectors import workshop_routes
+from governance.consultations.permissions import validate_shareable
 from governance.meetings.draft_papers.selectors import current_appendices
 from signpost.dates import format_date
 from signpost.errors import error_codes
+
+_PEOPLE = "People involved"
 
 
 class Status(StrEnum):
@@ -22,6 +27,7 @@ class Status(StrEnum):
     TO_CONFIRM = "To confirm"
     # Only its author knows whether a text is finished.
     SAVED = "Saved"
+    OPEN = "Open"
     COMPLETED = "Completed"
     OPTIONAL = "Optional"
     NOT_NEEDED = "Not needed"
@@ -38,6 +44,7 @@ class DraftTask:
     hint: str
     url: str = ""
     button: str = ""
+    circulate_url: str = ""
 
     @property
     def tone(self) -> str:
@@ -55,6 +62,19 @@ def list_tasks(facts: SharedFacts) -> list[DraftTask]:
     if not facts.is_lead:
         for_lead = [replace(task, url="") for task in for_lead]
     return [_text(facts), *for_lead]
+
+
+def list_reader_tasks(facts: EditionFacts) -> list[DraftTask]:
+    """Return the tasks with the open comments that the user may read, and the lead officer's link to ask for more."""
+    text, *later = list_tasks(facts)
+    tasks = [text, *_comments(facts)]
+    for task in later:
+        if task.title == _PEOPLE and _may_circulate(facts):
+            url = reverse("circulations_admin:add", query={"edition": facts.edition.pk})
+            tasks.append(replace(task, circulate_url=url))
+        else:
+            tasks.append(task)
+    return tasks
 
 
 def find_due_task(tasks: list[DraftTask]) -> DraftTask:
@@ -85,6 +105,20 @@ def _text(facts: SharedFacts) -> DraftTask:
     return DraftTask(title, Status.SAVED, f"Last saved on {format_date(saved_on)}.", url)
 
 
+def _comments(facts: EditionFacts) -> list[DraftTask]:
+    """Return a task for each place with open comments. They have no button, because they never block submission."""
+    tasks = []
+    for group in open_comments.list_groups(facts.edition, facts.request):
+        count = len(group.comments)
+        hint = f"{count} comment{pluralize(count)} {group.place}, from {'; '.join(group.authors)}."
+        tasks.append(DraftTask("Comments", Status.OPEN, hint, group.url))
+    return tasks
+
+
+def _may_circulate(facts: EditionFacts) -> bool:
+    return facts.is_lead and not facts.text_errors and not validate_shareable(facts.edition)
+
+
 def _workshop(facts: SharedFacts) -> DraftTask:
     title = "Workshop"
     url = reverse("workshops_admin:complete", args=[facts.edition.pk])
@@ -105,7 +139,7 @@ def _workshop(facts: SharedFacts) -> DraftTask:
 
 
 def _people(facts: SharedFacts) -> DraftTask:
-    title = "People involved"
+    title = _PEOPLE
     edition = facts.edition
     is_started = edition.engagements.filter(is_removed=False).exists()
     url = reverse("engagements_admin:add", args=[edition.pk], query={"next": get_detail_url(edition)})

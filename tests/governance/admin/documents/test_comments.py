@@ -24,7 +24,7 @@ from governance.states import Outcome
 from signpost.home.tasks import get_tasks
 from tests.errors import raises_code
 from tests.factories import governance as making
-from tests.governance.admin.support.edition_page import module_data, page, tab
+from tests.governance.admin.support.edition_page import module_data, page, read_step, tab
 from tests.governance.consultations.support import CRISIS_TEXT, circulate
 from tests.governance.support import approval_rounds, officers
 
@@ -181,9 +181,10 @@ def test_open_comments_are_listed_and_do_not_block(cast, lead, clerk, user, edit
 
 
 def test_a_returned_draft_is_the_editors_task_until_they_send_it_back(
-    editor, lead, user, edition, mailoutbox, django_capture_on_commit_callbacks
+    cast, editor, lead, user, edition, mailoutbox, django_capture_on_commit_callbacks
 ):
     editor.post(progress_url(edition))
+    assert "Return to the editor" in lead.get(page(edition)).text
     with django_capture_on_commit_callbacks(execute=True):
         lead.post(reverse("governance_admin:act", args=["edition", edition.pk, "return-to-editor"]), {"note": NOTE})
 
@@ -192,7 +193,8 @@ def test_a_returned_draft_is_the_editors_task_until_they_send_it_back(
     assert "Nia Nurse" not in mail.body
     assert ESCAPED_NOTE in editor.get(progress_url(edition)).text
     assert TASK in editor.get("/admin/").text
-    assert selectors.get_sent_at(edition) is None
+    assert read_step(lead, edition) == ("Waiting for the editor",)
+    assert not [task for task in get_tasks(cast.lead.user) if task.subject == edition]
 
     editor.post(progress_url(edition))
 
@@ -200,11 +202,13 @@ def test_a_returned_draft_is_the_editors_task_until_they_send_it_back(
     assert selectors.get_sent_at(edition)
 
 
-def test_an_editor_makes_a_conditions_changes_only_when_asked(cast, editor, user, edition):
+def test_an_editor_makes_a_conditions_changes_only_when_asked(cast, editor, lead, user, edition):
     decision = approve_with_condition(cast, edition)
     assert approval_rounds.page_of(edition).get_lock().for_user(user)
+    assert "Return to the editor" in lead.get(page(edition)).text
 
     actions.return_to_editor(edition=edition, note=NOTE, by=cast.lead)
+    assert read_step(lead, edition)[0] == "Waiting for the editor"
     assert TASK in list_task_titles(user)
     assert save(editor, edition, **{"continue-to-submit": "yes"}).url == progress_url(edition)
     editor.post(progress_url(edition))
