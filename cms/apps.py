@@ -29,6 +29,7 @@ class CmsConfig(AppConfig):
         from cms.site_import import signal_handlers as site_import_signal_handlers
         from cms.starter import signal_handlers as starter_signal_handlers
         from cms.translations import signal_handlers as translation_signal_handlers
+        from cms.weekly_email import signal_handlers as weekly_email_signal_handlers
         from signpost.caching import table_versions
         from signpost.database import sqlite_lookups
 
@@ -56,3 +57,4 @@ class CmsConfig(AppConfig):
         site_import_signal_handlers.connect()
         starter_signal_handlers.connect()
         translation_signal_handlers.connect()
+        weekly_email_signal_handlers.connect()

@@ -14,6 +14,10 @@ from cms.media.addresses import serve_document
 from cms.media.uploads import AccountView
 from cms.translations.routing import page_urls
 from cms.translations.views import language_pages
+from cms.weekly_email.views import change_preference
+from signpost.private_links import register_signed_converter
+
+register_signed_converter()
 
 handler400 = views.bad_request
 handler403 = views.permission_denied
@@ -49,6 +53,7 @@ urlpatterns = [
     path("sitemap.xml", sitemaps.sitemap, name="sitemap"),
     path("sitemap-<slug:section>.xml", sitemaps.sitemap_section, name="sitemap-section"),
     path("pages-in/<slug:code>/", language_pages, name="language_pages"),
+    path("weekly-email/<signed:token>/", change_preference, name="weekly-email"),
     path("local-offer/", include("localoffer.urls")),
     path("api/oruk/", include("localoffer.oruk.urls")),
     path("", include("governance.urls")),

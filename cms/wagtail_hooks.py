@@ -45,6 +45,8 @@ from cms.starter import admin as starter_admin
 from cms.templating.page_links import LINK_RULE, CachedPageLinkHandler
 from cms.translations import admin as translation_admin
 from cms.translations import document_versions, routing
+from cms.weekly_email import subject_access as weekly_email_data
+from cms.weekly_email import views as weekly_email_views
 from cms.word import admin as word_admin
 from governance.data_protection import subject_access
 from governance.documents.attachments import DOCUMENT_PAGES_HOOK
@@ -102,6 +104,8 @@ hooks.register("before_edit_page", page_approval.show_review_screen)
 hooks.register("after_create_page", page_approval.warn_if_no_approver)
 hooks.register("after_edit_page", page_approval.warn_if_no_approver)
 hooks.register(subject_access.SEARCH_HOOK, find_matches)
+hooks.register(subject_access.SEARCH_HOOK, weekly_email_data.find_matches)
+hooks.register("register_account_settings_panel", weekly_email_views.SettingsPanel)
 hooks.register("register_admin_urls", personal_data_admin.admin_urls)
 hooks.register("register_log_actions", personal_data_actions.register_log_actions)
 hooks.register(DOCUMENT_PAGES_HOOK, get_pages_replacing)

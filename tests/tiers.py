@@ -35,6 +35,7 @@ EVERYDAY = (
     "tests/cms/starter/test_files.py",
     "tests/cms/starter/test_local_details.py",
     "tests/cms/templating/",
+    "tests/cms/weekly_email/",
     "tests/cms/word/test_import.py",
     "tests/cms/test_checks.py",
     "tests/cms/test_contact.py",

@@ -22,6 +22,7 @@ from cms.models.standard import StandardPage
 from cms.models.starter import StarterRecord
 from cms.models.strategies import StrategiesPage
 from cms.models.user import User
+from cms.models.weekly_email import WeeklyEmailPreference
 
 __all__ = [
     "AccessibilitySettings",
@@ -52,4 +53,5 @@ __all__ = [
     "StrategyPage",
     "TableVersion",
     "User",
+    "WeeklyEmailPreference",
 ]

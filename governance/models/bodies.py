@@ -58,10 +58,12 @@ class Person(Ledgered):
 
     @property
     def contact_email(self) -> str:
-        """The address for emails that need no sign-in, or an empty string if there is none."""
+        """The address at which they can be reached, or an empty string. A deactivated account ends all email."""
+        if self.is_deactivated:
+            return ""
         if self.email and ERASED not in self.email:
             return self.email
-        return self.user.email if self.user and self.user.is_active else ""
+        return self.user.email if self.user else ""
 
 
 class DatedQuerySet(GovernedQuerySet):

@@ -113,8 +113,11 @@ def _safeguarding_lines() -> Iterator[_KeyedLine]:
 def _crisis_contact_lines(today: date) -> Iterator[_KeyedLine]:
     """Count the crisis contacts whose check is overdue or due within a month, and the local ones that are missing."""
     horizon = today + crisis_checks.WARNING_PERIOD
-    if count := sum(1 for _ in crisis_checks.validate_contacts(CrisisContact.objects.all(), on=horizon)):
-        yield "crisis-contacts", count, "crisis contact", "to check and confirm", reverse("crisis_contacts:confirm")
+    contacts = list(CrisisContact.objects.all())
+    if count := sum(1 for _ in crisis_checks.validate_contacts(contacts, on=horizon)):
+        is_overdue = any(crisis_checks.validate_contacts(contacts, on=today))
+        key = "crisis-contacts:overdue" if is_overdue else "crisis-contacts"
+        yield key, count, "crisis contact", "to check and confirm", reverse("crisis_contacts:confirm")
     if count := len(local_contacts.get_missing_slugs()):
         yield "local-numbers", count, "local urgent help number", "to add", reverse("crisis_contacts:local")
 

@@ -5,7 +5,7 @@ import runpy
 import sqlite3
 import subprocess
 import sys
-from datetime import date, timedelta
+from datetime import timedelta
 from importlib import import_module
 from importlib.util import find_spec
 from types import SimpleNamespace
@@ -19,7 +19,6 @@ from django.db import connection
 
 from cms import checks
 from cms.models.operations import SiteLaunch
-from localoffer.reviews.crisis_contacts import send_crisis_contact_reminders
 from search import bootstrap
 from search.backends.embedded.checks import get_sqlite_problem
 from search.crisis.checks import CONFIRMATION_PERIOD
@@ -187,23 +186,3 @@ def test_upgrading_a_live_site_counts_as_its_launch(settings, editor, caplog):
     checks.check()
 
     assert "nobody has confirmed this number since" in caplog.text
-
-
-MONDAY, TUESDAY = date(2027, 1, 4), date(2027, 1, 5)
-
-
-@pytest.mark.parametrize(
-    ("today", "days_left", "subjects"),
-    [(MONDAY, 60, []), (MONDAY, 10, ["Due within a month"]), (TUESDAY, 10, []), (TUESDAY, -1, ["Overdue"])],
-)
-def test_editors_are_emailed_weekly_before_the_check_is_due_and_daily_after(
-    editor, today, days_left, subjects, mailoutbox, django_capture_on_commit_callbacks
-):
-    CrisisContact.objects.confirm(by=editor, on=today - CONFIRMATION_PERIOD + timedelta(days=days_left))
-
-    with django_capture_on_commit_callbacks(execute=True):
-        send_crisis_contact_reminders(today=today)
-
-    assert [(message.to, message.subject.split(":")[0]) for message in mailoutbox] == [
-        ([editor.email], subject) for subject in subjects
-    ]

@@ -10,6 +10,7 @@ from django.core.management import call_command
 from django.urls import reverse
 from django.utils import timezone
 
+from cms.weekly_email import presenters
 from governance import emails
 from governance.approvals.actions import adopt, submit
 from governance.audit import integrity, timeline
@@ -179,9 +180,9 @@ def test_an_overdue_action_is_chased_once_a_week(send_board, overdue, sent):
     again = sent(call_command, command_name="remind", stdout=StringIO())
 
     assert mail[0] == overdue.owner.user.email
-    assert mail[1] == "Overdue action: Write to the schools"
-    assert reverse("governance_admin:own-papers") in mail[2]
-    assert output.getvalue() == "1 reminded of an action, 0 of a condition, 0 without an account\n"
+    assert mail[1] == "Your SEND tasks: 1 late"
+    assert "Write to the schools" in mail[2]
+    assert output.getvalue() == "1 weekly email sent\n"
     assert again == []
     assert MeetingAction.objects.get().chased_on == timezone.localdate()
     assert timeline.of_record(overdue)[-1].sentence.startswith("The command “remind” reminded the owner")
@@ -203,15 +204,17 @@ def test_responder_is_reminded_of_unanswered_recommendation(sent):
     )
     recommendations.answer(action=answered, answer="We did.", answered_on=day, by=responder)
 
-    (mail,) = sent(call_command, command_name="remind", stdout=StringIO())
+    bodies = {address: body for address, _, body in sent(call_command, command_name="remind", stdout=StringIO())}
 
-    assert mail[0] == responder.user.email
+    assert unanswered.text in bodies[responder.user.email]
+    assert answered.text not in bodies[responder.user.email]
     unanswered.refresh_from_db()
     assert unanswered.chased_on == timezone.localdate()
 
 
 def test_a_condition_that_falls_due_is_chased_once(send_board, submission, sent):
     owner = making.person("Olu Owner", signs_in=True)
+    officers.signed_in(owner, role="Action owner")
     owed = making.condition(owner=owner, due_on=timezone.localdate() + timedelta(days=3))
     making.decide(send_board, submission.passage.edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[owed])
 
@@ -227,7 +230,7 @@ def test_a_condition_that_falls_due_is_chased_once(send_board, submission, sent)
 
 @pytest.mark.slow
 def test_condition_discharged_during_reminder_run_stays_met(send_board, submission, monkeypatch):
-    """Sending email is slow, so the clerk may record a discharge meanwhile."""
+    """Writing an email is slow, so the clerk may record a discharge meanwhile."""
     owner = making.person("Olu Owner", signs_in=True)
     due = {"owner": owner, "due_on": timezone.localdate(), "discharging": Condition.Discharging.CHAIR}
     owed = [
@@ -237,26 +240,29 @@ def test_condition_discharged_during_reminder_run_stays_met(send_board, submissi
     decision = making.decide(send_board, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=owed)
     _, second = decision.conditions.order_by("number")
 
-    def tell(people, subject, message):
+    def build_sections(tasks, today):
         monkeypatch.undo()
         discharge = making.record_discharge(send_board, second)
         making.settle(send_board, discharge)
+        return presenters.build_sections(tasks, today)
 
-    monkeypatch.setattr(emails, "notify", tell)
-    assert reminders.send_reminders(by=making.BY).conditions == 1
+    monkeypatch.setattr(presenters, "build_sections", build_sections)
+    call_command("remind", stdout=StringIO())
 
     second.refresh_from_db()
     assert second.state == ConditionState.MET
 
 
-def test_owner_without_account_is_counted_but_not_emailed(send_board, sent):
+def test_the_released_function_counts_owners_with_and_without_an_address(send_board, overdue):
     owner = making.person("Nia Nowhere")
     action = action_items.assign_action(body=send_board.body, text="Ring the school", owner=owner, by=send_board.clerk)
     action.due_on = timezone.localdate() - timedelta(days=1)
     making.save_without_ledger(action)
 
-    assert sent(call_command, command_name="remind", stdout=(output := StringIO())) == []
-    assert "1 without an account" in output.getvalue()
+    with pytest.warns(DeprecationWarning, match="cms.compat"):
+        counts = reminders.send_reminders(by=making.BY)
+
+    assert (counts.actions, counts.conditions, counts.without_address) == (1, 0, 1)
 
 
 def test_chairs_email_links_to_the_confirmation_page(send_board, item, sent):

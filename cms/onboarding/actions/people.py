@@ -77,10 +77,11 @@ def _add_person(body: Body, details: NewPerson, valid_from: date, *, user: User,
 
 
 def _set_email(person: Person, email: str, *, by: Actor) -> None:
-    if not person.contact_email:
+    current = person.contact_email or person.email
+    if not current:
         person.email = email
         registers.save_record(row=person, by=by)
-    elif person.contact_email.casefold() != email.casefold():
+    elif current.casefold() != email.casefold():
         message = (
             f"{person.name} already has a different email address. Change it under People, or leave it blank here."
         )

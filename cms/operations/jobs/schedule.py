@@ -98,7 +98,7 @@ JOBS = (
     Job("prune_uploads", "Delete unconfirmed uploads", Daily(time(3, 0)), prune_uploads, NIGHTLY),
     Job("check_links", "Check links", Daily(time(3, 30)), check_links),
     Job("maintain_listings", "Maintain listings", Daily(time(5, 0)), Command("maintain_listings", summary=slice(3))),
-    Job("remind", "Remind action owners", Daily(time(6, 0)), Command("remind"), NIGHTLY),
+    Job("remind", "Send weekly emails", Daily(time(6, 0)), Command("remind"), NIGHTLY),
 )
 
 

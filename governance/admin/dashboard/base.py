@@ -14,10 +14,12 @@ from governance.models import (
     Decision,
     Edition,
     ErasureRequest,
+    Indicator,
     LegalHold,
     Meeting,
     MeetingAction,
     Person,
+    PlanAction,
     PriorApproval,
     Submission,
 )
@@ -48,9 +50,11 @@ class Task:
         | Decision
         | Edition
         | ErasureRequest
+        | Indicator
         | LegalHold
         | Meeting
         | MeetingAction
+        | PlanAction
         | PriorApproval
         | Submission
     )

@@ -1,5 +1,6 @@
 """Build a person's task list from the governance data and their current appointments."""
 
+from collections.abc import Sequence
 from datetime import date
 
 from django.utils import timezone
@@ -29,7 +30,7 @@ __all__ = ["Task", "get_tasks"]
 
 
 @permissions.cache_lookups()
-def get_tasks(person: Person, *, on: date | None = None) -> list[Task]:
+def get_tasks(person: Person, *, on: date | None = None, extra_sources: Sequence[TaskSource] = ()) -> list[Task]:
     """Return everything that `person` can do now, in date order."""
     on = on or timezone.localdate()
     appointments = list(Appointment.objects.on(on).filter(person=person).select_related("body"))
@@ -54,7 +55,7 @@ def get_tasks(person: Person, *, on: date | None = None) -> list[Task]:
         sources += [data_protection.erasure_tasks(person), data_protection.legal_hold_tasks(person, on)]
     if any(appointment.post == Post.MONITORING_OFFICER for appointment in appointments):
         sources.append(data_protection.takedown_tasks(on))
-    return sorted(collect_tasks(person, sources), key=lambda task: task.on)
+    return sorted(collect_tasks(person, [*sources, *extra_sources]), key=lambda task: task.on)
 
 
 def _bodies_with_post(appointments: list[Appointment], *posts: Post) -> list[Body]:

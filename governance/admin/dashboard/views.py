@@ -1,5 +1,6 @@
 """Governance on the admin home page: the user's tasks, and any problems that the last integrity check found."""
 
+from dataclasses import replace
 from datetime import date
 from typing import Any
 
@@ -11,7 +12,8 @@ from wagtail.admin.ui.components import Component
 
 from governance.admin.approvals import next_steps
 from governance.admin.base import can_view_governance, get_current_person, get_person, read_only_view
-from governance.admin.dashboard import own_actions, todo
+from governance.admin.dashboard import own_actions, scrutiny, todo
+from governance.admin.dashboard.base import collect_tasks
 from governance.admin.plan.owner_views import can_own_actions
 from governance.admin.record_urls import get_detail_url, get_item_url, get_record_url
 from governance.audit import last_check
@@ -26,6 +28,7 @@ from governance.models import (
     LegalHold,
     Meeting,
     MeetingAction,
+    Person,
     PriorApproval,
     Submission,
 )
@@ -63,13 +66,31 @@ def get_tasks(user: Any) -> list[TaskRow]:
         return []
     person.user = user  # whose permissions are already loaded
     today = timezone.localdate()
-    tasks = list(own_actions.iter_plan_tasks(person, today))
-    if can_view_governance(user):
-        tasks += todo.get_tasks(person, on=today)
-    else:
-        tasks += own_actions.iter_meeting_tasks(person, today)
-    tasks.sort(key=lambda task: task.on)
+    tasks = _list_tasks(person, today, is_officer=can_view_governance(user))
     return [_build_row(task, today) for task in tasks]
+
+
+def get_tasks_without_account(person: Person) -> list[TaskRow]:
+    """Return the tasks for what a person owns, each with a way to do it that needs no sign-in."""
+    today = timezone.localdate()
+    rows = []
+    for task in _list_tasks(person, today, is_officer=False):
+        instruction, url = own_actions.describe_offline_step(task, person, today)
+        rows.append(replace(_build_row(task, today), button=instruction, url=url))
+    return rows
+
+
+def _list_tasks(person: Person, today: date, *, is_officer: bool) -> list[todo.Task]:
+    owned = [
+        own_actions.meeting_action_tasks(person, today),
+        own_actions.condition_tasks(person, today, can_view_governance=is_officer),
+    ]
+    tasks = list(own_actions.iter_plan_tasks(person, today))
+    if is_officer:
+        tasks += todo.get_tasks(person, on=today, extra_sources=owned)
+    else:
+        tasks += collect_tasks(person, [scrutiny.response_tasks(person, [], today), *owned])
+    return sorted(tasks, key=lambda task: task.on)
 
 
 def _build_row(task: todo.Task, today: date) -> TaskRow:

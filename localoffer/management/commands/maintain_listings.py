@@ -12,7 +12,6 @@ from localoffer.providers.photos import delete_unused_photos
 from localoffer.reviews.actions.date_conflicts import flag_date_conflicts
 from localoffer.reviews.actions.hide import hide_overdue
 from localoffer.reviews.actions.request import send_review_requests
-from localoffer.reviews.crisis_contacts import send_crisis_contact_reminders
 from search.crisis import checks as crisis_checks
 from search.indexing import actions as indexing_actions
 from search.lib import dates
@@ -32,7 +31,6 @@ class Command(QuickStartCommand):
         today = dates.today()
         # First, so that no provider is asked to confirm an expired listing.
         expired = hide_expired_listings(today=today)
-        send_crisis_contact_reminders(today=today)
         self.stdout.write(str(send_review_requests(today=today)))
         self.stdout.write(f"{hide_overdue(today=today) + expired} listings hidden")
         erased = erase_expired_contacts(today=today) + erase_expired_addresses(today=today)

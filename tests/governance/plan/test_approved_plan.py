@@ -10,12 +10,13 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 
+from cms.compat.reminders import remind_owners
 from cms.demo.dates import as_of
 from governance.documents import draft_diff
 from governance.exceptions import ActionError
 from governance.models import Post
 from governance.plan import selectors
-from governance.plan.actions import content, progress, reminders, years
+from governance.plan.actions import content, progress, years
 from governance.redaction.actions import withhold
 from governance.reports import sections
 from tests.errors import raises_code
@@ -174,25 +175,25 @@ def test_an_update_is_due_after_the_interval_until_the_action_is_complete(plan):
 
 
 def test_remind_emails_the_owner_once_a_week(plan, mailoutbox, django_capture_on_commit_callbacks):
-    output = StringIO()
+    officers.signed_in(plan.owner, role="Action owner")
     # A day early, because after 11pm in winter the same hour in summer time falls on the next day.
     days = max((plan.year.ends_on - timezone.localdate()).days - 1, 0)
     with later(days), django_capture_on_commit_callbacks(execute=True):
-        call_command("remind", stdout=output)
-        assert reminders.remind_owners(by=approval_rounds.BY) == 0
+        call_command("remind", stdout=StringIO())
+        assert remind_owners(by=approval_rounds.BY) == 0
 
-    [email] = mailoutbox
-    assert email.to == ["owner@example.org"]
+    [email] = [each for each in mailoutbox if each.to == ["owner@example.org"]]
     assert reverse("plan_admin:update", args=[plan.action.pk]) in email.body
-    assert f"{plan.action.title} ({plan.year})\nDue: {plan.action.due_text}" in email.body
-    assert "1 reminded of a plan update" in output.getvalue()
+    assert plan.action.title in email.body
+    plan.action.refresh_from_db()
+    assert plan.action.reminded_on == timezone.localdate() + timedelta(days=days)
 
 
 def test_a_reminder_leaves_out_a_redacted_title(plan, mailoutbox, django_capture_on_commit_callbacks):
     withhold(subject=plan.action, ground="personal", by=making.council_officer(Post.MONITORING_OFFICER))
 
     with later((plan.year.ends_on - timezone.localdate()).days), django_capture_on_commit_callbacks(execute=True):
-        reminders.remind_owners(by=approval_rounds.BY)
+        remind_owners(by=approval_rounds.BY)
 
     assert plan.action.title not in mailoutbox[0].body
 

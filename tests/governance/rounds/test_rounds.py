@@ -5,9 +5,10 @@ from datetime import timedelta
 from django.utils import timezone
 
 from cms.demo.dates import as_of
+from cms.weekly_email.actions import send_weekly_emails
 from governance.exceptions import ActionError
 from governance.models import SubmittedUpdate
-from governance.plan.actions import progress, reminders, revisions
+from governance.plan.actions import progress, revisions
 from governance.redaction.actions import withhold
 from governance.rounds import selectors
 from governance.rounds.actions import review, rounds, updates
@@ -22,12 +23,19 @@ def test_only_the_lead_runs_rounds_and_one_at_a_time(cast, plan):
         rounds.close_round(round=plan.round, by=cast.clerk)
 
 
-def test_weekly_reminders_skip_an_open_round_and_an_update_in_review(cast, plan):
+def test_the_weekly_email_gives_an_owner_without_an_account_their_link(plan, sent_emails):
+    emails = sent_emails(lambda: send_weekly_emails(by=approval_rounds.BY))
+
+    (email,) = (each for each in emails if each.to == [plan.nurse.email])
+    assert plan.action_url in email.body
+    assert plan.figures_url in email.body
+
+
+def test_the_weekly_email_skips_an_update_in_review(cast, plan):
     def remind():
         with as_of(timezone.localtime().replace(year=plan.year.ends_on.year, month=8, day=31, hour=12)):
-            return reminders.remind_owners(by=approval_rounds.BY)
+            return sum(each.recipient.person == plan.owner for each in send_weekly_emails(by=approval_rounds.BY))
 
-    assert remind() == 0
     rounds.close_round(round=plan.round, by=cast.lead)
     update = updates.submit_update(year=plan.year, subject=plan.action, status="red", text="Late.", by=plan.owner)
     assert remind() == 0

@@ -180,9 +180,9 @@ def run_first_round(council):
 def miss_a_due_date(council):
     council.move_to("2027-12-01 09:00")
     assert "0 of 4 actions complete 2 on track" in read(council.visitor(PUBLIC_URL))
-    [reminder] = council.emails("tomasz", "your progress update is due")
+    reminder = council.emails("tomasz", "Your SEND tasks: 1 late")[0]
     assert THERAPISTS in reminder.body
-    assert "30 November 2027 (overdue)" in reminder.body
+    assert "Was due 30 November 2027" in reminder.body
     page = council.sign_in("tomasz")
     page.goto(reminder.link())
     fill(page, {"Red: off track": True, "Progress for the public": "We filled two of the four posts."})

@@ -10,13 +10,13 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import timezone
 
+from cms.weekly_email.actions import send_weekly_emails
 from governance.admin.dashboard import todo
 from governance.admin.scrutiny.forms import ResponseForm
 from governance.audit import integrity
 from governance.bodies.actions import appointments, memberships, registers, terms
 from governance.corrections.actions import wording
 from governance.data_protection.actions import erase
-from governance.decisions.actions import reminders
 from governance.exceptions import ActionError
 from governance.ledger import visibility
 from governance.meetings.actions import external, private_session
@@ -131,7 +131,7 @@ def test_overdue_response_is_chased(council, emails_of):
 
     assert page.context["blocking_errors"] == []
     assert page.context["form"]["answered_on"].value() is None
-    assert council.member.user.email in emails_of(reminders.send_reminders, by=making.BY)
+    assert council.member.user.email in emails_of(send_weekly_emails, by=making.BY)
 
 
 def test_officer_records_a_recommendation_of_a_board_that_another_team_runs(council, emails_of):

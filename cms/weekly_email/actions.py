@@ -1,0 +1,82 @@
+"""Send the weekly email, and turn it on or off."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import date, timedelta
+
+from django.db.models import Model
+from django.utils import timezone
+
+from cms.models import WeeklyEmailPreference
+from cms.weekly_email import presenters, selectors
+from cms.weekly_email.selectors import Recipient
+from governance.decisions.actions import reminders
+from governance.ledger import chain
+from governance.ledger.actors import Actor
+from governance.models import Condition, MeetingAction, Person, PlanAction
+from governance.plan.actions import reminders as plan_reminders
+from signpost.home.tasks import TaskRow
+from signpost.mail import send_notification
+
+INTERVAL = timedelta(days=7)
+
+
+@dataclass(frozen=True, slots=True)
+class SentEmail:
+    recipient: Recipient
+    tasks: list[TaskRow]
+
+
+def send_weekly_emails(*, by: Actor, about: tuple[type[Model], ...] = ()) -> list[SentEmail]:
+    """Email everyone who has something due and has had no weekly email for 7 days.
+
+    `about` limits it to the people who have a task about one of those models.
+    """
+    today = timezone.localdate()
+    sent = []
+    for recipient in selectors.iter_recipients(today):
+        if not _is_ready(recipient, today):
+            continue
+        tasks = selectors.list_due_tasks(recipient, today)
+        if about and not any(isinstance(task.subject, about) for task in tasks):
+            continue
+        if tasks and _send(recipient, tasks, today, by):
+            sent.append(SentEmail(recipient, tasks))
+    return sent
+
+
+def set_preference(preference: WeeklyEmailPreference, *, is_on: bool) -> None:
+    preference.is_on = is_on
+    preference.save(update_fields=["is_on"] if preference.pk else None)
+
+
+def _is_ready(recipient: Recipient, today: date) -> bool:
+    preference = selectors.get_preference(recipient.user, recipient.person)
+    is_recent = preference.last_sent_on is not None and today - preference.last_sent_on < INTERVAL
+    return preference.is_on and not is_recent
+
+
+def _send(recipient: Recipient, tasks: list[TaskRow], today: date, by: Actor) -> bool:
+    """Return False if another run has sent it meanwhile."""
+    sections = presenters.build_sections(tasks, today)
+    with chain.write_transaction():
+        if not _is_ready(recipient, today):
+            return False
+        preference = selectors.get_preference(recipient.user, recipient.person)
+        preference.last_sent_on = today
+        preference.save(update_fields=["last_sent_on"] if preference.pk else None)
+        if recipient.person:
+            _record_reminders(recipient.person, tasks, by)
+        body = presenters.render_body(recipient, sections, preference)
+        send_notification(recipient.address, presenters.build_subject(tasks, today), body)
+    return True
+
+
+def _record_reminders(person: Person, tasks: Iterable[TaskRow], by: Actor) -> None:
+    """Show the clerk and the audit trail that an owner has been reminded."""
+    for task in tasks:
+        match task.subject:
+            case MeetingAction() | Condition() as owed:
+                reminders.record_reminder(owed=owed, person=person, by=by)
+            case PlanAction() as action:
+                plan_reminders.record_reminder(action=action, by=by)

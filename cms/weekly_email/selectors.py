@@ -1,0 +1,71 @@
+"""Find who gets the weekly email, and which of their tasks are due."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import date, timedelta
+
+from django.db.models import F, Q
+
+from cms.models import User, WeeklyEmailPreference
+from governance.admin.dashboard import views as governance_tasks
+from governance.admin.plan.owner_views import can_own_actions
+from governance.emails import list_reachable_people
+from governance.models import Person
+from governance.models.redaction.reader import as_officer
+from governance.redaction.permissions import OfficerRedactor
+from signpost.home.tasks import Group, TaskRow, get_tasks
+
+# Two weeks, so that an email always comes at least a week before a deadline.
+NOTICE = timedelta(days=14)
+
+
+@dataclass(frozen=True, slots=True)
+class Recipient:
+    """An account, a person in the governance records, or both."""
+
+    name: str
+    address: str
+    user: User | None
+    person: Person | None
+
+
+def iter_recipients(today: date) -> Iterator[Recipient]:
+    for person in list_reachable_people(today):
+        yield Recipient(person.name, person.contact_email, person.user, person)
+    for user in User.objects.filter(is_active=True, person=None).order_by("pk"):
+        yield Recipient(user.get_full_name(), user.email, user, None)
+
+
+def get_preference(user: User | None, person: Person | None) -> WeeklyEmailPreference:
+    """Return the stored preference, or an unsaved default.
+
+    Someone whose account was linked later can have two. One that is off applies, or else the one last used.
+    """
+    is_theirs = Q()
+    if user:
+        is_theirs |= Q(user=user)
+    if person:
+        is_theirs |= Q(person=person)
+    stored = WeeklyEmailPreference.objects.filter(is_theirs).order_by("is_on", F("last_sent_on").desc(nulls_last=True))
+    default = WeeklyEmailPreference(user=user) if user else WeeklyEmailPreference(person=person)
+    return stored.first() or default
+
+
+def list_due_tasks(recipient: Recipient, today: date) -> list[TaskRow]:
+    """Return the home page's tasks that are due, with any work that the recipient owns and cannot sign in to."""
+    user = recipient.user
+    tasks = []
+    if user and user.has_perm("wagtailadmin.access_admin"):
+        with as_officer(OfficerRedactor(user)):
+            tasks += get_tasks(user)
+    if recipient.person and not (user and can_own_actions(user)):
+        tasks += governance_tasks.get_tasks_without_account(recipient.person)
+    return [task for task in tasks if _is_due(task, today)]
+
+
+def _is_due(task: TaskRow, today: date) -> bool:
+    if task.is_late(today):
+        return True
+    if task.group == Group.HOUSEKEEPING:
+        return False
+    return task.due_on is None or task.due_on <= today + NOTICE

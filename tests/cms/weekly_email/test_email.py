@@ -1,0 +1,224 @@
+"""Who gets the weekly email, when, what it says and how to stop it."""
+
+import re
+from datetime import timedelta
+from io import StringIO
+
+import pytest
+from bs4 import BeautifulSoup
+from django.contrib.auth.models import Group as Role
+from django.core.management import call_command
+from django.urls import reverse
+from django.utils import timezone
+from wagtail import hooks
+
+from cms.demo.dates import as_of
+from cms.models import User, WeeklyEmailPreference
+from governance.bodies.actions import memberships, registers
+from governance.data_protection import subject_access
+from governance.data_protection.actions import erase
+from governance.meetings.actions import action_items
+from governance.models import Access, Person, Post, Seat, Withholding
+from governance.redaction.actions import withhold
+from governance.states import Outcome
+from search import bootstrap
+from signpost.home.tasks import TASKS_HOOK, Group, TaskRow
+from tests.factories import governance as making
+from tests.governance.support import officers
+
+pytestmark = pytest.mark.django_db
+
+NIA = "nia@example.org"
+SAME_ORIGIN = {"Origin": "http://testserver"}
+
+
+@pytest.fixture
+def board():
+    return making.board("SEND Board")
+
+
+@pytest.fixture
+def nia():
+    """Someone with an email address but no account."""
+    return registers.save_record(row=Person(name="Nia O'Neill", email=NIA), by=making.BY)
+
+
+@pytest.fixture
+def action(board, nia):
+    return assign(board, nia, "Write to schools & colleges")
+
+
+@pytest.fixture
+def editor():
+    user = User.objects.create_user("editor@example.org")
+    user.groups.add(Role.objects.get(name="Editor"))
+    return user
+
+
+@pytest.fixture
+def remind(mailoutbox, django_capture_on_commit_callbacks):
+    """Run the command some days from now, and return the emails by address."""
+    noon = timezone.localtime().replace(hour=12)
+
+    def run(days=1):
+        mailoutbox.clear()
+        with as_of(noon + timedelta(days=days)), django_capture_on_commit_callbacks(execute=True):
+            call_command("remind", stdout=StringIO())
+        emails = {email.to[0]: email for email in mailoutbox}
+        assert len(emails) == len(mailoutbox)
+        return emails
+
+    return run
+
+
+def assign(board, owner, text, *, days=0, **more):
+    due_on = timezone.localdate() + timedelta(days=days)
+    return action_items.assign_action(body=board.body, text=text, owner=owner, due_on=due_on, by=board.clerk, **more)
+
+
+def find_private_url(email):
+    return re.search(r"/weekly-email/\S+", email.body)[0]
+
+
+def test_it_goes_once_a_week_and_catches_up_a_missed_day(action, remind):
+    days = [1, 1, 2, 7, 8, 9, 17, 23, 24]
+
+    assert [day for day in days if NIA in remind(day)] == [1, 8, 17, 24]
+
+
+def test_it_waits_until_something_is_due(board, nia, remind):
+    assign(board, nia, "Book the hall", days=20)
+    action_items.assign_action(body=board.body, text="Think about it", owner=nia, by=board.clerk)
+
+    assert NIA not in remind(5)
+    assert remind(6)[NIA].subject == "Your SEND tasks: 1 to do"
+
+
+def test_late_work_comes_first_and_an_owner_without_an_account_is_told_who_to_tell(board, nia, remind):
+    assign(board, nia, "Book the hall", days=10)
+    assign(board, nia, "Write to schools & colleges")
+
+    email = remind()[NIA]
+
+    assert email.subject == "Your SEND tasks: 1 late, 1 other to do"
+    assert re.search("Dear Nia O'Neill.*LATE.*schools & colleges.*DUE SOON.*Book the hall", email.body, re.DOTALL)
+    assert f"Send your update to the clerk, {board.clerk} ({board.clerk.contact_email})" in email.body
+    assert "/admin/" not in email.body
+
+
+def test_an_officer_gets_the_home_pages_tasks_with_their_links(board, remind):
+    action = assign(board, board.chair, "Book the hall")
+    home = officers.signed_in(board.chair, role="Chair").get(reverse("wagtailadmin_home"))
+    url = f"{reverse('governance_admin:own-papers')}#action-{action.pk}"
+
+    assert url in home.content.decode()
+    assert url in remind()[board.chair.user.email].body
+
+
+def test_an_editor_hears_of_overdue_crisis_contacts(editor, remind):
+    bootstrap.set_up_crisis_contacts()
+
+    body = remind()[editor.email].body
+
+    assert "LATE\n\n- Check the helpline numbers" in body
+    assert reverse("crisis_contacts:confirm") in body
+
+
+def test_context_and_housekeeping_are_left_out_by_default(editor, remind):
+    rows = [
+        TaskRow(Group.URGENT, "Ring a family", "Sam Jones", "Open", "/admin/ring/"),
+        TaskRow(Group.HOUSEKEEPING, "Tidy up", "", "Open", "/admin/tidy/"),
+    ]
+    with hooks.register_temporarily(TASKS_HOOK, lambda user: rows):
+        body = remind()[editor.email].body
+
+    assert "Ring a family" in body
+    assert "Sam Jones" not in body
+    assert "Tidy up" not in body
+
+
+def test_exempt_and_redacted_text_is_left_out(board, nia, remind):
+    officers.signed_in(board.clerk, role="Governance officer")
+    edition = making.draft(board)
+    submission = making.submit(edition, making.route(board), board)
+    item = making.item(board, submission)
+    assign(board, nia, "Close the secret unit", agenda_item=item)
+    condition = making.condition(owner=nia, text="Sell the secret site.", due_on=timezone.localdate())
+    making.settle(board, making.record(board, item, Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition]))
+    for row in (submission, item):
+        row.refresh_from_db()
+        row.access = Access.EXEMPT
+        making.save_without_ledger(row)
+    redacted = assign(board, nia, "Ring the secret family")
+    withhold(subject=redacted, ground=Withholding.Ground.PERSONAL, by=making.council_officer(Post.MONITORING_OFFICER))
+
+    emails = remind()
+
+    assert emails[NIA].subject == "Your SEND tasks: 3 late"
+    assert board.clerk.user.email in emails
+    for email in emails.values():
+        assert "secret" not in email.body
+        assert edition.title not in email.body
+
+
+def test_a_deactivated_account_gets_nothing_at_any_address(action, nia, editor, remind):
+    nia.user = User.objects.create_user("nia.oneill@example.org")
+    registers.save_record(row=nia, by=making.BY)
+    User.objects.update(is_active=False)
+
+    assert remind() == {}
+
+
+def test_a_leaver_gets_nothing(board, action, nia, remind):
+    period = {"valid_from": making.LONG_AGO, "valid_to": timezone.localdate() + timedelta(days=1)}
+    memberships.seat_member(person=nia, body=board.body, seat=Seat.NHS, by=making.BY, **period)
+
+    assert NIA in remind(1)
+    assert NIA not in remind(8)
+
+
+def test_the_private_link_turns_it_off_only_when_confirmed(client, action, remind):
+    url = find_private_url(remind(1)[NIA])
+
+    assert "Turn off weekly email" in client.get(url).text
+    assert client.post(url).status_code == 403
+    assert client.post(url.replace(".", ".x"), headers=SAME_ORIGIN).status_code == 404
+    assert NIA in remind(8)
+    assert "Your weekly email is off" in client.post(url, headers=SAME_ORIGIN, follow=True).text
+    assert NIA not in remind(15)
+    client.post(url, {"is_on": "true"}, headers=SAME_ORIGIN)
+    assert NIA in remind(16)
+
+
+def test_the_choice_outlasts_getting_an_account(client, action, nia, editor, remind):
+    client.post(find_private_url(remind(1)[NIA]), headers=SAME_ORIGIN)
+    nia.user = editor
+    registers.save_record(row=nia, by=making.BY)
+
+    assert NIA not in remind(8)
+
+
+def test_the_account_settings_turn_it_off(client, editor, remind):
+    client.force_login(editor)
+    url = reverse("wagtailadmin_account")
+    page = BeautifulSoup(client.get(url).text, "html.parser")
+    assert page.find("input", {"name": "weekly_email-is_on"}).has_attr("checked")
+    assert editor.email in remind(1)
+
+    names = {"name_email-first_name": "Eve", "name_email-last_name": "Editor", "name_email-email": editor.email}
+    display = {"theme-theme": "system", "theme-contrast": "system", "theme-density": "default"}
+
+    assert client.post(url, names | display).status_code == 302
+    assert editor.email not in remind(8)
+
+
+def test_the_preference_is_disclosed_and_erased(nia):
+    WeeklyEmailPreference.objects.create(person=nia, is_on=False, last_sent_on=timezone.localdate())
+    (match,) = (each for each in subject_access.search_by_name(nia.name) if each.kind == "weekly email preference")
+    assert "turned off, last sent on" in match.says
+
+    protection = making.council_officer(Post.DATA_PROTECTION_OFFICER)
+    request = erase.request_erasure(subject=nia, basis="person", reason="She asked.", by=protection)
+    erase.approve_erasure(request=request, by=making.council_officer(Post.MONITORING_OFFICER))
+
+    assert not WeeklyEmailPreference.objects.filter(person=nia).exists()
