@@ -45,6 +45,7 @@ EVERYDAY = (
     "tests/governance/admin/approvals/test_actions.py",
     "tests/governance/admin/documents/page/test_task_list.py",
     "tests/governance/admin/documents/test_editor_drafts.py",
+    "tests/governance/admin/meetings/test_next_steps.py",
     "tests/governance/admin/meetings/test_steps.py",
     "tests/governance/admin/meetings/test_views.py",
     "tests/governance/admin/prior_approvals/test_views.py",

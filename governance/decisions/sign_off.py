@@ -138,9 +138,9 @@ class Confirmers:
         return self._exclude_conflicts(self._link_holders, decision)
 
     def _exclude_conflicts(self, people: Iterable[Person], decision: Decision) -> set[Person]:
-        return {person for person in people if not self._has_conflict(person, decision)}
+        return {person for person in people if not self.has_conflict(person, decision)}
 
-    def _has_conflict(self, person: Person, decision: Decision) -> bool:
+    def has_conflict(self, person: Person, decision: Decision) -> bool:
         # At a meeting, only an author or someone who declared an interest can have a conflict.
         if decision.agenda_item_id:
             is_author = (decision.pin_id, person.pk) in self._authors

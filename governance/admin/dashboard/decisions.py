@@ -1,24 +1,20 @@
-"""Tasks about decisions, from the forward plan to sign-off and call-in."""
+"""Tasks about decisions, from the forward plan to call-in."""
 
 from collections.abc import Iterator
 from datetime import date
 
-from django.db.models import Q
 from django.urls import reverse
 from django.utils import timezone
 
 from governance.admin.dashboard.base import Task, TaskSource
 from governance.decisions import selectors as decision_selectors
-from governance.decisions import sign_off
-from governance.decisions.actions import confirm, duty_overrides, publish
+from governance.decisions.actions import duty_overrides, publish
 from governance.forward_plan import actions as forward_plan_actions
 from governance.models import (
     Body,
     Decision,
-    DecisionQuery,
     Person,
     PlannedDecision,
-    Terms,
 )
 from governance.rules import effective_dates
 from governance.states import CallInState
@@ -60,87 +56,6 @@ def override_tasks(person: Person) -> TaskSource:
             yield Task(day, title, "Review request", item, context=context, is_deadline=True)
 
     return TaskSource(duty_overrides.proposals_from_others(person), build)
-
-
-def sign_off_tasks(bodies: list[Body], person: Person) -> TaskSource:
-    """Find each meeting whose decisions `person` can confirm, and each such decision between meetings."""
-    waiting = sign_off.get_waiting().filter(Q(body__in=bodies) | Q(decided_by=person))
-
-    def build() -> Iterator[Task]:
-        ready = [each for each in waiting if not confirm.validate_confirmation(decision=each, by=person)]
-        for decisions in sign_off.group_by_meeting(ready):
-            first = decisions[0]
-            if len(decisions) > 1:
-                title = f"Confirm {len(decisions)} decisions"
-                context = sign_off.describe_occasion(first)
-            else:
-                is_corrected = first.kind == Decision.Kind.CORRECTION or first.replaces_id
-                title = "Confirm the corrected decision" if is_corrected else "Confirm the decision"
-                context = f"{first.title}: {first.resolved}"
-            day = _first_recorded_on(decisions)
-            yield Task(day, title, "Check record", first, sign_off.get_url(first), context=context)
-
-    return TaskSource(waiting, build)
-
-
-def query_tasks(bodies: list[Body]) -> TaskSource:
-    """Find each meeting whose chair says that the record is wrong."""
-    unanswered = DecisionQuery.objects.filter(
-        decision__body__in=bodies, replied_at=None, decision__replaced_by=None, decision__confirmation=None
-    )
-
-    def build() -> Iterator[Task]:
-        queries = {query.decision: query for query in sign_off.get_open_queries().filter(pk__in=unanswered)}
-        for decisions in sign_off.group_by_meeting(queries):
-            first = decisions[0]
-            day = timezone.localdate(queries[first].raised_at)
-            context = f"{queries[first].raised_by} has queried {_describe(decisions)}"
-            url = sign_off.get_url(first)
-            yield Task(day, "Correct the record", "Read query", first, url, context=context, group=Group.URGENT)
-
-    return TaskSource(unanswered, build)
-
-
-def sign_off_link_tasks(bodies: list[Body], clerk: Person, on: date) -> TaskSource:
-    """Find recent meetings that need a sign-off link. Older ones appear as overdue sign-offs instead."""
-    since = on - decision_selectors.CONFIRM_WITHIN
-    by_link = Terms.objects.filter(body__in=bodies, confirming=Terms.Confirming.LINK).values("body")
-    fresh = sign_off.get_waiting().filter(body__in=by_link, recorded_at__date__gte=since)
-
-    def build() -> Iterator[Task]:
-        for decisions in sign_off.group_by_meeting(fresh):
-            if confirm.validate_send_link(decision=decisions[0], by=clerk):
-                continue
-            if unsent := [each for each in decisions if not sign_off.find_link_holders(each)]:
-                title = "Send a sign-off link to the chair"
-                url = reverse("governance_admin:act", args=["decision", unsent[0].pk, "send-link"])
-                yield Task(_first_recorded_on(unsent), title, "Send link", unsent[0], url, context=_describe(unsent))
-
-    return TaskSource(fresh, build)
-
-
-def overdue_sign_off_tasks(bodies: list[Body], on: date) -> TaskSource:
-    """Find meetings that were not confirmed in time, so that the clerk can remind the chair or send a link."""
-    overdue = decision_selectors.confirmations_overdue(on=on).filter(body__in=bodies)
-
-    def build() -> Iterator[Task]:
-        for decisions in sign_off.group_by_meeting(overdue.filter(pk__in=sign_off.get_waiting())):
-            last_day = _first_recorded_on(decisions) + decision_selectors.CONFIRM_WITHIN
-            title = "Chase an overdue sign-off"
-            yield Task(last_day, title, "Open decision", decisions[0], context=_describe(decisions), is_deadline=True)
-
-    return TaskSource(overdue, build)
-
-
-def _first_recorded_on(decisions: list[Decision]) -> date:
-    return timezone.localdate(min(decision.recorded_at for decision in decisions))
-
-
-def _describe(decisions: list[Decision]) -> str:
-    first = decisions[0]
-    if len(decisions) == 1:
-        return f"{first.title} ({first.body_name})"
-    return f"{len(decisions)} decisions ({sign_off.describe_occasion(first)})"
 
 
 def publication_tasks(bodies: list[Body], clerk: Person) -> TaskSource:

@@ -42,7 +42,8 @@ def get_tasks(person: Person, *, on: date | None = None, extra_sources: Sequence
     sources = [
         *(_clerk_sources(clerked, person, on) if clerked else ()),
         scrutiny.response_tasks(person, clerked, on),
-        decisions.sign_off_tasks(chaired, person),
+        meetings.step_tasks(clerked, chaired, person, on),
+        meetings.between_meetings_tasks(clerked, chaired, person, on),
         *(_lead_officer_sources(led, on) if led else ()),
         prior_approvals.check_tasks(led, person),
         decisions.override_tasks(person),
@@ -63,22 +64,10 @@ def _bodies_with_post(appointments: list[Appointment], *posts: Post) -> list[Bod
 
 
 def _clerk_sources(bodies: list[Body], clerk: Person, on: date) -> list[TaskSource]:
-    run_here = [body for body in bodies if not body.is_recorded_elsewhere]
     return [
-        meetings.meeting_tasks(run_here),
-        meetings.tabled_paper_tasks(bodies),
-        meetings.called_off_meeting_tasks(run_here),
-        meetings.unwritten_minutes_tasks(bodies),
-        meetings.draft_minutes_tasks(bodies),
-        meetings.minutes_correction_tasks(run_here),
         meetings.overdue_action_tasks(bodies, on),
-        meetings.outcome_tasks(bodies, clerk),
-        meetings.public_summary_tasks(run_here, clerk),
         conditions.clerk_tasks(bodies, on),
         decisions.publication_tasks(bodies, clerk),
-        decisions.query_tasks(bodies),
-        decisions.sign_off_link_tasks(bodies, clerk, on),
-        decisions.overdue_sign_off_tasks(bodies, on),
         decisions.rescission_tasks(bodies),
         decisions.forward_plan_tasks(bodies, on),
         committees.terms_tasks(bodies, on),

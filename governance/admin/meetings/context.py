@@ -21,6 +21,8 @@ from governance.admin.meetings.agenda.forms import AgendaItemForm
 from governance.admin.meetings.attendance.forms import AttendanceForm, attendance_forms
 from governance.admin.meetings.progress import Progress
 from governance.admin.meetings.steps import Step
+from governance.admin.next_steps import meetings as meeting_steps
+from governance.admin.next_steps.meeting_step import MeetingStep
 from governance.admin.record_urls import get_record_url
 from governance.audit import timeline
 from governance.decisions.condition_items import selectors as condition_items
@@ -71,10 +73,11 @@ def render_meeting(
         context = external_presenters.get_meeting_context(request, meeting, by)
         return render_admin(request, "external/meeting", str(meeting), crumb(), **context)
     progress = Progress(meeting, by)
-    due = next_step.find(progress)
+    steps = meeting_steps.list_steps(meeting)
+    due = next_step.find_own_step(steps, by)
     if step is None:
-        step = due.step if due else progress.due_step
-    context = _get_header_context(progress, due, step)
+        step = due.tab if due else progress.due_step
+    context = _get_header_context(progress, steps, due, step)
     match step:
         case Step.AGENDA:
             context |= _get_agenda_context(request, progress) | _get_new_item_context(progress, new_item)
@@ -108,23 +111,27 @@ def parts(outline: Outline) -> list[tuple[str, Part]]:
     return [(type(part).__name__.lower(), part) for part in outline.parts]
 
 
-def _get_header_context(progress: Progress, due: next_step.NextStep | None, step: Step) -> dict[str, Any]:
+def _get_header_context(
+    progress: Progress, steps: list[MeetingStep], due: MeetingStep | None, step: Step
+) -> dict[str, Any]:
     meeting = progress.meeting
     context: dict[str, Any] = {
         "meeting": meeting,
         "by": progress.by,
         "progress": progress,
         "step": step,
-        "headline": due.status if due else next_step.describe_wait(progress),
+        "next_steps": steps,
+        "own_step": due,
         "other_actions": next_step.list_other_actions(progress),
         "correct": action_registry.get_available("meeting", meeting, progress.by, names=("edit",)),
         "meeting_corrected_on": corrections.get_corrected_on(meeting),
         "notice": _notice(meeting),
         "documents": _list_documents(meeting, step),
     }
-    if due and not (due.is_inline and due.step == step):
-        context["main_action"] = due.action
-        context["other_actions"] = [each for each in context["other_actions"] if each.url != due.action.url]
+    if due and progress.by and not (due.is_inline and due.tab == step):
+        main_action = next_step.build_main_action(due, meeting, progress.by)
+        context["main_action"] = main_action
+        context["other_actions"] = [each for each in context["other_actions"] if each.url != main_action.url]
     if progress.unconfirmed:
         context["chair_status"] = sign_off_status.describe(meeting)
     return context

@@ -8,6 +8,7 @@ from django.utils import timezone
 from wagtail.admin.ui.components import Component
 
 from governance.admin.base import can_view_governance
+from governance.admin.next_steps.meetings import get_step
 from governance.models import Appointment, Meeting, Membership, Post
 from governance.states import TO_COME
 
@@ -24,7 +25,8 @@ class NextMeetingPanel(Component):
     def get_context_data(self, parent_context: dict) -> dict:
         is_officer = can_view_governance(parent_context["request"].user)
         url_name = "governance_admin:meeting" if is_officer else "governance:meeting"
-        return {"meetings": self.meetings, "heading": self.heading, "url_name": url_name}
+        cards = [(meeting, get_step(meeting) if is_officer else None) for meeting in self.meetings]
+        return {"cards": cards, "heading": self.heading, "url_name": url_name}
 
 
 def add_next_meeting_panel(request: HttpRequest, panels: list[Component]) -> None:

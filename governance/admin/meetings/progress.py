@@ -140,7 +140,7 @@ class Progress:
         """The items that are due. One with only a title may need no decision, so it counts only at the start."""
         if not self.has_started:
             return []
-        if self.decisions or self.minutes:
+        if self.decisions or self.minutes or self.meeting.official_record_url:
             return [line for line in self.lines if line.is_outstanding]
         return [line for line in self.lines if line.is_for_decision]
 

@@ -10,6 +10,7 @@ from django.urls import reverse
 
 from governance.admin.approvals import next_steps
 from governance.admin.base import action_view, form_view, get_blocking_errors, read_only_view, render_admin, run_action
+from governance.admin.meetings import listing
 from governance.admin.meetings.agenda.context import render_item
 from governance.admin.meetings.context import crumb, get_meeting, parts, render_meeting
 from governance.admin.meetings.forms import MeetingForm
@@ -28,9 +29,9 @@ from signpost.exports.formats import FORMATS
 @read_only_view
 def meetings(request: HttpRequest) -> HttpResponse:
     """List all meetings, upcoming ones first."""
-    queryset = Meeting.objects.select_related("body").order_by("starts_at")
-    upcoming = queryset.filter(state__in=schedule_actions.TO_COME)
-    past = queryset.exclude(state__in=schedule_actions.TO_COME).reverse()
+    rows = listing.list_rows()
+    upcoming = [row for row in rows if row.meeting.state in schedule_actions.TO_COME]
+    past = [row for row in reversed(rows) if row.meeting.state not in schedule_actions.TO_COME]
     return render_admin(request, "meetings/meetings", "Meetings", to_come=upcoming, past=past)
 
 

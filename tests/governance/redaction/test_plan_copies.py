@@ -13,7 +13,7 @@ from wagtail.models import Site
 
 from cms.integrations import decision_search
 from cms.models import SiteSettings, StrategyPage
-from governance.admin.dashboard.meetings import meeting_tasks
+from governance.admin.dashboard import todo
 from governance.audit import integrity
 from governance.data_protection.actions import dispose, erase
 from governance.documents.actions import editions, snapshots
@@ -205,7 +205,7 @@ def test_the_clerk_is_asked_to_replace_a_withheld_report(data):
     withhold(data, data["update"])
 
     assert f"Paper {reports[0].number} is withheld" in text_at(clerk, url)
-    assert [task.action for task in meeting_tasks([cast.board]).build()] == ["Replace paper"]
+    assert "Replace paper" in [task.action for task in todo.get_tasks(cast.clerk)]
 
     outline = briefing_note.build(data["report"], data["report"].as_at)
     for paper in reports:

@@ -54,13 +54,20 @@ def upcoming_meeting(send_board):
     return meeting
 
 
+def hold_meeting(board, days_ago=0):
+    """Return a meeting that had nothing to decide."""
+    starts_at = making.recent_start_time() - timedelta(days=days_ago)
+    meeting = schedule.schedule_meeting(body=board.body, starts_at=starts_at, in_the_past=True, by=board.clerk)
+    return status.hold_meeting(meeting=meeting, by=board.clerk)
+
+
 def task_summaries(person):
     return [(each.action, each.title) for each in todo.get_tasks(person)]
 
 
 def test_publish_papers_task_allows_for_clear_days(send_board, upcoming_meeting):
     due = todo.get_tasks(send_board.clerk)
-    assert task_summaries(send_board.clerk) == [("Publish papers", "Publish the papers")]
+    assert task_summaries(send_board.clerk) == [("Publish agenda and papers", "Publish the papers")]
     assert due[0].on < timezone.localdate(upcoming_meeting.starts_at) - timedelta(days=5)
 
     papers.publish_papers(meeting=upcoming_meeting, by=send_board.clerk)
@@ -73,7 +80,7 @@ def test_supplementary_papers_task(send_board, upcoming_meeting):
     papers.publish_papers(meeting=upcoming_meeting, by=send_board.clerk)
     file = file_actions.store_file(name="costs.txt", data=b"Ten pounds.", by=send_board.clerk)
     papers.attach_paper(agenda_item=upcoming_meeting.agenda.get(), file=file, title="Costs", by=send_board.clerk)
-    assert task_summaries(send_board.clerk) == [("Publish papers", "Publish the supplementary papers")]
+    assert task_summaries(send_board.clerk) == [("Publish agenda and papers", "Publish the supplementary papers")]
 
     papers.publish_papers(meeting=upcoming_meeting, by=send_board.clerk)
 
@@ -82,7 +89,9 @@ def test_supplementary_papers_task(send_board, upcoming_meeting):
 
 def test_cancelled_meeting_task_lasts_until_items_are_moved(send_board, upcoming_meeting):
     status.cancel_meeting(meeting=upcoming_meeting, reason="Snow.", by=send_board.clerk)
-    assert task_summaries(send_board.clerk) == [("Move items", "Move the items of this cancelled meeting")]
+    assert task_summaries(send_board.clerk) == [
+        ("Move items to a new meeting", "Move the items of this cancelled meeting")
+    ]
 
     onto = schedule.schedule_meeting(
         body=send_board.body, starts_at=timezone.now() + timedelta(days=60), by=send_board.clerk
@@ -93,7 +102,10 @@ def test_cancelled_meeting_task_lasts_until_items_are_moved(send_board, upcoming
 
 
 def test_past_meeting_not_marked_held_is_a_task(send_board):
-    meeting = item(send_board, held=False, days_ago=3).meeting
+    starts_at = timezone.now() - timedelta(days=3)
+    meeting = schedule.schedule_meeting(
+        body=send_board.body, starts_at=starts_at, in_the_past=True, by=send_board.clerk
+    )
 
     assert todo.get_tasks(send_board.clerk)[0].sentence == f"Record whether this meeting was held: {meeting}"
 
@@ -102,11 +114,11 @@ def test_minutes_are_due_once_a_later_meeting_could_have_confirmed_them(send_boa
     minutes = minutes_actions.write_minutes(
         meeting=item(send_board, days_ago=14).meeting, text="All came.", by=send_board.clerk
     )
-    assert task_summaries(send_board.clerk) == [("Publish minutes", "Publish the draft minutes")]
+    assert task_summaries(send_board.clerk) == [("Publish draft minutes", "Publish the draft minutes")]
     minutes_actions.publish_minutes(minutes=minutes, by=send_board.clerk)
     assert task_summaries(send_board.clerk) == []
 
-    later = item(send_board).meeting
+    later = hold_meeting(send_board)
 
     assert task_summaries(send_board.clerk) == [("Record approval", "Record approval of the minutes")]
     minutes_actions.confirm_minutes(minutes=minutes, at_meeting=later, by=send_board.clerk)
@@ -119,9 +131,9 @@ def test_draft_minutes_task_remains_after_later_meeting(send_board):
     minutes = minutes_actions.write_minutes(
         meeting=item(send_board, days_ago=14).meeting, text="All came.", by=send_board.clerk
     )
-    item(send_board)
+    hold_meeting(send_board)
     to_confirm = ("Record approval", "Record approval of the minutes")
-    assert task_summaries(send_board.clerk) == [("Publish minutes", "Publish the draft minutes"), to_confirm]
+    assert task_summaries(send_board.clerk) == [("Publish draft minutes", "Publish the draft minutes"), to_confirm]
 
     minutes_actions.publish_minutes(minutes=minutes, by=send_board.clerk)
 
@@ -129,7 +141,8 @@ def test_draft_minutes_task_remains_after_later_meeting(send_board):
 
 
 def test_write_minutes_task_appears_after_a_week(send_board):
-    in_time, late = item(send_board, days_ago=6).meeting, item(send_board, days_ago=8).meeting
+    in_time = hold_meeting(send_board, days_ago=6)
+    late = hold_meeting(send_board, days_ago=8)
     assert [each.sentence for each in todo.get_tasks(send_board.clerk)] == [f"Write the minutes: {late}"]
     assert todo.get_tasks(send_board.clerk)[0].url.endswith(f"/meeting/{late.pk}/minutes/")
 
@@ -160,8 +173,8 @@ def test_correct_minutes_task_for_missing_resolution(send_board):
     minutes = minutes_actions.confirm_minutes(minutes=minutes, at_meeting=later.meeting, by=send_board.clerk)
     settle(send_board, record(send_board, late, wording="That it be approved, and sent to schools."))
 
-    found = [each.context for each in todo.get_tasks(send_board.clerk) if each.action == "Correct minutes"]
-    assert found == [f"{late.meeting}. Correct the minutes, which do not include the resolution on item 1"]
+    found = [each.context for each in todo.get_tasks(send_board.clerk) if each.title == "Add a missing resolution"]
+    assert found == [str(late.meeting)]
 
     minutes_actions.correct_minutes(
         minutes=minutes,
@@ -170,7 +183,7 @@ def test_correct_minutes_task_for_missing_resolution(send_board):
         at_meeting=later.meeting,
         by=send_board.clerk,
     )
-    assert "Correct minutes" not in [each.action for each in todo.get_tasks(send_board.clerk)]
+    assert "Add a missing resolution" not in [each.title for each in todo.get_tasks(send_board.clerk)]
 
 
 @pytest.mark.slow

@@ -63,7 +63,7 @@ def test_meeting_tasks_follow_its_status(cast, submission):
     agenda.list_item(meeting=over, submission=submission, by=cast.clerk)
 
     assert [sentence.partition(":")[0] for sentence in task_sentences(cast.clerk)] == [
-        "Record whether this meeting was held",
+        "Record the outcome of item 1",
         "Prepare the agenda",
     ]
 

@@ -1,0 +1,157 @@
+"""The steps that get decisions confirmed: those of one meeting, or one taken between meetings."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from datetime import date
+
+from django.urls import reverse
+from django.utils import timezone
+
+from governance import permissions
+from governance.admin.meetings.steps import Step as Tab
+from governance.admin.next_steps.meeting_step import CLERK, MeetingStep, get_ids, list_clerks
+from governance.admin.record_urls import get_detail_url, get_item_url
+from governance.decisions import mandates, sign_off
+from governance.decisions.actions import confirm
+from governance.decisions.selectors import CONFIRM_WITHIN
+from governance.models import Decision, Person, Terms
+from governance.models.redaction.reader import unredacted
+from signpost.caching.lookups import cache_until_changed
+from signpost.home.tasks import Group
+
+
+@cache_until_changed
+def list_steps_between_meetings(decision_id: int, on: date) -> list[MeetingStep]:
+    with unredacted(), permissions.cache_lookups():
+        return list(iter_steps([Decision.objects.get(pk=decision_id)], on))
+
+
+def iter_steps(decisions: Sequence[Decision], on: date) -> Iterator[MeetingStep]:
+    """Yield the steps for these unconfirmed decisions."""
+    yield from iter_query_steps(decisions, on)
+    yield from iter_confirmation_steps(decisions, on)
+
+
+def iter_query_steps(decisions: Sequence[Decision], on: date) -> Iterator[MeetingStep]:
+    queries = list(sign_off.get_open_queries().filter(decision__in=decisions).order_by("raised_at"))
+    if not queries:
+        return
+    first = queries[0].decision
+    yield MeetingStep(
+        title="Correct the record",
+        detail="The chair has queried a decision.",
+        waits_for=CLERK,
+        people=get_ids(list_clerks(first.body, on)),
+        since=timezone.localdate(queries[0].raised_at),
+        url=sign_off.get_url(first),
+        button="Read query",
+        tab=Tab.DECISIONS,
+        group=Group.URGENT,
+        decision_ids=tuple(dict.fromkeys(query.decision_id for query in queries)),
+    )
+
+
+def iter_confirmation_steps(decisions: Sequence[Decision], on: date) -> Iterator[MeetingStep]:
+    waiting = list(sign_off.get_waiting().filter(pk__in=[each.pk for each in decisions]))
+    if not waiting:
+        return
+    step = _build_step(waiting)
+    match sign_off.get_method(waiting[0]):
+        case Terms.Confirming.CHAIR:
+            yield from _ask_chairs(waiting, on) or [step]
+        case Terms.Confirming.SHEET:
+            yield from _ask_second_officers(waiting, on) or [replace(step, waits_for="Second officer")]
+        case Terms.Confirming.LINK:
+            confirmers = sign_off.Confirmers(waiting)
+            if unsent := [each for each in waiting if not confirmers.find_link_holders(each)]:
+                yield _send_link(unsent, on)
+                return
+            yield step  # nobody's task here, because the chair works from the email
+    if step.get_days_late(on):
+        yield _chase(step, waiting[0], on)
+
+
+def _build_step(decisions: Sequence[Decision]) -> MeetingStep:
+    """Return the step of confirming these decisions, not yet given to anyone."""
+    first = decisions[0]
+    if len(decisions) > 1:
+        title = f"Confirm {len(decisions)} decisions"
+    elif first.kind == Decision.Kind.CORRECTION or first.replaces_id:
+        title = "Confirm the corrected decision"
+    else:
+        title = "Confirm the decision"
+    recorded_on = timezone.localdate(min(decision.recorded_at for decision in decisions))
+    return MeetingStep(
+        title=title,
+        waits_for="Decision-maker" if first.decided_by_id else "Chair",
+        since=recorded_on,
+        due_on=recorded_on + CONFIRM_WITHIN,
+        url=sign_off.get_url(first),
+        button="Check record",
+        tab=Tab.DECISIONS,
+        decision_ids=tuple(decision.pk for decision in decisions),
+    )
+
+
+def _ask_chairs(waiting: list[Decision], on: date) -> list[MeetingStep]:
+    chairs = mandates.chairs(waiting[0].body, on)
+    if waiting[0].decided_by:
+        chairs.append(waiting[0].decided_by)
+    steps = []
+    for decisions, people in _share_out(waiting, chairs).items():
+        able = [person for person in people if _can_confirm_any(person, decisions)]
+        if able:
+            steps.append(replace(_build_step(decisions), people=get_ids(able)))
+    return steps
+
+
+def _can_confirm_any(chair: Person, decisions: Sequence[Decision]) -> bool:
+    return any(not confirm.validate_confirmation(decision=decision, by=chair) for decision in decisions)
+
+
+def _ask_second_officers(waiting: list[Decision], on: date) -> list[MeetingStep]:
+    officers: list[Person] = []
+    for post in confirm.OFFICERS:
+        officers += permissions.holders(post=post, body=waiting[0].body, on=on)
+    steps = []
+    for decisions, people in _share_out(waiting, officers).items():
+        first = decisions[0]
+        able = [person for person in people if not confirm.validate_sheet_confirmation(decision=first, by=person)]
+        if able:
+            url = reverse("governance_admin:act", args=["decision", first.pk, "confirm-from-sheet"])
+            step = replace(_build_step(decisions), waits_for="Second officer", people=get_ids(able))
+            steps.append(replace(step, url=url, button="Confirm from the signed sheet"))
+    return steps
+
+
+def _share_out(waiting: list[Decision], people: list[Person]) -> dict[tuple[Decision, ...], list[Person]]:
+    """Group the people by the decisions in which they have no conflict. Usually that is all of them."""
+    confirmers = sign_off.Confirmers(waiting)
+    shares: dict[tuple[Decision, ...], list[Person]] = defaultdict(list)
+    for person in people:
+        if decisions := tuple(each for each in waiting if not confirmers.has_conflict(person, each)):
+            shares[decisions].append(person)
+    return shares
+
+
+def _send_link(unsent: list[Decision], on: date) -> MeetingStep:
+    return replace(
+        _build_step(unsent),
+        title="Send a sign-off link to the chair",
+        waits_for=CLERK,
+        people=get_ids(list_clerks(unsent[0].body, on)),
+        url=reverse("governance_admin:act", args=["decision", unsent[0].pk, "send-link"]),
+        button="Send link",
+    )
+
+
+def _chase(overdue: MeetingStep, first: Decision, on: date) -> MeetingStep:
+    return replace(
+        overdue,
+        title="Chase an overdue sign-off",
+        waits_for=CLERK,
+        people=get_ids(list_clerks(first.body, on)),
+        url=get_item_url(first.agenda_item) if first.agenda_item else get_detail_url(first),
+        button="Open decision",
+    )

@@ -1,0 +1,56 @@
+"""A step in a meeting's business. It holds no text from the record, so every reader can share it."""
+
+from dataclasses import dataclass
+from datetime import date
+
+from django.utils import timezone
+
+from governance import permissions
+from governance.admin.meetings.steps import Step as Tab
+from governance.admin.next_steps.step import Step
+from governance.models import Body, Person, Post
+from signpost.dates import format_date
+from signpost.home.tasks import Group
+
+CLERK = "Clerk"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MeetingStep(Step):
+    # The tab of the meeting's page that it belongs to.
+    tab: Tab
+    # Whether that tab's own form does the job, so that it needs no other main button.
+    is_inline: bool = False
+    # Whether the page's button marks the meeting as held, instead of linking to `url`.
+    marks_as_held: bool = False
+    # The first day on which it is among its people's tasks, if it can wait.
+    task_from: date | None = None
+    # Set this only if the dates should not decide the task's group.
+    group: Group | None = None
+    # What it is about, if not the whole meeting.
+    item_id: int | None = None
+    decision_ids: tuple[int, ...] = ()
+
+    def is_task_for(self, person: Person, on: date) -> bool:
+        has_begun = self.task_from is None or self.task_from <= on
+        return has_begun and person.pk in self.people
+
+    @property
+    def status(self) -> str:
+        """Who has it and its date, such as "Clerk, due 5 May 2027"."""
+        today = timezone.localdate()
+        if self.due_on and self.due_on < today:
+            return f"{self.waits_for}, was due {format_date(self.due_on)}"
+        if self.due_on:
+            return f"{self.waits_for}, due {format_date(self.due_on)}"
+        if self.since and self.since < today:
+            return f"{self.waits_for}, since {format_date(self.since)}"
+        return self.waits_for
+
+
+def list_clerks(body: Body, on: date) -> list[Person]:
+    return list(permissions.holders(post=Post.CLERK, body=body, on=on))
+
+
+def get_ids(people: list[Person]) -> frozenset[int]:
+    return frozenset(person.pk for person in people)
