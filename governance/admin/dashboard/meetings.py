@@ -7,13 +7,12 @@ from django.db.models import Exists, OuterRef, Q
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.admin.dashboard.base import LOOK_AHEAD, Task, TaskSource
+from governance.admin.dashboard.base import Task, TaskSource
 from governance.admin.next_steps import meeting_sign_off
 from governance.admin.next_steps import meetings as meeting_steps
 from governance.admin.next_steps.meeting_step import MeetingStep
 from governance.meetings import work_programme
 from governance.models import AgendaItem, Body, Decision, Meeting, Person, Terms
-from governance.states import TO_COME
 
 
 def step_tasks(clerked: list[Body], chaired: list[Body], person: Person, on: date) -> TaskSource:
@@ -21,8 +20,8 @@ def step_tasks(clerked: list[Body], chaired: list[Body], person: Person, on: dat
     to_confirm = Decision.objects.unconfirmed().filter(_may_confirm(chaired, person))
     is_involved = Q(Exists(to_confirm.filter(agenda_item__meeting=OuterRef("pk"))))
     if clerked:
-        is_involved |= Q(meeting_steps.may_have_steps(), body__in=clerked)
-    meetings = Meeting.objects.filter(is_involved).exclude(state__in=TO_COME, starts_at__date__gt=on + LOOK_AHEAD)
+        is_involved |= Q(meeting_steps.may_have_steps(on), body__in=clerked)
+    meetings = Meeting.objects.filter(is_involved)
 
     def build() -> Iterator[Task]:
         steps = []

@@ -19,8 +19,19 @@ class PlanForm(ActionModelForm):
 
     class Meta(ActionModelForm.Meta):
         model = PlannedDecision
-        fields = ["title", "is_key", "decide_from", "decide_to", "in_private", "private_reason", "consulted", "contact"]
-        labels = {"in_private": "To be taken in private"}
+        fields = [
+            "title",
+            "document",
+            "is_key",
+            "decide_from",
+            "decide_to",
+            "in_private",
+            "private_reason",
+            "consulted",
+            "contact",
+        ]
+        labels = {"document": "Strategy or plan", "in_private": "To be taken in private"}
+        help_texts = {"document": "If the decision is on one, choose it so that the public page lists it only once."}
 
 
 class NoticeForm(BaseActionForm):

@@ -21,7 +21,6 @@ from governance.admin.meetings.agenda.forms import AgendaItemForm
 from governance.admin.meetings.attendance.forms import AttendanceForm, attendance_forms
 from governance.admin.meetings.progress import Progress
 from governance.admin.meetings.steps import Step
-from governance.admin.next_steps import meetings as meeting_steps
 from governance.admin.next_steps.meeting_step import MeetingStep
 from governance.admin.record_urls import get_record_url
 from governance.audit import timeline
@@ -69,15 +68,15 @@ def render_meeting(
     """Render `step`, or the step that is due. `new_item` and `attendance` are posted forms that were not saved."""
     meeting = get_meeting(pk)
     by = get_current_person(request)
+    steps_context = next_step.get_steps_context(meeting, by)
     if meeting.is_external:
-        context = external_presenters.get_meeting_context(request, meeting, by)
+        context = external_presenters.get_meeting_context(request, meeting, by) | steps_context
         return render_admin(request, "external/meeting", str(meeting), crumb(), **context)
     progress = Progress(meeting, by)
-    steps = meeting_steps.list_steps(meeting)
-    due = next_step.find_own_step(steps, by)
+    due = next(iter(steps_context["own_steps"]), None)
     if step is None:
         step = due.tab if due else progress.due_step
-    context = _get_header_context(progress, steps, due, step)
+    context = _get_header_context(progress, due, step) | steps_context
     match step:
         case Step.AGENDA:
             context |= _get_agenda_context(request, progress) | _get_new_item_context(progress, new_item)
@@ -111,17 +110,13 @@ def parts(outline: Outline) -> list[tuple[str, Part]]:
     return [(type(part).__name__.lower(), part) for part in outline.parts]
 
 
-def _get_header_context(
-    progress: Progress, steps: list[MeetingStep], due: MeetingStep | None, step: Step
-) -> dict[str, Any]:
+def _get_header_context(progress: Progress, due: MeetingStep | None, step: Step) -> dict[str, Any]:
     meeting = progress.meeting
     context: dict[str, Any] = {
         "meeting": meeting,
         "by": progress.by,
         "progress": progress,
         "step": step,
-        "next_steps": steps,
-        "own_step": due,
         "other_actions": next_step.list_other_actions(progress),
         "correct": action_registry.get_available("meeting", meeting, progress.by, names=("edit",)),
         "meeting_corrected_on": corrections.get_corrected_on(meeting),

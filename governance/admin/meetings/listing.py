@@ -3,6 +3,8 @@
 from collections import defaultdict
 from dataclasses import dataclass
 
+from django.utils import timezone
+
 from governance.admin.next_steps import meetings as meeting_steps
 from governance.admin.next_steps.meeting_step import MeetingStep
 from governance.models import AgendaItem, Meeting
@@ -21,9 +23,10 @@ def list_rows() -> list[MeetingRow]:
     items: dict[int, list[AgendaItem]] = defaultdict(list)
     for item in business.order_by("number"):
         items[item.meeting_id].append(item)
-    unfinished = set(Meeting.objects.filter(meeting_steps.may_have_steps()).values_list("pk", flat=True))
+    unfinished = Meeting.objects.filter(meeting_steps.may_have_steps(timezone.localdate()))
+    unfinished_ids = set(unfinished.values_list("pk", flat=True))
     rows = []
     for meeting in Meeting.objects.select_related("body").order_by("starts_at"):
-        step = meeting_steps.get_step(meeting) if meeting.pk in unfinished else None
+        step = meeting_steps.get_step(meeting) if meeting.pk in unfinished_ids else None
         rows.append(MeetingRow(meeting, items[meeting.pk], step))
     return rows

@@ -1,22 +1,29 @@
 """Choose the main button on a meeting's page, and the entries under "More actions"."""
 
 from django.urls import reverse
+from django.utils import timezone
 
 from governance.admin.action_views import registry as action_registry
 from governance.admin.base import AvailableAction
 from governance.admin.meetings.forms import get_scheduled_meetings
 from governance.admin.meetings.progress import Progress
 from governance.admin.next_steps.meeting_step import MeetingStep
+from governance.admin.next_steps.meetings import list_steps
 from governance.meetings.actions import status as status_actions
 from governance.models import Meeting, Person
 from governance.states import TO_COME, MeetingState
 
 
-def find_own_step(steps: list[MeetingStep], by: Person | None) -> MeetingStep | None:
-    """Return the first step that waits for the reader."""
+def get_steps_context(meeting: Meeting, by: Person | None) -> dict[str, list[MeetingStep]]:
+    """Return the meeting's steps, those that wait for the reader, and those that are already their tasks."""
+    steps = list_steps(meeting)
     if by is None:
-        return None
-    return next((step for step in steps if by.pk in step.people), None)
+        return {"next_steps": steps, "own_steps": [], "own_tasks": []}
+    return {
+        "next_steps": steps,
+        "own_steps": [step for step in steps if by.pk in step.people],
+        "own_tasks": [step for step in steps if step.is_task_for(by, timezone.localdate())],
+    }
 
 
 def build_main_action(step: MeetingStep, meeting: Meeting, by: Person) -> AvailableAction:

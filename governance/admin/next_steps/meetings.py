@@ -45,8 +45,8 @@ def list_steps(meeting: Meeting, on: date | None = None) -> list[MeetingStep]:
     return _list_steps(meeting.pk, on or timezone.localdate(), has_started=has_started)
 
 
-def may_have_steps() -> Q:
-    """Return a filter that rules out finished meetings, and those too old to follow up, without loading them."""
+def may_have_steps(on: date) -> Q:
+    """Return a filter that rules out meetings that are finished, long past or far off, without loading them."""
     decisions = Decision.objects.filter(agenda_item__meeting=OuterRef("pk"))
     minutes = Minutes.objects.filter(meeting=OuterRef("pk"))
     items = AgendaItem.objects.listed().filter(meeting=OuterRef("pk"))
@@ -60,13 +60,13 @@ def may_have_steps() -> Q:
         | Exists(minutes.filter(meeting__items__decisions__recorded_at__gt=F("written_at")))
     )
     recent = (
-        Q(state__in=TO_COME)
+        Q(state__in=TO_COME, starts_at__date__lte=on + LOOK_AHEAD)
         | Q(Exists(undecided), state__in=_CUT_SHORT, continued_as=None)
         | Q(after_meeting, state__in=HAS_MET)
         | Q(has_no_minutes, Exists(decisions.filter(basis=Basis.EXTERNAL)))
     )
     return (
-        Q(recent, starts_at__gte=timezone.now() - LOOK_BACK)
+        Q(recent, starts_at__date__gte=on - LOOK_BACK)
         | Exists(minutes.filter(state=Minutes.State.DRAFT))
         | Exists(Decision.objects.unconfirmed().filter(agenda_item__meeting=OuterRef("pk")))
     )

@@ -1,10 +1,11 @@
 """The clerk's and chair's steps for a meeting. A meeting is identified by the path of its admin page."""
 
 import re
-from urllib.parse import urlsplit
+from urllib.parse import urljoin, urlsplit
 
 from tests.browser.first_year.steps import fill, menu, open_tab, read, read_file, save, select
 from tests.browser.support.navigation import follow
+from tests.governance.support.meeting_steps import assert_pages_agree
 
 
 def open_task(council, name, *texts):
@@ -31,8 +32,11 @@ def schedule(council, day, *, draft="", board=""):
     return urlsplit(page.url).path
 
 
-def open_meeting(council, meeting):
-    return council.sign_in("clerk", meeting)
+def open_meeting(council, meeting, name="clerk"):
+    """Open the meeting's page, and check that the person's home page agrees with it."""
+    page = council.sign_in(name, meeting)
+    assert_pages_agree(page.content(), page.request.get(urljoin(page.url, "/admin/")).text())
+    return page
 
 
 def open_step(council, meeting, step):

@@ -304,6 +304,7 @@ def upload_revision(council, page, *additions):
 def decide(council, meeting, chair, outcome, fields=None):
     """Record and confirm the board's decision, and return the text of the minutes."""
     meetings.record(council, meeting, TITLE, outcome, fields)
+    meetings.open_meeting(council, meeting, chair)
     save(open_latest_email(council, chair, "Please confirm"), "Confirm decision")
     page = meetings.publish_minutes(council, meeting)
     minutes = read_file(council.download(control(page, "Minutes as PDF")))

@@ -208,7 +208,7 @@ def test_ended_terms_create_a_task_and_block_decisions(send_board):
     listed, today = item(send_board), timezone.localdate()
     appointments.end(dated=send_board.body.terms.get(), on=today - timedelta(days=1), by=making.BY)
 
-    assert [each.action for each in todo.get_tasks(send_board.clerk)] == ["Add terms"]
+    assert [each.action for each in todo.get_tasks(send_board.clerk)] == ["Add terms", "Record decision for item 1"]
     with raises_code(ActionError, "terms_ended"):
         record(send_board, listed)
 
@@ -281,7 +281,7 @@ def test_a_condition_is_due_from_the_clerk_a_week_before_its_day(send_board, wel
     late = todo.get_tasks(send_board.clerk, on=today + timedelta(days=9))
 
     assert [each.title for each in tomorrow] == ["A condition falls due"]
-    assert [each.title for each in late] == ["A condition is overdue"]
+    assert [each.title for each in late] == ["Write the minutes", "A condition is overdue"]
     assert "That the finance officer agrees" in blockers.get_blockers(edition)[-1]
 
 

@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from governance.admin.dashboard import todo
 from governance.admin.next_steps.meetings import get_step, may_have_steps
+from governance.admin.record_urls import get_detail_url
 from governance.decisions.actions import queries
 from governance.meetings.actions import agenda, papers, private_session, schedule, status
 from governance.meetings.actions import minutes as minutes_actions
@@ -35,7 +36,11 @@ def test_the_meetings_page_and_the_home_page_agree_from_agenda_to_approved_minut
         assert (step.title, set(step.people)) == (title, {person.pk for person in people})
         for person, role in ((board.clerk, "Governance officer"), (board.chair, "Chair")):
             client = officers.signed_in(person, role=role)
-            assert_pages_agree(meeting, person, lambda path, client=client: client.get(path).text)
+            page = client.get(get_detail_url(meeting)).text
+            home = client.get("/admin/").text
+            assert_pages_agree(page, home)
+            assert f"<h2 data-step-title>{title}</h2>" in page
+            assert (f"<strong>{title}</strong>" in home) == (person in people)
 
     check("Prepare the agenda", board.clerk)
     item = agenda.list_item(meeting=meeting, title="Fees", recommendation="That they stay.", by=board.clerk)
@@ -68,7 +73,7 @@ def test_the_meetings_page_and_the_home_page_agree_from_agenda_to_approved_minut
         check("Record approval of the minutes", board.clerk)
         minutes_actions.confirm_minutes(minutes=minutes, at_meeting=later, by=board.clerk)
         assert get_step(meeting) is None
-        assert list(Meeting.objects.filter(may_have_steps())) == [later]
+        assert list(Meeting.objects.filter(may_have_steps(timezone.localdate()))) == [later]
 
 
 def test_a_second_officer_has_the_task_of_checking_the_signed_sheet():
@@ -108,13 +113,15 @@ def test_the_list_shows_items_and_steps_but_a_private_title_only_to_its_board(bo
     assert "Elm House" not in for_outsider
 
 
-def test_the_list_makes_no_more_queries_for_more_meetings(board):
+def test_the_list_makes_no_more_queries_for_finished_or_distant_meetings(board):
     clerk = officers.signed_in(board.clerk, role="Governance officer")
     url = reverse("governance_admin:meetings")
-    making.item(board)
+    latest = making.item(board).meeting
     for_one = count_queries(clerk, url)
 
-    for days_ago in (10, 20, 30):
-        making.item(board, days_ago=days_ago)
+    for days in (40, 50, 60):
+        minutes = making.minutes(board, making.item(board, days_ago=days).meeting, "All came.")
+        minutes_actions.confirm_minutes(minutes=minutes, at_meeting=latest, by=board.clerk)
+        schedule.schedule_meeting(body=board.body, starts_at=timezone.now() + timedelta(days=days), by=board.clerk)
 
     assert count_queries(clerk, url) == for_one
