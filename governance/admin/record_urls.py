@@ -37,6 +37,8 @@ def get_detail_url(about: Model) -> str:  # noqa: C901 (one case for each page)
     match about:
         case Decision():
             return reverse("governance_decisions_modeladmin_inspect", args=[about.pk])
+        case Document():
+            return reverse("governance_admin:document", args=[about.pk])
         case Edition():
             return reverse("governance_admin:edition", args=[about.pk])
         case PriorApproval():

@@ -28,13 +28,15 @@ from governance.admin.packs import views as pack_views
 from governance.admin.prior_approvals import views as prior_approval_views
 from governance.admin.redaction import views as redaction_views
 from governance.admin.registers import views as register_views
+from governance.admin.tracker import views as tracker_views
 
 app_name = "governance_admin"
 urlpatterns = [
     path("", dashboard_views.index, name="desk"),
-    path("editions/", document_views.editions, name="editions"),
+    path("editions/", tracker_views.tracker, name="editions"),
     path("editions/new/", start_as_officer, name="edition-new"),
     path("documents/new/", start_as_officer, name="document-new"),
+    path("documents/<int:pk>/", document_views.document, name="document"),
     path("editions/<int:pk>/", document_views.edition, name="edition"),
     path("editions/<int:pk>/text/", document_views.edition, {"tab": "text"}, name="edition-text"),
     path("editions/<int:pk>/people/", document_views.edition, {"tab": "people"}, name="edition-people"),

@@ -6,7 +6,8 @@ from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from wagtail.models import Page
 
-from governance.admin.base import Crumb, read_only_view, render_admin
+from governance.admin.action_views import registry as action_registry
+from governance.admin.base import Crumb, get_current_person, read_only_view, render_admin
 from governance.admin.documents.page.facts import EditionFacts
 from governance.admin.documents.page.next_step import get_next_step
 from governance.admin.documents.page.route import list_steps
@@ -16,32 +17,45 @@ from governance.admin.documents.progress import get_draft_url
 from governance.admin.record_urls import get_detail_url
 from governance.approvals import selectors as approval_selectors
 from governance.documents import amendments
-from governance.documents.drafting.actions import list_adoptable_pages
-from governance.documents.drafting.permissions import writes_for_lead
+from governance.documents.actions.editions import get_page_models
+from governance.documents.drafting.actions import get_index_page
+from governance.documents.drafting.permissions import get_led_bodies, get_readable_documents, is_editor, writes_for_lead
 from governance.documents.drafting.selectors import get_leads, is_open_to_editors
 from governance.exports import edition as edition_export
 from governance.ledger import visibility
-from governance.models import Document, Edition
+from governance.models import Document, Edition, PriorApproval
 from governance.redaction import permissions as redaction_permissions
 from governance.states import CORRECTABLE, EditionState
 from signpost.exports.responses import file_response
 
 
 @read_only_view
-def editions(request: HttpRequest) -> HttpResponse:
-    """List every document with its editions."""
-    documents = (
-        Document.objects.prefetch_related("editions", "prior_approvals").select_related("overseen_by").order_by("title")
-    )
-    public = visibility.public_documents()
+def document(request: HttpRequest, pk: int) -> HttpResponse:
+    """List a document's editions, newest first."""
+    document = get_object_or_404(Document.objects.select_related("overseen_by"), pk=pk)
     return render_admin(
         request,
-        "documents/editions",
-        "Strategies and plans",
-        documents=documents,
-        public=public,
-        adoptable_pages=list_adoptable_pages(request.user),
+        "documents/document",
+        str(document),
+        get_crumb(),
+        document=document,
+        editions=document.editions.order_by("-pk"),
+        approvals=document.prior_approvals.filter(state__in=PriorApproval.OPEN),
+        has_public_page=visibility.public_documents().contains(document),
+        can_start=_can_start_edition(request, document),
+        available_actions=action_registry.get_available(
+            "document", document, get_current_person(request), names=["edit"]
+        ),
     )
+
+
+def _can_start_edition(request: HttpRequest, document: Document) -> bool:
+    user = request.user
+    if not get_readable_documents(user).contains(document):
+        return False
+    if get_led_bodies(user).contains(document.overseen_by):
+        return True
+    return document.kind in get_page_models() and is_editor(user, get_index_page())
 
 
 def continue_to_submit(request: HttpRequest, page: Page) -> HttpResponse | None:

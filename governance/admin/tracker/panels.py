@@ -1,4 +1,4 @@
-"""The tracker on the admin home page. Officers of the same bodies may read the same text, so they share its HTML."""
+"""The link to the tracker and this year’s priorities, on the admin home page."""
 
 from datetime import date
 from typing import Any
@@ -11,34 +11,32 @@ from django.utils.safestring import SafeString
 from wagtail.admin.ui.components import Component
 
 from governance.admin.base import can_view_governance
-from governance.admin.tracker import presenters
 from governance.models.redaction.reader import as_officer
 from governance.plan import selectors as plan_selectors
 from governance.redaction.permissions import OfficerRedactor, redactor_for
 from signpost.caching.lookups import cache_until_changed
 
 
-class TrackerPanel(Component):
+class TrackerLinkPanel(Component):
     name = "governance-tracker"
     order = 50
+    template_name = "governance/admin/tracker/link_panel.html"
+
+
+class PrioritiesPanel(Component):
+    """Officers of the same bodies may read the same text, so they share this panel's HTML."""
+
+    name = "governance-priorities"
+    order = 51
 
     def render_html(self, parent_context: dict[str, Any]) -> SafeString:
         bodies = redactor_for(parent_context["request"].user).bodies
-        today = timezone.localdate()
-        return _render_stages(bodies, today) + _render_plans(bodies, today)
+        return _render_plans(bodies, timezone.localdate())
 
 
-def add_tracker_panel(request: HttpRequest, panels: list[Component]) -> None:
+def add_tracker_panels(request: HttpRequest, panels: list[Component]) -> None:
     if can_view_governance(request.user):
-        panels.append(TrackerPanel())
-
-
-@cache_until_changed
-def _render_stages(bodies: frozenset[int] | None, today: date) -> SafeString:
-    redactor = _build_redactor(bodies)
-    with as_officer(redactor):
-        columns = [column for column in presenters.get_columns(redactor.rights) if column.cards]
-        return render_to_string("governance/admin/tracker/stages.html", {"columns": columns})
+        panels += [TrackerLinkPanel(), PrioritiesPanel()]
 
 
 @cache_until_changed

@@ -1,161 +1,139 @@
-"""Sort editions into the tracker's columns, each with its next date and its blockers."""
+"""The tracker's rows: one for each document, with what needs attention first."""
 
-from collections.abc import Iterator
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import date
 
-from django.utils import timezone
+from django.http import HttpRequest
 
-from governance.admin.dashboard import blockers
-from governance.approvals import selectors as approval_selectors
-from governance.coproduction import selectors as coproduction_selectors
-from governance.decisions.actions import amend
-from governance.documents import implications
+from governance.admin.documents.page.facts import EditionFacts
+from governance.admin.documents.page.route import list_steps
+from governance.admin.next_steps.editions import get_step
+from governance.admin.next_steps.step import Step
+from governance.admin.record_urls import get_detail_url
+from governance.admin.tracker.meetings import Diary, NextMeeting, list_route_bodies
+from governance.documents.review_dates import Review
 from governance.ledger.serializers import subject_of
-from governance.models import (
-    OPEN_STATES,
-    Body,
-    Consultation,
-    Edition,
-    Meeting,
-    RouteStage,
-    StakeholderGroup,
-    Submission,
-    Workshop,
-)
-from governance.redaction.permissions import Rights
-from governance.rules import approval_routes
-from governance.states import ON_AN_AGENDA, EditionState, MeetingState, SubmissionState
+from governance.models import Document, Edition, PriorApproval
+from governance.public import route_steps
+from governance.redaction.permissions import redactor_for, rights_of
+from governance.states import EditionState
 
-DRAFTING, WORKSHOP, IN_FORCE = "Drafting", "Workshop", "In force"
-TRACKED_STATES = (EditionState.DRAFTING, EditionState.IN_GOVERNANCE, EditionState.ADOPTED, EditionState.IN_FORCE)
+# Of a document's editions that are equally late, its row shows the first in this order.
+_TRACKED_STATES = (EditionState.IN_GOVERNANCE, EditionState.DRAFTING, EditionState.ADOPTED, EditionState.IN_FORCE)
+_NO_STEP = Step(title="")
+_PRIVATE_STEP = Step(title="Being considered in private")
 
 
-@dataclass(frozen=True, slots=True)
-class KeyDate:
-    label: str
-    day: date
+@dataclass(slots=True)
+class Row:
+    """A document, with the title and progress of the edition that most needs attention."""
+
+    document: Document
+    title: str
+    url: str
+    stage: str
+    route: Sequence[route_steps.Step] = ()
+    step: Step = _NO_STEP
+    days_late: int = 0
+    meeting: NextMeeting | None = None
+    review: Review | None = None
+    is_in_force: bool = False
+    is_exempt: bool = False
+    other_drafts: int = 0
+    # The IDs of the body that oversees it, and of those on its drafts' routes.
+    boards: set[int] = field(default_factory=set)
 
     @property
-    def has_passed(self) -> bool:
-        return self.day < timezone.localdate()
+    def document_url(self) -> str:
+        return get_detail_url(self.document)
+
+    @property
+    def position(self) -> str:
+        """The place of the current stage on the route, such as "Stage 2 of 4"."""
+        for number, stage in enumerate(self.route, start=1):
+            if stage.state == "here":
+                return f"Stage {number} of {len(self.route)}"
+        return ""
+
+    @property
+    def review_date(self) -> date | None:
+        return self.review.edition.review_due_on if self.review else None
 
 
-@dataclass(frozen=True, slots=True)
-class Card:
-    """One edition. Its `stage` is a board, or the title of one of the fixed columns."""
-
-    edition: Edition
-    stage: Body | str
-    status: str = ""
-    next_date: KeyDate | None = None
-    blockers: list[str] = field(default_factory=list)
-    note: str = ""
+def list_rows(request: HttpRequest, today: date) -> list[Row]:
+    """Return the rows that the user may see. Private documents and editions of other bodies are left out."""
+    tracker = _Tracker(request, today)
+    documents = Document.objects.prefetch_related("editions", "prior_approvals").select_related("overseen_by")
+    rows = [tracker.build_row(document) for document in documents if tracker.can_see(document)]
+    return sorted(rows, key=_get_urgency)
 
 
-@dataclass(frozen=True, slots=True)
-class Column:
-    title: str
-    cards: list[Card]
+def _get_urgency(row: Row) -> tuple[int, bool, date, date, str]:
+    """Sort by days late, then by the next date of work in hand, then by review date."""
+    dates = [row.step.due_on or date.max]
+    if row.meeting and row.meeting.is_booked:
+        dates.append(row.meeting.day or date.max)
+    is_idle = not row.step.waits_for and not row.route
+    return -row.days_late, is_idle, min(dates), row.review_date or date.max, row.title.casefold()
 
 
-def get_columns(rights: Rights) -> list[Column]:
-    """Return the columns in route order, leaving out whatever is private to a user with these rights."""
-    cards = sorted(_get_cards(rights), key=lambda card: card.next_date.day if card.next_date else date.max)
-    stages = dict.fromkeys([DRAFTING, WORKSHOP, *_get_boards()])
-    # A draft keeps its board even if that board has since been taken off the route.
-    stages |= dict.fromkeys(card.stage for card in cards if card.stage != IN_FORCE)
-    return [Column(str(stage), [card for card in cards if card.stage == stage]) for stage in (*stages, IN_FORCE)]
+class _Tracker:
+    def __init__(self, request: HttpRequest, today: date) -> None:
+        self.request = request
+        self.today = today
+        self.diary = Diary(today)
+        self.private = redactor_for(request.user).rights.private
+        self.exempt = rights_of(frozenset()).private
+
+    def can_see(self, record: Document | Edition) -> bool:
+        return subject_of(record) not in self.private
+
+    def build_row(self, document: Document) -> Row:
+        editions = [each for each in document.editions.all() if each.state in _TRACKED_STATES and self.can_see(each)]
+        editions.sort(key=lambda edition: _TRACKED_STATES.index(EditionState(edition.state)))
+        candidates = [self._build_edition_row(edition) for edition in editions]
+        if not candidates:
+            candidates = [_build_empty_row(document)]
+
+        row = max(candidates, key=lambda each: each.days_late)
+        row.boards.add(document.overseen_by_id)
+        for other in candidates:
+            row.boards |= other.boards
+            row.review = row.review or other.review
+            if other is not row and not other.is_in_force:
+                row.other_drafts += 1
+        row.is_exempt = row.is_exempt or subject_of(document) in self.exempt
+        return row
+
+    def _build_edition_row(self, edition: Edition) -> Row:
+        row = Row(edition.document, edition.title, get_detail_url(edition), edition.get_state_display())
+        row.is_exempt = subject_of(edition) in self.exempt
+        row.step = get_step(edition)
+        if edition.state == EditionState.IN_FORCE:
+            row.is_in_force = True
+            row.review = Review(edition, self.today)
+        else:
+            self._add_route(row, EditionFacts(edition, self.request))
+        row.days_late = row.step.get_days_late(self.today)
+        return row
+
+    def _add_route(self, row: Row, facts: EditionFacts) -> None:
+        row.route = list_steps(facts)
+        row.stage = next((stage.title for stage in row.route if stage.state == "here"), row.stage)
+        row.boards = set(list_route_bodies(facts))
+        submission = None if facts.is_draft else facts.submission
+        if submission and subject_of(submission) in self.private:
+            row.step = _PRIVATE_STEP
+            return
+        row.meeting = self.diary.find_next(facts)
+        if submission and subject_of(submission) in self.exempt:
+            row.is_exempt = True
 
 
-def _get_boards() -> list[Body]:
-    """Return the boards on any route, ordered by the latest position that each has on one."""
-    positions: dict[Body, int] = {}
-    stages_so_far: dict[int, int] = {}
-    for stage in RouteStage.objects.current().exclude(purpose=RouteStage.Purpose.WORKSHOP):
-        position = stages_so_far[stage.route_id] = stages_so_far.get(stage.route_id, 0) + 1
-        positions[stage.body] = max(position, positions.get(stage.body, 0))
-    return sorted(positions, key=lambda body: (positions[body], body.pk))
-
-
-def _get_cards(rights: Rights) -> Iterator[Card]:
-    tracked = Edition.objects.filter(state__in=TRACKED_STATES).exclude(page__in=rights.unlisted)
-    editions = list(tracked.select_related("document__overseen_by"))
-    workshops = {each.edition_id: each for each in approval_selectors.current_workshops().filter(edition__in=tracked)}
-    not_engaged = coproduction_selectors.groups_not_engaged_by_edition(editions)
-    submissions = Submission.objects.filter(passage__edition__in=tracked).select_related("body", "passage")
-    latest = {each.passage.edition_id: each for each in submissions.order_by("pk")}
-    for edition in editions:
-        submission = latest.get(edition.pk)
-        if edition.state == EditionState.DRAFTING:
-            yield _draft_card(edition, workshops.get(edition.pk), not_engaged[edition.pk], submission)
-        elif edition.state != EditionState.IN_GOVERNANCE:
-            yield _approved_card(edition)
-        elif submission and subject_of(submission) in rights.private:
-            yield Card(edition, submission.body, "Being considered in private")
-        elif submission:
-            yield _submitted_card(edition, submission)
-
-
-def _draft_card(
-    edition: Edition, workshop: Workshop | None, not_engaged: list[StakeholderGroup], earlier: Submission | None
-) -> Card:
-    """Return the card of an unsubmitted draft. `earlier` is its last submission, if it has come back from a board."""
-    problems = blockers.get_blockers(edition)
-    if workshop and not workshop.is_completed:
-        return Card(edition, WORKSHOP, "Workshop planned", KeyDate("Workshop", workshop.held_on), problems)
-    names = "; ".join(group.name for group in not_engaged)
-    note = f"Not yet engaged: {names}. You can still submit if you give a reason." if names else ""
-    next_date = _get_consultation_date(edition)
-    if earlier:
-        referral = amend.find_referral(edition)
-        status = f"Referred back by the {referral.body}" if referral else "Returned to draft"
-        return Card(edition, DRAFTING, status, next_date, problems, note)
-    boards = approval_routes.board_stages(workshop.route) if workshop else []
-    if workshop and boards:
-        due = KeyDate("Draft due", workshop.draft_due_on) if workshop.draft_due_on else None
-        return Card(edition, boards[0].body, "Workshop completed, not yet submitted", next_date or due, problems, note)
-    return Card(edition, DRAFTING, "Not yet submitted", next_date, problems, note)
-
-
-def _get_consultation_date(edition: Edition) -> KeyDate | None:
-    today = timezone.localdate()
-    current = Consultation.objects.filter(edition=edition, cancelled_on=None, closes_on__gte=today)
-    consultation = current.order_by("closes_on").first()
-    if consultation is None:
-        return None
-    if consultation.opens_on > today:
-        return KeyDate("Consultation opens", consultation.opens_on)
-    return KeyDate("Comments due" if consultation.is_private else "Consultation closes", consultation.closes_on)
-
-
-def _submitted_card(edition: Edition, submission: Submission) -> Card:
-    problems = blockers.get_blockers(edition)
-    if submission.state in OPEN_STATES and (missing := implications.names_missing(edition, submission.body)):
-        problems.append(f"Required implications are missing: {', '.join(missing)}.")
-    if submission.state in ON_AN_AGENDA:
-        meeting = Meeting.objects.filter(items__submission=submission).order_by("items__pk").last()
-        return Card(edition, submission.body, "On the agenda", _get_meeting_date("Meeting", meeting), problems)
-    if submission.state == SubmissionState.PROPOSED:
-        scheduled = Meeting.objects.filter(body=submission.body, state=MeetingState.SCHEDULED)
-        meeting = scheduled.filter(starts_at__gte=timezone.now()).order_by("starts_at").first()
-        return Card(edition, submission.body, "Submitted", _get_meeting_date("Next meeting", meeting), problems)
-    return Card(edition, submission.body, "Decision recorded", None, problems)
-
-
-def _get_meeting_date(label: str, meeting: Meeting | None) -> KeyDate | None:
-    return KeyDate(label, timezone.localdate(meeting.starts_at)) if meeting else None
-
-
-def _approved_card(edition: Edition) -> Card:
-    if edition.state == EditionState.ADOPTED:
-        if edition.effective_on:
-            return Card(edition, IN_FORCE, "Approved", KeyDate("Takes effect", edition.effective_on))
-        return Card(edition, IN_FORCE, "Approved, not yet in force", None, blockers.get_blockers(edition))
-    dates = [
-        KeyDate(label, day)
-        for label, day in (("Review due", edition.review_due_on), ("End date", edition.period_ends))
-        if day
-    ]
-    status = "Under review" if edition.under_review_since else ""
-    return Card(edition, IN_FORCE, status, min(dates, key=lambda each: each.day, default=None))
+def _build_empty_row(document: Document) -> Row:
+    """Return the row of a document that has no draft and no edition in force."""
+    for approval in document.prior_approvals.all():
+        if approval.state in PriorApproval.OPEN:
+            return Row(document, approval.title, get_detail_url(approval), approval.get_state_display())
+    return Row(document, document.title, get_detail_url(document), "No current edition")

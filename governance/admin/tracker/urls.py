@@ -1,8 +1,8 @@
-"""The tracker is on the home page, to which /admin/tracker/ redirects."""
+"""A short URL for the tracker, which is in emails and bookmarks."""
 
 from django.urls import path
 
-from governance.admin.dashboard import views
+from governance.admin.tracker import views
 
 app_name = "tracker_admin"
-urlpatterns = [path("", views.index, name="index")]
+urlpatterns = [path("", views.redirect_to_tracker, name="index")]
