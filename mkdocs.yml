@@ -29,6 +29,7 @@ nav:
       - guides/places-to-go.md
       - guides/statutory-duties.md
       - guides/providers-and-moderators.md
+      - guides/tracker.md
       - guides/lead-officers.md
       - guides/delivery.md
       - guides/reporting-rounds.md

@@ -50,6 +50,7 @@ EVERYDAY = (
     "tests/governance/admin/meetings/test_views.py",
     "tests/governance/admin/prior_approvals/test_views.py",
     "tests/governance/admin/test_menu.py",
+    "tests/governance/admin/tracker/test_views.py",
     "tests/governance/approvals/test_advance.py",
     "tests/governance/audit/",
     "tests/governance/bodies/test_appointments.py",

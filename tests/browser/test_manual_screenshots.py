@@ -161,6 +161,13 @@ def test_home_page(sign_in: SignIn, save: Save) -> None:
     save("home.png", capture(lead))
 
 
+def test_tracker(sign_in: SignIn, save: Save) -> None:
+    lead = sign_in("lead")
+    menu(lead, "Governance > Strategies and plans")
+    expect(lead.get_by_role("columnheader", name="Days late")).to_be_visible()
+    save("tracker.png", crop(lead.locator(".tracker-header"), lead.locator(".tracker-table")))
+
+
 def test_moderators(sign_in: SignIn, save: Save) -> None:
     moderator = sign_in("moderator")
     open_entry(moderator, "Local Offer > Providers > Change requests", "Quiet swim")

@@ -37,7 +37,7 @@ from signpost.home.tasks import TaskRow
 
 @read_only_view
 def index(request: HttpRequest) -> HttpResponse:
-    """Redirect the dashboard's and tracker's URLs, which are in emails and bookmarks."""
+    """Redirect the dashboard's URL, which is in emails and bookmarks."""
     return redirect("wagtailadmin_home")
 
 

@@ -91,17 +91,14 @@ def test_home_links_to_tasks_and_the_old_urls_lead_there(cast, submission):
     clerk = officers.signed_in(cast.clerk)
     url = f"{reverse('governance_admin:meeting-new')}?submission={submission.pk}"
 
-    for old_url in ("/admin/governance/", "/admin/tracker/"):
-        assert clerk.get(old_url).url == "/admin/"
+    assert clerk.get("/admin/governance/").url == "/admin/"
     assert url in officers.text(clerk.get("/admin/"))
     assert url not in officers.text(officers.of_role("Editor").get(reverse("wagtailadmin_home")))
 
 
-def test_dashboard_shows_edition_status(cast, submission):
+def test_dashboard_tells_an_account_with_no_person_that_it_is_read_only(cast, submission):
     shown = officers.text(officers.of_role("Auditor").get(reverse("wagtailadmin_home")))
 
-    assert "Submitted" in shown
-    assert "Not yet on an agenda of the SEND Board." in shown
     assert "read-only access and no tasks" in shown
 
 

@@ -167,7 +167,7 @@ def test_an_adopted_edition_shows_its_decisions_and_its_history(cast, edition):
     assert "Rowan Chair confirmed a decision: Health and Wellbeing Board: approved, Strategy 2026." in shown
 
 
-def test_the_list_shows_every_edition(cast, edition):
+def test_an_auditor_sees_the_draft_in_the_tracker(cast, edition):
     assert "Strategy 2026" in officers.text(officers.of_role("Auditor").get(reverse("governance_admin:editions")))
 
 
