@@ -6,7 +6,15 @@ from governance.admin.tracker.presenters import Row
 from signpost.dates import format_date
 from signpost.exports import to_xlsx
 
-_COLUMNS = {"Document": 44, "Stage": 48, "Waiting for": 40, "Next meeting": 36, "Days late": 12, "Next review": 20}
+_COLUMNS = {
+    "Document": 44,
+    "Stage": 48,
+    "Waiting for": 40,
+    "Next meeting": 36,
+    "Days late": 12,
+    "Next review": 20,
+    "Editions": 10,
+}
 _LATE_FILL = "F6B9B3"
 
 
@@ -24,6 +32,7 @@ def _list_cells(row: Row) -> to_xlsx.Row:
         _describe_meeting(row),
         to_xlsx.Cell(row.days_late, fill=_LATE_FILL if row.days_late else ""),
         row.review_date or "None",
+        row.edition_count,
     ]
 
 
@@ -39,6 +48,6 @@ def _describe_meeting(row: Row) -> str:
     if meeting is None:
         return "None"
     if meeting.day is None:
-        return f"No date set\n{meeting.body}"
+        return f"No date set\n{meeting.board}"
     note = "" if meeting.is_booked else " (not on agenda)"
-    return f"{format_date(meeting.day)}{note}\n{meeting.body}"
+    return f"{format_date(meeting.day)}{note}\n{meeting.board}"

@@ -3,15 +3,12 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import date
+from typing import Any
 
-from django.http import HttpRequest
-
-from governance.admin.documents.page.facts import EditionFacts
-from governance.admin.documents.page.route import list_steps
 from governance.admin.next_steps.editions import get_step
 from governance.admin.next_steps.step import Step
 from governance.admin.record_urls import get_detail_url
-from governance.admin.tracker.meetings import Diary, NextMeeting, list_route_bodies
+from governance.admin.tracker.routes import NextMeeting, Progress, get_progress
 from governance.documents.review_dates import Review
 from governance.ledger.serializers import subject_of
 from governance.models import Document, Edition, PriorApproval
@@ -41,6 +38,7 @@ class Row:
     is_in_force: bool = False
     is_exempt: bool = False
     other_drafts: int = 0
+    edition_count: int = 0
     # The IDs of the body that oversees it, and of those on its drafts' routes.
     boards: set[int] = field(default_factory=set)
 
@@ -61,9 +59,9 @@ class Row:
         return self.review.edition.review_due_on if self.review else None
 
 
-def list_rows(request: HttpRequest, today: date) -> list[Row]:
+def list_rows(user: Any, today: date) -> list[Row]:
     """Return the rows that the user may see. Private documents and editions of other bodies are left out."""
-    tracker = _Tracker(request, today)
+    tracker = _Tracker(user, today)
     documents = Document.objects.prefetch_related("editions", "prior_approvals").select_related("overseen_by")
     rows = [tracker.build_row(document) for document in documents if tracker.can_see(document)]
     return sorted(rows, key=_get_urgency)
@@ -79,24 +77,24 @@ def _get_urgency(row: Row) -> tuple[int, bool, date, date, str]:
 
 
 class _Tracker:
-    def __init__(self, request: HttpRequest, today: date) -> None:
-        self.request = request
+    def __init__(self, user: Any, today: date) -> None:
         self.today = today
-        self.diary = Diary(today)
-        self.private = redactor_for(request.user).rights.private
+        self.private = redactor_for(user).rights.private
         self.exempt = rights_of(frozenset()).private
 
     def can_see(self, record: Document | Edition) -> bool:
         return subject_of(record) not in self.private
 
     def build_row(self, document: Document) -> Row:
-        editions = [each for each in document.editions.all() if each.state in _TRACKED_STATES and self.can_see(each)]
+        visible = [each for each in document.editions.all() if self.can_see(each)]
+        editions = [each for each in visible if each.state in _TRACKED_STATES]
         editions.sort(key=lambda edition: _TRACKED_STATES.index(EditionState(edition.state)))
         candidates = [self._build_edition_row(edition) for edition in editions]
         if not candidates:
             candidates = [_build_empty_row(document)]
 
         row = max(candidates, key=lambda each: each.days_late)
+        row.edition_count = len(visible)
         row.boards.add(document.overseen_by_id)
         for other in candidates:
             row.boards |= other.boards
@@ -114,20 +112,19 @@ class _Tracker:
             row.is_in_force = True
             row.review = Review(edition, self.today)
         else:
-            self._add_route(row, EditionFacts(edition, self.request))
+            self._add_route(row, get_progress(edition.pk, self.today))
         row.days_late = row.step.get_days_late(self.today)
         return row
 
-    def _add_route(self, row: Row, facts: EditionFacts) -> None:
-        row.route = list_steps(facts)
+    def _add_route(self, row: Row, progress: Progress) -> None:
+        row.route = progress.stages
         row.stage = next((stage.title for stage in row.route if stage.state == "here"), row.stage)
-        row.boards = set(list_route_bodies(facts))
-        submission = None if facts.is_draft else facts.submission
-        if submission and subject_of(submission) in self.private:
+        row.boards = set(progress.body_ids)
+        if progress.submission in self.private:
             row.step = _PRIVATE_STEP
             return
-        row.meeting = self.diary.find_next(facts)
-        if submission and subject_of(submission) in self.exempt:
+        row.meeting = progress.meeting
+        if progress.submission in self.exempt:
             row.is_exempt = True
 
 

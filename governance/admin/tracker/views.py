@@ -33,7 +33,7 @@ def tracker(request: HttpRequest) -> HttpResponse:
     today = timezone.localdate()
     form = BoardForm(request.GET)
     board = form.cleaned_data["board"] if form.is_valid() else None
-    rows = presenters.list_rows(request, today)
+    rows = presenters.list_rows(request.user, today)
     if board:
         rows = [row for row in rows if board.pk in row.boards]
 

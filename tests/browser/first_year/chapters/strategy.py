@@ -285,7 +285,7 @@ def audit(council):
 def open_draft(council, name="lead"):
     page = council.sign_in(name)
     menu(page, "Governance > Strategies and plans")
-    follow(page.get_by_role("row").filter(has_text=TITLE).locator(".tracker-editions").first)
+    follow(page.get_by_role("row").filter(has_text=TITLE).locator(".tracker-editions a").first)
     follow(page.get_by_role("listitem").filter(has_text="2027 to 2030").get_by_role("link", name=TITLE).first)
     return page
 

@@ -5,6 +5,8 @@ from io import BytesIO
 
 import pytest
 from bs4 import BeautifulSoup
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 from openpyxl import load_workbook
@@ -67,14 +69,14 @@ def test_a_draft_goes_to_its_workshop_and_then_to_the_first_board(cast, edition,
     workshops.plan_workshop(edition=edition, held_on=today, by=cast.lead)
     (row,) = get_rows(chair)
     assert (row.stage, row.position) == ("Strategy workshop", "Stage 1 of 4")
-    assert (row.meeting.body, row.meeting.day) == (body, today)
+    assert (row.meeting.board, row.meeting.day) == (body.name, today)
 
     due = today + timedelta(weeks=8)
     workshops.complete_workshop(
         edition=edition, held_on=today, draft_due_on=due, organisations="NHS", shared_priorities="Waits", by=cast.lead
     )
     (row,) = get_rows(chair)
-    assert (row.meeting.body, row.meeting.day) == (cast.board, None)
+    assert (row.meeting.board, row.meeting.day) == (cast.board.name, None)
 
 
 def test_a_row_says_who_has_a_draft_and_whether_it_is_on_the_next_agenda(cast, edition, chair):
@@ -96,7 +98,7 @@ def test_a_decision_that_awaits_sign_off_goes_to_the_following_board(cast, editi
     approval_rounds.decide(cast, edition, confirmed=False)
 
     (row,) = get_rows(chair)
-    assert (row.stage, row.meeting.body) == ("SEND Board", cast.wellbeing)
+    assert (row.stage, row.meeting.board) == ("SEND Board", cast.wellbeing.name)
 
 
 def test_a_draft_that_is_referred_back_returns_to_drafting(cast, edition, chair):
@@ -104,7 +106,7 @@ def test_a_draft_that_is_referred_back_returns_to_drafting(cast, edition, chair)
     approval_rounds.decide(cast, edition, Outcome.REFERRED_BACK)
 
     (row,) = get_rows(chair)
-    assert (row.stage, row.meeting.body) == ("Drafting", cast.board)
+    assert (row.stage, row.meeting.board) == ("Drafting", cast.board.name)
 
 
 def test_late_work_comes_first_and_is_marked_in_words(cast, edition):
@@ -120,7 +122,7 @@ def test_late_work_comes_first_and_is_marked_in_words(cast, edition):
     assert days >= 5
     assert [row.title for row in response.context["rows"]] == ["Strategy 2026", "A plan with no draft"]
     assert "2 documents, 1 late" in officers.words(response)
-    assert f"{days} days Due" in officers.words(response)
+    assert f"{days} days" in officers.words(response)
 
 
 def test_a_document_has_one_row_and_its_page_has_every_edition(cast, edition, chair):
@@ -131,7 +133,7 @@ def test_a_document_has_one_row_and_its_page_has_every_edition(cast, edition, ch
 
     (row,) = get_rows(chair)
 
-    assert (row.title, row.review_date) == ("Strategy 2027", review_by)
+    assert (row.title, row.review_date, row.edition_count) == ("Strategy 2027", review_by, 2)
     assert "Strategy 2027 Drafting Strategy 2026 In force" in officers.words(chair.get(row.document_url))
 
 
@@ -196,6 +198,19 @@ def test_only_those_who_can_start_a_draft_are_offered_it(cast, edition, chair):
     for page, link in ((URL, start), (URL, add), (document_url, start)):
         assert link in lead.get(page).text
         assert link not in chair.get(page).text
+
+
+def test_more_drafts_add_no_queries_once_they_have_been_seen(cast, edition, chair):
+    def count_queries():
+        chair.get(URL)
+        with CaptureQueriesContext(connection) as queries:
+            chair.get(URL)
+        return len(queries)
+
+    before = count_queries()
+    approval_rounds.submit(cast, approval_rounds.draft(cast, slug="2027"))
+
+    assert count_queries() == before
 
 
 def test_an_empty_tracker_says_what_to_do(cast, chair):

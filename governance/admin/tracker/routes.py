@@ -1,0 +1,91 @@
+"""An edition's place on its route, and the meeting that it goes to next."""
+
+from dataclasses import dataclass, replace
+from datetime import date
+
+from django.utils import timezone
+
+from governance.admin.documents.page.facts import SharedFacts
+from governance.admin.documents.page.route import list_steps
+from governance.admin.record_urls import get_detail_url
+from governance.ledger.serializers import subject_of
+from governance.models import Body, Edition, Meeting
+from governance.models.redaction.reader import unredacted
+from governance.public.route_steps import Step
+from governance.rules import approval_routes
+from governance.states import TO_COME
+from signpost.caching.lookups import cache_until_changed
+
+
+@dataclass(frozen=True, slots=True)
+class NextMeeting:
+    """`is_booked` is false if this is only the board's next meeting, and the draft is not on its agenda yet."""
+
+    board: str
+    day: date | None = None
+    url: str = ""
+    is_booked: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Progress:
+    stages: tuple[Step, ...]
+    body_ids: frozenset[int]
+    meeting: NextMeeting | None
+    # The ledger's identifier for the submission at which it stands, which decides who may see the meeting.
+    submission: str = ""
+
+
+@cache_until_changed
+def get_progress(edition_id: int, today: date) -> Progress:
+    """Return the progress of an edition that is not yet in force. All readers share it, so it quotes no text."""
+    with unredacted():
+        facts = SharedFacts(Edition.objects.select_related("document__overseen_by").get(pk=edition_id))
+        stages = tuple(replace(stage, detail="") for stage in list_steps(facts))
+        if facts.is_draft:
+            expected = frozenset(stage.body_id for stage in facts.expected_stages)
+            return Progress(stages, expected, _find_first_meeting(facts, today))
+
+        passage = facts.edition.latest_passage
+        boards = approval_routes.stages(passage) if passage else ()
+        body_ids = frozenset(stage.body for stage in boards)
+        submission = subject_of(facts.submission) if facts.submission else ""
+        return Progress(stages, body_ids, _find_board_meeting(facts, today), submission)
+
+
+def _find_first_meeting(facts: SharedFacts, today: date) -> NextMeeting | None:
+    """Return an unsubmitted draft's planned workshop, or else the next meeting of the first body that it goes to."""
+    workshop = facts.workshop
+    if workshop and not workshop.is_completed:
+        return NextMeeting(str(workshop.body), workshop.held_on, get_detail_url(workshop), is_booked=True)
+    for stage in facts.expected_stages:
+        is_done = stage.is_workshop and workshop is not None
+        if not is_done:
+            return _find_next_meeting(stage.body, today)
+    return None
+
+
+def _find_board_meeting(facts: SharedFacts, today: date) -> NextMeeting | None:
+    """Return the meeting that lists a submitted draft, or else the next meeting of the next board to decide on it."""
+    submission = facts.submission
+    if submission is None:
+        return None
+    if facts.item:
+        return _describe(facts.item.meeting, is_booked=True)
+    if facts.open_submission:
+        return _find_next_meeting(submission.body, today)
+    for stage in approval_routes.stages(submission.passage):
+        if stage.number > submission.stage:
+            return _find_next_meeting(Body.objects.get(pk=stage.body), today)
+    return None
+
+
+def _find_next_meeting(body: Body, today: date) -> NextMeeting:
+    upcoming = Meeting.objects.filter(body=body, state__in=TO_COME, starts_at__date__gte=today)
+    if meeting := upcoming.select_related("body").order_by("starts_at").first():
+        return _describe(meeting, is_booked=False)
+    return NextMeeting(str(body))
+
+
+def _describe(meeting: Meeting, *, is_booked: bool) -> NextMeeting:
+    return NextMeeting(str(meeting.body), timezone.localdate(meeting.starts_at), get_detail_url(meeting), is_booked)
