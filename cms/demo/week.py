@@ -85,10 +85,14 @@ def _write_earlier_minutes(clerk: Person, today: date) -> None:
 
 
 def _set_review_dates(lead: Person, today: date) -> None:
-    """The imported editions would otherwise fall further overdue each year. The self-evaluation is due next."""
-    for slug, weeks in (("sef", 12), ("jsna", 40)):
-        edition = Edition.objects.get(document__slug=slug)
-        reviews.set_review(edition=edition, review_by=today + timedelta(weeks=weeks), by=lead)
+    """The imported editions would otherwise fall further overdue each year. The JSNA's review has just become late."""
+    sef = Edition.objects.get(document__slug="sef")
+    reviews.set_review(edition=sef, review_by=today + timedelta(weeks=12), by=lead)
+
+    jsna = Edition.objects.get(document__slug="jsna")
+    missed = today - timedelta(days=12)
+    with as_of(moment(missed)):  # A review date cannot be set in the past.
+        reviews.set_review(edition=jsna, review_by=missed, by=lead)
 
 
 def _hold_board_meeting(board: Body, day: date, clerk: Person) -> None:

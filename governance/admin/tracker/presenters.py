@@ -33,6 +33,8 @@ class Row:
     route: Sequence[route_steps.Step] = ()
     step: Step = _NO_STEP
     days_late: int = 0
+    # How long a step with no due date has been waiting.
+    days_waiting: int = 0
     meeting: NextMeeting | None = None
     review: Review | None = None
     is_in_force: bool = False
@@ -67,13 +69,13 @@ def list_rows(user: Any, today: date) -> list[Row]:
     return sorted(rows, key=_get_urgency)
 
 
-def _get_urgency(row: Row) -> tuple[int, bool, date, date, str]:
-    """Sort by days late, then by the next date of work in hand, then by review date."""
+def _get_urgency(row: Row) -> tuple[int, bool, date, int, date, str]:
+    """Sort by days late, then by the next date of work in hand, then by the longest wait, then by review date."""
     dates = [row.step.due_on or date.max]
     if row.meeting and row.meeting.is_booked:
         dates.append(row.meeting.day or date.max)
     is_idle = not row.step.waits_for and not row.route
-    return -row.days_late, is_idle, min(dates), row.review_date or date.max, row.title.casefold()
+    return -row.days_late, is_idle, min(dates), -row.days_waiting, row.review_date or date.max, row.title.casefold()
 
 
 class _Tracker:
@@ -114,6 +116,8 @@ class _Tracker:
         else:
             self._add_route(row, get_progress(edition.pk, self.today))
         row.days_late = row.step.get_days_late(self.today)
+        if row.step.since and row.step.due_on is None:
+            row.days_waiting = (self.today - row.step.since).days
         return row
 
     def _add_route(self, row: Row, progress: Progress) -> None:

@@ -6,7 +6,6 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.admin.dashboard import blockers
 from governance.approvals.actions import adopt
 from governance.approvals.actions import submit as submit_actions
 from governance.audit import integrity
@@ -32,6 +31,7 @@ from tests.factories.governance import (
     write,
 )
 from tests.governance.support import officers
+from tests.governance.support.next_steps import describe_steps
 from tests.governance.support.rejections import assert_rejected
 
 CONDITIONS = Outcome.APPROVED_WITH_CONDITIONS
@@ -455,7 +455,7 @@ def test_suspensive_condition_cannot_reopen_after_edition_advances(send_board, e
 @pytest.mark.slow
 def test_earlier_texts_condition_blocks_neither_edition_nor_erasure(send_board, route, edition, submission):
     recorded_condition = approved_with(send_board, edition, suspensive=True)
-    assert recorded_condition.text in " ".join(blockers.get_blockers(edition))
+    assert recorded_condition.text in describe_steps(edition)
     assert erasure_scope.still_needed_errors(recorded_condition.decision) == [
         "A condition of the decision is still open."
     ]
@@ -466,5 +466,5 @@ def test_earlier_texts_condition_blocks_neither_edition_nor_erasure(send_board, 
     submit(edition, route, send_board)
     edition.refresh_from_db()
 
-    assert recorded_condition.text not in " ".join(blockers.get_blockers(edition))
+    assert recorded_condition.text not in describe_steps(edition)
     assert erasure_scope.still_needed_errors(recorded_condition.decision) == []

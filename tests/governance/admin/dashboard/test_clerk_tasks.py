@@ -5,7 +5,8 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
-from governance.admin.dashboard import blockers, todo
+from governance.admin.dashboard import todo
+from governance.admin.next_steps.editions import get_step
 from governance.approvals.actions import submit as submit_actions
 from governance.bodies.actions import appointments, registers, terms
 from governance.data_protection.actions import erase
@@ -37,6 +38,7 @@ from tests.factories.governance import (
     settle,
     submit,
 )
+from tests.governance.support.next_steps import describe_steps
 
 
 @pytest.fixture(scope="module")
@@ -282,7 +284,7 @@ def test_a_condition_is_due_from_the_clerk_a_week_before_its_day(send_board, wel
 
     assert [each.title for each in tomorrow] == ["A condition falls due"]
     assert [each.title for each in late] == ["Write the minutes", "A condition is overdue"]
-    assert "That the finance officer agrees" in blockers.get_blockers(edition)[-1]
+    assert "That the finance officer agrees" in describe_steps(edition)
 
 
 @pytest.mark.slow
@@ -308,14 +310,14 @@ def test_publish_task_for_decision_subject_to_call_in(db):
     assert [each.subject for each in todo.get_tasks(executive.clerk) if each.action == "Start call-in period"] == [
         decision
     ]
-    assert "has not been published" in blockers.get_blockers(edition)[0]
+    assert "has not been published" in describe_steps(edition)
     assert "not yet in effect" in " ".join(follow_up.describe(follow_up.for_decision(decision)))
 
     publish.publish_notice(decision=decision, by=executive.clerk)
 
     edition.refresh_from_db()
     assert task_summaries(executive.clerk) == []
-    assert "Comes into force on" in blockers.get_blockers(edition)[0]
+    assert "It takes effect on" in describe_steps(edition)
     assert "not yet in effect" not in " ".join(follow_up.describe(follow_up.for_decision(decision)))
 
 
@@ -411,22 +413,28 @@ def test_a_review_is_due_from_the_lead_officer_of_its_document(send_board):
     assert edition not in [each.subject for each in todo.get_tasks(send_board.clerk)]
 
 
-def test_missing_clerk_is_a_blocker(send_board, submission):
+def test_the_next_step_says_that_there_is_no_clerk(send_board, submission):
     clerk = send_board.body.appointments.get(person=send_board.clerk, post=Post.CLERK)
 
     appointments.end(dated=clerk, on=timezone.localdate() - timedelta(days=1), by=making.BY)
 
-    assert "That body has no clerk" in blockers.get_blockers(submission.passage.edition)[1]
+    assert "That body has no clerk" in describe_steps(submission.passage.edition)
 
 
 @pytest.mark.slow
-def test_blockers_follow_the_approval_route(send_board, wellbeing, submission):
+def test_the_next_step_follows_the_approval_route(send_board, wellbeing, submission):
     edition = submission.passage.edition
-    assert blockers.get_blockers(edition) == [f"Not yet on an agenda of the {send_board.body}."]
+    assert (get_step(edition).title, get_step(edition).waits_for) == (
+        "Add a draft to an agenda",
+        f"Clerk, {send_board.body}",
+    )
 
     decision = record(send_board, item(send_board, pending_submission(edition)))
-    assert blockers.get_blockers(edition) == [f"The decision of the {send_board.body} is awaiting sign-off."]
+    assert get_step(edition).title == "Confirm the decision"
 
     settle(send_board, decision)
     edition.refresh_from_db()
-    assert blockers.get_blockers(edition) == [f"Not yet on an agenda of the {wellbeing.body}."]
+    assert (get_step(edition).title, get_step(edition).waits_for) == (
+        "Add a draft to an agenda",
+        f"Clerk, {wellbeing.body}",
+    )

@@ -125,6 +125,16 @@ def test_late_work_comes_first_and_is_marked_in_words(cast, edition):
     assert f"{days} days" in officers.words(response)
 
 
+def test_a_step_with_no_due_date_says_how_long_it_has_waited(cast, edition):
+    approval_rounds.submit(cast, edition)
+
+    with making.clock(timezone.now() + timedelta(days=40)):
+        days = (timezone.localdate() - get_step(edition).since).days
+        shown = officers.words(officers.signed_in(cast.chair).get(URL))
+
+    assert f"Waiting {days} days" in shown
+
+
 def test_a_document_has_one_row_and_its_page_has_every_edition(cast, edition, chair):
     approval_rounds.adopt(cast, edition)
     review_by = timezone.localdate() + timedelta(days=400)
