@@ -5,7 +5,7 @@ from datetime import date, timedelta
 
 from cms.demo.dates import as_of
 from cms.demo.governance.boards import COMMAND, INVENTED, moment
-from cms.models import ActionPlanPage, StrategiesPage
+from cms.models import ActionPlanPage, StrategiesPage, User
 from governance.consultations.actions import circulations, comments, consultations, responses
 from governance.documents.actions import editions
 from governance.models import (
@@ -110,8 +110,9 @@ def _load_open(strategy: Document, lead: Person, today: date) -> None:
         summary = "How we will help children and young people with SEND to travel to school or college."
         page = ActionPlanPage(title=title, slug="travel-plan", summary=summary, body=body, live=False, owner=lead.user)
         StrategiesPage.objects.get().add_child(instance=page)
+        editor = User.objects.get(email="editor@example.org")
         page.wagtail_admin_comments.create(
-            page=page, user=lead.user, contentpath="summary", text="Should this mention post-16 travel?"
+            page=page, user=editor, contentpath="summary", text="Should this mention post-16 travel?"
         )
         page.save_revision(user=lead.user)
         edition = editions.create_edition(
