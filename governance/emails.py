@@ -17,18 +17,11 @@ from governance.ledger import visibility
 from governance.ledger.serializers import subject_of
 from governance.models import OPEN_STATES, Appointment, Decision, Edition, Membership, Paper, Person, Post, Submission
 from governance.models.redaction.reader import Redactor, unredacted
-from governance.states import GRANTING, ConditionState, EditionState, SubmissionState
+from governance.states import GRANTING, ConditionState, EditionState
 from signpost.dates import format_date
 from signpost.mail import send_notification
 
 _SIGN_IN = "This is about a document that you lead. Its details are not sent by email. Sign in to read it and see what happens next:"
-_NEXT_STEPS: dict[str, str] = {
-    EditionState.DRAFTING: "is a draft again. Revise it, then submit it for approval:",
-    EditionState.REJECTED: "will go no further. Read the decision:",
-    EditionState.WITHDRAWN: "has been withdrawn. Read the decision:",
-    EditionState.IN_GOVERNANCE: "cannot go forward yet. See what it is waiting for:",
-    EditionState.ADOPTED: "has every approval. It cannot come into force until the call-in period ends. Follow it here:",
-}
 _MAKE_CHANGES = "The text must change before it can go forward. Make the changes and send them for sign-off:"
 
 
@@ -63,7 +56,7 @@ def notify_submitted(submission: Submission) -> None:
     name = quote_name(edition, "A draft")
     if submission.body.is_recorded_elsewhere:
         subject = f"{name} is ready to send to the {submission.body}"
-        _notify_leads(edition, subject, _describe_wait(submission, name))
+        _notify_leads(edition, subject, f"{subject}. Enter the date of its meeting, and download the papers:")
         return
     clerks = permissions.holders(post=Post.CLERK, body=submission.body, on=timezone.localdate())
     url = absolute_url(reverse("governance_admin:edition", args=[edition.pk]))
@@ -103,14 +96,14 @@ def notify_decision_confirmed(decision: Decision, *, state_before: str = "") -> 
         paragraphs.append(_MAKE_CHANGES)
         path = _changes_path(resolution)
     else:
-        paragraphs.append(_describe_next_step(edition, f"“{name}”"))
+        paragraphs.append(_describe_status(edition, f"“{name}”"))
     _notify_leads(edition, subject, "\n\n".join(filter(None, paragraphs)), path=path)
 
 
 def notify_in_force(edition: Edition) -> None:
     """Email the lead officers. If a decision caused this, its own email repeats this one and so replaces it."""
     if name := quote_name(edition, ""):
-        _notify_leads(edition, f"{name} is now in force", _describe_next_step(edition, name))
+        _notify_leads(edition, f"{name} is now in force", _describe_status(edition, name))
     else:
         _notify_leads(edition, "A document’s status has changed", _SIGN_IN)
 
@@ -180,28 +173,19 @@ def _list_open_conditions(decision: Decision) -> str:
     return "\n".join(["Still to be met:", *lines]) if lines else ""
 
 
-def _describe_next_step(edition: Edition, name: str) -> str:
-    """Say where the edition stands, and introduce the link to its page."""
+def _describe_status(edition: Edition, name: str) -> str:
+    """Say where the edition stands, and introduce the link to its page, which gives the next step."""
     if submission := Submission.objects.filter(passage__edition=edition, state__in=OPEN_STATES).first():
-        return _describe_wait(submission, name)
-    if edition.effective_on:
-        day = format_date(edition.effective_on)
-        if edition.state == EditionState.IN_FORCE:
-            return f"{name} is in force from {day}. See its approvals and review date:"
-        if edition.state == EditionState.ADOPTED:
-            return f"{name} has every approval, and will come into force on {day}. See its approvals:"
-    step = _NEXT_STEPS.get(edition.state, f"has the status “{edition.get_state_display()}”. Read the decision:")
-    return f"{name} {step}"
-
-
-def _describe_wait(submission: Submission, name: str) -> str:
-    body = submission.body
-    if body.is_recorded_elsewhere and submission.state == SubmissionState.PROPOSED:
-        return (
-            f"{name} is ready to send to the {body}. "
-            "Enter the date of its meeting, and download the papers to send to its clerk:"
-        )
-    return f"{name} is waiting for a decision of the {body}. Check whether that board needs anything more from you:"
+        status = f"is waiting for a decision of the {submission.body}"
+    elif edition.state == EditionState.DRAFTING:
+        status = "is a draft again"
+    elif edition.state == EditionState.IN_FORCE and edition.effective_on:
+        status = f"is in force from {format_date(edition.effective_on)}"
+    elif edition.state == EditionState.ADOPTED and edition.effective_on:
+        status = f"has every approval, and will come into force on {format_date(edition.effective_on)}"
+    else:
+        status = f"has the status “{edition.get_state_display()}”"
+    return f"{name} {status}. See what happens next:"
 
 
 def _needs_changes(decision: Decision) -> bool:

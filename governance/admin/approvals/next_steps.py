@@ -8,7 +8,7 @@ from governance.admin.approvals.forms import SelectMeetingForm
 from governance.admin.base import AvailableAction
 from governance.approvals.actions import workshops
 from governance.models import Edition, Meeting, Passage, Person, Submission, Workshop
-from governance.states import MeetingState, SubmissionState
+from governance.states import MeetingState
 
 
 def meetings_for(submission: Submission) -> QuerySet[Meeting]:
@@ -42,11 +42,6 @@ def awaits_ruling(submission: Submission) -> bool:
     """Return whether the clerk has yet to agree that a resubmitted draft's changes are minor."""
     passage = submission.passage
     return passage.change == Passage.Change.MINOR and passage.change_agreed_by_id is None
-
-
-def needs_meeting(submission: Submission) -> bool:
-    """Return whether finding a meeting is all that the clerk has left to do for a submission."""
-    return submission.state == SubmissionState.PROPOSED and not awaits_ruling(submission)
 
 
 def schedule_url(submission: Submission) -> str:

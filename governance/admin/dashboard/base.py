@@ -21,7 +21,6 @@ from governance.models import (
     Person,
     PlanAction,
     PriorApproval,
-    Submission,
 )
 from signpost.dates import format_date
 from signpost.home.tasks import Group
@@ -56,7 +55,6 @@ class Task:
         | MeetingAction
         | PlanAction
         | PriorApproval
-        | Submission
     )
     # The page on which to do it, if that is not the subject's own page.
     url: str = ""

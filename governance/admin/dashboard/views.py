@@ -10,7 +10,6 @@ from django.urls import reverse
 from django.utils import timezone
 from wagtail.admin.ui.components import Component
 
-from governance.admin.approvals import next_steps
 from governance.admin.base import can_view_governance, get_current_person, get_person, read_only_view
 from governance.admin.dashboard import own_actions, scrutiny, todo
 from governance.admin.dashboard.base import collect_tasks
@@ -30,7 +29,6 @@ from governance.models import (
     MeetingAction,
     Person,
     PriorApproval,
-    Submission,
 )
 from signpost.home.tasks import TaskRow
 
@@ -99,19 +97,11 @@ def _build_row(task: todo.Task, today: date) -> TaskRow:
         title=task.title,
         context=task.context,
         button=task.action,
-        url=task.url or _shortcut(task) or get_task_url(task),
+        url=task.url or get_task_url(task),
         when=task.describe_date(today),
         due_on=task.on if task.is_deadline else None,
         subject=task.subject,
     )
-
-
-def _shortcut(task: todo.Task) -> str:
-    """Return the URL of the scheduling screen if that is the task, otherwise an empty string."""
-    match task.subject:
-        case Submission() as submission if next_steps.needs_meeting(submission):
-            return next_steps.schedule_url(submission)
-    return ""
 
 
 def get_task_url(task: todo.Task) -> str:
@@ -130,8 +120,6 @@ def get_task_url(task: todo.Task) -> str:
             return reverse("governance_admin:meeting", args=[meeting.pk])
         case Body() as body:
             return reverse("governance_bodies_modeladmin_inspect", args=[body.pk])
-        case Submission() as submission:
-            return reverse("governance_admin:edition", args=[submission.passage.edition_id])
         case Edition() as edition:
             return reverse("governance_admin:edition", args=[edition.pk])
     return reverse("wagtailadmin_home")

@@ -1,6 +1,20 @@
 """The lead officer's steps through a draft's task list."""
 
-from tests.browser.first_year.steps import fill, save, select
+from tests.browser.first_year.steps import fill, menu, save, select
+from tests.browser.support.navigation import follow
+from tests.governance.support.next_step import assert_same_step
+
+
+def check_step(council, edition, title, name="lead", *, is_task=True):
+    """Check that the person's tasks, the tracker and the edition's page all give this next step."""
+    page = council.sign_in(name)
+    home = page.content() if is_task else None
+    menu(page, "Governance > Strategies and plans")
+    tracker = page.content()
+    link = page.locator("a.tracker-title", has_text=edition).first
+    url = link.get_attribute("href")
+    follow(link)
+    assert_same_step(title, url=url, page=page.content(), tracker=tracker, home=home)
 
 
 def add_implications(page, text):

@@ -21,20 +21,29 @@ ASSESSMENT = "Girls wait longest for an autism assessment."
 
 def rehearse(council):
     import_draft(council)
+    drafts.check_step(council, TITLE, "Plan the workshop")
     hold_workshop(council)
     circulate(council)
     consult(council)
     respond_to_feedback(council)
     publish_results(council)
     add_papers(council)
+    drafts.check_step(council, TITLE, "Check the editor’s draft and submit it")
     submit(council)
+    drafts.check_step(council, TITLE, "Add a draft to an agenda", "clerk")
     first_meeting = refer_back(council)
+    drafts.check_step(council, TITLE, "Revise the draft and resubmit it")
     resubmit(council)
+    drafts.check_step(council, TITLE, "Add a draft to an agenda", "clerk")
     second_meeting = approve_subject_to_changes(council)
     approve_minutes(council, first_meeting, second_meeting)
+    drafts.check_step(council, TITLE, "Change the text")
     make_changes(council, "2027-06-14 10:00", REPORTING)
+    drafts.check_step(council, TITLE, "Accept or return changes", "chair")
     sign_off_changes(council, "chair", REPORTING)
+    drafts.check_step(council, TITLE, "Add a draft to an agenda", "lead", is_task=False)
     defer(council)
+    drafts.check_step(council, TITLE, "Add a draft to an agenda", "lead", is_task=False)
     approve(council)
     read_published_strategy(council)
     audit(council)
@@ -62,6 +71,7 @@ def hold_workshop(council):
     save(page, "Save")
 
     council.move_to("2027-03-17 15:00")
+    drafts.check_step(council, TITLE, "Complete the workshop")
     page = meetings.open_task(council, "lead", "Complete the workshop", TITLE)
     select(page, "Complete workshop")
     fill(page, {"Organisations that attended": "Parent Carer Forum\nNHS", "Shared priorities agreed": "Shorter waits"})
@@ -164,12 +174,15 @@ def submit(council):
 def refer_back(council):
     meeting = meetings.schedule(council, "2027-05-19", draft=TITLE)
     meetings.add_item(council, meeting, "Apologies for absence")
+    drafts.check_step(council, TITLE, "Publish the papers", "clerk")
     pack = meetings.send_pack(council, meeting, "bev")
     assert "York SEND Local Offer" in pack
     assert WHILE_WAITING in pack
     assert "Waits will fall most in poorer wards." in pack
+    drafts.check_step(council, TITLE, "Hold the meeting", is_task=False)
 
     council.move_to("2027-05-19 16:00")
+    drafts.check_step(council, TITLE, "Record who attended, then the decisions", "clerk")
     assert REFERRAL in decide(council, meeting, "chair", "Referred back", {"Reasons": REFERRAL})
     assert f"In development: {TITLE}" in read(council.visitor("/strategies/"))
     return meeting
@@ -219,7 +232,7 @@ def approve_minutes(council, meeting, later_meeting):
 
 def make_changes(council, when, *additions):
     council.move_to(when)
-    page = meetings.open_task(council, "lead", TITLE, "subject to changes")
+    page = meetings.open_task(council, "lead", TITLE, "Change the text")
     select(page, "Upload revised Word file")
     upload_revision(council, page, WHILE_WAITING, TRAVEL, *additions)
     save(page, "Save and continue to sign-off")
@@ -306,6 +319,7 @@ def decide(council, meeting, chair, outcome, fields=None):
     """Record and confirm the board's decision, and return the text of the minutes."""
     meetings.record(council, meeting, TITLE, outcome, fields)
     meetings.open_meeting(council, meeting, chair)
+    drafts.check_step(council, TITLE, "Confirm the decision", chair)
     save(open_latest_email(council, chair, "Please confirm"), "Confirm decision")
     page = meetings.publish_minutes(council, meeting)
     minutes = read_file(council.download(control(page, "Minutes as PDF")))

@@ -272,12 +272,22 @@ def test_condition_task_ends_when_recorded_as_met(send_board, item):
     assert asked not in task_summaries(send_board.clerk)
 
 
+def test_a_late_condition_that_needs_a_meeting_is_one_task(send_board, wellbeing, submission):
+    due_on = timezone.localdate() + timedelta(days=8)
+    owed = condition(due_on=due_on, suspensive=True)
+    decide(send_board, submission.passage.edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[owed])
+
+    (task,) = todo.get_tasks(send_board.clerk, on=due_on + timedelta(days=1))
+
+    assert (task.action, task.on, task.is_deadline) == ("Add to agenda", due_on, True)
+
+
 def test_a_condition_is_due_from_the_clerk_a_week_before_its_day(send_board, wellbeing, submission):
     today = timezone.localdate()
-    owed = condition(due_on=today + timedelta(days=8), suspensive=True)
+    owed = condition(due_on=today + timedelta(days=8), suspensive=True, changes_text=True)
     edition = submission.passage.edition
     decide(send_board, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[owed])
-    assert [action for action, _ in task_summaries(send_board.clerk)] == ["Add to agenda"]
+    assert task_summaries(send_board.clerk) == []
 
     tomorrow = todo.get_tasks(send_board.clerk, on=today + timedelta(days=1))
     late = todo.get_tasks(send_board.clerk, on=today + timedelta(days=9))

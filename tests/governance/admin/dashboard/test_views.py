@@ -45,7 +45,9 @@ def test_the_lead_officer_has_a_draft_to_finish(cast):
 def test_the_lead_officers_task_says_that_a_draft_was_referred_back(cast, submission):
     approval_rounds.decide(cast, submission.passage.edition, Outcome.REFERRED_BACK)
 
-    assert task_sentences(cast.lead) == ["Revise the draft and resubmit it: The SEND Board referred back Strategy 2026"]
+    assert task_sentences(cast.lead) == [
+        "Revise the draft and resubmit it: Strategy 2026 (referred back by the SEND Board)"
+    ]
 
 
 def test_clerk_has_task_to_add_submission_to_agenda(cast, submission):

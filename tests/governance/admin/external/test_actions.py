@@ -67,8 +67,8 @@ def test_the_button_beside_a_decision_corrects_it(case):
     assert reverse("governance_admin:act", args=["decision", decision.pk, "correct-record"]) in line
 
 
-@pytest.mark.parametrize(("offset", "tasks"), [(28, ["Record their decision"]), (29, [])])
-def test_a_distant_meeting_is_not_a_task_yet(case, offset, tasks):
+@pytest.mark.parametrize(("offset", "tasks"), [(0, ["Record their decision"]), (1, [])])
+def test_their_decision_is_a_task_from_the_day_of_the_meeting(case, offset, tasks):
     send(case, offset)
 
     assert list_tasks(case.clerk) == tasks
