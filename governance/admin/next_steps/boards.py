@@ -9,9 +9,11 @@ from django.utils import timezone
 from governance import permissions
 from governance.admin.approvals import next_steps
 from governance.admin.documents.page.facts import SharedFacts
+from governance.admin.next_steps import meetings
 from governance.admin.next_steps.edition_step import (
     EditionStep,
     build_clerk_step,
+    build_from_meeting,
     build_lead_step,
     build_meeting_step,
     get_action_url,
@@ -24,7 +26,6 @@ from governance.meetings import papers
 from governance.meetings.actions import external as external_meetings
 from governance.models import AgendaItem, Edition, Person, Submission
 from governance.rules import attendance
-from governance.states import SubmissionState
 from signpost.dates import format_weekday_date
 
 
@@ -73,19 +74,14 @@ def _add_to_agenda(submission: Submission, today: date) -> EditionStep:
 def _on_agenda(item: AgendaItem, submission: Submission, today: date) -> EditionStep:
     meeting = item.meeting
     day = attendance.day_of(meeting)
-    if meeting.starts_at <= timezone.now():
-        step = build_clerk_step(submission.body, today, "Record the decision")
-        step = replace(step, since=day, url=get_detail_url(item), button="Record decision")
-    elif submission.state == SubmissionState.SCHEDULED:
-        step = build_clerk_step(submission.body, today, "Publish the papers")
-        step = replace(
-            step, due_on=papers.notice(meeting).due_on, url=get_detail_url(meeting), button="Prepare the agenda"
-        )
+    # The sign-off of the meeting's other items does not hold this one up.
+    steps = [step for step in meetings.list_steps(meeting, today) if not step.decision_ids]
+    if steps:
+        step = build_from_meeting(steps[0], submission.body, today)
     else:
         step = build_meeting_step(submission.body, day)
     return replace(
         step,
-        is_task=False,
         detail=f"It is item {item.display_number} on {format_weekday_date(day)}.",
         links=[link("View meeting", get_detail_url(meeting))],
     )
@@ -126,7 +122,8 @@ def _iter_implication_steps(facts: SharedFacts, submission: Submission, today: d
     if missing := [line.name for line in lines if line.is_missing]:
         step = build_lead_step(facts.edition, today, "Add the required implications")
         detail = f"The lead officer must add these implications: {'; '.join(missing)}."
-        step = replace(step, button="Add implications", detail=detail, actions=("implication",))
+        note = f"{submission.body}: {', '.join(missing)}"
+        step = replace(step, button="Add implications", note=note, detail=detail, actions=("implication",))
     elif any(line.needs_review for line in lines):
         step = build_lead_step(facts.edition, today, "Confirm or renew the implications")
         detail = "The text has changed, so the lead officer must confirm or renew the implications."
@@ -138,5 +135,4 @@ def _iter_implication_steps(facts: SharedFacts, submission: Submission, today: d
         since=timezone.localdate(submission.submitted_at),
         due_on=papers.notice(facts.item.meeting).due_on if facts.item else None,
         url=get_action_url(facts.edition, step.actions[0]),
-        note=str(submission.body),
     )

@@ -9,23 +9,24 @@ from django.utils import timezone
 from django.utils.text import Truncator, capfirst
 
 from governance.admin.decisions.conditions import presenters
-from governance.admin.next_steps import drafts
+from governance.admin.next_steps import drafts, meeting_sign_off, meetings
 from governance.admin.next_steps.edition_step import (
     EditionStep,
     build_clerk_step,
+    build_from_meeting,
     build_lead_step,
     build_meeting_step,
     link,
     link_to_decision,
 )
 from governance.admin.record_urls import get_detail_url
-from governance.decisions import sign_off, text_changes
+from governance.decisions import text_changes
 from governance.decisions.condition_items import selectors as condition_items
 from governance.decisions.delegates import selectors as delegates
-from governance.decisions.selectors import CONFIRM_WITHIN, call_ins_open
+from governance.decisions.selectors import call_ins_open
 from governance.documents import amendments
 from governance.documents.drafting.selectors import get_sent_at
-from governance.models import Condition, Decision, Edition, Pin, Submission, Terms
+from governance.models import Condition, Decision, Edition, Pin, Submission
 from governance.rules import attendance, effective_dates
 from governance.states import CallInState, ConditionState
 from signpost.dates import format_date
@@ -95,41 +96,22 @@ def find_notice_step(decision: Decision, today: date) -> EditionStep | None:
 
 
 def _confirm(decision: Decision, today: date) -> EditionStep:
-    recorded_on = timezone.localdate(decision.recorded_at)
+    if decision.agenda_item:
+        steps = meetings.list_steps(decision.agenda_item.meeting, today)
+    else:
+        steps = meeting_sign_off.list_steps_between_meetings(decision.pk, today)
+    if own := [step for step in steps if decision.pk in step.decision_ids]:
+        step = build_from_meeting(own[0], decision.body, today)
+    else:  # A decision made private is not offered for sign-off until it has a summary.
+        step = build_clerk_step(decision.body, today, "Write the public summary")
+        since = timezone.localdate(decision.recorded_at)
+        step = replace(step, since=since, url=get_detail_url(decision), button="Open decision", is_task=False)
     return replace(
-        _get_sign_off_step(decision, today),
-        since=recorded_on,
-        due_on=recorded_on + CONFIRM_WITHIN,
-        is_task=False,
+        step,
         detail=f"Recorded: {decision.get_outcome_display().lower()}. The record has not been confirmed yet.",
         subject=decision,
         links=[link_to_decision(decision)],
     )
-
-
-def _get_sign_off_step(decision: Decision, today: date) -> EditionStep:
-    body = decision.body
-    if sign_off.get_open_queries().filter(decision=decision).exists():
-        step = build_clerk_step(body, today, "Correct the record")
-        return replace(step, url=sign_off.get_url(decision), button="Read query")
-    if sign_off.lacks_public_summary(decision):
-        step = build_clerk_step(body, today, "Write the public summary")
-        return replace(step, url=get_detail_url(decision), button="Open decision")
-    step = EditionStep(
-        title="Confirm the decision", waits_for=f"Chair, {body}", heading=f"Waiting for the chair of the {body}"
-    )
-    if decision.decided_by_id:
-        step = replace(step, waits_for="Decision-maker", heading="Waiting for the decision-maker")
-    method = sign_off.get_method(decision)
-    if method == Terms.Confirming.SHEET:
-        heading = f"Waiting for a second officer of the {body}"
-        return replace(step, waits_for=f"Second officer, {body}", heading=heading, actions=("confirm-from-sheet",))
-    if method == Terms.Confirming.CHAIR:
-        people = {each.pk for each in sign_off.find_confirmers(decision)}
-        return replace(step, people=people, url=sign_off.get_url(decision), button="Confirm decision")
-    if sign_off.find_link_holders(decision):
-        return step
-    return replace(build_clerk_step(body, today, "Send a sign-off link to the chair"), actions=("send-link",))
 
 
 def _list_condition_steps(edition: Edition, decision: Decision, today: date) -> list[EditionStep]:

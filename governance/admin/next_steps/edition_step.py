@@ -1,7 +1,7 @@
 """A step of an edition, and the people it can wait for."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 
 from django.db.models import Model
@@ -9,6 +9,7 @@ from django.urls import reverse
 
 from governance import permissions
 from governance.admin.base import AvailableAction
+from governance.admin.next_steps.meeting_step import CLERK, MeetingStep
 from governance.admin.next_steps.step import Step
 from governance.admin.record_urls import get_detail_url
 from governance.models import Body, Decision, Edition, Post
@@ -52,6 +53,26 @@ def build_meeting_step(body: Body, day: date) -> EditionStep:
 
 def build_check_step(title: str) -> EditionStep:
     return EditionStep(title=title, waits_for="Second officer", heading="Waiting for a second officer")
+
+
+def build_from_meeting(step: MeetingStep, body: Body, today: date) -> EditionStep:
+    """Return a step of the body's meeting or decision as the step of an edition that waits for it."""
+    if step.waits_for == CLERK:
+        waiting = build_clerk_step(body, today, step.title)
+    elif step.waits_for == "Members":
+        waiting = build_meeting_step(body, step.due_on or today)
+    else:
+        heading = f"Waiting for the {step.waits_for.lower()} of the {body}"
+        waiting = EditionStep(title=step.title, waits_for=f"{step.waits_for}, {body}", heading=heading)
+    return replace(
+        waiting,
+        people=step.people,
+        since=step.since,
+        due_on=step.due_on,
+        url=step.url,
+        button=step.button,
+        is_task=False,
+    )
 
 
 def get_action_url(edition: Edition, name: str) -> str:

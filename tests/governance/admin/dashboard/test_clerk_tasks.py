@@ -363,7 +363,7 @@ def test_lead_officer_has_task_for_required_implications(send_board, submission)
 
     (due,) = [each for each in todo.get_tasks(send_board.lead) if each.action == "Add implications"]
     assert due.subject == submission.passage.edition
-    assert due.sentence.endswith("Strategy 2026, for the SEND Board: Equality")
+    assert due.sentence.endswith("Strategy 2026 (SEND Board: Equality)")
 
 
 @pytest.mark.slow

@@ -42,13 +42,13 @@ def test_from_submission_to_the_meeting(cast, lead, clerk, edition):
     starts_at = timezone.now() + timedelta(days=30)
     meeting = schedule.schedule_meeting(body=cast.board, starts_at=starts_at, by=cast.clerk)
     agenda.list_item(meeting=meeting, submission=submission, by=cast.clerk)
-    assert read_step(clerk, edition) == (CLERK, "Prepare the agenda")
+    assert read_step(clerk, edition) == (CLERK, "Publish agenda and papers")
 
     papers.publish_papers(meeting=meeting, by=cast.clerk)
     assert read_step(clerk, edition) == ("Waiting for the SEND Board to meet",)
 
     with making.clock(starts_at + timedelta(hours=1)):
-        assert read_step(officers.signed_in(cast.clerk), edition) == (CLERK, "Record decision")
+        assert read_step(officers.signed_in(cast.clerk), edition) == (CLERK, "Record attendance")
 
 
 def test_the_lead_is_asked_for_an_implication_left_until_later(cast, lead, edition):
