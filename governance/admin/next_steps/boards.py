@@ -76,10 +76,8 @@ def _on_agenda(item: AgendaItem, submission: Submission, today: date) -> Edition
     day = attendance.day_of(meeting)
     # The sign-off of the meeting's other items does not hold this one up.
     steps = [step for step in meetings.list_steps(meeting, today) if not step.decision_ids]
-    if steps:
-        step = build_from_meeting(steps[0], submission.body, today)
-    else:
-        step = build_meeting_step(submission.body, day)
+    body = submission.body
+    step = build_from_meeting(steps[0], body, today) if steps else build_meeting_step(body, day)
     return replace(
         step,
         detail=f"It is item {item.display_number} on {format_weekday_date(day)}.",

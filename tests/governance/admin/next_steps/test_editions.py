@@ -64,7 +64,7 @@ def test_pages_agree_from_a_new_draft_to_its_meeting(cast, edition):
     with making.clock(starts_at - timedelta(minutes=1)):
         check(edition, "Hold the meeting", cast.clerk, is_task=False)
     with making.clock(starts_at + timedelta(minutes=1)):
-        check(edition, "Record who attended, then the decisions", cast.clerk)
+        check(edition, "Record the outcome of item 1", cast.clerk)
 
 
 def test_pages_agree_from_a_referral_to_a_review(cast, edition):

@@ -48,7 +48,7 @@ def test_from_submission_to_the_meeting(cast, lead, clerk, edition):
     assert read_step(clerk, edition) == ("Waiting for the SEND Board to meet",)
 
     with making.clock(starts_at + timedelta(hours=1)):
-        assert read_step(officers.signed_in(cast.clerk), edition) == (CLERK, "Record attendance")
+        assert read_step(officers.signed_in(cast.clerk), edition) == (CLERK, "Record decision for item 1")
 
 
 def test_the_lead_is_asked_for_an_implication_left_until_later(cast, lead, edition):
