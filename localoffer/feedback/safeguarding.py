@@ -2,8 +2,11 @@
 
 from datetime import datetime, timedelta
 
+from django.conf import settings
+from django.contrib.auth.backends import ModelBackend
 from django.contrib.auth.base_user import AbstractBaseUser
 from django.db import transaction
+from django.db.models import Q
 from django.dispatch import Signal
 from django.template.defaultfilters import pluralize
 from django.urls import reverse
@@ -16,6 +19,7 @@ from localoffer.lib.screening.messages import Screening, screen_message
 from localoffer.models import Comment, OfferSettings, SafeguardingAlert
 from localoffer.models.feedback import READ_TODAY, READ_TODAY_STATUSES
 from localoffer.permissions import users_with_permission
+from signpost.mail import send_notification
 
 READ_DISCLOSURE = "read_disclosure"
 NO_MAILBOX = "This site has no safeguarding mailbox, so you must pass any concern to the safeguarding team yourself."
@@ -108,7 +112,8 @@ def notify_safeguarding(comment: Comment, rules: OfferSettings) -> None:
 def send_safeguarding_reminders(*, now: datetime) -> int:
     """Remind the moderators of the comments and alerts that are unread after the time allowed, and return how many.
 
-    The safeguarding mailbox is reminded only of the urgent ones."""
+    The safeguarding mailbox is reminded only of the urgent ones. A second person is told if reminders are ignored.
+    """
     rules = OfferSettings.load()
     deadline = now - timedelta(hours=rules.hours_to_acknowledge)
     referred = Comment.objects.unread_disclosures().filter(referred_on__lte=deadline)
@@ -131,7 +136,54 @@ def send_safeguarding_reminders(*, now: datetime) -> int:
         _remind_to_read_today(count, "comment", "/admin/comment/?to_do=flagged")
     if count := alerts.filter(READ_TODAY).count():
         _remind_to_read_today(count, "message", reverse("safeguarding-alerts"))
+    if count := _count_ignored(rules, now):
+        _escalate(count, rules)
     return referred.count() + flagged.count() + alerts.count()
+
+
+def _count_ignored(rules: OfferSettings, now: datetime) -> int:
+    """Count what is still unread after twice the time allowed. Anything that is not urgent has at least a day."""
+    allowed = timedelta(hours=2 * rules.hours_to_acknowledge)
+    urgent_deadline = now - allowed
+    other_deadline = now - max(allowed, timedelta(days=1))
+
+    def match_ignored(field: str) -> Q:
+        is_urgent_and_late = ~READ_TODAY & Q(**{f"{field}__lte": urgent_deadline})
+        return is_urgent_and_late | Q(**{f"{field}__lte": other_deadline})
+
+    referred = Comment.objects.unread_disclosures().filter(referred_on__lte=urgent_deadline)
+    flagged = Comment.objects.unread_flagged().filter(match_ignored("flagged_at"))
+    alerts = SafeguardingAlert.objects.filter(match_ignored("raised_at"))
+    return referred.count() + flagged.count() + alerts.count()
+
+
+def _escalate(count: int, rules: OfferSettings) -> None:
+    """Ask a second person to chase the moderators. The email has no link, because they may not read the messages."""
+    moderators = _get_team_emails()
+    if moderators:
+        request = f"Our reminders have not been answered. Please phone a moderator now: {get_text_list([*moderators])}."
+    else:
+        request = "Nobody has the Moderator role, so nobody can read them."
+    body = (
+        f"{count} message{pluralize(count)} sent through {settings.SITE_URL} may be a safeguarding concern, and "
+        f"{pluralize(count, 'is,are')} still unread.\n\n"
+        f"{request}\n\n"
+        "An administrator can give someone else the Moderator role, under Settings > Users.\n"
+    )
+    for address in _get_second_contacts(rules, reminded={*moderators, rules.safeguarding_email}):
+        send_notification(address, "Urgent: nobody has read a possible safeguarding concern", body)
+
+
+def _get_second_contacts(rules: OfferSettings, *, reminded: set[str]) -> list[str]:
+    """Return the chosen contact, or else the first of administrators, editors and operators to add someone new."""
+    if rules.escalation_email:
+        return [rules.escalation_email]
+    administrators = ModelBackend().with_perm("cms.change_user").values_list("email", flat=True)
+    editors = users_with_permission("change_service").values_list("email", flat=True)
+    for addresses in (administrators, editors, settings.OPERATOR_EMAIL):
+        if others := sorted(set(addresses) - reminded):
+            return others
+    return []
 
 
 def _notify_alert(alert: SafeguardingAlert) -> None:

@@ -37,6 +37,14 @@ class OfferSettings(BaseGenericSetting):
             "The email has only a link, so give the people who read this mailbox the Moderator role."
         ),
     )
+    escalation_email = models.EmailField(
+        "second contact",
+        blank=True,
+        help_text=(
+            "Gets an email if the reminders are ignored, and needs no account. Choose a manager who can phone the "
+            "moderators. If this is blank, the administrators get it."
+        ),
+    )
     providers_owner = models.ForeignKey(
         settings.AUTH_USER_MODEL,
         on_delete=models.SET_NULL,
@@ -73,7 +81,10 @@ class OfferSettings(BaseGenericSetting):
             "Providers",
             help_text=NO_OWNER_HELP,
         ),
-        MultiFieldPanel([FieldPanel("safeguarding_email"), FieldPanel("hours_to_acknowledge")], "Safeguarding"),
+        MultiFieldPanel(
+            [FieldPanel("safeguarding_email"), FieldPanel("escalation_email"), FieldPanel("hours_to_acknowledge")],
+            "Safeguarding",
+        ),
     ]
 
     class Meta:

@@ -22,6 +22,7 @@ def load(day: date) -> None:
     rules = OfferSettings.load()
     rules.comments_owner = User.objects.get(email="editor@example.org")
     rules.safeguarding_email = "safeguarding@example.org"
+    rules.escalation_email = "head-of-service@example.org"
     rules.save()
     for row in resolve(json.loads(FILE.read_text()), day):
         _build_comment(row, rules).save()

@@ -4,6 +4,7 @@ from datetime import timedelta
 from unittest.mock import patch
 
 import pytest
+from django.contrib.auth.models import Group
 from django.core import mail
 from django.core.cache import cache
 from django.urls import reverse
@@ -427,3 +428,46 @@ def test_an_unread_referral_shows_when_its_hours_began(moderator):
 
     shown = page.find("dt", string="Referred").find_next("dd").text
     assert shown.endswith(format_time(comment.referred_on))
+
+
+@pytest.fixture
+def escalate_after(django_capture_on_commit_callbacks):
+    """Run the reminders some hours from now, and return the emails to a second person."""
+
+    def run(hours):
+        mail.outbox.clear()
+        with django_capture_on_commit_callbacks(execute=True):
+            send_safeguarding_reminders(now=timezone.now() + timedelta(hours=hours))
+        return [message for message in mail.outbox if "nobody has read" in message.subject]
+
+    return run
+
+
+@pytest.mark.parametrize(("text", "hours"), [(PHRASE, 8), (POSSIBLE, 24)])
+@pytest.mark.parametrize("is_comment", [True, False])
+def test_ignored_reminders_go_to_the_second_contact(moderator, escalate_after, text, hours, is_comment):
+    OfferSettings.objects.update(escalation_email="manager@example.org")
+    if is_comment:
+        create_comment(text)
+    else:
+        alert_if_flagged(text=text, source="A form", contact="kim@example.org")
+
+    assert escalate_after(hours - 1) == []
+    [message] = escalate_after(hours)
+
+    assert message.to == ["manager@example.org"]
+    assert message.body.startswith("1 message ")
+    assert moderator.email in message.body
+    assert text not in message.body
+    assert "kim@" not in message.body
+
+
+def test_the_default_second_contact_is_someone_who_has_not_been_reminded(moderator, escalate_after, settings):
+    settings.OPERATOR_EMAIL = ["it@example.org"]
+    create_comment(PHRASE)
+    moderator.groups.add(Group.objects.get(name="Administrator"))
+    assert [message.to for message in escalate_after(9)] == [["it@example.org"]]
+
+    for role in ("editor", "administrator"):
+        user = create_staff_user(role)
+        assert [message.to for message in escalate_after(9)] == [[user.email]]
