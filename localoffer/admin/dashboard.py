@@ -22,7 +22,7 @@ from search.crisis import local_contacts
 from search.lib import dates
 from search.models import CrisisContact
 from signpost.caching.lookups import cache_until_changed
-from signpost.home.tasks import TaskRow
+from signpost.home.tasks import Group, TaskRow
 
 # A task line: its count, noun, description and URL.
 Line = tuple[int, str, str, str]
@@ -30,6 +30,9 @@ Line = tuple[int, str, str, str]
 _KeyedLine = tuple[str, int, str, str, str]
 P = ParamSpec("P")
 SETTINGS = "localoffer", "offersettings"
+# Checking listings or guides stops being housekeeping when this share of them, and at least this many, need it.
+_NEGLECT_SHARE = 0.25
+_NEGLECT_MINIMUM = 5
 
 
 class WorkPanel(Component):
@@ -61,12 +64,34 @@ def get_task_lines(user: PermissionsMixin, *, today: date) -> Iterator[Line]:
 def get_tasks(user: PermissionsMixin) -> Iterator[TaskRow]:
     if not _can_change_directory(user):
         return
-    for key, count, noun, description, url in _find_lines(user, dates.today()):
+    today = dates.today()
+    for key, count, noun, description, url in _find_lines(user, today):
         if key == "guide:links":  # the Broken links report has a task that covers every page
             continue
         group, title, button = LABELS[key]
         context = f"{count:,} {noun}{pluralize(count)} {description}"
-        yield TaskRow(group, title, context, button, url, is_overdue=key in OVERDUE, can_email_context=True)
+        is_overdue = key in OVERDUE
+        if total := _count_if_neglected(key, count, today):
+            group = Group.URGENT
+            context = f"{context}, out of {total:,}"
+            is_overdue = True
+        yield TaskRow(group, title, context, button, url, is_overdue=is_overdue, can_email_context=True)
+
+
+def _count_if_neglected(key: str, count: int, today: date) -> int:
+    """Return how many listings or guides there are, if this task is to check them and a large share needs it."""
+    if count < _NEGLECT_MINIMUM:
+        return 0
+    if key in ("listing:unconfirmed", "listing:never"):
+        listings = todo.count_current_listings(today)
+        total = listings["to_confirm"]
+        unchecked = total - listings["up_to_date"]
+    elif key == "guide:review":
+        total = todo.count_live_guides()
+        unchecked = count
+    else:
+        return 0
+    return total if unchecked >= total * _NEGLECT_SHARE else 0
 
 
 def _find_lines(user: PermissionsMixin, today: date) -> Iterator[_KeyedLine]:
