@@ -11,6 +11,7 @@ from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import URLPattern, path, reverse
+from django.utils import timezone
 from django.utils.functional import cached_property
 from django.views.generic import TemplateView
 from wagtail.admin import messages
@@ -24,6 +25,8 @@ from cms.accounts.actions import reset_email_addresses
 from cms.accounts.audit import log_event, record_invitation, track_changes
 from cms.accounts.forms import EditUserForm, InviteUserForm, UserForm
 from cms.accounts.permissions import can_manage
+from cms.accounts.post_holders import selectors as post_holders
+from cms.accounts.post_holders import views as post_holder_views
 from cms.accounts.sign_in import recovery, session
 from cms.models import User
 
@@ -47,6 +50,17 @@ class UserIndexView(users.IndexView):
         superuser = Column("is_superuser", accessor=lambda user: "Yes" if user.is_superuser else "", label="Superuser")
         return [superuser if column.name == "is_superuser" else column for column in super().columns]
 
+    @cached_property
+    def header_buttons(self) -> list[HeaderButton]:
+        buttons = list(super().header_buttons)
+        if self.request.user.has_perm("cms.add_user"):
+            url = reverse("wagtailusers_users:post_holders")
+            buttons.append(HeaderButton(post_holder_views.PostHoldersView.page_title, url=url, icon_name="group"))
+        if self.request.user.has_perm("cms.change_user"):
+            url = reverse("wagtailusers_users:leavers")
+            buttons.append(HeaderButton(post_holder_views.LeaversView.page_title, url=url, icon_name="logout"))
+        return buttons
+
     def get_edit_url(self, instance: User) -> str | None:
         return super().get_edit_url(instance) if can_manage(self.request.user, instance) else None
 
@@ -68,6 +82,19 @@ class InviteUserView(users.CreateView):
     def get_form_kwargs(self) -> dict[str, Any]:
         return {**super().get_form_kwargs(), "actor": self.request.user}
 
+    def get_initial(self) -> dict[str, Any]:
+        """Fill in the details of the post holder whom the URL names."""
+        for holder in post_holders.list_holders_without_accounts(timezone.localdate()):
+            if str(holder.person.pk) == self.request.GET.get("person"):
+                first_name, _, last_name = holder.person.name.rpartition(" ")
+                return {
+                    "email": holder.person.contact_email,
+                    "first_name": first_name,
+                    "last_name": last_name,
+                    "groups": list(Group.objects.filter(name__in=holder.roles)),
+                }
+        return {}
+
     def save_instance(self) -> User:
         account: User = super().save_instance()
         reset_email_addresses(account)
@@ -77,6 +104,9 @@ class InviteUserView(users.CreateView):
     def save_action(self) -> HttpResponse:
         response: HttpResponse = super().save_action()
         _send_password_link(self.request, self.object)
+        for match in post_holders.find_matches(timezone.localdate()):
+            if match.account_id == self.object.pk:
+                return post_holder_views.offer_link(self.request, match)
         return response
 
 
@@ -190,7 +220,7 @@ class UserViewSet(users.UserViewSet):
     def get_urlpatterns(self) -> list[URLPattern]:
         password_link = path("password-link/<int:pk>/", PasswordLinkView.as_view(), name="password_link")
         methods = path("sign-in-methods/<int:pk>/", SignInMethodsView.as_view(), name="sign_in_methods")
-        return [*super().get_urlpatterns(), password_link, methods]
+        return [*super().get_urlpatterns(), password_link, methods, *post_holder_views.get_urlpatterns()]
 
 
 class EditGroupView(groups.EditView):

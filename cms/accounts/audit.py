@@ -24,6 +24,7 @@ ACTIONS = {
     "account.single_sign_on": "Link or unlink single sign-on",
     "account.sign_in": "Sign in by single sign-on",
     "account.set_up": "Set up boards",
+    "account.link": "Link account to a person",
     "account.delete": "Delete account",
 }
 
@@ -67,6 +68,12 @@ def track_changes(user: User, *, by: User) -> Iterator[None]:
             log_event(user, action, message, by=by)
         if changes:
             emails.send_change_notice(before.email, list(changes.values()), by=by)
+
+
+def set_active(user: User, *, is_active: bool, by: User) -> None:
+    with track_changes(user, by=by):
+        user.is_active = is_active
+        user.save(update_fields=["is_active"])
 
 
 def record_invitation(user: User, *, by: User) -> None:

@@ -5,7 +5,7 @@ from typing import Any
 from django.contrib.auth.models import Group
 from wagtail.users.views import bulk_actions
 
-from cms.accounts.audit import track_changes
+from cms.accounts.audit import set_active, track_changes
 from cms.accounts.monitoring import combine_emails
 from cms.accounts.permissions import can_change_roles, can_manage
 from cms.models import User
@@ -35,9 +35,7 @@ class SetActiveStateBulkAction(bulk_actions.SetActiveStateBulkAction):
     def execute_action(cls, objects: list[User], *, mark_as_active: bool, user: User, **kwargs: Any) -> tuple[int, int]:
         with combine_emails():
             for account in objects:
-                with track_changes(account, by=user):
-                    account.is_active = mark_as_active
-                    account.save(update_fields=["is_active"])
+                set_active(account, is_active=mark_as_active, by=user)
         return len(objects), 0
 
 

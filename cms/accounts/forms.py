@@ -6,8 +6,23 @@ from allauth.account import forms as allauth_forms
 from allauth.account.adapter import get_adapter
 from django import forms
 
+from cms.accounts.groups import ROLES
 from cms.accounts.permissions import can_change_roles
 from cms.models import User
+
+
+class RoleCheckboxes(forms.CheckboxSelectMultiple):
+    """Says what each built-in role is for."""
+
+    option_template_name = "account/admin/role_option.html"
+
+    def create_option(self, *args: Any, **kwargs: Any) -> dict[str, Any]:
+        option = super().create_option(*args, **kwargs)
+        purposes = {role.name: role.purpose for role in ROLES}
+        if purpose := purposes.get(option["label"]):
+            option["purpose"] = purpose
+            option["attrs"]["aria-describedby"] = f"role-{option['value']}-purpose"
+        return option
 
 
 class UserForm(forms.ModelForm):
@@ -20,7 +35,7 @@ class UserForm(forms.ModelForm):
     class Meta:
         model = User
         fields = ["email", "first_name", "last_name", "groups", "is_superuser"]
-        widgets = {"groups": forms.CheckboxSelectMultiple}
+        widgets = {"groups": RoleCheckboxes}
         labels = {"groups": "Roles", "is_superuser": "Superuser"}
         help_texts = {
             "groups": "",

@@ -22,7 +22,7 @@ class Role:
     """A group and its permissions.
 
     `models` maps an app label or "app.model" to permission actions, excluding the models in `without`. `pages` maps
-    a page slug to the page permissions for that subtree.
+    a page slug to the page permissions for that subtree. `purpose` is the line under the role on the invitation form.
     """
 
     name: str
@@ -30,6 +30,7 @@ class Role:
     without: tuple[str, ...] = ()
     pages: dict[str, tuple[str, ...]] = field(default_factory=dict)
     uploads: bool = False
+    purpose: str = ""
 
 
 ROLES = (
@@ -51,8 +52,8 @@ ROLES = (
         without=("localoffer.webhook", "localoffer.webhookmessage"),
         pages={"home": PUBLISH},
         uploads=True,
+        purpose="Keeps listings, guides and pages up to date, and helps to write drafts.",
     ),
-    # Moderates comments (including safeguarding referrals), urgent suspensions, and providers' changes and claims.
     Role(
         "Moderator",
         {
@@ -62,20 +63,53 @@ ROLES = (
             "localoffer.claim": ("view", "change"),
             "localoffer.provideraccess": ("view", "change"),
         },
+        purpose="Answers comments, reads safeguarding alerts and checks providers’ changes.",
     ),
-    Role("Governance officer", {"governance": VIEW}),
-    Role("Lead officer", {"governance": VIEW, "search.unmetneed": VIEW}, pages={"strategies": WRITE}, uploads=True),
-    Role("Chair", {"governance": VIEW}),
-    Role("Cabinet Member", {"governance": VIEW}),
-    Role("Scrutiny officer", {"governance": VIEW}),
-    # Sees only their own bodies' papers and their assigned actions.
-    Role("Board member", {"governance.paper": VIEW, "governance.meetingaction": VIEW}),
-    # An action owner sees only their assigned actions. A responder sees those awaiting their body's response.
-    Role("Action owner", {"governance.meetingaction": VIEW}),
-    Role("Responder", {"governance.meetingaction": VIEW}),
-    Role("Monitoring officer", {"governance": VIEW}),
-    Role("Data protection officer", {"governance": VIEW}),
-    Role("Auditor", {"governance": (*VIEW, "read"), "localoffer": VIEW, "search": VIEW, "cms": VIEW}),
+    Role(
+        "Governance officer",
+        {"governance": VIEW},
+        purpose="The clerk. Runs meetings, records decisions and keeps the list of members.",
+    ),
+    Role(
+        "Lead officer",
+        {"governance": VIEW, "search.unmetneed": VIEW},
+        pages={"strategies": WRITE},
+        uploads=True,
+        purpose="Writes and submits strategies, and manages the action plan.",
+    ),
+    Role(
+        "Chair",
+        {"governance": VIEW},
+        purpose="Confirms a board’s decisions. Also suits a director who follows progress and changes nothing.",
+    ),
+    Role("Cabinet Member", {"governance": VIEW}, purpose="Confirms their own decisions and responds to scrutiny."),
+    Role(
+        "Scrutiny officer", {"governance": VIEW}, purpose="Records scrutiny’s questions, recommendations and call-ins."
+    ),
+    Role(
+        "Board member",
+        {"governance.paper": VIEW, "governance.meetingaction": VIEW},
+        purpose="Reads their own board’s papers and updates their own actions.",
+    ),
+    Role(
+        "Action owner", {"governance.meetingaction": VIEW}, purpose="Reports progress on the actions assigned to them."
+    ),
+    Role(
+        "Responder",
+        {"governance.meetingaction": VIEW},
+        purpose="Answers scrutiny for the Cabinet or a Cabinet Member. Often a director.",
+    ),
+    Role(
+        "Monitoring officer",
+        {"governance": VIEW},
+        purpose="Redacts published text, and is told who gains access to exempt items.",
+    ),
+    Role("Data protection officer", {"governance": VIEW}, purpose="Handles subject access, erasure and retention."),
+    Role(
+        "Auditor",
+        {"governance": (*VIEW, "read"), "localoffer": VIEW, "search": VIEW, "cms": VIEW},
+        purpose="Reads governance records, including exempt items, and listings. Changes nothing.",
+    ),
     # No permissions on groups: whoever can edit a group can give themselves any permission.
     Role(
         "Administrator",
@@ -88,6 +122,7 @@ ROLES = (
             "localoffer.webhook": (*EDIT, "delete"),
             "localoffer.webhookmessage": VIEW,
         },
+        purpose="Invites users, and manages settings, redirects and webhooks.",
     ),
 )
 

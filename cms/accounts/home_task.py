@@ -1,18 +1,33 @@
-"""The administrator's task to give a post holder the role that they lack."""
+"""The tasks that keep accounts in step with posts and seats."""
 
 from collections.abc import Iterator
+from datetime import date
 from typing import Any
 
+from django.template.defaultfilters import pluralize
 from django.urls import reverse
+from django.utils import timezone
 
 from cms.accounts.permissions import can_change_roles
+from cms.accounts.post_holders import actions, selectors
+from cms.models import User
+from governance import permissions
 from governance.bodies.access import list_missing_roles
 from signpost.home.tasks import Group, TaskRow
 
 
 def get_tasks(user: Any) -> Iterator[TaskRow]:
-    if not user.has_perm("cms.change_user"):
-        return
+    today = timezone.localdate()
+    if user.has_perm("cms.change_user"):
+        yield from _missing_role_tasks(user)
+        yield from _leavers_task(user, today)
+    if user.has_perm("cms.add_user"):
+        yield from _invitation_task(today)
+    if user.has_perm(permissions.PERMISSION):
+        yield from _link_tasks(user, today)
+
+
+def _missing_role_tasks(user: User) -> Iterator[TaskRow]:
     for problem in list_missing_roles():
         account = problem.person.user
         if account and can_change_roles(user, account):
@@ -20,3 +35,25 @@ def get_tasks(user: Any) -> Iterator[TaskRow]:
             context = f"They have been appointed, but {account.email} cannot open the screens for the post"
             url = reverse("wagtailusers_users:edit", args=[account.pk])
             yield TaskRow(Group.URGENT, title, context, "Edit roles", url)
+
+
+def _leavers_task(user: User, today: date) -> Iterator[TaskRow]:
+    if count := selectors.count_leavers(today, manager_id=user.pk, is_superuser=user.is_superuser):
+        context = f"{count} {pluralize(count, 'person has,people have')} left every post and can still sign in"
+        url = reverse("wagtailusers_users:leavers")
+        yield TaskRow(Group.DUE_SOON, "Close leavers’ accounts", context, "View leavers", url, can_email_context=True)
+
+
+def _invitation_task(today: date) -> Iterator[TaskRow]:
+    if count := selectors.count_holders_to_invite(today):
+        context = f"{count} post holder{pluralize(count)} cannot do the job without an account"
+        url = reverse("wagtailusers_users:post_holders")
+        yield TaskRow(Group.DUE_SOON, "Invite post holders", context, "View post holders", url, can_email_context=True)
+
+
+def _link_tasks(user: User, today: date) -> Iterator[TaskRow]:
+    for match in selectors.find_matches(today):
+        if not actions.validate_link(match=match, user=user):
+            account = User.objects.get(pk=match.account_id)
+            context = f"{account} ({account.email}) has been invited, but cannot act in their post or seat yet"
+            yield TaskRow(Group.DUE_SOON, "Link a new account", context, "Link account", actions.get_link_url(match))

@@ -1,6 +1,15 @@
 """Limits on what an Administrator can do to an account."""
 
 from cms.models import User
+from governance.ledger.actors import System
+from governance.models import Decision
+
+# The actor for what a superuser does in a clerk's place on a new site.
+SET_UP = System("set-up")
+
+
+def is_new_site() -> bool:
+    return not Decision.objects.filter(confirmation__isnull=False).exists()
 
 
 def can_manage(actor: User, account: User) -> bool:

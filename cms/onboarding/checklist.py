@@ -10,12 +10,12 @@ from django.utils import timezone
 from wagtail.admin.menu import MenuItem
 from wagtail.admin.ui.components import Component
 
+from cms.accounts.permissions import is_new_site
 from cms.models import SiteSettings
 from cms.onboarding import completion
 from cms.onboarding.actions.officers import get_current_appointments
 from cms.onboarding.permissions import (
     can_use_launch_checklist,
-    is_new_site,
     validate_adding_people,
     validate_board_set_up,
 )

@@ -6,18 +6,13 @@ first decision is confirmed.
 
 from typing import Any
 
+from cms.accounts.permissions import SET_UP, is_new_site
 from cms.models import User
 from governance.bodies.actions import base
 from governance.exceptions import ActionError
-from governance.ledger.actors import Actor, System
-from governance.models import Body, Decision, Person, Route
+from governance.ledger.actors import Actor
+from governance.models import Body, Person, Route
 from signpost.errors import ErrorDetail
-
-SET_UP = System("set-up")
-
-
-def is_new_site() -> bool:
-    return not Decision.objects.filter(confirmation__isnull=False).exists()
 
 
 def validate_board_set_up(user: User) -> list[str]:

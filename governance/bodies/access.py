@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 from dataclasses import dataclass
+from datetime import date
 from typing import Any
 
 from django.db.models import Q
@@ -24,6 +25,8 @@ ROLES = {
     Post.DATA_PROTECTION_OFFICER: "Data protection officer",
 }
 _CABINET_MEMBER = "Cabinet Member"
+# The roles that are given because of a post or a seat.
+HOLDERS_ROLES = frozenset({*ROLES.values(), _CABINET_MEMBER, "Board member"})
 _MESSAGES = {
     "no_account": (
         "{person} cannot sign in. Link an account to them under “People”. "
@@ -77,7 +80,7 @@ def list_problems(rows: Iterable[Appointment | Membership]) -> list[AccessProble
 
 def list_missing_roles() -> list[AccessProblem]:
     """Return the roles that active accounts lack for their current and future posts."""
-    has_not_ended = Q(valid_to=None) | Q(valid_to__gte=timezone.localdate())
+    has_not_ended = match_not_ended(timezone.localdate())
     lacks_usual_role = Q()
     for post, role in ROLES.items():
         lacks_usual_role |= Q(post=post) & ~Q(person__user__groups__name=role)
@@ -86,6 +89,25 @@ def list_missing_roles() -> list[AccessProblem]:
         has_not_ended, person__user__is_active=True, body__terms__legal_kind=LegalKind.INDIVIDUAL_MEMBER
     ).exclude(person__user__groups__name__in=(_CABINET_MEMBER, ROLES[Post.CHAIR]))
     return list_problems([*posts.select_related("person__user", "body"), *seats.select_related("person__user", "body")])
+
+
+def list_missing_accounts(on: date) -> list[AccessProblem]:
+    """Return the people who have no account and must sign in for a current or future post, once for each role."""
+    is_unlinked = match_not_ended(on) & Q(person__user=None)
+    posts = Appointment.objects.filter(is_unlinked)
+    seats = Membership.objects.filter(is_unlinked, body__terms__legal_kind=LegalKind.INDIVIDUAL_MEMBER)
+    rows = [*posts.select_related("person", "body"), *seats.select_related("person", "body")]
+    return list_problems(held for held in rows if _must_sign_in(held))
+
+
+def match_not_ended(on: date) -> Q:
+    """Match the posts or seats that are current or still to start."""
+    return Q(valid_to=None) | Q(valid_to__gte=on)
+
+
+def _must_sign_in(held: Appointment | Membership) -> bool:
+    post = _get_acting_post(held)
+    return post is not None and not _confirms_without_signing_in(held, post)
 
 
 def _get_acting_post(held: Appointment | Membership) -> Post | None:

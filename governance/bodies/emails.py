@@ -30,7 +30,7 @@ def notify_administrators(problems: Sequence[AccessProblem], *, appointed_by: st
 def _describe_fix(problem: AccessProblem, appointed_by: str) -> str:
     person = problem.person
     if person.user is None:
-        url = absolute_url(reverse("wagtailusers_users:index"))
+        url = absolute_url(reverse("wagtailusers_users:post_holders"))
         return (
             f"{person} ({person.contact_email or 'no email address given'}) needs an account with the {problem.role} "
             f"role. Invite them if they have none, then ask {appointed_by} to link it under “People”:\n{url}"

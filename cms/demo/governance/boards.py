@@ -1,10 +1,11 @@
 """Demo boards, with their terms of reference and invented members."""
 
-from datetime import date, datetime, time
+from datetime import date, datetime, time, timedelta
 from functools import partial
 from typing import Any
 from zoneinfo import ZoneInfo
 
+from django.contrib.auth.models import Group
 from django.utils.text import slugify
 
 from cms.demo.accounts import ACCOUNTS
@@ -155,6 +156,18 @@ def create_bodies(people: dict[str, Person]) -> dict[str, Body]:
         person=people["member"], body=bodies["board"], seat=Seat.VOLUNTARY, voting=False, valid_from=SINCE, by=COMMAND
     )
     return bodies
+
+
+def add_joiner_and_leaver(scrutiny: Body, today: date) -> None:
+    """Give the administrator a post holder to invite and an account to close."""
+    appoint = partial(appointments.appoint, body=scrutiny, post=Post.SCRUTINY_OFFICER, by=COMMAND)
+    joiner = Person(name="Ines Calder", organisation=COUNCIL, email="ines-calder@example.org")
+    appoint(person=registers.save_record(row=joiner, by=COMMAND), valid_from=today + timedelta(weeks=8))
+
+    account = User.objects.create_user("leaver@example.org", first_name="Wyn", last_name="Pellow")
+    account.groups.add(Group.objects.get(name="Scrutiny officer"))
+    leaver = Person(name=account.get_full_name(), organisation=COUNCIL, user=account)
+    appoint(person=registers.save_record(row=leaver, by=COMMAND), valid_from=SINCE, valid_to=date(2024, 8, 31))
 
 
 def _create_body(name: str, slug: str, kind: LegalKind, quorum_rule: dict | None = None, **fields: Any) -> Body:

@@ -12,7 +12,16 @@ from django.utils import timezone
 
 from cms.demo.dates import as_of, weekday
 from cms.demo.governance import engagement, indicators, text_changes, texts, workshops
-from cms.demo.governance.boards import COMMAND, COUNCIL, INVENTED, LONDON, create_bodies, create_people, moment
+from cms.demo.governance.boards import (
+    COMMAND,
+    COUNCIL,
+    INVENTED,
+    LONDON,
+    add_joiner_and_leaver,
+    create_bodies,
+    create_people,
+    moment,
+)
 from cms.demo.governance.plans import annual
 from cms.demo.governance.texts import (
     ACTION_PLAN,
@@ -69,6 +78,7 @@ def load(today: date) -> None:
     people = create_people()
     indicators.assign_owners(people)
     bodies = create_bodies(people)
+    add_joiner_and_leaver(bodies["scrutiny"], today)
     documents = _create_documents(bodies)
     _create_route(bodies, name=PLAN_ROUTE)
     assumed = default_route.create_default_route(

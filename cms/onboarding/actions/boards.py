@@ -5,9 +5,10 @@ from dataclasses import dataclass
 from datetime import date
 
 from cms.accounts.monitoring import combine_emails
+from cms.accounts.permissions import SET_UP
 from cms.models import User
 from cms.onboarding.actions.people import NewPerson, add_people
-from cms.onboarding.permissions import SET_UP, validate_board_set_up
+from cms.onboarding.permissions import validate_board_set_up
 from governance.approvals.actions.default_route import create_default_route
 from governance.bodies.actions import registers, terms
 from governance.exceptions import raise_if_errors

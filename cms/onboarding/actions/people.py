@@ -9,9 +9,9 @@ from django.contrib.auth.models import Group
 from cms.accounts.actions import sync_email_address
 from cms.accounts.audit import log_event, record_invitation, track_changes
 from cms.accounts.monitoring import combine_emails
-from cms.accounts.permissions import can_change_roles
+from cms.accounts.permissions import SET_UP, can_change_roles
 from cms.models import User
-from cms.onboarding.permissions import SET_UP, get_actor
+from cms.onboarding.permissions import get_actor
 from governance.bodies.access import get_role
 from governance.bodies.actions import appointments, memberships, registers
 from governance.exceptions import ActionError

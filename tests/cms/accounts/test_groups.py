@@ -13,6 +13,7 @@ from django.test import Client
 from django.urls import reverse
 from wagtail.models import Page, Revision
 
+from cms.accounts import groups
 from cms.models import StrategyPage
 from governance import verify
 from governance.ledger import chain
@@ -301,3 +302,17 @@ def test_member_sees_only_their_own_bodys_papers(demonstration):
     assert "SEND and AP Partnership Board" in html
     assert "Health and Wellbeing Board" not in html
     assert "/admin/governance/your-papers/" in signed_in("member").get("/admin/").content.decode()
+
+
+@pytest.mark.django_db
+def test_the_invitation_form_and_the_manual_say_what_each_role_is_for(client, admin, request):
+    client.force_login(admin)
+    form = BeautifulSoup(client.get("/admin/users/new/").content, "lxml")
+    manual = (request.config.rootpath / "docs/reference/roles.md").read_text()
+
+    hints = {
+        box.parent.text.strip(): form.find(id=box["aria-describedby"]).text for box in form.select("[name=groups]")
+    }
+
+    assert hints == {role.name: role.purpose for role in groups.ROLES}
+    assert [name for name, hint in hints.items() if f"| {name} | {hint} |" not in manual] == []
