@@ -81,6 +81,7 @@ RUN_FIRST = (
     "tests/cms/operations/backup/test_conversion.py",
     "tests/compat/test_upgrade.py",
     "tests/cms/test_every_page.py",
+    "tests/cms/admin/test_dead_ends.py",
     "tests/cms/bootstrap/test_schema.py",
     "tests/governance/admin/redaction/test_every_kind.py",
     "tests/browser/officers/",

@@ -102,7 +102,7 @@ def record_redaction(
 def validate_withholding(
     *, subject: models.Model, by: Person, ground: str | None = None, part: str | None = None
 ) -> list[str]:
-    errors = _validate_monitoring_officer(by)
+    errors = validate_monitoring_officer(by)
     kind = subject._meta.model_name or ""
     if not KINDS[kind].is_redactable:
         return [*errors, ErrorDetail("That record is not public, so there is nothing to withhold.", code="not_public")]
@@ -209,7 +209,7 @@ def linked_redactions(withholding: Withholding) -> list[Withholding]:
 
 
 def validate_lift(*, withholding: Withholding, by: Person, why: str | None = None) -> list[str]:
-    errors = _validate_monitoring_officer(by)
+    errors = validate_monitoring_officer(by)
     if withholding.lifted_at:
         errors.append(ErrorDetail("This is already public again.", code="already_restored"))
     if Erasure.objects.filter(subject=withholding.subject).exists():
@@ -219,7 +219,7 @@ def validate_lift(*, withholding: Withholding, by: Person, why: str | None = Non
     return errors
 
 
-def _validate_monitoring_officer(by: Person) -> list[str]:
+def validate_monitoring_officer(by: Person) -> list[str]:
     appointments = Appointment.objects.on(timezone.localdate()).filter(post=Post.MONITORING_OFFICER, person=by)
     return (
         []

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 from typing import Any
+from urllib.parse import urlsplit
 from uuid import UUID
 
 from django import forms
@@ -9,11 +10,12 @@ from django.contrib.admin.utils import quote
 from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest
 from django.shortcuts import redirect
-from django.urls import reverse
+from django.urls import resolve, reverse
 from django.views.generic import FormView
 from django.views.generic.detail import SingleObjectMixin
 from django_filters import ChoiceFilter
 from wagtail.admin import messages
+from wagtail.admin.ui.tables import TitleColumn
 from wagtail.admin.utils import get_valid_next_url_from_request
 from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
 from wagtail.admin.views.generic.permissions import PermissionCheckedMixin
@@ -49,6 +51,24 @@ class BaseAdminView(PermissionCheckedMixin, WagtailAdminTemplateMixin):
     def get_breadcrumbs_items(self) -> list[dict[str, Any]]:
         crumbs = [*self.get_parent_breadcrumbs(), ("", self.get_page_title())]
         return [*self.breadcrumbs_items, *({"url": url, "label": label} for url, label in crumbs)]
+
+
+def can_open(request: HttpRequest, url: str) -> bool:
+    """Return whether the user has the permission that the Wagtail generic view at `url` requires."""
+    function: Any = resolve(urlsplit(url).path).func
+    view = function.view_class(**function.view_initkwargs)
+    view.request = request
+    if view.permission_required and not view.user_has_permission(view.permission_required):
+        return False
+    return not view.any_permission_required or view.user_has_any_permission(view.any_permission_required)
+
+
+class WorkTitleColumn(TitleColumn):
+    """A title that is a link only for a user who can open it."""
+
+    def get_link_url(self, instance: Any, parent_context: dict[str, Any]) -> str | None:
+        url: str = super().get_link_url(instance, parent_context)
+        return url if can_open(parent_context["request"], url) else None
 
 
 class ListViewSet(ModelViewSet):

@@ -17,6 +17,7 @@ from wagtail.admin.widgets.button import HeaderButton
 
 from localoffer.admin_base.forms import SourceForm
 from localoffer.admin_base.tables import DayColumn
+from localoffer.admin_base.views import can_open
 from localoffer.models import Service, Source, TermMapping
 from localoffer.models.imports import EDITS_SOURCE, SCHOOLS_SOURCE
 
@@ -85,8 +86,11 @@ class UnmappedTermsView(PermissionCheckedMixin, WagtailAdminTemplateMixin, Templ
 class TermMappingIndexView(generic.IndexView):
     @cached_property
     def header_buttons(self) -> list[Any]:
-        unknown = HeaderButton("Unmapped categories", reverse("words:unknown"), icon_name="help")
-        return [*super().header_buttons, unknown]
+        buttons = list(super().header_buttons)
+        url = reverse("words:unknown")
+        if can_open(self.request, url):
+            buttons.append(HeaderButton("Unmapped categories", url, icon_name="help"))
+        return buttons
 
 
 class TermMappingCreateView(generic.CreateView):

@@ -45,8 +45,10 @@ class SynonymIndexView(generic.IndexView):
 
     @cached_property
     def header_buttons(self) -> list[Any]:
-        publishing = HeaderButton("Preview and publish", reverse("synonym_publishing:index"), icon_name="upload")
-        return [*super().header_buttons, publishing]
+        buttons = list(super().header_buttons)
+        if self.request.user.has_perm(PUBLISH_PERMISSION):
+            buttons.append(HeaderButton("Preview and publish", reverse("synonym_publishing:index"), icon_name="upload"))
+        return buttons
 
 
 class _DraftMessageMixin:

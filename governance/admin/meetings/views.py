@@ -9,8 +9,16 @@ from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 
 from governance.admin.approvals import next_steps
-from governance.admin.base import action_view, form_view, get_blocking_errors, read_only_view, render_admin, run_action
-from governance.admin.meetings import listing
+from governance.admin.base import (
+    action_view,
+    form_view,
+    get_blocking_errors,
+    get_current_person,
+    read_only_view,
+    render_admin,
+    run_action,
+)
+from governance.admin.meetings import list_buttons, listing
 from governance.admin.meetings.agenda.context import render_item
 from governance.admin.meetings.context import crumb, get_meeting, parts, render_meeting
 from governance.admin.meetings.forms import MeetingForm
@@ -20,8 +28,7 @@ from governance.lib import dates
 from governance.meetings.actions import agenda, status
 from governance.meetings.actions import base as meeting_base
 from governance.meetings.actions import schedule as schedule_actions
-from governance.models import Body, Meeting, Person, Submission
-from governance.permissions import get_clerked_bodies
+from governance.models import Meeting, Person, Submission
 from governance.public.views.exports import as_file
 from signpost.exports.formats import FORMATS
 
@@ -32,14 +39,15 @@ def meetings(request: HttpRequest) -> HttpResponse:
     rows = listing.list_rows()
     upcoming = [row for row in rows if row.meeting.state in schedule_actions.TO_COME]
     past = [row for row in reversed(rows) if row.meeting.state not in schedule_actions.TO_COME]
-    return render_admin(request, "meetings/meetings", "Meetings", to_come=upcoming, past=past)
+    buttons = list_buttons.get_buttons(get_current_person(request))
+    return render_admin(request, "meetings/meetings", "Meetings", to_come=upcoming, past=past, buttons=buttons)
 
 
 @form_view
 def schedule(request: HttpRequest, by: Person | None) -> HttpResponse:
     """Schedule a meeting. With `?submission=`, schedule it for that draft's board and add the draft to the agenda."""
     submission = _requested_submission(request)
-    bodies = get_clerked_bodies(by).exclude(official_record=Body.OfficialRecord.EXTERNAL)
+    bodies = list_buttons.get_schedulable_bodies(by)
     meeting_form = MeetingForm(request.POST or None, bodies=bodies, submission=submission, initial=request.GET.dict())
     if submission:
         errors = get_blocking_errors(meeting_base.validate_clerk, body=submission.body, by=by)

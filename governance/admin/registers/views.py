@@ -27,6 +27,7 @@ from governance.admin.registers.base import Register
 from governance.admin.scrutiny.call_in.registers import CALL_INS
 from governance.models import Body, Decision, Edition, ErasureRequest, Withholding
 from governance.permissions import PERMISSION
+from governance.redaction.actions import validate_monitoring_officer
 
 REGISTERS = (
     DECISIONS,
@@ -89,9 +90,9 @@ class RegisterView(ReportView):
     @cached_property
     def header_more_buttons(self) -> list[Button]:
         """Return the buttons that add an entry: for most registers, one for each body that the user clerks."""
-        if self.register.model is Withholding:
-            return [Button("Redact a record", url=reverse("governance_admin:withhold"), icon_name="no-view")]
         person = get_current_person(self.request)
+        if self.register.model is Withholding and person and not validate_monitoring_officer(person):
+            return [Button("Redact a record", url=reverse("governance_admin:withhold"), icon_name="no-view")]
         if not self.register.adds or person is None:
             return []
         buttons = []

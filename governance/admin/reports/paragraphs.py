@@ -59,8 +59,15 @@ class ParagraphForm(OptimisticLockForm):
 def index(request: HttpRequest, pk: int) -> HttpResponse:
     report = _get_note(pk)
     paragraphs = briefing_note.list_paragraphs(report, report.as_at)
+    errors = base.get_blocking_errors(permissions.validate_partnership_officer, by=base.get_current_person(request))
     return base.render_admin(
-        request, "reports/paragraphs", TITLE, *_crumbs(report), report=report, paragraphs=paragraphs
+        request,
+        "reports/paragraphs",
+        TITLE,
+        *_crumbs(report),
+        report=report,
+        paragraphs=paragraphs,
+        can_edit=not errors,
     )
 
 

@@ -4,11 +4,11 @@ from typing import Any
 
 from django.urls import URLPattern, path, reverse
 from django.utils.functional import cached_property
-from wagtail.admin.ui.tables import Column, DateColumn, TitleColumn
+from wagtail.admin.ui.tables import Column, DateColumn
 from wagtail.admin.views import generic
 from wagtail.admin.widgets.button import HeaderButton
 
-from localoffer.admin_base.views import WorkListViewSet
+from localoffer.admin_base.views import WorkListViewSet, WorkTitleColumn, can_open
 from localoffer.imports.admin.base import BaseImportView
 from localoffer.imports.admin.confirm import ApplyView, AskAgainView, DiscardView, UndoView
 from localoffer.imports.admin.preview import PlanView
@@ -21,12 +21,13 @@ class ImportIndexView(generic.IndexView):
 
     @cached_property
     def header_buttons(self) -> list[Any]:
-        return [
+        buttons = [
             HeaderButton("New import", reverse("imports:read"), icon_name="download"),
             HeaderButton("Import schools", reverse("imports:schools"), icon_name="download"),
             HeaderButton("Sources", reverse("source:index"), icon_name="link"),
             HeaderButton("Import mappings", reverse("words:index"), icon_name="tag"),
         ]
+        return [button for button in buttons if can_open(self.request, button.url)]
 
 
 class ImportViewSet(WorkListViewSet):
@@ -42,7 +43,7 @@ class ImportViewSet(WorkListViewSet):
     @cached_property
     def list_display(self) -> list[Column]:
         return [
-            TitleColumn("title", label="Source", url_name=self.get_url_name("plan")),
+            WorkTitleColumn("title", label="Source", url_name=self.get_url_name("plan")),
             Column("get_state_display", label="Status", sort_key="state"),
             Column("added", label="To add", classname="on-wide-screens"),
             Column("changed", label="To update", classname="on-wide-screens"),

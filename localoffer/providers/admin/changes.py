@@ -16,13 +16,13 @@ from django.views.generic.detail import SingleObjectMixin
 from wagtail.admin import messages
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.panels import FieldPanel, ObjectList
-from wagtail.admin.ui.tables import BooleanColumn, Column, TitleColumn
+from wagtail.admin.ui.tables import BooleanColumn, Column
 from wagtail.admin.views import generic
 from wagtail.admin.viewsets.model import ModelViewSet
 from wagtail.admin.widgets import AdminAutoHeightTextInput
 
 from localoffer.admin_base.tables import DayColumn
-from localoffer.admin_base.views import BaseAdminView, ToDoFilter, WorkListViewSet
+from localoffer.admin_base.views import BaseAdminView, ToDoFilter, WorkListViewSet, WorkTitleColumn
 from localoffer.exceptions import ActionError
 from localoffer.models import ChangeRule, Patch, PatchRow, RowState, Status
 from localoffer.providers import editable_fields
@@ -313,7 +313,7 @@ class ChangeViewSet(WorkListViewSet):
     @cached_property
     def list_display(self) -> list[Column]:
         return [
-            TitleColumn("service", label="Listing", url_name=self.get_url_name("detail")),
+            WorkTitleColumn("service", label="Listing", url_name=self.get_url_name("detail")),
             Column("what", label="Fields", accessor=_format_fields),
             Column("state", label="Status", accessor=_format_status),
             Column("sender", label="From", classname="on-wide-screens"),

@@ -14,11 +14,11 @@ from django.views.generic import DetailView, FormView
 from django.views.generic.detail import SingleObjectMixin
 from wagtail.admin import messages
 from wagtail.admin.filters import WagtailFilterSet
-from wagtail.admin.ui.tables import BooleanColumn, Column, TitleColumn
+from wagtail.admin.ui.tables import BooleanColumn, Column
 from wagtail.admin.views import generic
 
 from localoffer.admin_base.tables import DayColumn
-from localoffer.admin_base.views import BaseAdminView, WorkListViewSet
+from localoffer.admin_base.views import BaseAdminView, WorkListViewSet, WorkTitleColumn
 from localoffer.exceptions import ActionError
 from localoffer.models import Claim, ClaimState, Service
 from localoffer.providers import editable_fields
@@ -167,7 +167,7 @@ class ClaimViewSet(WorkListViewSet):
     @cached_property
     def list_display(self) -> list[Column]:
         return [
-            TitleColumn("name", label="Listing", url_name=self.get_url_name("detail")),
+            WorkTitleColumn("name", label="Listing", url_name=self.get_url_name("detail")),
             BooleanColumn("is_new", label="New listing"),
             Column("get_state_display", label="Status"),
             Column("email", label="From", classname="on-wide-screens"),

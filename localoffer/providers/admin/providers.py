@@ -12,11 +12,11 @@ from django.utils.functional import cached_property
 from django.views.generic import FormView
 from django.views.generic.detail import SingleObjectMixin
 from wagtail.admin import messages
-from wagtail.admin.ui.tables import Column, TitleColumn
+from wagtail.admin.ui.tables import Column
 from wagtail.admin.views import generic
 
 from localoffer.admin_base.tables import DayColumn
-from localoffer.admin_base.views import BaseAdminView, WorkListViewSet
+from localoffer.admin_base.views import BaseAdminView, WorkListViewSet, WorkTitleColumn
 from localoffer.models import ProviderAccess, Trust
 from localoffer.providers.actions import claims
 from localoffer.providers.actions.trust import count_consecutive_accepted, is_trusted, set_trust
@@ -100,7 +100,7 @@ class ProviderViewSet(WorkListViewSet):
     @cached_property
     def list_display(self) -> list[Column]:
         return [
-            TitleColumn("provider", label="Provider", url_name=self.get_url_name("end")),
+            WorkTitleColumn("provider", label="Provider", url_name=self.get_url_name("end")),
             Column("of", label="Manages"),
             Column("role", label="Role", classname="on-wide-screens"),
             DayColumn("given_on", label="Since", sort_key="given_on"),

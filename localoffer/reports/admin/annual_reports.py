@@ -17,7 +17,7 @@ from wagtail.admin.ui.tables import Column
 from wagtail.admin.viewsets.model import ModelViewSet
 
 from localoffer.admin_base.tables import DayColumn
-from localoffer.admin_base.views import BaseAdminView, WorkListViewSet
+from localoffer.admin_base.views import BaseAdminView, WorkListViewSet, can_open
 from localoffer.exceptions import ActionError
 from localoffer.models import AnnualReport, ConsultedGroup, OfferReview
 from localoffer.reports.actions import (
@@ -135,6 +135,7 @@ class ReportView(BaseYearView, TemplateView):
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         review = OfferReview.objects.filter(begins=self.year.begins).first()
+        review_url = self._review_url(review)
         acts = [
             (action, self.year_url(self.act_url_name, code), action.refusals(self))
             for code, action in ACTIONS.items()
@@ -146,7 +147,7 @@ class ReportView(BaseYearView, TemplateView):
             paper=self.paper,
             worth=self.status_note,
             acts=acts if self.may("add") else [],
-            review_url=self._review_url(review),
+            review_url=review_url if can_open(self.request, review_url) else "",
             review=review,
             files=[("CSV", self.year_url(self.file_url_name, "csv"))]
             + ([("PDF", self.year_url(self.file_url_name, "pdf"))] if PDF.is_available() else []),

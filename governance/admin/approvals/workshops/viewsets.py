@@ -16,7 +16,7 @@ from governance.admin.approvals.workshops.forms import (
     DefaultRouteForm,
     PlanWorkshopForm,
 )
-from governance.admin.base import Crumb, form_view, get_blocking_errors
+from governance.admin.base import Crumb, form_view, get_blocking_errors, get_current_person
 from governance.admin.form_pages import post_data, process_form
 from governance.admin.ledger_views import FormScreen, LedgerViewSet
 from governance.approvals import selectors
@@ -105,7 +105,14 @@ class WorkshopViewSet(LedgerViewSet):
     def get_index_context(self, request: HttpRequest, context: dict[str, Any]) -> dict[str, Any]:
         with_workshop = selectors.current_workshops().values("edition")
         drafts = Edition.objects.filter(state=EditionState.DRAFTING).exclude(pk__in=with_workshop)
-        return {"drafts": drafts.select_related("document"), "has_route": selectors.workshop_routes().exists()}
+        by = get_current_person(request)
+        rows = []
+        for draft in drafts.select_related("document"):
+            errors = get_blocking_errors(workshops.validate_planning, edition=draft, by=by)
+            rows.append((draft, not errors))
+        has_route = selectors.workshop_routes().exists()
+        can_create_route = not has_route and not get_blocking_errors(default_route.validate_default_route, by=by)
+        return {"drafts": rows, "has_route": has_route, "can_create_route": can_create_route}
 
     def get_urlpatterns(self) -> list[URLPattern]:
         return [*super().get_urlpatterns(), path("default-route/", create_default_route, name="default-route")]
