@@ -87,7 +87,6 @@ def overdue_action_tasks(bodies: list[Body], on: date) -> TaskSource:
             title = "Chase an overdue action"
             context = f"{who}: {action.text} ({where})"
             url = reverse("governance_admin:act", args=["action", action.pk, "progress"])
-            subject = action.agenda_item or body
-            yield Task(day, title, "Update progress", subject, url, context=context, is_deadline=True)
+            yield Task(day, title, "Update progress", action, url, context=context, is_deadline=True)
 
     return TaskSource(overdue, build)
