@@ -124,8 +124,7 @@ def decide(
         wording="Resolved: that the strategy be approved.",
         decided_on=timezone.localdate(meeting.starts_at),
         by=cast.clerk,
-        **required_fields(outcome),
-        **fields,
+        **required_fields(outcome) | fields,
     )
     if confirmed:
         confirm.confirm_decision(decision=decision, by=cast.chair)

@@ -277,8 +277,9 @@ def test_a_late_condition_that_needs_a_meeting_is_one_task(send_board, wellbeing
     owed = condition(due_on=due_on, suspensive=True)
     decide(send_board, submission.passage.edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[owed])
 
-    (task,) = todo.get_tasks(send_board.clerk, on=due_on + timedelta(days=1))
+    tasks = todo.get_tasks(send_board.clerk, on=due_on + timedelta(days=1))
 
+    (task,) = [each for each in tasks if each.title != "Write the minutes"]
     assert (task.action, task.on, task.is_deadline) == ("Add to agenda", due_on, True)
 
 

@@ -94,19 +94,17 @@ def test_pages_agree_on_a_decision_to_confirm(cast, edition):
     assert len(todo.get_tasks(cast.chair)) == 1
 
 
-def test_pages_agree_on_a_condition():
-    board = making.board("Schools Forum")
-    officers.signed_in(board.chair, role="Chair")
-    edition = making.draft(board, slug="travel", titled="Travel policy")
-    making.submit(edition, making.route(board), board)
+def test_pages_agree_on_a_condition(cast, edition):
+    officers.signed_in(cast.chair)
+    approval_rounds.submit(cast, edition)
     asked = making.condition(changes_text=True, suspensive=True, discharging=Condition.Discharging.CHAIR)
-    decision = making.decide(board, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[asked])
-    check(edition, "Change the text", board.lead)
+    decision = approval_rounds.decide(cast, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[asked])
+    check(edition, "Change the text", cast.lead)
     assert decision.conditions.get().text not in repr(get_step(edition))
 
-    making.write(edition, "Every child can travel.", author=board.lead)
-    send_changes.send_for_sign_off(decision=decision, by=board.lead)
-    check(edition, "Accept or return changes", board.chair)
+    write(cast, edition, "Every child can travel.")
+    send_changes.send_for_sign_off(decision=decision, by=cast.lead)
+    check(edition, "Accept or return changes", cast.chair)
 
 
 def test_a_step_is_cached(edition, django_assert_max_num_queries):
