@@ -13,6 +13,7 @@ from cms.accounts.post_holders import actions, selectors
 from cms.models import User
 from governance import permissions
 from governance.bodies.access import list_missing_roles
+from signpost.caching.lookups import cache_until_changed
 from signpost.home.tasks import Group, TaskRow
 
 
@@ -24,7 +25,7 @@ def get_tasks(user: Any) -> Iterator[TaskRow]:
     if user.has_perm("cms.add_user"):
         yield from _invitation_task(today)
     if user.has_perm(permissions.PERMISSION):
-        yield from _link_tasks(user, today)
+        yield from _list_link_tasks(user.pk, today)
 
 
 def _missing_role_tasks(user: User) -> Iterator[TaskRow]:
@@ -51,9 +52,13 @@ def _invitation_task(today: date) -> Iterator[TaskRow]:
         yield TaskRow(Group.DUE_SOON, "Invite post holders", context, "View post holders", url, can_email_context=True)
 
 
-def _link_tasks(user: User, today: date) -> Iterator[TaskRow]:
+@cache_until_changed
+def _list_link_tasks(user_id: int, today: date) -> tuple[TaskRow, ...]:
+    rows = []
     for match in selectors.find_matches(today):
-        if not actions.validate_link(match=match, user=user):
+        if not actions.validate_link(match=match, user=User.objects.get(pk=user_id)):
             account = User.objects.get(pk=match.account_id)
             context = f"{account} ({account.email}) has been invited, but cannot act in their post or seat yet"
-            yield TaskRow(Group.DUE_SOON, "Link a new account", context, "Link account", actions.get_link_url(match))
+            url = actions.get_link_url(match)
+            rows.append(TaskRow(Group.DUE_SOON, "Link a new account", context, "Link account", url))
+    return tuple(rows)
