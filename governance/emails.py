@@ -4,10 +4,9 @@ They are sent after the transaction commits. Each names its document and the out
 """
 
 from collections.abc import Iterable
-from datetime import date
 
 from django.conf import settings
-from django.db.models import Exists, Model, OuterRef, Q
+from django.db.models import Model
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.text import Truncator, capfirst
@@ -15,7 +14,7 @@ from django.utils.text import Truncator, capfirst
 from governance import permissions
 from governance.ledger import visibility
 from governance.ledger.serializers import subject_of
-from governance.models import OPEN_STATES, Appointment, Decision, Edition, Membership, Paper, Person, Post, Submission
+from governance.models import OPEN_STATES, Decision, Edition, Paper, Person, Post, Submission
 from governance.models.redaction.reader import Redactor, unredacted
 from governance.states import GRANTING, ConditionState, EditionState
 from signpost.dates import format_date
@@ -215,17 +214,6 @@ def _notify_leads(edition: Edition, subject: str, message: str, *, path: str = "
     leads = permissions.holders(post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate())
     url = absolute_url(path or reverse("governance_admin:edition", args=[edition.pk]))
     notify(leads, subject, f"{message}\n\n{url}")
-
-
-def list_reachable_people(on: date) -> list[Person]:
-    """Return everyone who has a `contact_email`, except leavers: people whose posts and seats have all ended."""
-    posts = Appointment.objects.filter(person=OuterRef("pk"))
-    seats = Membership.objects.filter(person=OuterRef("pk"))
-    has_not_ended = Q(valid_to=None) | Q(valid_to__gte=on)
-    never_served = ~Exists(posts) & ~Exists(seats)
-    still_serves = Exists(posts.filter(has_not_ended)) | Exists(seats.filter(has_not_ended))
-    people = Person.objects.filter(never_served | still_serves).select_related("user")
-    return [person for person in people if person.contact_email]
 
 
 def get_account_email(person: Person) -> str:

@@ -6,10 +6,10 @@ from datetime import date, timedelta
 
 from django.db.models import F, Q
 
+from cms.accounts.post_holders.selectors import get_leavers, match_left
 from cms.models import User, WeeklyEmailPreference
 from governance.admin.dashboard import views as governance_tasks
 from governance.admin.plan.owner_views import can_own_actions
-from governance.emails import list_reachable_people
 from governance.models import Person
 from governance.models.redaction.reader import as_officer
 from governance.redaction.permissions import OfficerRedactor
@@ -30,10 +30,17 @@ class Recipient:
 
 
 def iter_recipients(today: date) -> Iterator[Recipient]:
-    for person in list_reachable_people(today):
-        yield Recipient(person.name, person.contact_email, person.user, person)
-    for user in User.objects.filter(is_active=True, person=None).order_by("pk"):
-        yield Recipient(user.get_full_name(), user.email, user, None)
+    """Yield everyone who has an address, except leavers and people whose account is deactivated."""
+    leavers = get_leavers(today, manager_id=0, is_superuser=True)  # all of them, whoever manages them
+    accounts = User.objects.filter(is_active=True).exclude(pk__in=leavers.values("pk"))
+    for user in accounts.select_related("person").order_by("pk"):
+        if person := getattr(user, "person", None):
+            yield Recipient(person.name, person.contact_email, user, person)
+        else:
+            yield Recipient(user.get_full_name(), user.email, user, None)
+    for person in Person.objects.filter(~match_left(today, person="pk"), user=None):
+        if person.contact_email:
+            yield Recipient(person.name, person.contact_email, None, person)
 
 
 def get_preference(user: User | None, person: Person | None) -> WeeklyEmailPreference:

@@ -57,6 +57,7 @@ OVERDUE = frozenset(
         f"{_NEW_LISTINGS}&ordering=due_on",
         f"{_CLAIMS}&ordering=due_on",
         "comment:overdue",
+        "comment:promised",
         "crisis-contacts:overdue",
         "report",
         "listing:unconfirmed",

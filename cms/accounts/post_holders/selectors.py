@@ -71,7 +71,7 @@ def get_leavers(on: date, *, manager_id: int, is_superuser: bool) -> QuerySet[Us
     roles = Group.objects.filter(user=OuterRef("pk"))
     has_holders_role = Q(Exists(roles.filter(name__in=access.HOLDERS_ROLES)))
     has_no_role = Q(~Exists(roles), is_superuser=False)
-    has_left = _holds(Q(), person="person") & ~_holds(access.match_not_ended(on), person="person")
+    has_left = match_left(on, person="person")
     leavers = User.objects.filter(has_left, has_holders_role | has_no_role, is_active=True).exclude(pk=manager_id)
     if not is_superuser:
         leavers = leavers.filter(is_superuser=False)
@@ -81,6 +81,11 @@ def get_leavers(on: date, *, manager_id: int, is_superuser: bool) -> QuerySet[Us
 @cache_until_changed
 def count_leavers(on: date, *, manager_id: int, is_superuser: bool) -> int:
     return get_leavers(on, manager_id=manager_id, is_superuser=is_superuser).count()
+
+
+def match_left(on: date, *, person: str) -> Q:
+    """Match the rows whose `person` field names someone whose posts and seats have all ended."""
+    return _holds(Q(), person=person) & ~_holds(access.match_not_ended(on), person=person)
 
 
 def _holds(period: Q, *, person: str) -> Q:

@@ -177,6 +177,17 @@ def test_a_leaver_gets_nothing(board, action, nia, remind):
     assert NIA not in remind(8)
 
 
+@pytest.mark.parametrize(("role", "is_emailed"), [("Board member", False), ("Editor", True)])
+def test_an_account_whose_seat_has_ended_is_emailed_only_if_it_has_another_job(board, remind, role, is_emailed):
+    person = making.person("Fran Former", signs_in=True)
+    person.user.groups.add(Role.objects.get(name=role))
+    period = {"valid_from": making.LONG_AGO, "valid_to": timezone.localdate()}
+    memberships.seat_member(person=person, body=board.body, seat=Seat.NHS, by=making.BY, **period)
+    assign(board, person, "Book the hall")
+
+    assert (person.user.email in remind()) == is_emailed
+
+
 def test_the_private_link_turns_it_off_only_when_confirmed(client, action, remind):
     url = find_private_url(remind(1)[NIA])
 
