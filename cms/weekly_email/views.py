@@ -23,7 +23,8 @@ class PreferenceForm(forms.Form):
     )
 
     def __init__(self, *args: Any, preference: WeeklyEmailPreference, **kwargs: Any) -> None:
-        super().__init__(*args, initial={"is_on": preference.is_on}, **kwargs)
+        super().__init__(*args, **kwargs)
+        self.initial["is_on"] = preference.is_on
         self.preference = preference
 
     def save(self) -> None:

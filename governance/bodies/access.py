@@ -96,7 +96,8 @@ def list_missing_accounts(on: date) -> list[AccessProblem]:
     is_unlinked = match_not_ended(on) & Q(person__user=None)
     posts = Appointment.objects.filter(is_unlinked)
     seats = Membership.objects.filter(is_unlinked, body__terms__legal_kind=LegalKind.INDIVIDUAL_MEMBER)
-    rows = [*posts.select_related("person", "body"), *seats.select_related("person", "body")]
+    rows: list[Appointment | Membership] = list(posts.select_related("person", "body"))
+    rows += seats.select_related("person", "body")
     return list_problems(held for held in rows if _must_sign_in(held))
 
 

@@ -1,11 +1,11 @@
 """The query parameters that each public URL reads."""
 
 from governance.public.presenters.decision_list import FILTERS
-from localoffer.whats_on.filters import SEARCH_PARAMETERS
+from localoffer.search.carried import CARRIED
 
 SEARCH = ("q", "near", "miles", "age", "need", "topic", "kind", "day", "time", "cost", "access", "sort", "page", "without",
-          "literal", "told", "language", "delivery", "season")  # fmt: skip
-WHATS_ON = ("from", "to", "when", "groups", "page", *SEARCH_PARAMETERS)
+          "literal", "about", "told", "language", "delivery", "season")  # fmt: skip
+WHATS_ON = ("from", "to", "when", "groups", "page", "print", "need", *CARRIED)
 ORUK = ("page", "per_page", "search", "format", "full", "full_service", "minimal", "modified_after", "taxonomy_term_id",
         "taxonomy_id", "parent_id", "top_only", "organization_id", "minimum_age", "maximum_age", "start_time", "end_time",
         "day", "postcode", "proximity")  # fmt: skip
@@ -20,7 +20,7 @@ PARAMETERS_BY_URL = {
     "/local-offer/places-to-go/": ("near", "miles", "age", "access", "cost", "day", "page"),
     "/local-offer/schools/": ("near", "miles", "age", "need", "type", "phase", "page"),
     "/local-offer/my-list/calendar.ics": ("ids",),
-    "/local-offer/my-list/": ("ids", "then"),
+    "/local-offer/my-list/": ("ids", "then", *CARRIED),
     "/local-offer/comments/": ("theme", "page"),
     "/local-offer/comments/new/": ("service", "guide"),
     "/api/oruk/v3/services": ORUK,

@@ -6,7 +6,8 @@ from typing import Any
 import pytest
 
 from localoffer.imports.actions.run import import_services
-from localoffer.listings.cards import build_card, format_age_range
+from localoffer.lib.formatting import format_age_range
+from localoffer.listings.cards import build_card
 from localoffer.listings.facets import get_facet_codes
 from localoffer.models import Service
 from localoffer.schedules.school_calendar import school_calendar
