@@ -73,13 +73,20 @@ FIND_BROKEN_WORDS = r"""() => {
 
 
 def assert_readable_with_large_text(page: Page) -> None:
-    """Double the size of the text, and assert that the page does not scroll sideways and no word is split.
+    """Double the browser's text size, and assert that the page does not scroll sideways and no word is split.
 
     Email and web addresses may be split, and so may a word that is wider than the page.
     """
-    page.evaluate("() => { document.documentElement.style.fontSize = '200%'; }")
-    assert page.evaluate(FIND_BROKEN_WORDS) == []
-    assert page.evaluate("() => document.documentElement.scrollWidth") <= page.viewport_size["width"]
+    settings = page.context.new_cdp_session(page)
+    settings.send("Page.setFontSizes", {"fontSizes": {"standard": 32}})
+    try:
+        _wait_for_layout(page)
+        assert page.evaluate("() => getComputedStyle(document.documentElement).fontSize") == "32px"
+        assert page.evaluate(FIND_BROKEN_WORDS) == []
+        assert page.evaluate("() => document.documentElement.scrollWidth") <= page.viewport_size["width"]
+    finally:
+        settings.send("Page.setFontSizes", {"fontSizes": {"standard": 16}})
+        settings.detach()
 
 
 def _wait_for_layout(page: Page) -> None:
