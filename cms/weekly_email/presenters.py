@@ -92,7 +92,7 @@ def _name_record(row: Model | None) -> str:
         case Meeting():
             return f"{row.body}, {format_date(timezone.localdate(row.starts_at))}"
         case Edition() | Indicator() | PlanAction():
-            return get_safe_name(row)
+            return get_safe_name(row) or "A private item"
         case MeetingAction() | Decision():
             return _add_place(get_safe_name(row, length=300), str(row.body))
         case AgendaItem():

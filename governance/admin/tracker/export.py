@@ -28,7 +28,7 @@ def _list_cells(row: Row) -> to_xlsx.Row:
     return [
         f"{row.title} (exempt)" if row.is_exempt else row.title,
         _describe_stage(row),
-        f"{row.step.waits_for or 'Nobody'}\n{row.step.title}".strip(),
+        _describe_wait(row),
         _describe_meeting(row),
         to_xlsx.Cell(row.days_late, fill=_LATE_FILL if row.days_late else ""),
         row.review_date or "None",
@@ -41,6 +41,11 @@ def _describe_stage(row: Row) -> str:
         return row.stage
     route = " > ".join(stage.title for stage in row.route)
     return f"{row.stage}\n{row.position}: {route}"
+
+
+def _describe_wait(row: Row) -> str:
+    lines = [row.step.waits_for, row.names, row.step_text, row.overdue_text]
+    return "\n".join(filter(None, lines)) or "Nobody"
 
 
 def _describe_meeting(row: Row) -> str:

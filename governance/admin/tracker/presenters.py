@@ -1,9 +1,12 @@
 """The tracker's rows: one for each document, with what needs attention first."""
 
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from typing import Any
+
+from django.template.defaultfilters import pluralize
 
 from governance.admin.next_steps.editions import get_step
 from governance.admin.next_steps.step import Step
@@ -11,10 +14,13 @@ from governance.admin.record_urls import get_detail_url
 from governance.admin.tracker.routes import NextMeeting, Progress, get_progress
 from governance.documents.review_dates import Review
 from governance.ledger.serializers import subject_of
-from governance.models import Document, Edition, PriorApproval
+from governance.models import Document, Edition, Person, PriorApproval
+from governance.models.redaction.reader import unredacted
+from governance.plan import selectors as plan_selectors
 from governance.public import route_steps
 from governance.redaction.permissions import redactor_for, rights_of
 from governance.states import EditionState
+from signpost.caching.lookups import cache_until_changed
 
 # Of a document's editions that are equally late, its row shows the first in this order.
 _TRACKED_STATES = (EditionState.IN_GOVERNANCE, EditionState.DRAFTING, EditionState.ADOPTED, EditionState.IN_FORCE)
@@ -32,7 +38,10 @@ class Row:
     stage: str
     route: Sequence[route_steps.Step] = ()
     step: Step = _NO_STEP
+    # The names of the people whose task the step is.
+    names: str = ""
     days_late: int = 0
+    overdue_actions: int = 0
     # How long a step with no due date has been waiting.
     days_waiting: int = 0
     meeting: NextMeeting | None = None
@@ -57,6 +66,19 @@ class Row:
         return ""
 
     @property
+    def overdue_text(self) -> str:
+        if not self.overdue_actions:
+            return ""
+        return f"{self.overdue_actions} plan action{pluralize(self.overdue_actions)} overdue"
+
+    @property
+    def step_text(self) -> str:
+        """The step's title. "No action is needed" would contradict an overdue action."""
+        if self.overdue_actions and not self.step.waits_for:
+            return ""
+        return self.step.title
+
+    @property
     def review_date(self) -> date | None:
         return self.review.edition.review_due_on if self.review else None
 
@@ -66,16 +88,42 @@ def list_rows(user: Any, today: date) -> list[Row]:
     tracker = _Tracker(user, today)
     documents = Document.objects.prefetch_related("editions", "prior_approvals").select_related("overseen_by")
     rows = [tracker.build_row(document) for document in documents if tracker.can_see(document)]
+    people = Person.objects.in_bulk({pk for row in rows for pk in row.step.people})
+    overdue_actions = _count_overdue_actions(today)
+    for row in rows:
+        row.names = ", ".join(sorted(people[pk].name for pk in row.step.people))
+        row.overdue_actions = overdue_actions[row.document.pk]
     return sorted(rows, key=_get_urgency)
 
 
-def _get_urgency(row: Row) -> tuple[int, bool, date, int, date, str]:
-    """Sort by days late, then by the next date of work in hand, then by the longest wait, then by review date."""
+@cache_until_changed
+def _count_overdue_actions(today: date) -> Counter[int]:
+    """Count the overdue actions of the plans in force, by document ID."""
+    counts: Counter[int] = Counter()
+    with unredacted():
+        for year in plan_selectors.approved_years():
+            if year.edition.state == EditionState.IN_FORCE:
+                priorities = plan_selectors.priorities_with_progress(year)
+                counts[year.edition.document_id] += len(plan_selectors.overdue_actions(priorities))
+    return counts
+
+
+def _get_urgency(row: Row) -> tuple[int, int, bool, date, int, date, str]:
+    """Sort by days late, overdue actions, the next date of work in hand, the longest wait and then review date."""
     dates = [row.step.due_on or date.max]
     if row.meeting and row.meeting.is_booked:
         dates.append(row.meeting.day or date.max)
     is_idle = not row.step.waits_for and not row.route
-    return -row.days_late, is_idle, min(dates), -row.days_waiting, row.review_date or date.max, row.title.casefold()
+    review_date = row.review_date or date.max
+    return (
+        -row.days_late,
+        -row.overdue_actions,
+        is_idle,
+        min(dates),
+        -row.days_waiting,
+        review_date,
+        row.title.casefold(),
+    )
 
 
 class _Tracker:

@@ -12,7 +12,10 @@ def assert_same_step(title, *, url, page, tracker, home=None):
     assert "".join(each.text for each in page.select("#now-step")) == title
 
     row = tracker.select_one(f'tbody a[href="{url}"]').find_parent("tr")
-    assert (title or "No action is needed") in row.text
+    if title:
+        assert title in row.text
+    else:
+        assert "No action is needed" in row.text or "overdue" in row.select("td")[1].text
     # Such as "Clerk, SEND Board" in the tracker, and "Waiting for the clerk of the SEND Board" on the page.
     for who in row.select(".tracker-who"):
         for part in who.text.lower().split(", "):

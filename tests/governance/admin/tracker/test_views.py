@@ -11,6 +11,7 @@ from django.urls import reverse
 from django.utils import timezone
 from openpyxl import load_workbook
 
+from cms.demo.dates import as_of
 from governance.admin import menu
 from governance.admin.next_steps.editions import get_step
 from governance.approvals.actions import default_route, submit, workshops
@@ -85,7 +86,10 @@ def test_a_row_says_who_has_a_draft_and_whether_it_is_on_the_next_agenda(cast, e
     day = timezone.localdate(meeting.starts_at)
     step = get_step(edition)
     shown = officers.words(chair.get(URL))
-    assert f"Stage 1 of 3 SEND Board {step.waits_for} {step.title} {day.day} {day:%b %Y} not on agenda" in shown
+    assert (
+        f"Stage 1 of 3 SEND Board {step.waits_for} {cast.clerk.name} {step.title} {day.day} {day:%b %Y} not on agenda"
+        in shown
+    )
 
     agenda.list_item(meeting=meeting, submission=submission, by=cast.clerk)
 
@@ -249,6 +253,22 @@ def test_a_chair_sees_each_priority_s_status_on_the_home_page(cast):
 
     progress.add_update(action=action, status="green", text="A trainer joined.", by=cast.lead)
     assert "Priority 1: Adulthood Green: on track 0 of 1 action complete" in officers.words(chair.get(url))
+
+
+def test_a_plan_with_an_overdue_action_is_late(cast, chair):
+    action = plans.draft_plan(cast).action
+    approval_rounds.adopt(cast, action.priority.year.edition)
+    assert "none late" in officers.words(chair.get(URL))
+
+    with as_of(timezone.now() + (action.due_on - timezone.localdate()) + timedelta(days=2)):
+        later = officers.signed_in(cast.chair)
+        shown = officers.words(later.get(URL))
+        sheet = get_sheet(later)
+
+    assert "1 late" in shown
+    assert "1 plan action overdue" in shown
+    assert "No action is needed" not in shown
+    assert "1 plan action overdue" in sheet[-1][2]
 
 
 def test_the_delivery_menu_does_not_repeat_wagtails_reports_label():
