@@ -46,6 +46,7 @@ CHECKED = {
         "governance/redaction/permissions.py:_bodies",
     ),
     "compares, counts or records the text without showing it": (
+        "cms/accounts/post_holders/selectors.py:find_matches",
         "governance/decisions/correction_notes.py:describe_action",
         "governance/decisions/correction_notes.py:describe_meeting",
         "governance/audit/attendance_history.py:add_headcount_changes",
