@@ -19,9 +19,9 @@ def live_demonstration(read_only_demo):
     return read_only_demo
 
 
-@pytest.fixture(autouse=True)
-def tile_referrers(settings):
-    """Serve blank tiles, and return the Referer header of each request."""
+@pytest.fixture(scope="module")
+def tile_server():
+    """Serve blank tiles from one port, because a cached page keeps the policy that names it."""
     referrers, tile = [], io.BytesIO()
     Image.new("RGB", (256, 256), "#dde5d5").save(tile, "PNG")
 
@@ -35,9 +35,17 @@ def tile_referrers(settings):
 
     with ThreadingHTTPServer(("127.0.0.1", 0), Tiles) as server:
         threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
-        settings.MAP_TILE_URL = f"http://127.0.0.1:{server.server_port}/{{z}}/{{x}}/{{y}}.png"
-        yield referrers
+        yield server.server_port, referrers
         server.shutdown()
+
+
+@pytest.fixture(autouse=True)
+def tile_referrers(settings, tile_server):
+    """Return the Referer header of each request for a tile."""
+    port, referrers = tile_server
+    settings.MAP_TILE_URL = f"http://127.0.0.1:{port}/{{z}}/{{x}}/{{y}}.png"
+    referrers.clear()
+    return referrers
 
 
 def test_map_loads_on_request_and_follows_the_results(live_demonstration, phone, tile_referrers):
