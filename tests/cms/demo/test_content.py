@@ -53,7 +53,7 @@ def test_demo_has_a_corrected_decision_and_action(demonstration):
 
 
 def test_scrutiny_has_an_officer_of_its_own(demonstration):
-    appointed = Appointment.objects.get(post=Post.SCRUTINY_OFFICER)
+    appointed = Appointment.objects.on(timezone.localdate()).get(post=Post.SCRUTINY_OFFICER)
     assert appointed.person.user.email == "scrutiny@example.org"
 
     assert appointed.body.slug == "scrutiny-board-2"
