@@ -66,6 +66,7 @@ def _build_urls() -> dict[str, str]:
     ids = {
         "edition": item.submission.passage.edition_id,
         "page": item.submission.passage.edition.page_id,
+        "document": item.submission.passage.edition.document_id,
         "meeting": meeting.pk,
         "item": item.pk,
         "submission": item.submission_id,
