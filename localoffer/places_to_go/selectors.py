@@ -57,6 +57,8 @@ def has_places() -> bool:
 
 
 def get_places() -> list[Place]:
+    if not has_places():  # the menu has already asked
+        return []
     return _load_places(dates.today())
 
 

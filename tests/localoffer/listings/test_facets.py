@@ -218,9 +218,11 @@ def test_card_text() -> None:
         "cost": "£2.50 to £6",
         "diagnosis": "No diagnosis needed",
         "drawing": "localoffer/illustrations/signpost.svg",
+        "must_wait": "full",
         "outside": "Outside Coventry",
         "waiting": "Full, with a wait of about 3 months (Nov 2026)",
         "when": "Every Saturday, 10am to midday, in term time",
+        "where": "Hall",
     }
 
 
