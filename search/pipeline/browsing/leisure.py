@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from search.backends import embedded_engine
-from search.documents import ADVICE_KINDS, SCHEDULE_FACETS
+from search.documents import ADVICE_KINDS, PAGE_KINDS, SCHEDULE_FACETS
 from search.lib import analysis
 from search.parser import HAPPENING
 from search.pipeline.urgent_results import put_first
@@ -31,7 +31,10 @@ def lead_with_attendable(result: SearchResult, request: SearchRequest) -> Search
     if request.sort != "best" or result.page > 1 or request.intent == Intent.ADVICE or not request.question:
         return result
     matches = [hit for hit in result.hits if not (hit.lacks or hit.closed or hit.kind in ADVICE_KINDS)]
-    if not matches or analysis.plain(result.hits[0].title) == analysis.plain(request.question):
+    if not matches:
+        return result
+    first = result.hits[0]
+    if first.kind not in PAGE_KINDS and analysis.plain(first.title) == analysis.plain(request.question):
         return result
     listings = embedded_engine().classify_leisure([hit.id for hit in matches])
     close = result.hits if request.cutoff else result.hits[:_CLOSE_RESULTS]

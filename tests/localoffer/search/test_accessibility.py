@@ -44,7 +44,12 @@ def counts(client, facet, **parameters):
 
 
 def sessions(client, **parameters):
-    return session_rows(page(client, WHATS_ON, **parameters))
+    """Return the rows that pass the filters, without those to check before you go."""
+    soup = page(client, WHATS_ON, **parameters)
+    for fold in soup.select(".day details"):
+        if "Check before you go" in fold.summary.text:
+            fold.decompose()
+    return session_rows(soup)
 
 
 @pytest.mark.parametrize("query", ["step-free access", "chess step free", "wheelchair chess", "chess with a ramp"])

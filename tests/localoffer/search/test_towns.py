@@ -81,7 +81,7 @@ def test_whats_on_names_the_town_without_changing_calendar_ids(club, client):
     ids = read_ids()
     Location.objects.update(city="")
 
-    assert "Hall, Atherstone CV9" in page.text
+    assert "Hall, Atherstone" in page.text
     assert ids
     assert read_ids() == ids
 

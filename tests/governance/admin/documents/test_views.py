@@ -36,7 +36,7 @@ def test_a_lead_officer_begins_an_edition_and_writes_it(lead, edition):
 def test_public_page_is_linked_only_once_it_exists(lead, cast, edition):
     link, screens = (
         f'href="{edition.document.get_absolute_url()}"',
-        [page(edition), reverse("governance_admin:editions")],
+        [page(edition), reverse("governance_admin:document", args=[edition.document_id])],
     )
     assert not any(link in lead.get(url).text for url in screens)
 
