@@ -46,7 +46,7 @@ def test_pages_and_calendars_say_that_it_ends_the_next_morning(client, sleepover
     listing = text(page(client, sleepover.get_absolute_url()))
 
     assert f"Every Friday, {HOURS}" in listing
-    assert f"Friday 27 November , {HOURS}" in listing
+    assert f"Friday 27 November, {HOURS}" in listing
     assert session_rows(page(client, WHATS_ON))[0].startswith(f"{HOURS} Sleepover")
     assert get_event(client).dtend.value == on(SATURDAY, 9)
 
