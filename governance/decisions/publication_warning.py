@@ -2,7 +2,8 @@
 
 from django.utils import timezone
 
-from governance.approvals.actions import adopt, advance
+from governance.approvals.actions import adopt
+from governance.approvals.effects import resolutions
 from governance.documents import approval_status
 from governance.ledger import visibility
 from governance.models import Condition, Decision, Passage
@@ -13,7 +14,7 @@ from signpost.dates import format_date
 def describe_publication(decision: Decision) -> str:
     """Say when the document will be published, or return "" if confirming the decision does not lead to that."""
     approval = _find_approval(decision)
-    if approval is None or approval.submission is None or not advance.is_last_approval(approval):
+    if approval is None or approval.submission is None or not resolutions.is_last_approval(approval):
         return ""
     passage = approval.submission.passage
     if visibility.private_editions().filter(pk=passage.edition_id).exists():

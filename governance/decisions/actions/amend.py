@@ -12,7 +12,8 @@ from typing import Any
 from django.utils import timezone
 
 from governance import permissions
-from governance.approvals.actions import advance, submit
+from governance.approvals.actions import submit
+from governance.approvals.effects import rounds
 from governance.decisions.actions import base as decision_base
 from governance.decisions.actions import delegated
 from governance.documents import amendments, approval_status, workflow
@@ -306,7 +307,7 @@ def mark_as_material(*, passage: Passage, reason: str, by: Person) -> Submission
         pin = passage.submissions.get().pin
         if pin is None:
             raise LookupError(f"{passage} has no text")
-        advance.close_passage(passage=passage, by=by, why=reason)
+        rounds.close_passage(passage=passage, by=by, why=reason)
         following = submit.continue_passage(passage=passage, change=Passage.Change.MATERIAL, reason=reason, by=by)
         submission = submit.submit_to_stage(
             passage=following, stage=approval_routes.stages(following)[0], pin=pin, by=by

@@ -8,7 +8,7 @@ from dataclasses import replace
 from django.utils import timezone
 
 from governance import permissions
-from governance.approvals.actions import advance
+from governance.approvals.effects import rounds
 from governance.decisions import shortfalls
 from governance.decisions.actions import base as decision_base
 from governance.documents import approval_status
@@ -216,7 +216,7 @@ def _validate_no_new_suspension(resolution: Resolution) -> list[str]:
     had_advanced = approval_routes.can_advance(
         stage, outcome=original.outcome, quorum_met=original.quorum_of_outcome.get("met")
     )
-    if not had_advanced or approval_status.has_unmet_conditions(original) or advance.can_return_to_stage(original):
+    if not had_advanced or approval_status.has_unmet_conditions(original) or rounds.can_return_to_stage(original):
         return []
     met = list(original.conditions.filter(state=ConditionState.MET))
     return [
@@ -242,7 +242,7 @@ def _validate_condition_stays_met(resolution: Resolution) -> list[str]:
     stays_met = (resolution.kind == Decision.Kind.CORRECTION) == (resolution.outcome in GRANTING)
     if stays_met or approval_status.has_unmet_conditions(condition.decision):
         return []
-    if resolution.kind == Decision.Kind.CORRECTION and advance.can_return_to_stage(condition.decision):
+    if resolution.kind == Decision.Kind.CORRECTION and rounds.can_return_to_stage(condition.decision):
         return []
     return [
         ErrorDetail(

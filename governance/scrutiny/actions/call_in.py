@@ -10,7 +10,8 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from governance import permissions
-from governance.approvals.actions import adopt, advance
+from governance.approvals.actions import adopt
+from governance.approvals.effects import rounds
 from governance.exceptions import ActionError, raise_if_errors
 from governance.ledger import chain, corrections
 from governance.meetings.actions import external as external_meetings
@@ -135,7 +136,7 @@ def answer_call_in(*, call_in: CallIn, state: CallInState, heard_at: Meeting, an
         call_in.state, call_in.heard_at, call_in.answer = state, heard_at, answer
         _save(call_in, f"call_in.{state.value}", by=by)
         if state == CallInState.REFERRED_BACK:
-            advance.resubmit_after_call_in(decision=call_in.decision, by=by, why=answer)
+            rounds.resubmit_after_call_in(decision=call_in.decision, by=by, why=answer)
         return call_in
 
 

@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from django.utils import timezone
 
-from governance.approvals.actions import advance
+from governance.approvals.effects import rounds
 from governance.files import actions as file_actions
 from governance.ledger import chain
 from governance.meetings.actions import agenda, papers, schedule, status
@@ -104,7 +104,7 @@ def test_the_public_reads_a_draft_before_it_is_decided(client, upcoming_meeting,
 def test_withdrawn_item_is_marked_on_published_agenda(client, upcoming_meeting, send_board, submission):
     publish_papers(upcoming_meeting, send_board.clerk)
     with chain.write_transaction():
-        advance.close_passage(passage=submission.passage, by=send_board.clerk, why="Rescinded by the body before.")
+        rounds.close_passage(passage=submission.passage, by=send_board.clerk, why="Rescinded by the body before.")
 
     assert "This item has been withdrawn" in text_at(client, f"/meetings/{upcoming_meeting.pk}/")
     assert "This item has been withdrawn" in text_at(client, f"/meetings/{upcoming_meeting.pk}/agenda/")

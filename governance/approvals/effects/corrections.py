@@ -1,0 +1,171 @@
+"""Change the effects of a decision that has been rescinded or corrected."""
+
+from governance.approvals.actions import adopt
+from governance.approvals.effects import conditions, resolutions, rounds
+from governance.documents import approval_status, workflow
+from governance.forward_plan import actions as forward_plan_actions
+from governance.ledger.actors import Actor
+from governance.models import (
+    OPEN_STATES,
+    Decision,
+    Edition,
+    Passage,
+    Pin,
+    Submission,
+)
+from governance.rules import approval_routes
+from governance.states import EditionState, Outcome, SubmissionState
+
+
+def apply_rescission(original: Decision, *, by: Actor) -> None:
+    """Return the edition to draft or, if it is in force, lapse it. A lapsed edition stays readable."""
+    conditions.reassess_condition(original, None, by=by)
+    conditions.lapse_conditions(original, by=by)
+    passage = rounds.find_dependent_round(original)
+    if passage is None:
+        return
+    edition = Edition.objects.select_for_update().get(pk=passage.edition_id)
+    if edition.state == EditionState.IN_FORCE:
+        rounds.set_edition_state(edition, EditionState.LAPSED, by=by)
+    elif _is_affected_by(original, edition):
+        rounds.close_passage(passage=passage, by=by)
+        rounds.set_edition_state(edition, EditionState.DRAFTING, by=by)
+    workflow.sync_workflow(edition)
+
+
+def _is_affected_by(decision: Decision, edition: Edition) -> bool:
+    """Return whether the edition is still in progress or was ended by this decision.
+
+    An edition that another body ended, or that its lead officer returned to draft or withdrew, is not affected.
+    """
+    ended_by_it = resolutions.FINAL_OUTCOME_STATES.get(Outcome(decision.outcome))
+    return edition.state in (EditionState.IN_GOVERNANCE, EditionState.ADOPTED, ended_by_it)
+
+
+def apply_correction(original: Decision, corrected: Decision, *, by: Actor) -> None:
+    """Substitute a correction, with its own conditions and date. If the outcome changes, so do its effects."""
+    conditions.reassess_condition(original, corrected, by=by)
+    waited = approval_status.has_unmet_conditions(original)
+    conditions.carry_over_met_conditions(original, corrected, by=by)
+    conditions.carry_over_sent_versions(original, corrected, by=by)
+    conditions.lapse_conditions(original, by=by)
+    if approval_routes.is_undecided(corrected):
+        forward_plan_actions.reopen_entries(taken_by=original.correction_chain, by=by)
+    if (
+        corrected.outcome == Outcome.DEFERRED != original.outcome
+        and original.submission is None
+        and original.agenda_item
+    ):
+        resolutions.add_to_work_programme(original.agenda_item, by=by)
+    if repeated := _find_needless_round(corrected):
+        rounds.withdraw_open_submissions(repeated, by=by, why=f"A decision of the {corrected.body} was corrected.")
+        resolutions.advance_to_next_stage(repeated, corrected, by=by)
+        return
+    final_state = resolutions.FINAL_OUTCOME_STATES.get(Outcome(corrected.outcome))
+    if final_state and (waiting := _find_round_asking_again(original)):
+        rounds.end_round(waiting, final_state, by=by)
+        return
+    passage = rounds.find_dependent_round(original)
+    if passage is None or original.submission is None:
+        return
+    stage = approval_routes.stage(passage, original.submission.stage)
+    met = original.quorum_of_outcome.get("met")
+    had_advanced = approval_routes.can_advance(stage, outcome=original.outcome, quorum_met=met)
+    advances = approval_routes.can_advance(stage, outcome=corrected.outcome, quorum_met=met)
+    ended, ends = (
+        resolutions.FINAL_OUTCOME_STATES.get(Outcome(decision.outcome)) for decision in (original, corrected)
+    )
+    if had_advanced and advances:
+        if waited and passage == original.submission.passage and passage.ended_at is None:
+            resolutions.advance_to_next_stage(passage, corrected, by=by)
+        elif approval_status.has_unmet_conditions(corrected) and rounds.can_return_to_stage(original):
+            rounds.return_to_stage(passage, original.submission, by=by)
+            workflow.sync_workflow(passage.edition)
+        else:
+            adopt.update_effective_date(edition=passage.edition, by=by)
+            workflow.sync_workflow(passage.edition)
+    elif (had_advanced, ended) != (advances, ends):
+        _apply_changed_outcome(passage, original, corrected, went_on=had_advanced, goes_on=advances, by=by)
+
+
+def _find_needless_round(corrected: Decision) -> Passage | None:
+    """Return a later round that is asking the body for an approval which, as corrected, it has already given."""
+    submission = corrected.submission
+    if submission is None:
+        return None
+    latest = _find_repeated_round(submission)
+    if latest and approval_status.acceptances(latest).get(submission.stage) == corrected:
+        return latest
+    return None
+
+
+def _find_round_asking_again(decision: Decision) -> Passage | None:
+    """Return a later round that waits for the body because this, its latest decision, settled nothing."""
+    submission = decision.submission
+    if submission is None or decision.outcome in resolutions.FINAL_OUTCOME_STATES:
+        return None
+    stage = approval_routes.stage(submission.passage, submission.stage)
+    if approval_routes.can_advance(stage, outcome=decision.outcome, quorum_met=decision.quorum_of_outcome.get("met")):
+        return None
+    latest = _find_repeated_round(submission)
+    if latest is None or submission.passage not in approval_status.get_continuous_passages(latest):
+        return None
+    current = Decision.objects.exclude_replaced().exclude_voided().filter(kind=Decision.Kind.RESOLUTION)
+    at_stage = current.filter(submission__passage__edition=latest.edition_id, submission__stage=submission.stage)
+    return None if at_stage.filter(pk__gt=decision.original.pk).exists() else latest
+
+
+def _find_repeated_round(submission: Submission) -> Passage | None:
+    """Return the edition's latest round if it has gone back to the submission's body, which has yet to decide."""
+    latest = submission.passage.edition.latest_passage
+    if latest is None or latest == submission.passage or latest.change != Passage.Change.AGAIN:
+        return None
+    waiting = latest.submissions.filter(stage=submission.stage, state__in=OPEN_STATES, decisions=None)
+    return latest if waiting.exists() else None
+
+
+def _is_last_decided(submission: Submission) -> bool:
+    later = submission.passage.submissions.filter(stage__gt=submission.stage)
+    return not later.filter(state=SubmissionState.DECIDED).exists()
+
+
+def _apply_changed_outcome(
+    passage: Passage, original: Decision, corrected: Decision, *, went_on: bool, goes_on: bool, by: Actor
+) -> None:
+    """Continue from the decided stage as if the corrected outcome had been recorded originally.
+
+    The edition goes to the next body, returns to the same body or ends. If it is in force, the previous edition is
+    restored. An edition that another body ended, or that its lead officer returned to draft, is left unchanged.
+    """
+    if original.submission is None:
+        return
+    if went_on and original.pin_id:
+        rounds.undo_coming_into_force(passage, by=by)
+    if went_on and passage.edition.state == EditionState.IN_FORCE:
+        # An imported edition has no text to send back to the body, so it lapses.
+        apply_rescission(original, by=by)
+    elif not _is_affected_by(original, passage.edition) or (not went_on and passage.started_at > original.recorded_at):
+        return
+    elif state := resolutions.FINAL_OUTCOME_STATES.get(Outcome(corrected.outcome)):
+        rounds.reopen_round(passage, original.submission, by=by)
+        rounds.end_round(passage, state, by=by)
+    elif not went_on and passage == original.submission.passage:
+        rounds.reopen_round(passage, original.submission, by=by)
+        resolutions.apply_resolution(corrected, original.submission, by=by)
+    elif goes_on:
+        # The amended text started another round, which ended when the minutes said it was not approved.
+        rounds.reopen_round(passage, original.submission, by=by)
+        resolutions.advance_to_next_stage(passage, corrected, by=by)
+    elif rounds.can_return_to_stage(original) and _is_last_decided(original.submission):
+        rounds.return_to_stage(passage, original.submission, by=by)
+        resolutions.apply_resolution(corrected, original.submission, by=by)
+    elif pin := _snapshot_to_reconsider(original, passage):
+        rounds.restart_round(passage=passage, pin=pin, by=by, why=f"The minutes of the {original.body} were corrected.")
+    else:
+        apply_rescission(original, by=by)
+
+
+def _snapshot_to_reconsider(original: Decision, passage: Passage) -> Pin | None:
+    """Return the current text, which a later body may have amended, without this body's own amendments."""
+    submitted = original.submission.pin if original.submission else None
+    return rounds.get_current_snapshot(passage) if original.pin == submitted else submitted
