@@ -45,15 +45,15 @@ from signpost.dates import format_date
 
 VERBS = {
     Outcome.APPROVED: "approved",
-    Outcome.APPROVED_WITH_CONDITIONS: "approved, with conditions",
+    Outcome.APPROVED_WITH_CONDITIONS: "approved with conditions",
     Outcome.ENDORSED: "endorsed",
     Outcome.AGREED_IN_PRINCIPLE: "agreed in principle",
     Outcome.NOTED: "noted",
     Outcome.DEFERRED: "deferred",
     Outcome.REFERRED_BACK: "referred back",
     Outcome.REJECTED: "rejected",
-    Outcome.WITHDRAWN: "agreed to withdraw",
-    Outcome.ENTERED_BY_MISTAKE: "did not decide this",
+    Outcome.WITHDRAWN: "withdrawn",
+    Outcome.ENTERED_BY_MISTAKE: "not decided",
 }
 
 # Outcomes that agree to something, as opposed to noting it.
@@ -192,28 +192,36 @@ def _get_page_queryset() -> DecisionQuerySet:
 
 
 def format_heading(decision: Decision, condition_count: int) -> str:
-    """Return the body, the outcome and the title of the edition or decision."""
+    """Return the subject, then the outcome and who decided it."""
     if decision.pin:
         title = decision.pin.title
     elif decision.submission:
         title = decision.submission.passage.edition.title
     else:
         title = decision.title
-    return f"{decision.decision_maker} {_describe_outcome(decision, condition_count)}: {title}"
+    return f"{title}: {_describe_outcome(decision, condition_count)} by {_describe_maker(decision)}"
+
+
+def _describe_maker(decision: Decision) -> str:
+    """Name the decision maker in the middle of a sentence."""
+    name = decision.decision_maker
+    if decision.signer:
+        return name[0].lower() + name[1:]
+    return f"the {name}"
 
 
 def _describe_outcome(decision: Decision, condition_count: int) -> str:
     is_granted = decision.outcome in GRANTING
     match decision.original.kind, condition_count:
         case Decision.Kind.RESCISSION, _:
-            return "rescinded" if is_granted else "did not rescind"
+            return "rescinded" if is_granted else "not rescinded"
         case Decision.Kind.DISCHARGE, _:
-            return f"decided a condition was {'' if is_granted else 'not '}met"
+            return "condition signed off" if is_granted else "condition not signed off"
         case _, 0:
             return VERBS[Outcome(decision.outcome)]
     verb = "agreed in principle" if decision.outcome == Outcome.AGREED_IN_PRINCIPLE else "approved"
     conditions = "one condition" if condition_count == 1 else f"{condition_count} conditions"
-    return f"{verb}, with {conditions}"
+    return f"{verb} with {conditions}"
 
 
 def build_page(decision: Decision) -> DecisionPage:

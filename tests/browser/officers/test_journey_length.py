@@ -173,7 +173,7 @@ def record_decision(journey: Journey, clerk: Page, meeting: str) -> None:
     journey.follow(clerk.get_by_role("button", name="Save attendance"))
     journey.follow(clerk.get_by_role("link", name="Record decision for item 1"))
     journey.select(clerk.get_by_label("Outcome"), "approved")
-    expect(clerk.locator("[data-heading]")).to_contain_text(f"approved: {TITLE}")
+    expect(clerk.locator("[data-heading]")).to_contain_text(f"{TITLE}: approved")
     checks.assert_accessible_after_animation(clerk)
     journey.follow(clerk.get_by_role("button", name="Save and finish"))
     expect(clerk.get_by_text("The chair can confirm it now.")).to_be_visible()

@@ -149,7 +149,7 @@ def test_public_outputs_show_decision_as_void(client, send_board, submission):
     mistake = settle(send_board, void(send_board, decision))
 
     page = officers.text(client.get(decision.get_absolute_url(), follow=True))
-    assert "SEND Board did not decide this: Strategy 2026" in page
+    assert "Strategy 2026: not decided by the SEND Board" in page
     assert delegated.VOID_WORDING in page
     assert VOID_REASON in page
     assert "Chair’s action" not in page

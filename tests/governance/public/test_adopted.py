@@ -94,7 +94,7 @@ def test_a_decision_says_what_was_decided_by_whom_and_on_which_text(client, adop
 
     text = text_at(client, f"/decisions/{decision.pk}/")
 
-    assert "SEND Board approved: Strategy 2026" in text
+    assert "Strategy 2026: approved by the SEND Board" in text
     assert "Resolved: that the strategy be approved." in text
     assert "This is the version that is published now." in text
     assert f"/decisions/{decision.pk}/text/" in text

@@ -38,7 +38,7 @@ def test_conditions_appear_in_heading_and_list(client, send_board, item):
 
     page = page_of(client, making.record(send_board, item, Outcome.APPROVED_WITH_CONDITIONS, conditions=[condition]))
 
-    assert "SEND Board approved, with one condition: " in page
+    assert "Strategy 2026: approved with one condition by the SEND Board" in page
     assert "Finance sign-off (Head of Finance), by" in page
     assert "cannot come into force until this is met." in page
 
@@ -51,7 +51,7 @@ def test_decision_shows_bodys_name_at_the_time(client, send_board, item):
 
     page = page_of(client, decision)
 
-    assert "SEND Board approved: " in page
+    assert "Strategy 2026: approved by the SEND Board" in page
     assert "Inclusion Board</a> (then called SEND Board)," in page
     assert client.get(f"/decisions/{decision.pk}.json").json()["body"] == "SEND Board"
 

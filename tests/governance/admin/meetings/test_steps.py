@@ -131,7 +131,7 @@ def test_a_drafts_heading_is_previewed_without_javascript(board, clerk):
 
     shown = read(clerk.post(reverse("governance_admin:item", args=[item.pk]), data))
 
-    assert shown.select_one("[data-heading]").text == "Youth Board approved: Strategy 2040"
+    assert shown.select_one("[data-heading]").text == "Strategy 2040: approved by the Youth Board"
     assert "Saving publishes this heading" in shown.text
 
 
