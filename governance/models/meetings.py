@@ -37,6 +37,16 @@ class Meeting(Ledgered):
         help_text="Used if the source gives no exact date, for example “June 2024”.",
     )
     place = models.CharField("venue", max_length=200, blank=True)
+    access_arrangements = models.TextField(
+        blank=True, help_text="For example, step-free access, a hearing loop or a quiet room. Shown to the public."
+    )
+    join_url = models.URLField(
+        "link to join online",
+        max_length=1000,
+        blank=True,
+        help_text="Sent to members with the agenda. It is published too if the body must meet in public by law "
+        "and no item is private.",
+    )
     state = models.CharField("status", max_length=15, choices=MeetingState, default=MeetingState.SCHEDULED)
     source = models.CharField(max_length=300, blank=True, help_text="The paper that this record was taken from.")
     # The meeting's ID (MId) in Modern.gov, and the URL of its official record.

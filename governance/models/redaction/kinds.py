@@ -1,13 +1,15 @@
 """Every kind of governance record, declared once.
 
 The ledger, redaction, erasure, legal holds, read permissions, the audit trail and their admin views all read `KINDS`.
-A test fails if a model or one of its text columns is missing from it.
+A system check fails if a model or one of its text columns is missing from it.
 """
 
 from collections.abc import Mapping
 from dataclasses import KW_ONLY, dataclass, field
 from enum import Enum
 from typing import Any
+
+from governance.models import meeting_fields
 
 # Pairs of a kind and the ORM lookup that leads to it.
 Lookups = tuple[tuple[str, str], ...]
@@ -234,7 +236,8 @@ _DOCUMENTS = (
 _MEETINGS = (
     Kind(
         "Meeting",
-        public=("place", "source", "short_notice_reason"),
+        ModelPolicy(Mutability.LEDGERED, by_digest=frozenset(meeting_fields.ENTRY_FIELDS)),
+        public=(*meeting_fields.DETAIL_FIELDS, "source", "short_notice_reason"),
         containers=(("meeting", "pk"),),
         depends_on=(("meeting", "continued_as"),),
         read_by=("body",),
