@@ -14,7 +14,7 @@ from governance.models.documents import Edition
 from governance.models.files import KeptFile
 from governance.models.snapshots import Pin
 from governance.models.submissions import CLOSED, Access, Submission
-from governance.states import HAS_MET, TO_COME, ItemState, MeetingState, Outcome, SubmissionState
+from governance.states import CALLED_OFF, HAS_MET, TO_COME, ItemState, MeetingState, Outcome, SubmissionState
 from signpost.caching.expiry import has_passed
 from signpost.database.history import History
 from signpost.dates import format_date
@@ -108,10 +108,15 @@ class Meeting(Ledgered):
         return self.papers_published_at is not None or self.state in {*HAS_MET, MeetingState.REPORTED}
 
     @property
+    def is_over(self) -> bool:
+        """Whether it is too late to attend: the meeting was called off, or must have ended."""
+        length = MAX_MEETING_LENGTH if self.has_start_time else timedelta(days=1)
+        return self.state in CALLED_OFF or has_passed(self.starts_at + length, timezone.now())
+
+    @property
     def is_unrecorded(self) -> bool:
         """Whether the meeting is past and nobody has recorded whether it was held."""
-        length = MAX_MEETING_LENGTH if self.has_start_time else timedelta(days=1)
-        return self.state in TO_COME and has_passed(self.starts_at + length, timezone.now())
+        return self.state in TO_COME and self.is_over
 
     @property
     def body_name(self) -> str:
