@@ -1,0 +1,1 @@
+"""Compare two rendered texts. Start with `engine.compare_html()`."""

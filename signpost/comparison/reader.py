@@ -1,0 +1,169 @@
+"""Read HTML into blocks and tables. Text in any element is read, so a new kind of block needs no code here."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from itertools import groupby, product
+
+from bs4 import BeautifulSoup
+from bs4.element import PageElement, Tag
+
+from signpost.comparison.blocks import Block, Mark, Row, Table
+from signpost.comparison.changes import Unit
+from signpost.comparison.inline import INLINE_TAGS, count_characters, read_inline
+
+_HEADINGS = ("h1", "h2", "h3", "h4", "h5", "h6")
+_UNITS = {**dict.fromkeys((*_HEADINGS, "summary"), Unit.HEADING), "caption": Unit.CAPTION, "figcaption": Unit.CAPTION}
+# By class or tag.
+_LAYOUTS = {
+    **{tag: f"heading level {tag[1]}" for tag in _HEADINGS},
+    ".callout": "information box",
+    ".govuk-warning-text": "warning box",
+    ".numbered-steps": "numbered steps",
+    "blockquote": "quotation",
+    "details": "accordion",
+    "ol": "numbered list",
+    "ul": "bulleted list",
+}
+_EMPTY_CELL = Block("", Unit.CELL)
+
+
+@dataclass(frozen=True, slots=True)
+class _Context:
+    """The facts that a block inherits from the elements around it."""
+
+    unit: Unit | None = None
+    layouts: tuple[Mark, ...] = ()
+    # The title of the accordion section or live block.
+    title: str = ""
+
+
+def read_html(html: str) -> list[Block | Table]:
+    return list(_Reader().read_children(BeautifulSoup(html, "html.parser"), _Context()))
+
+
+class _Reader:
+    def __init__(self) -> None:
+        self.headings: dict[str, str] = {}
+        self.starts = 0
+
+    def read_children(self, parent: Tag, context: _Context) -> Iterator[Block | Table]:
+        for is_inline, nodes in groupby(parent.children, key=_is_inline):
+            if is_inline:
+                yield from self._place(read_inline(nodes), context)
+                continue
+            for tag in nodes:
+                assert isinstance(tag, Tag)
+                yield from self._read_tag(tag, context)
+
+    def _read_tag(self, tag: Tag, context: _Context) -> Iterator[Block | Table]:
+        if tag.name in _HEADINGS and (heading := _get_text(tag)):
+            self.headings = {name: text for name, text in self.headings.items() if name < tag.name}
+            self.headings[tag.name] = heading
+        if tag.name in _UNITS:
+            context = replace(context, unit=_UNITS[tag.name])
+        if not context.title and (title := _get_title(tag)):
+            context = replace(context, title=title)
+        if layout := _get_layout(tag):
+            context = replace(context, layouts=(*context.layouts, Mark(layout)))
+        if layout or tag.name == "li":
+            self.starts += 1
+
+        if tag.name == "hr":
+            yield from self._place(Block("(horizontal line)"), context)
+        elif tag.name == "table" and not tag.find_parent("table"):
+            yield from self._read_table(tag, context)
+        else:
+            yield from self.read_children(tag, context)
+
+    def _place(self, block: Block, context: _Context) -> Iterator[Block]:
+        if block.text:
+            yield replace(
+                block,
+                unit=context.unit or block.unit,
+                marks=context.layouts + block.marks,
+                section=self._get_section(context),
+                starts=self.starts,
+            )
+            self.starts = 0
+
+    def _get_section(self, context: _Context) -> str:
+        return " > ".join(filter(None, (*self.headings.values(), context.title)))
+
+    def _read_table(self, table: Tag, context: _Context) -> Iterator[Block | Table]:
+        if table.caption:
+            yield from self._read_tag(table.caption, context)
+        rows = [row for row in table.find_all("tr") if row.find_parent("table") is table]
+        if grid := _read_grid(rows):
+            yield Table(grid, _count_heading_rows(rows), _get_text(table.caption), self._get_section(context))
+
+
+def _is_inline(node: PageElement) -> bool:
+    return not isinstance(node, Tag) or node.name in INLINE_TAGS
+
+
+def _get_text(tag: Tag | None) -> str:
+    return " ".join(tag.get_text().split()) if tag else ""
+
+
+def _get_title(tag: Tag) -> str:
+    if tag.name == "details":
+        return _get_text(tag.summary)
+    if "live-block" in tag.get_attribute_list("class"):
+        return _get_text(tag.select_one(".live-block__title"))
+    return ""
+
+
+def _get_layout(tag: Tag) -> str:
+    classes = [f".{name}" for name in tag.get_attribute_list("class")]
+    for selector in (*classes, tag.name):
+        if selector in _LAYOUTS:
+            return _LAYOUTS[selector]
+    return ""
+
+
+def _count_heading_rows(rows: list[Tag]) -> int:
+    for number, row in enumerate(rows):
+        if row.td and not row.find_parent("thead"):
+            return number
+    return len(rows)
+
+
+def _read_grid(rows: list[Tag]) -> tuple[Row, ...]:
+    cells: dict[tuple[int, int], Block] = {}
+    for y, row in enumerate(rows):
+        x = 0
+        for tag in row.find_all(("th", "td"), recursive=False):
+            while (y, x) in cells:
+                x += 1
+            cell = _read_cell(tag)
+            for down, across in product(_get_span(tag, "rowspan"), _get_span(tag, "colspan")):
+                merge = Mark("merge with the cell above" if down else "merge with the cell to the left")
+                cells[y + down, x + across] = replace(cell, marks=(*cell.marks, merge))
+            cells[y, x] = cell
+    if not cells:
+        return ()
+    columns = range(max(x for _, x in cells) + 1)
+    return tuple(Row(tuple(cells.get((y, x), _EMPTY_CELL) for x in columns)) for y in range(len(rows)))
+
+
+def _get_span(cell: Tag, attribute: str) -> range:
+    value = str(cell.get(attribute))
+    return range(int(value) if value.isdecimal() else 1)
+
+
+def _read_cell(tag: Tag) -> Block:
+    """Join a cell's paragraphs into one block."""
+    text = ""
+    marks = []
+    files: list[str] = []
+    for block in _Reader().read_children(tag, _Context()):
+        assert isinstance(block, Block)  # a nested table is read as paragraphs
+        offset = count_characters(text)
+        if offset:
+            marks.append(Mark("line break", offset))
+        marks.extend(replace(mark, start=mark.start + offset) for mark in block.marks)
+        files.extend(block.files)
+        text = f"{text} {block.text}".strip()
+    if text and tag.name == "th":
+        marks.append(Mark("heading style"))
+    return Block(text, Unit.CELL, tuple(marks), tuple(files))
