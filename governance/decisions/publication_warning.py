@@ -3,7 +3,7 @@
 from django.utils import timezone
 
 from governance.approvals.actions import adopt
-from governance.approvals.effects import resolutions
+from governance.approvals.actions.effects import resolutions
 from governance.documents import approval_status
 from governance.ledger import visibility
 from governance.models import Condition, Decision, Passage

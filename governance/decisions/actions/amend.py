@@ -13,7 +13,7 @@ from django.utils import timezone
 
 from governance import permissions
 from governance.approvals.actions import submit
-from governance.approvals.effects import rounds
+from governance.approvals.actions.effects import rounds
 from governance.decisions.actions import base as decision_base
 from governance.decisions.actions import delegated
 from governance.documents import amendments, approval_status, workflow

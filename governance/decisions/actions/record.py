@@ -8,7 +8,7 @@ from dataclasses import replace
 from django.utils import timezone
 
 from governance import permissions
-from governance.approvals.effects import rounds
+from governance.approvals.actions.effects import rounds
 from governance.decisions import shortfalls
 from governance.decisions.actions import base as decision_base
 from governance.documents import approval_status

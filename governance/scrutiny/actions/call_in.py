@@ -11,7 +11,7 @@ from django.utils import timezone
 
 from governance import permissions
 from governance.approvals.actions import adopt
-from governance.approvals.effects import rounds
+from governance.approvals.actions.effects import rounds
 from governance.exceptions import ActionError, raise_if_errors
 from governance.ledger import chain, corrections
 from governance.meetings.actions import external as external_meetings

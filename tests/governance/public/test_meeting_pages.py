@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from django.utils import timezone
 
-from governance.approvals.effects import rounds
+from governance.approvals.actions.effects import rounds
 from governance.files import actions as file_actions
 from governance.ledger import chain
 from governance.meetings.actions import agenda, papers, schedule, status

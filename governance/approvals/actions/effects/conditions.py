@@ -1,6 +1,6 @@
 """Meet, lapse, carry over and reopen the conditions of an approval."""
 
-from governance.approvals.effects import resolutions, rounds
+from governance.approvals.actions.effects import resolutions, rounds
 from governance.documents import approval_status, workflow
 from governance.ledger import chain
 from governance.ledger.actors import Actor
@@ -11,7 +11,7 @@ from governance.models import (
 from governance.states import GRANTING, ConditionState
 
 
-def meet_condition(decision: Decision, *, by: Actor) -> None:
+def meet_condition(*, decision: Decision, by: Actor) -> None:
     condition = Condition.objects.select_for_update().get(discharge=decision)
     if decision.outcome not in GRANTING:
         condition.discharge = condition.sent_version = None
@@ -26,16 +26,16 @@ def meet_condition(decision: Decision, *, by: Actor) -> None:
     if passage.ended_at is not None:
         rounds.republish(passage.edition)
     elif condition.suspensive:
-        resolutions.advance_to_next_stage(passage, condition.decision, by=by)
+        resolutions.advance_to_next_stage(passage=passage, decision=condition.decision, by=by)
 
 
-def lapse_conditions(decision: Decision, *, by: Actor) -> None:
+def lapse_conditions(*, decision: Decision, by: Actor) -> None:
     for condition in decision.conditions.filter(state=ConditionState.OPEN):
         condition.state = ConditionState.LAPSED
         chain.save_with_entry(condition, action="condition.lapsed", by=by)
 
 
-def carry_over_met_conditions(original: Decision, corrected: Decision, *, by: Actor) -> None:
+def carry_over_met_conditions(*, original: Decision, corrected: Decision, by: Actor) -> None:
     """Keep conditions met, so that correcting the minutes does not unpublish a text that is in force."""
     met = list(original.conditions.filter(state=ConditionState.MET))
     reworded = []
@@ -61,7 +61,7 @@ def _move_sign_off(previous: Condition, condition: Condition, *, by: Actor) -> N
     chain.save_with_entry(condition, action="condition.met", by=by)
 
 
-def carry_over_sent_versions(original: Decision, corrected: Decision, *, by: Actor) -> None:
+def carry_over_sent_versions(*, original: Decision, corrected: Decision, by: Actor) -> None:
     """Keep the changes that the lead officer has sent for a condition whose wording is the same."""
     for previous in original.conditions.filter(state=ConditionState.OPEN, sent_version__isnull=False):
         for condition in corrected.conditions.filter(state=ConditionState.OPEN, changes_text=True):
@@ -70,7 +70,7 @@ def carry_over_sent_versions(original: Decision, corrected: Decision, *, by: Act
                 chain.save_with_entry(condition, action="condition.recorded", by=by)
 
 
-def reassess_condition(original: Decision, corrected: Decision | None, *, by: Actor) -> None:
+def reassess_condition(*, original: Decision, corrected: Decision | None, by: Actor) -> None:
     """Reopen the condition that `original` discharged, unless the correction also discharges it."""
     condition = Condition.objects.select_for_update().filter(discharge=original).first()
     if condition is None:
@@ -87,7 +87,7 @@ def reassess_condition(original: Decision, corrected: Decision | None, *, by: Ac
     if submission is None:
         return
     if had_released and not stays_met and rounds.can_return_to_stage(condition.decision):
-        rounds.return_to_stage(submission.passage, submission, by=by)
+        rounds.return_to_stage(passage=submission.passage, submission=submission, by=by)
         workflow.sync_workflow(submission.passage.edition)
     elif submission.passage.ended_at is not None:
         rounds.republish(submission.passage.edition)

@@ -1,7 +1,7 @@
 """Apply a resolution: send the edition to the next body, another meeting or its authors, or adopt or end it."""
 
 from governance.approvals.actions import adopt, submit
-from governance.approvals.effects import rounds
+from governance.approvals.actions.effects import rounds
 from governance.documents import amendments, approval_status, workflow
 from governance.ledger import chain
 from governance.ledger.actors import Actor
@@ -27,7 +27,7 @@ FINAL_OUTCOME_STATES = {
 }
 
 
-def apply_resolution(decision: Decision, submission: Submission, *, by: Actor) -> None:
+def apply_resolution(*, decision: Decision, submission: Submission, by: Actor) -> None:
     submission = Submission.objects.select_for_update().get(pk=submission.pk)
     passage = submission.passage
     if passage.ended_at is not None:
@@ -36,9 +36,9 @@ def apply_resolution(decision: Decision, submission: Submission, *, by: Actor) -
     stage = approval_routes.stage(passage, submission.stage)
     outcome = Outcome(decision.outcome)
     if approval_routes.can_advance(stage, outcome=outcome, quorum_met=decision.quorum_of_outcome.get("met")):
-        advance_to_next_stage(passage, decision, by=by)
+        advance_to_next_stage(passage=passage, decision=decision, by=by)
     elif outcome in FINAL_OUTCOME_STATES:
-        rounds.end_round(passage, FINAL_OUTCOME_STATES[outcome], by=by)
+        rounds.end_round(passage=passage, state=FINAL_OUTCOME_STATES[outcome], by=by)
     else:
         submission.state = SubmissionState.PROPOSED
         chain.save_with_entry(submission, action="submission.relisted", by=by)
@@ -61,7 +61,7 @@ def _link_to_existing_item(submission: Submission, *, by: Actor) -> None:
         chain.save_with_entry(submission, action="submission.published", by=by)
 
 
-def add_to_work_programme(item: AgendaItem, *, by: Actor) -> None:
+def add_to_work_programme(*, item: AgendaItem, by: Actor) -> None:
     """Add a deferred item with no edition to the work programme, unless it is already there or on a future agenda."""
     body = item.meeting.body
     listed = AgendaItem.objects.listed().filter(meeting__body=body, meeting__state__in=TO_COME, title=item.title)
@@ -71,7 +71,7 @@ def add_to_work_programme(item: AgendaItem, *, by: Actor) -> None:
     chain.save_with_entry(work_item, action="work.planned", by=by)
 
 
-def advance_to_next_stage(passage: Passage, decision: Decision, *, by: Actor) -> None:
+def advance_to_next_stage(*, passage: Passage, decision: Decision, by: Actor) -> None:
     """Submit the exact text that was approved, never the latest draft, to the next body, or adopt the edition.
 
     Do nothing while a suspensive condition is open or if the decision has been replaced. An amendment may send the

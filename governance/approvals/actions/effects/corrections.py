@@ -1,7 +1,7 @@
 """Change the effects of a decision that has been rescinded or corrected."""
 
 from governance.approvals.actions import adopt
-from governance.approvals.effects import conditions, resolutions, rounds
+from governance.approvals.actions.effects import conditions, resolutions, rounds
 from governance.documents import approval_status, workflow
 from governance.forward_plan import actions as forward_plan_actions
 from governance.ledger.actors import Actor
@@ -17,19 +17,19 @@ from governance.rules import approval_routes
 from governance.states import EditionState, Outcome, SubmissionState
 
 
-def apply_rescission(original: Decision, *, by: Actor) -> None:
+def apply_rescission(*, original: Decision, by: Actor) -> None:
     """Return the edition to draft or, if it is in force, lapse it. A lapsed edition stays readable."""
-    conditions.reassess_condition(original, None, by=by)
-    conditions.lapse_conditions(original, by=by)
+    conditions.reassess_condition(original=original, corrected=None, by=by)
+    conditions.lapse_conditions(decision=original, by=by)
     passage = rounds.find_dependent_round(original)
     if passage is None:
         return
     edition = Edition.objects.select_for_update().get(pk=passage.edition_id)
     if edition.state == EditionState.IN_FORCE:
-        rounds.set_edition_state(edition, EditionState.LAPSED, by=by)
+        rounds.set_edition_state(edition=edition, state=EditionState.LAPSED, by=by)
     elif _is_affected_by(original, edition):
         rounds.close_passage(passage=passage, by=by)
-        rounds.set_edition_state(edition, EditionState.DRAFTING, by=by)
+        rounds.set_edition_state(edition=edition, state=EditionState.DRAFTING, by=by)
     workflow.sync_workflow(edition)
 
 
@@ -42,13 +42,13 @@ def _is_affected_by(decision: Decision, edition: Edition) -> bool:
     return edition.state in (EditionState.IN_GOVERNANCE, EditionState.ADOPTED, ended_by_it)
 
 
-def apply_correction(original: Decision, corrected: Decision, *, by: Actor) -> None:
+def apply_correction(*, original: Decision, corrected: Decision, by: Actor) -> None:
     """Substitute a correction, with its own conditions and date. If the outcome changes, so do its effects."""
-    conditions.reassess_condition(original, corrected, by=by)
+    conditions.reassess_condition(original=original, corrected=corrected, by=by)
     waited = approval_status.has_unmet_conditions(original)
-    conditions.carry_over_met_conditions(original, corrected, by=by)
-    conditions.carry_over_sent_versions(original, corrected, by=by)
-    conditions.lapse_conditions(original, by=by)
+    conditions.carry_over_met_conditions(original=original, corrected=corrected, by=by)
+    conditions.carry_over_sent_versions(original=original, corrected=corrected, by=by)
+    conditions.lapse_conditions(decision=original, by=by)
     if approval_routes.is_undecided(corrected):
         forward_plan_actions.reopen_entries(taken_by=original.correction_chain, by=by)
     if (
@@ -56,14 +56,16 @@ def apply_correction(original: Decision, corrected: Decision, *, by: Actor) -> N
         and original.submission is None
         and original.agenda_item
     ):
-        resolutions.add_to_work_programme(original.agenda_item, by=by)
+        resolutions.add_to_work_programme(item=original.agenda_item, by=by)
     if repeated := _find_needless_round(corrected):
-        rounds.withdraw_open_submissions(repeated, by=by, why=f"A decision of the {corrected.body} was corrected.")
-        resolutions.advance_to_next_stage(repeated, corrected, by=by)
+        rounds.withdraw_open_submissions(
+            passage=repeated, by=by, why=f"A decision of the {corrected.body} was corrected."
+        )
+        resolutions.advance_to_next_stage(passage=repeated, decision=corrected, by=by)
         return
     final_state = resolutions.FINAL_OUTCOME_STATES.get(Outcome(corrected.outcome))
     if final_state and (waiting := _find_round_asking_again(original)):
-        rounds.end_round(waiting, final_state, by=by)
+        rounds.end_round(passage=waiting, state=final_state, by=by)
         return
     passage = rounds.find_dependent_round(original)
     if passage is None or original.submission is None:
@@ -77,9 +79,9 @@ def apply_correction(original: Decision, corrected: Decision, *, by: Actor) -> N
     )
     if had_advanced and advances:
         if waited and passage == original.submission.passage and passage.ended_at is None:
-            resolutions.advance_to_next_stage(passage, corrected, by=by)
+            resolutions.advance_to_next_stage(passage=passage, decision=corrected, by=by)
         elif approval_status.has_unmet_conditions(corrected) and rounds.can_return_to_stage(original):
-            rounds.return_to_stage(passage, original.submission, by=by)
+            rounds.return_to_stage(passage=passage, submission=original.submission, by=by)
             workflow.sync_workflow(passage.edition)
         else:
             adopt.update_effective_date(edition=passage.edition, by=by)
@@ -140,29 +142,29 @@ def _apply_changed_outcome(
     if original.submission is None:
         return
     if went_on and original.pin_id:
-        rounds.undo_coming_into_force(passage, by=by)
+        rounds.undo_coming_into_force(passage=passage, by=by)
     if went_on and passage.edition.state == EditionState.IN_FORCE:
         # An imported edition has no text to send back to the body, so it lapses.
-        apply_rescission(original, by=by)
+        apply_rescission(original=original, by=by)
     elif not _is_affected_by(original, passage.edition) or (not went_on and passage.started_at > original.recorded_at):
         return
     elif state := resolutions.FINAL_OUTCOME_STATES.get(Outcome(corrected.outcome)):
-        rounds.reopen_round(passage, original.submission, by=by)
-        rounds.end_round(passage, state, by=by)
+        rounds.reopen_round(passage=passage, submission=original.submission, by=by)
+        rounds.end_round(passage=passage, state=state, by=by)
     elif not went_on and passage == original.submission.passage:
-        rounds.reopen_round(passage, original.submission, by=by)
-        resolutions.apply_resolution(corrected, original.submission, by=by)
+        rounds.reopen_round(passage=passage, submission=original.submission, by=by)
+        resolutions.apply_resolution(decision=corrected, submission=original.submission, by=by)
     elif goes_on:
         # The amended text started another round, which ended when the minutes said it was not approved.
-        rounds.reopen_round(passage, original.submission, by=by)
-        resolutions.advance_to_next_stage(passage, corrected, by=by)
+        rounds.reopen_round(passage=passage, submission=original.submission, by=by)
+        resolutions.advance_to_next_stage(passage=passage, decision=corrected, by=by)
     elif rounds.can_return_to_stage(original) and _is_last_decided(original.submission):
-        rounds.return_to_stage(passage, original.submission, by=by)
-        resolutions.apply_resolution(corrected, original.submission, by=by)
+        rounds.return_to_stage(passage=passage, submission=original.submission, by=by)
+        resolutions.apply_resolution(decision=corrected, submission=original.submission, by=by)
     elif pin := _snapshot_to_reconsider(original, passage):
         rounds.restart_round(passage=passage, pin=pin, by=by, why=f"The minutes of the {original.body} were corrected.")
     else:
-        apply_rescission(original, by=by)
+        apply_rescission(original=original, by=by)
 
 
 def _snapshot_to_reconsider(original: Decision, passage: Passage) -> Pin | None:

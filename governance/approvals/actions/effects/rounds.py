@@ -51,7 +51,7 @@ def restart_round(*, passage: Passage, pin: Pin, by: Actor, why: str = "") -> Pa
         first = submit.submit_to_stage(passage=new_passage, stage=_first_unapproved_stage(passage, pin), pin=pin, by=by)
         new_passage.first_stage = first.stage
         chain.save_with_entry(new_passage, action="passage.asks", by=by)
-        set_edition_state(edition, EditionState.IN_GOVERNANCE, by=by)
+        set_edition_state(edition=edition, state=EditionState.IN_GOVERNANCE, by=by)
         workflow.sync_workflow(edition)
         return new_passage
 
@@ -65,28 +65,28 @@ def _first_unapproved_stage(passage: Passage, pin: Pin) -> approval_routes.Stage
     raise LookupError(f"Every body on the route of {passage} has accepted this text.")
 
 
-def end_round(passage: Passage, state: EditionState, *, by: Actor) -> None:
+def end_round(*, passage: Passage, state: EditionState, by: Actor) -> None:
     close_passage(passage=passage, by=by)
     edition = Edition.objects.select_for_update().get(pk=passage.edition_id)
-    set_edition_state(edition, state, by=by)
+    set_edition_state(edition=edition, state=state, by=by)
     workflow.sync_workflow(edition)
 
 
 def close_passage(*, passage: Passage, by: Actor, why: str = "") -> None:
     """End the approval round and withdraw its open submissions."""
-    withdraw_open_submissions(passage, by=by, why=why)
+    withdraw_open_submissions(passage=passage, by=by, why=why)
     if passage.ended_at is None:
         passage.ended_at = timezone.now()
         chain.save_with_entry(passage, action="passage.ended", by=by, why=why)
 
 
-def withdraw_open_submissions(passage: Passage, *, by: Actor, why: str) -> None:
+def withdraw_open_submissions(*, passage: Passage, by: Actor, why: str) -> None:
     for submission in passage.submissions.filter(state__in=OPEN_STATES):
         submission.state = SubmissionState.WITHDRAWN
         chain.save_with_entry(submission, action="submission.withdrawn", by=by, why=why)
 
 
-def set_edition_state(edition: Edition, state: EditionState, *, by: Actor) -> None:
+def set_edition_state(*, edition: Edition, state: EditionState, by: Actor) -> None:
     if edition.state == state:
         return
     edition.state = state
@@ -110,21 +110,21 @@ def can_return_to_stage(decision: Decision) -> bool:
     return Edition.objects.filter(passages=passage, state__in=states).exists()
 
 
-def return_to_stage(passage: Passage, submission: Submission, *, by: Actor) -> None:
+def return_to_stage(*, passage: Passage, submission: Submission, by: Actor) -> None:
     """Take the edition out of force, or back from the next body. Later bodies' decisions stand."""
-    undo_coming_into_force(passage, by=by)
-    withdraw_open_submissions(passage, by=by, why=f"A decision of the {submission.body} was corrected.")
-    reopen_round(passage, submission, by=by)
+    undo_coming_into_force(passage=passage, by=by)
+    withdraw_open_submissions(passage=passage, by=by, why=f"A decision of the {submission.body} was corrected.")
+    reopen_round(passage=passage, submission=submission, by=by)
     record_changed.send(sender=Edition, pk=passage.edition_id)
 
 
-def undo_coming_into_force(passage: Passage, *, by: Actor) -> None:
+def undo_coming_into_force(*, passage: Passage, by: Actor) -> None:
     passage.edition = Edition.objects.select_for_update().get(pk=passage.edition_id)
     if passage.edition.state == EditionState.IN_FORCE:
         adopt.undo_coming_into_force(edition=passage.edition, by=by)
 
 
-def reopen_round(passage: Passage, submission: Submission, *, by: Actor) -> None:
+def reopen_round(*, passage: Passage, submission: Submission, by: Actor) -> None:
     """Reopen the approval round at the stage of `submission`."""
     submission = Submission.objects.select_for_update().get(pk=submission.pk)
     if submission.state != SubmissionState.DECIDED:
@@ -134,7 +134,7 @@ def reopen_round(passage: Passage, submission: Submission, *, by: Actor) -> None
         passage.ended_at = None
         chain.save_with_entry(passage, action="passage.reopened", by=by)
     edition = Edition.objects.select_for_update().get(pk=passage.edition_id)
-    set_edition_state(edition, EditionState.IN_GOVERNANCE, by=by)
+    set_edition_state(edition=edition, state=EditionState.IN_GOVERNANCE, by=by)
     passage.edition = edition
 
 
