@@ -141,7 +141,7 @@ def record(clerk: Page) -> None:
     type_into(item.get_by_role("textbox", name="Resolution"), "Resolved: that the strategy be approved.")
     type_into(item.get_by_label("Reason for late or missing papers"), "The papers went out by email.")
     set_a_condition(item)
-    expect(item.locator("[data-heading]")).to_contain_text("approved, with one condition")
+    expect(item.locator("[data-heading]")).to_contain_text("approved with one condition")
     press(item.get_by_role("button", name="Save and finish"))
     clerk.get_by_text("The chair can confirm it now.").wait_for()
     press(clerk.get_by_role("link", name="Strategy for the browser"))

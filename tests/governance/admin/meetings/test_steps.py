@@ -103,8 +103,8 @@ def test_one_condition_is_offered_with_its_required_fields_marked(board, clerk):
     ("outcome", "conditions", "verb"),
     [
         ("rejected", 0, "rejected"),
-        ("approved_with_conditions", 1, "approved, with one condition"),
-        ("agreed_in_principle", 1, "agreed in principle, with one condition"),
+        ("approved_with_conditions", 1, "approved with one condition"),
+        ("agreed_in_principle", 1, "agreed in principle with one condition"),
     ],
 )
 def test_the_preview_is_the_heading_that_gets_published(board, clerk, client, outcome, conditions, verb):
@@ -121,7 +121,7 @@ def test_the_preview_is_the_heading_that_gets_published(board, clerk, client, ou
     assert not item.decisions.exists()
     save(clerk, item, **typed)
 
-    assert heading == f"Youth Board {verb}: The strategy"
+    assert heading == f"The strategy: {verb} by the Youth Board"
     assert read(client.get(item.decisions.get().get_absolute_url())).h1.text == heading
 
 
