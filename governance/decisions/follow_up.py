@@ -153,8 +153,8 @@ def describe(found: FollowUp) -> list[str]:
 
 
 def describe_correction(decision: Decision) -> list[str]:
-    """Return the note that an entry corrects an earlier one, or an empty list."""
-    note = corrections.format_note(decision.corrected_on)
+    """Return the note that dates every correction since publication, or an empty list."""
+    note = corrections.format_dates(decision.correction_dates)
     return [f"{note}."] if note else []
 
 

@@ -94,12 +94,12 @@ def save_with_entry(row: Row, *, action: str, by: Actor, why: str = "") -> Row:
     return row
 
 
-def append_row(row: models.Model, *, action: str, by: Actor) -> LedgerEntry:
+def append_row(row: models.Model, *, action: str, by: Actor, why: str = "") -> LedgerEntry:
     """Append an entry with the values that `row` now reads from the database, without saving it."""
-    return append(actor=actor_reference(by), action=action, subject=subject_of(row), payload=_build_payload(row))
+    return append(actor=actor_reference(by), action=action, subject=subject_of(row), payload=_build_payload(row, why))
 
 
-def _build_payload(row: models.Model, why: str = "") -> dict[str, Any]:
+def _build_payload(row: models.Model, why: str) -> dict[str, Any]:
     payload: dict[str, Any] = {"row": serialize_row(row)}
     if context := decision_context(row):
         payload["reads"] = context

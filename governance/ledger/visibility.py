@@ -1,4 +1,4 @@
-"""Work out which rows are hidden from the public, and why: private items and later takedowns.
+"""Work out which rows are hidden from the public, and why: private items, embargoes and later takedowns.
 
 Their entries stay in the chain but are exported without payloads.
 """
@@ -8,18 +8,21 @@ from dataclasses import dataclass, field
 from functools import cache
 from typing import Any
 
-from django.db.models import Exists, Max, Model, OuterRef, Q, QuerySet, Subquery
+from django.db.models import CharField, Exists, Max, Model, OuterRef, Q, QuerySet, Subquery, Value
+from django.db.models.functions import Cast, Concat
 
 from governance.ledger.registry import get_model
 from governance.models import (
     AgendaItem,
     Appendix,
+    Attendance,
     Decision,
     Document,
     Edition,
     Erasure,
     KeptFile,
     LedgerEntry,
+    Meeting,
     Minutes,
     Paper,
     Passage,
@@ -55,6 +58,9 @@ PRIVATE_TEXTS = {
 # Models that hold a text amended by a body or to meet a condition, with the lookup to the snapshot. It has no
 # submission.
 AMENDED: dict[type[Model], str] = {Pin: "", PinnedFile: "pin__"}
+# The ledger action for attendance that was saved before it became public.
+ATTENDANCE_DRAFTED = "attendance.drafted"
+_NOT_PUBLISHED = "Not published"
 
 
 def grounds(*subjects: str) -> dict[str, str]:
@@ -65,7 +71,8 @@ def grounds(*subjects: str) -> dict[str, str]:
 
 @cache_until_changed
 def _grounds() -> dict[str, str]:
-    by_subject = dict.fromkeys(_private_draft_subjects(), "Private draft") | dict(_private_subjects())
+    by_subject = dict.fromkeys(_unpublished_subjects(), _NOT_PUBLISHED)
+    by_subject |= dict.fromkeys(_private_draft_subjects(), "Private draft") | dict(_private_subjects())
     by_subject |= dict.fromkeys(removed_subjects(), "Removed before publication")
     by_subject |= dict.fromkeys(removed_attachment_files(), "Removed from a response")
     with unredacted():
@@ -77,6 +84,43 @@ def _grounds() -> dict[str, str]:
     }
     by_subject |= {takedown.subject: takedown.get_ground_display() for takedown in hidden}
     return by_subject | {f"withholding:{takedown.pk}": takedown.get_ground_display() for takedown in hidden}
+
+
+def _unpublished_subjects() -> Iterator[str]:
+    for pk, condition, redated in Decision.objects.unpublished().values_list("pk", "conditions", "date_corrections"):
+        yield f"decision:{pk}"
+        if condition:
+            yield f"condition:{condition}"
+        if redated:
+            yield f"datecorrection:{redated}"
+    for pk in _unpublished_attendance().values_list("pk", flat=True):
+        yield f"attendance:{pk}"
+
+
+def meetings_with_public_record() -> QuerySet[Meeting]:
+    """Return the meetings with a published decision or published minutes. Either makes their attendance public."""
+    decisions = Decision.objects.published().filter(agenda_item__meeting=OuterRef("pk"))
+    minutes = Minutes.objects.filter(meeting=OuterRef("pk"), is_unpublished=False)
+    return Meeting.objects.filter(Exists(minutes) | Exists(decisions))
+
+
+def has_unpublished_attendance(meeting: Meeting) -> bool:
+    return _unpublished_attendance().filter(meeting=meeting).exists()
+
+
+@cache
+def _unpublished_attendance() -> QuerySet[Attendance]:
+    """Return a queryset to filter. It is built once, because building it takes longer than running it."""
+    subject = Concat(Value("attendance:"), Cast(OuterRef("pk"), CharField()))
+    was_drafted = Exists(LedgerEntry.objects.filter(subject=subject, action=ATTENDANCE_DRAFTED))
+    is_published = Exists(meetings_with_public_record().filter(pk=OuterRef("meeting")))
+    return Attendance.objects.filter(was_drafted, ~is_published).order_by()
+
+
+def _was_corrected_before_publication(entry: LedgerEntry) -> bool:
+    if entry.action != ATTENDANCE_DRAFTED:
+        return False
+    return LedgerEntry.objects.filter(subject=entry.subject, action=ATTENDANCE_DRAFTED, seq__gt=entry.seq).exists()
 
 
 @cache_until_changed
@@ -120,8 +164,8 @@ class PayloadFilter:
         if notices := self.hidden.parts.get(entry.subject):
             return next(iter(notices.values()))
         text = str(entry.payload.canonical)  # may be bytes after tampering
-        if _UNPUBLISHED in text:
-            return "Not published"
+        if _UNPUBLISHED in text or _was_corrected_before_publication(entry):
+            return _NOT_PUBLISHED
         repeats = self.hidden.repeated(text.replace('\\"', '"'), entry.subject)
         return "It repeats what is withheld" if repeats else None
 

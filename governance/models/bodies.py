@@ -128,6 +128,12 @@ class Body(Ledgered):
     how_to_attend = models.TextField(
         blank=True, help_text="How the public can attend, ask a question or request another format."
     )
+    clerk_contact = models.CharField(
+        "clerk’s contact details",
+        max_length=300,
+        blank=True,
+        help_text="Published on agendas. For example, a name and the team’s email address or phone number.",
+    )
     # Oldest first, as {"name": "SEND Board", "until": "2026-06-11"}. The date is inclusive.
     former_names = models.JSONField(default=list, blank=True, editable=False)
 
@@ -182,10 +188,14 @@ class Terms(Dated):
         LINK = "link", "The chair confirms using a one-time link"
         SHEET = "sheet", "A second officer confirms against the signed sheet"
 
+    class Publishing(models.TextChoices):
+        CONFIRMED = "confirmed", "When they are confirmed"
+        RECORDED = "recorded", "As soon as they are recorded"
+
     # These apply only to meetings that are run in Signpost.
     PROCEDURE_FIELDS = (
         *("quorum", "quorum_rule", "deciding", "casting_vote", "substitutes"),
-        *("confirming", "papers_days", "call_in_members"),
+        *("confirming", "publishing", "papers_days", "call_in_members"),
     )
 
     body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="terms")
@@ -206,6 +216,10 @@ class Terms(Dated):
     casting_vote = models.BooleanField(default=False, help_text="The chair has a casting vote if there is a tie.")
     substitutes = models.BooleanField(default=False, help_text="A member may send a substitute.")
     confirming = models.CharField("sign-off method", max_length=10, choices=Confirming, default=Confirming.CHAIR)
+    # The default is for upgraded sites and scripts. Forms and onboarding choose `CONFIRMED`.
+    publishing = models.CharField(
+        "decisions become public", max_length=10, choices=Publishing, default=Publishing.RECORDED
+    )
     papers_days = models.PositiveSmallIntegerField(
         "notice period for papers",
         default=5,

@@ -62,7 +62,14 @@ def _create_other_body(other: OtherBody, valid_from: date) -> Body:
         registers.save_record(row=body, by=SET_UP)
     if not body.terms.exists():
         call_in_days = CALL_IN_DAYS if other.kind == LegalKind.INDIVIDUAL_MEMBER else None
-        terms.agree_terms(body=body, legal_kind=other.kind, call_in_days=call_in_days, valid_from=valid_from, by=SET_UP)
+        terms.agree_terms(
+            body=body,
+            legal_kind=other.kind,
+            call_in_days=call_in_days,
+            publishing=Terms.Publishing.CONFIRMED,
+            valid_from=valid_from,
+            by=SET_UP,
+        )
     return body
 
 
@@ -78,6 +85,7 @@ def _create_body(board: NewBoard, kind: LegalKind, deciding: Terms.Deciding, val
             quorum_setting=Terms.Quorum.RULE,
             quorum_rule={"at_least": board.quorum},
             substitutes=True,
+            publishing=Terms.Publishing.CONFIRMED,
             valid_from=valid_from,
             by=SET_UP,
         )

@@ -1,7 +1,13 @@
 """Admin actions for committees, boards and people."""
 
 from governance.admin.action_views.base import GovernanceAction
-from governance.admin.bodies.forms import AmendMemberForm, AmendTermsForm, AmendVoteForm, CorrectHolderForm
+from governance.admin.bodies.forms import (
+    AmendMemberForm,
+    AmendTermsForm,
+    AmendVoteForm,
+    CorrectHolderForm,
+    PublishingForm,
+)
 from governance.bodies.actions import appointments, memberships, terms
 
 CORRECT_HOLDER = {
@@ -41,6 +47,14 @@ TERMS = {
         "mistaken",
         terms.validate_terms_amendment,
         form=AmendTermsForm,
+    ),
+    "publishing": GovernanceAction(
+        "Change when decisions become public",
+        "Updated: {about}.",
+        terms.change_publishing,
+        "terms",
+        terms.validate_publishing_change,
+        form=PublishingForm,
     ),
 }
 

@@ -27,6 +27,17 @@ class LegalKindSelect(forms.Select):
         return option
 
 
+def _publishing_field(*, required: bool) -> forms.ChoiceField:
+    return forms.ChoiceField(
+        choices=Terms.Publishing,
+        initial=Terms.Publishing.CONFIRMED,
+        required=required,
+        label="Decisions become public",
+        help_text="A decision that is waiting for confirmation also becomes public if you start its call-in period or "
+        "publish the draft minutes. Corrections made before then are not announced.",
+    )
+
+
 class TermsForm(forms.Form):
     """A body's terms of reference for a period, including its type and quorum."""
 
@@ -56,6 +67,7 @@ class TermsForm(forms.Form):
     )
     substitutes = forms.BooleanField(required=False, label="Substitutes allowed")
     confirming = forms.ChoiceField(choices=Terms.Confirming, initial=Terms.Confirming.CHAIR, label="Sign-off method")
+    publishing = _publishing_field(required=False)
     papers_days = forms.IntegerField(
         min_value=0,
         max_value=60,
@@ -106,6 +118,9 @@ class TermsForm(forms.Form):
             data[self.add_prefix(name)] = self.fields[name].initial or ""
         self.data = data
 
+    def clean_publishing(self) -> str:
+        return self.cleaned_data["publishing"] or self["publishing"].initial
+
     def clean(self) -> dict[str, Any]:
         values = self.cleaned_data
         if values.get("quorum_setting") == Terms.Quorum.RULE and not values.get("at_least"):
@@ -154,13 +169,21 @@ class AmendTermsForm(TermsForm, BaseActionForm):
         return {"agreed": agreed}
 
 
+class PublishingForm(PrefilledForm):
+    intro = (
+        "This applies to decisions and attendance that you record from now on. Anything that is public stays public."
+    )
+
+    publishing = _publishing_field(required=True)
+
+
 NEW_PERSON_HELP_TEXT = "If the person is not listed, add them under People first."
 
 
 def _terms_initial(terms: Terms) -> dict[str, Any]:
     """Return initial values from `terms`, without the dates, since new terms start later."""
     names = {"legal_kind", "edition", "deciding", "casting_vote", "substitutes", "confirming", "papers_days"}
-    names |= {"clause", "call_in_days", "call_in_until", "call_in_members"}
+    names |= {"clause", "publishing", "call_in_days", "call_in_until", "call_in_members"}
     among = {f"seat_{part['seat']}": part["at_least"] for part in terms.quorum_rule.get("among_them", [])}
     quorum_values = {"quorum_setting": terms.quorum, "at_least": terms.quorum_rule.get("at_least")} | among
     return {name: getattr(terms, name) for name in names} | quorum_values

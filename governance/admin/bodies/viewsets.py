@@ -86,7 +86,14 @@ class BodyAdmin(GovernanceModelAdmin):
     search_fields = ("name",)
     inspect_view_class = BodyInspect
     inspect_template_name = "governance/admin/bodies/body.html"
-    inspect_view_fields = ["about", "how_to_attend", "official_record", "official_record_url", "modern_gov_id"]
+    inspect_view_fields = [
+        "about",
+        "how_to_attend",
+        "clerk_contact",
+        "official_record",
+        "official_record_url",
+        "modern_gov_id",
+    ]
     edit_handler = ObjectList(
         [
             FieldPanel("name"),
@@ -94,6 +101,7 @@ class BodyAdmin(GovernanceModelAdmin):
             FieldPanel("slug"),
             FieldPanel("about"),
             FieldPanel("how_to_attend"),
+            FieldPanel("clerk_contact"),
             FieldPanel("official_record"),
             FieldPanel("official_record_url"),
             FieldPanel("modern_gov_id", help_text="The CId in the committee’s Modern.gov URL, if it has one."),

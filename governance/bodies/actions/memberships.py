@@ -13,7 +13,7 @@ from governance.bodies.actions.base import (
     validate_register_access,
 )
 from governance.exceptions import raise_if_errors
-from governance.ledger import chain
+from governance.ledger import chain, embargo
 from governance.ledger.actors import Actor
 from governance.ledger.serializers import subject_of
 from governance.models import (
@@ -136,7 +136,7 @@ def amend_vote(*, membership: Membership, voting: bool, substitute: bool, by: Pe
         if not substitute:
             for attendance in membership.attendance.filter(in_place_of__isnull=False):
                 attendance.in_place_of = None
-                chain.save_with_entry(attendance, action="attendance.recorded", by=by)
+                embargo.save_attendance(attendance, by=by)
         return membership
 
 

@@ -50,10 +50,12 @@ def agree_terms(
     call_in_days: int | None = None,
     call_in_until: time | None = None,
     call_in_members: int = 3,
+    publishing: Terms.Publishing = Terms.Publishing.RECORDED,
 ) -> Terms:
     """Add terms of reference for a body, starting on `valid_from`.
 
-    `edition` is the terms document, if it is held here, and `clause` cites the relevant part.
+    `edition` is the terms document, if it is held here, and `clause` cites the relevant part. Decisions are public
+    as soon as they are recorded, unless `publishing` is `CONFIRMED`.
     """
     with chain.write_transaction():
         agreed = Terms(
@@ -73,6 +75,7 @@ def agree_terms(
             call_in_days=call_in_days,
             call_in_until=call_in_until,
             call_in_members=call_in_members,
+            publishing=publishing,
         )
         raise_if_errors(model_errors(agreed) + validate_register_access(by=by, body=body) + validate_terms(agreed))
         return chain.save_with_entry(agreed, action="terms.agreed", by=by)
@@ -96,6 +99,26 @@ def amend_terms(*, mistaken: Terms, agreed: Mapping[str, Any], by: Person) -> Te
             )
             raise_if_errors([ErrorDetail(message, code="terms_in_use")])
         return row
+
+
+def change_publishing(*, terms: Terms, publishing: Terms.Publishing, by: Person) -> Terms:
+    """Set when the decisions recorded from now on become public. Terms that are in use allow this change."""
+    with chain.write_transaction():
+        terms = Terms.objects.select_for_update().get(pk=terms.pk)
+        raise_if_errors(validate_publishing_change(terms=terms, by=by))
+        terms.publishing = publishing
+        raise_if_errors(model_errors(terms))
+        return chain.save_with_entry(terms, action="terms.publishing_changed", by=by)
+
+
+def validate_publishing_change(*, terms: Terms, by: Person) -> list[str]:
+    errors = validate_register_access(by=by, body=terms.body)
+    if terms.body.is_recorded_elsewhere:
+        message = "Another team keeps this body’s record, so its decisions are public as soon as you enter them."
+        errors.append(ErrorDetail(message, code="recorded_elsewhere"))
+    if terms.valid_to and terms.valid_to < timezone.localdate():
+        errors.append(ErrorDetail("These terms of reference have ended. Change the current ones.", code="terms_ended"))
+    return errors
 
 
 def _get_external_starts(body: Body) -> dict[Decision, date | None]:

@@ -9,7 +9,7 @@ from governance.decisions.actions import ask_chair
 from governance.documents import approval_status, workflow
 from governance.documents.actions import snapshots
 from governance.forward_plan import actions as forward_plan_actions
-from governance.ledger import chain
+from governance.ledger import chain, embargo
 from governance.lib.dates import format_moment
 from governance.models import Basis, Body, Condition, Decision, Passage, Person, Pin, PlannedDecision, Post, Submission
 from governance.rules import approval_routes, effective_dates, resolutions, terms_of_reference
@@ -30,7 +30,7 @@ def save_decision(*, decision: Decision, resolution: Resolution, by: Person) -> 
     )
     decision.recorded_at, decision.recorded_by = timezone.now(), by
     action = "decision.struck_out" if decision.is_mistake else "decision.recorded"
-    chain.save_with_entry(decision, action=action, by=by, why=resolution.correction_reason)
+    embargo.save_decision(decision, action=action, by=by, why=resolution.correction_reason)
     for number, new in enumerate(resolution.conditions, start=1):
         row = Condition(decision=decision, number=number, **model_fields(new))
         if new.rewords:

@@ -16,7 +16,7 @@ from governance.lib.corrected_fields import CorrectedDateField, CorrectedJSONFie
 from governance.models.base import AppendOnly, GovernedQuerySet
 from governance.models.bodies import Body, Membership, Person
 from governance.models.ledger import LedgerEntry
-from governance.models.meetings import AgendaItem
+from governance.models.meetings import AgendaItem, Minutes
 from governance.models.snapshots import Pin
 from governance.models.submissions import CLOSED, Access, Basis, Submission
 from governance.states import GRANTING, CallInState, Outcome
@@ -66,6 +66,9 @@ def taken_in_private(way: str = "") -> Q:
 _SETTLED = Q(confirmation__isnull=False) | Q(basis__in=FROM_ANOTHER_RECORD)
 # A clerical correction that is stored as a decision. See `Decision.is_text_correction`.
 _TEXT_CORRECTION = Q(kind="resolution", pin__isnull=False, submission__isnull=True, concerns__isnull=False)
+# `Decision.is_direct_correction` for a decision at a meeting, and `Decision.is_mistake`.
+_DIRECT_CORRECTION = Q(kind="correction", concerns__agenda_item=F("agenda_item"))
+_VOIDS_DRAFT = Q(kind="resolution", outcome=Outcome.ENTERED_BY_MISTAKE)
 
 
 class DecisionQuerySet(GovernedQuerySet):
@@ -195,13 +198,29 @@ class DecisionQuerySet(GovernedQuerySet):
         subject = Concat(Value("decision:"), Cast(OuterRef("pk"), models.CharField()))
         return self.filter(Exists(LedgerEntry.objects.filter(subject=subject, action__in=RECORDING_ACTIONS)))
 
+    def published(self) -> "DecisionQuerySet":
+        """Return the decisions that are not, or are no longer, under embargo. Every public page follows this rule.
+
+        An embargo ends with confirmation, the notice that starts call-in, or the meeting's published minutes. It never
+        ends for a version that was replaced or voided first. `open()` also leaves out exempt decisions.
+        """
+        minutes = Minutes.objects.filter(meeting=OuterRef("agenda_item__meeting"), is_unpublished=False)
+        # Minutes show an officer's correction only once it is confirmed.
+        is_minuted = Q(Exists(minutes), replaced_by__isnull=True) & ~_DIRECT_CORRECTION
+        has_ended = _SETTLED | Q(published_notice__isnull=False) | is_minuted
+        was_public_when_replaced = Q(replaced_by__is_embargoed=False)
+        return self.filter(Q(is_embargoed=False) | was_public_when_replaced | (has_ended & ~_VOIDS_DRAFT))
+
+    def unpublished(self) -> "DecisionQuerySet":
+        return self.filter(~Exists(Decision.objects.published().filter(pk=OuterRef("pk"))), is_embargoed=True)
+
     def open(self) -> "DecisionQuerySet":
         """Return the public decisions, redacted.
 
         A correction or rescission of a private decision is private, as is the discharge of such a correction's
         condition. A public decision stays public if its text is later considered in private.
         """
-        queryset = self.in_ledger()
+        queryset = self.in_ledger().published()
         for prefix in CONCERNS_PREFIXES:
             queryset = queryset.exclude(taken_in_private(prefix))
         return queryset.for_the_public()
@@ -210,6 +229,7 @@ class DecisionQuerySet(GovernedQuerySet):
         """Return the private decisions that have a public title, ground and summary to show."""
         queryset = (
             self.in_ledger()
+            .published()
             .exclude_replaced()
             .with_later_status()
             .filter(taken_in_private())
@@ -343,6 +363,8 @@ class Decision(AppendOnly):
     recorded_by = models.ForeignKey(Person, null=True, on_delete=models.PROTECT, related_name="+")
     replaces = models.OneToOneField("self", null=True, on_delete=models.PROTECT, related_name="replaced_by")
     source = models.CharField(max_length=300, blank=True)
+    # Fixed when it is recorded. `is_published` says whether the embargo has ended.
+    is_embargoed = models.BooleanField("recorded under embargo", default=False)
 
     objects = DecisionQuerySet.as_manager()  # type: ignore[misc]  # django-stubs forbids what Django allows
 
@@ -415,6 +437,17 @@ class Decision(AppendOnly):
 
     def get_absolute_url(self) -> str:
         return reverse("governance:decision", args=[self.pk])
+
+    @property
+    def is_published(self) -> bool:
+        return not self.is_embargoed or Decision.objects.published().contains(self)
+
+    @property
+    def awaits_publication(self) -> bool:
+        """Whether confirming it would publish it."""
+        if self.is_settled or self.is_mistake or self.is_published:
+            return False
+        return Decision.objects.unconfirmed().contains(self)
 
     @property
     def has_public_page(self) -> bool:
@@ -494,8 +527,10 @@ class Decision(AppendOnly):
 
     @property
     def corrected_on(self) -> date | None:
-        """The date on which this entry took the place of an earlier one, or None if it has not."""
+        """The date on which this entry took the place of a published one, or None if it has not."""
         if self.kind != self.Kind.CORRECTION:
+            if self.is_embargoed:
+                return None
             # Matching an imported item to a draft also replaces an entry, but corrects nothing.
             is_re_recorded = self.replaces_id is not None and not self.is_mistake and not self.is_external
             return timezone.localdate(self.recorded_at) if is_re_recorded else None
@@ -506,6 +541,21 @@ class Decision(AppendOnly):
         if self.is_direct_correction:
             return timezone.localdate(self.confirmation.confirmed_at)
         return self.decided_on
+
+    @property
+    def previous_version(self) -> "Decision | None":
+        """The entry that this one corrects or re-records."""
+        return self.concerns if self.kind == self.Kind.CORRECTION else self.replaces
+
+    @property
+    def public_corrections(self) -> list["Decision"]:
+        """Each version up to this one that took the place of a published one, oldest first."""
+        earlier = self.previous_version.public_corrections if self.previous_version else []
+        return [*earlier, self] if self.corrected_on else earlier
+
+    @property
+    def correction_dates(self) -> list[date]:
+        return sorted({day for version in self.public_corrections if (day := version.corrected_on)})
 
     @property
     def quorum_of_outcome(self) -> dict[str, Any]:
@@ -530,8 +580,8 @@ class Decision(AppendOnly):
 
     @cached_property
     def redated_at(self) -> datetime | None:
-        """The time of the last correction to its date or shortfalls, if any. An annotation can preload it."""
-        return self.date_corrections.values_list("corrected_at", flat=True).last()
+        """The time of the last public correction to its date or shortfalls, if any. An annotation can preload it."""
+        return self.date_corrections.filter(was_public=True).values_list("corrected_at", flat=True).last()
 
     @property
     def last_corrected_on(self) -> date | None:
@@ -557,6 +607,7 @@ class DateCorrection(AppendOnly):
     decided_on = models.DateField("decision date")
     shortfalls = models.JSONField(default=list, blank=True)
     corrected_at = models.DateTimeField()
+    was_public = models.BooleanField("made after publication", default=True)
 
     def __str__(self) -> str:
         return f"Decision {self.decision_id}, {format_date(self.decided_on)}"

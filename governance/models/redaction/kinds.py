@@ -437,7 +437,7 @@ _MEMBERS = (
     ),
     Kind(
         "Body",
-        public=("about", "how_to_attend"),
+        public=("about", "how_to_attend", "clerk_contact"),
         never_public=dict.fromkeys(("name", "slug"), "the name of a committee, which its clerk can change"),
         read_by=("pk",),
     ),

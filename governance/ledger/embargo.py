@@ -1,0 +1,47 @@
+"""Decide whether a decision or attendance is recorded in public, or waits for publication.
+
+The answer is stored with what is recorded, so later terms of reference neither hide nor reveal it.
+`DecisionQuerySet.published()` says when the wait is over.
+"""
+
+from datetime import date
+
+from django.utils import timezone
+
+from governance.ledger import chain, visibility
+from governance.models import Attendance, Body, Decision, Meeting, Person, Terms
+from governance.rules import effective_dates, terms_of_reference
+
+
+def save_decision(decision: Decision, *, action: str, why: str, by: Person) -> None:
+    """Save a new decision with its embargo. Call inside a transaction."""
+    earlier = decision.replaces
+    if earlier:
+        decision.is_embargoed = not earlier.is_published
+    else:
+        decision.is_embargoed = _waits_for_confirmation(decision.body, effective_dates.day_of(decision))
+    if earlier and decision.is_embargoed and why:
+        # The new entry will be published whole as its proof, so the reason stays with the version that never is.
+        chain.append_row(earlier, action=chain.CORRECTED, by=by, why=why)
+        why = ""
+    chain.save_with_entry(decision, action=action, by=by, why=why)
+
+
+def save_attendance(attendance: Attendance, *, by: Person) -> Attendance:
+    """Save a member's attendance, with an entry that says whether it is public. Call inside a transaction."""
+    action = visibility.ATTENDANCE_DRAFTED if _is_attendance_embargoed(attendance.meeting) else "attendance.recorded"
+    return chain.save_with_entry(attendance, action=action, by=by)
+
+
+def _is_attendance_embargoed(meeting: Meeting) -> bool:
+    if meeting.attendance.exists():
+        return visibility.has_unpublished_attendance(meeting)
+    if not _waits_for_confirmation(meeting.body, timezone.localdate(meeting.starts_at)):
+        return False
+    return not visibility.meetings_with_public_record().contains(meeting)
+
+
+def _waits_for_confirmation(body: Body, day: date) -> bool:
+    """Follow today's terms or, if the body has none, those on the day of its business."""
+    terms = terms_of_reference.in_force(body, timezone.localdate()) or terms_of_reference.in_force(body, day)
+    return terms is not None and terms.publishing == Terms.Publishing.CONFIRMED
