@@ -12,7 +12,7 @@ class GovernanceConfig(AppConfig):
     verbose_name = "Governance"
 
     def ready(self) -> None:
-        from governance.checks import check_triggers
+        from governance.checks import check_text_columns, check_triggers
         from governance.consultations import signal_handlers as reviewer_links
         from governance.decisions import signal_handlers as chair_links
         from governance.evidence.signal_handlers import copy_citations
@@ -23,6 +23,7 @@ class GovernanceConfig(AppConfig):
         from governance.signals import priority_copied
         from signpost import reserved_urls
 
+        checks.register(check_text_columns, checks.Tags.models)
         checks.register(check_triggers, checks.Tags.database)
         reserved_urls.register()
         connection_created.connect(register_sqlite_functions)

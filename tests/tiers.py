@@ -71,6 +71,7 @@ EVERYDAY = (
     "tests/governance/ledger/test_chain.py",
     "tests/governance/lib/",
     "tests/governance/meetings/test_attendance.py",
+    "tests/governance/meetings/test_details.py",
     "tests/governance/minutes/",
     "tests/governance/packs/test_pdf.py",
     "tests/governance/plan/test_draft_plan.py",

@@ -14,6 +14,7 @@ from governance.admin.record_urls import get_item_url
 from governance.ledger import visibility
 from governance.meetings import minutes_text, papers
 from governance.models import AgendaItem, KeptFile, Meeting, Minutes, Paper
+from governance.models.meeting_fields import MINUTED_FIELDS
 from governance.models.redaction.reader import Redactor, as_the_public, unredacted
 from governance.redaction import report_files
 from governance.redaction.permissions import can_open_files
@@ -52,7 +53,7 @@ class _MeetingRecordSource(GovernanceSource):
 
 class MeetingSource(_MeetingRecordSource, TableSource):
     name_template = "{} meeting agenda"
-    text_fields = ("place",)
+    text_fields = MINUTED_FIELDS
 
     def get_queryset(self) -> QuerySet[Meeting]:
         return Meeting.objects.select_related("body").order_by("-starts_at", "pk")

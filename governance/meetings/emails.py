@@ -1,22 +1,23 @@
 """Emails to a meeting's members. Most have no account, so these link only to public pages."""
 
+from collections.abc import Collection
 from datetime import datetime
 
 from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.text import get_text_list
 
 from governance import permissions
 from governance.emails import absolute_url
 from governance.meetings import ical
+from governance.meetings.details import get_label, list_details
 from governance.models import CLOSED, Meeting, Person, Post
 from governance.rules import attendance
 from governance.states import MeetingState
 from signpost.background.mail import CALENDAR_FILE_TYPE
 from signpost.dates import format_date_time
 from signpost.mail import send_notification
-
-_UPDATE_CALENDAR = "If your calendar does not update itself, open the attachment."
 
 
 def notify_papers_published(meeting: Meeting) -> None:
@@ -25,7 +26,8 @@ def notify_papers_published(meeting: Meeting) -> None:
     clerks = permissions.holders(post=Post.CLERK, body=meeting.body, on=timezone.localdate())
     contacts = " or ".join(sorted(clerk.contact_email for clerk in clerks if clerk.contact_email))
     paragraphs = [
-        f"The {meeting.body_name} will meet on {_format_start(meeting)}.\nVenue: {_format_venue(meeting)}",
+        f"The {meeting.body_name} will meet on {_format_start(meeting)}.",
+        _format_details(meeting),
         f"Read the agenda pack (PDF). You do not need to sign in:\n{pack_url}",
         *_describe_exempt_papers(meeting),
         f"If you cannot attend, send your apologies to the clerk: {contacts}" if contacts else "",
@@ -39,21 +41,27 @@ def notify_late_papers(meeting: Meeting) -> None:
     _notify_members(meeting, "Supplementary papers", [intro, *_describe_exempt_papers(meeting)], with_calendar=False)
 
 
-def notify_venue_changed(meeting: Meeting) -> None:
-    intro = f"The venue has changed for the {_describe(meeting)}.\nNew venue: {_format_venue(meeting)}"
-    _notify_members(meeting, "Change of venue", [intro, _UPDATE_CALENDAR])
-
-
-def notify_time_changed(meeting: Meeting, *, old_start: datetime, old_place: str) -> None:
-    is_same_day = timezone.localdate(old_start) == attendance.day_of(meeting)
-    venue = "Venue" if meeting.place == old_place else "New venue"
-    paragraphs = [
-        f"The {meeting.body_name} will now meet on {_format_start(meeting)}, instead of {format_date_time(old_start)}.",
-        f"{venue}: {_format_venue(meeting)}",
-        "" if is_same_day else "If you cannot attend on the new date, send your apologies to the clerk.",
-        _UPDATE_CALENDAR,
-    ]
-    _notify_members(meeting, "Change of time" if is_same_day else "Change of date", paragraphs)
+def notify_meeting_changed(meeting: Meeting, *, old_start: datetime, changed: Collection[str]) -> None:
+    """Say that the start or the `changed` details are different, and give all the details as they are now."""
+    labels = get_text_list([get_label(name) for name in changed], "and")
+    is_new_day = timezone.localdate(old_start) != attendance.day_of(meeting)
+    if meeting.starts_at == old_start:
+        heading = f"Change of {labels}"
+        intro = f"We have changed the {labels} for the {_describe(meeting)}."
+    else:
+        heading = "Change of date" if is_new_day else "Change of time"
+        start = _format_start(meeting)
+        intro = f"The {meeting.body_name} will now meet on {start}, instead of {format_date_time(old_start)}."
+        if changed:
+            intro += f" We have also changed the {labels}."
+    paragraphs = [intro, _format_details(meeting)]
+    for name in changed:
+        if not getattr(meeting, name):
+            paragraphs.append(f"Please ignore the {get_label(name)} that we sent before.")
+    if is_new_day:
+        paragraphs.append("If you cannot attend on the new date, send your apologies to the clerk.")
+    paragraphs.append("If your calendar does not update itself, open the attachment.")
+    _notify_members(meeting, heading, paragraphs)
 
 
 def notify_meeting_called_off(meeting: Meeting) -> None:
@@ -108,5 +116,8 @@ def _format_start(meeting: Meeting) -> str:
     return f"{timezone.localdate(meeting.starts_at):%A} {format_date_time(meeting.starts_at)}"
 
 
-def _format_venue(meeting: Meeting) -> str:
-    return meeting.place or "to be confirmed"
+def _format_details(meeting: Meeting) -> str:
+    lines = [str(detail) for detail in list_details(meeting, for_members=True)]
+    if not meeting.place and not meeting.join_url:
+        lines.insert(0, "Venue: to be confirmed")
+    return "\n".join(lines)

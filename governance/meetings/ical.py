@@ -7,6 +7,7 @@ from uuid import NAMESPACE_URL, uuid5
 from django.conf import settings
 from django.utils import timezone
 
+from governance.meetings.details import list_details
 from governance.models import Meeting
 from governance.states import CALLED_OFF
 
@@ -30,7 +31,9 @@ def build_attachment(meeting: Meeting, *, url: str, recipient: str) -> tuple[str
     # Some calendars ignore the status, so the title gives it too.
     event.add("summary", f"{meeting.get_state_display()}: {meeting.body_name}" if is_off else meeting.body_name)
     event.add("location", meeting.place)
-    event.add("description", f"Agenda and papers: {url}\nThe end time is an estimate. Send apologies to the clerk.")
+    lines = [str(detail) for detail in list_details(meeting, for_members=True, is_over=is_off)]
+    lines += [f"Agenda and papers: {url}", "The end time is an estimate. Send apologies to the clerk."]
+    event.add("description", "\n".join(lines))
     event.add("url", url)
     event.add("organizer", f"mailto:{parseaddr(settings.DEFAULT_FROM_EMAIL)[1]}")
     event.add("attendee", f"mailto:{recipient}", parameters={"rsvp": "FALSE"})

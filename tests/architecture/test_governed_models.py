@@ -3,16 +3,17 @@
 import ast
 import inspect
 import re
+from dataclasses import replace
 from importlib import import_module
 
 import pytest
 from django.apps import apps
+from django.core.checks import run_checks
 
 from governance.ledger import registry as ledger_registry
 from governance.ledger import triggers
 from governance.ledger.registry import Mutability
 from governance.models.base import AppendOnly, GovernedQuerySet, Ledgered
-from governance.models.redaction.columns import text_columns
 from governance.models.redaction.kinds import KINDS
 from tests.databases import ROOT
 
@@ -47,14 +48,19 @@ def ledger_model_names():
     return {model.__name__ for model in ledger_registry.recorded_models()} | {"LedgerEntry", "LedgerPayload"}
 
 
-def test_every_model_is_declared():
-    assert {kind.model_name for kind in KINDS.values()} == set(governed_models())
+@pytest.mark.parametrize(
+    ("kind", "expected"),
+    [
+        (KINDS["meeting"], []),
+        (None, ["governance.E001"]),
+        (replace(KINDS["meeting"], public=KINDS["meeting"].public[1:]), ["governance.E002"]),
+        (replace(KINDS["meeting"], never_public={"place": "twice", "room": "gone"}), ["governance.E003"] * 2),
+    ],
+)
+def test_a_system_check_finds_text_that_redaction_would_miss(monkeypatch, kind, expected):
+    monkeypatch.setitem(KINDS, "meeting", kind)
 
-
-def test_every_text_column_is_declared_public_or_never_public():
-    for model in ledger_registry.recorded_models():
-        kind = KINDS[model._meta.model_name]
-        assert sorted([*kind.public, *kind.never_public]) == sorted(text_columns(model)), kind.name
+    assert [error.id for error in run_checks(tags=["models"]) if error.is_serious()] == expected
 
 
 @pytest.mark.parametrize(("kept", "base"), [(Mutability.APPEND_ONLY, AppendOnly), (Mutability.LEDGERED, Ledgered)])

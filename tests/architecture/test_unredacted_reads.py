@@ -42,6 +42,8 @@ CHECKED = {
         "governance/redaction/permissions.py:_select_private_rows",
     ),
     "reads names that cannot be redacted": (
+        "cms/integrations/council_area.py:_get_area_name",
+        "governance/indicators/areas.py:get_council",
         "governance/decisions/shortfalls.py:find_missing_implications",
         "governance/redaction/permissions.py:_bodies",
     ),

@@ -166,7 +166,13 @@ def _prepare_next_meeting(board: Body, clerk: Person, today: date) -> None:
     """Publish the Partnership Board's next agenda, for its members' home pages, correct its time and take apologies."""
     starts_at = moment(weekday(today + timedelta(weeks=5)), hour=10)
     meeting = schedule.schedule_meeting(
-        body=board, starts_at=starts_at, place="Council House, Committee Room 2", source=INVENTED, by=clerk
+        body=board,
+        starts_at=starts_at,
+        place="Council House, Committee Room 2",
+        access_arrangements="Step-free access, a hearing loop and a quiet room. Ask the clerk for a BSL interpreter.",
+        join_url="https://meet.example.org/partnership-board",
+        source=INVENTED,
+        by=clerk,
     )
     agenda.list_item(meeting=meeting, title="Apologies and declarations of interest", by=clerk)
     agenda.list_item(meeting=meeting, title="Minutes", by=clerk)
@@ -177,7 +183,6 @@ def _prepare_next_meeting(board: Body, clerk: Person, today: date) -> None:
     meeting = meeting_dates.correct_meeting(
         meeting=meeting,
         starts_at=starts_at.replace(minute=30),
-        place=meeting.place,
         reason="The room is booked from 10:30am.",
         by=clerk,
     )

@@ -11,7 +11,9 @@ from django.utils import timezone
 from governance.decisions.actions import meeting_dates
 from governance.meetings import papers
 from governance.meetings.actions import merge
+from governance.meetings.details import get_label
 from governance.models import Decision, Meeting, Person
+from governance.models.meeting_fields import DETAIL_FIELDS
 from governance.rules import attendance, effective_dates, terms_of_reference
 from governance.states import TO_COME, EditionState
 from signpost.dates import format_date, format_date_time, format_weekday_date
@@ -28,11 +30,11 @@ class Effects:
         return bool(self.warnings) or any(before != after for _, before, after in self.rows)
 
 
-def find_effects(meeting: Meeting, *, starts_at: datetime, place: str, reason: str, by: Person) -> Effects:
+def find_effects(meeting: Meeting, *, starts_at: datetime, reason: str, by: Person, **details: str) -> Effects:
     """Raise `ActionError` if the correction would be refused."""
     with transaction.atomic():
         before = dict(_list_facts(meeting))
-        corrected = meeting_dates.correct_dates(meeting=meeting, starts_at=starts_at, place=place, reason=reason, by=by)
+        corrected = meeting_dates.correct_dates(meeting=meeting, starts_at=starts_at, reason=reason, by=by, **details)
         after = dict(_list_facts(corrected))
         warnings = list(dict.fromkeys(_list_warnings(meeting, corrected)))
         transaction.set_rollback(True)
@@ -106,10 +108,12 @@ def _describe_merge(survivor: Meeting, discarded: Meeting) -> Iterator[str]:
         f"The {survivor.body} already has a meeting on that date. The two will be merged, with all their items and "
         "decisions. You cannot undo this. If it met twice, give each meeting its start time instead."
     )
-    for name, label in (("place", "venue"), ("official_record_url", "link to the minutes")):
+    labels = {name: get_label(name) for name in DETAIL_FIELDS}
+    labels["official_record_url"] = "link to the minutes"
+    for name, label in labels.items():
         value = getattr(survivor, name)
         if value and getattr(discarded, name) not in ("", value):
-            yield f"Each has a different {label}. The merged meeting will use “{value}”."
+            yield f"They differ in their {label}. The merged meeting will use “{value}”."
     if survivor.minutes.exists() and discarded.minutes.exists():
         yield "Each has a copy of the minutes. The merged meeting will show only one, so check it afterwards."
 

@@ -9,26 +9,35 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from governance.admin.base import get_current_person
-from governance.admin.base_forms import BaseActionForm, BaseCorrectionForm, ReasonForm
+from governance.admin.base_forms import ActionModelForm, BaseActionForm, BaseCorrectionForm, ReasonForm
 from governance.admin.fields import ClockInput, DayInput, MeetingChoiceField, set_queryset
 from governance.admin.meetings.correction_effects import find_effects
 from governance.exceptions import ActionError
+from governance.meetings.details import carry_details
 from governance.models import Body, Meeting, Minutes, Submission
+from governance.models.meeting_fields import DETAIL_FIELDS
 from governance.models.meetings import MET
 from governance.states import MeetingState
 
 
+def _add_detail_fields(form: forms.Form) -> None:
+    """Add the meeting's details, after its date and time."""
+    build_field = ActionModelForm.Meta.formfield_callback
+    form.fields.update(forms.fields_for_model(Meeting, DETAIL_FIELDS, formfield_callback=build_field))
+    form.order_fields(["body", "day", "begins", *DETAIL_FIELDS])
+
+
 class MeetingForm(forms.Form):
-    """The date and venue of a new meeting. Given a `submission`, the meeting is for that submission's board."""
+    """The date and details of a new meeting. Given a `submission`, the meeting is for that submission's board."""
 
     body = forms.ModelChoiceField(Body.objects.none(), empty_label=None, label="Committee or board")
     day = forms.DateField(widget=DayInput(), label="Date")
     begins = forms.TimeField(widget=ClockInput(), label="Start time", initial=time(14, 0))
-    place = forms.CharField(max_length=200, required=False, label="Venue", help_text="A room, or how to join online.")
     in_the_past = forms.BooleanField(required=False, label="This meeting has already taken place")
 
     def __init__(self, *args: Any, bodies: QuerySet[Body], submission: Submission | None = None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        _add_detail_fields(self)
         set_queryset(self, "body", bodies.filter(pk=submission.body_id) if submission else bodies)
 
     @property
@@ -40,9 +49,10 @@ class MeetingForm(forms.Form):
 class MeetingDateForm(BaseActionForm):
     day = forms.DateField(widget=DayInput(), label="Date")
     begins = forms.TimeField(widget=ClockInput(), label="Start time")
-    place = forms.CharField(max_length=200, required=False, label="Venue", help_text="Leave blank for the same venue.")
 
     def configure(self, about: Meeting) -> None:
+        _add_detail_fields(self)
+        self.initial.update(carry_details(about, {}))
         self.initial.setdefault("begins", timezone.localtime(about.starts_at).time())
 
     def clean(self) -> dict[str, Any]:
@@ -53,17 +63,18 @@ class MeetingDateForm(BaseActionForm):
 
 
 class AmendMeetingForm(BaseCorrectionForm):
-    """Correct a meeting's date, time or venue. If other dates would change, they are shown before saving."""
+    """Correct a meeting's date, time or details. If other dates would change, they are shown before saving."""
 
     intro_template = "governance/admin/meetings/_correction_effects.html"
 
     day = forms.DateField(widget=DayInput(), label="Date")
     begins = forms.TimeField(widget=ClockInput(), label="Start time")
-    place = forms.CharField(max_length=200, required=False, label="Venue", help_text="A room, or how to join online.")
 
     def configure(self, about: Meeting) -> None:
+        _add_detail_fields(self)
+        self.initial.update(forms.model_to_dict(about, DETAIL_FIELDS))
         start = timezone.localtime(about.starts_at)
-        self.initial.update(day=start.date(), begins=time(start.hour, start.minute), place=about.place)
+        self.initial.update(day=start.date(), begins=time(start.hour, start.minute))
         if about.is_external:
             # An unknown time is stored as midnight.
             self.fields["begins"].required = False
@@ -90,7 +101,7 @@ class AmendMeetingForm(BaseCorrectionForm):
 
 
 class RescheduleForm(MeetingDateForm, ReasonForm):
-    field_order = ("day", "begins", "place", "reason")
+    """A new date for a meeting, and the reason for it."""
 
 
 class RelistForm(BaseActionForm):

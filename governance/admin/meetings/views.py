@@ -29,6 +29,7 @@ from governance.meetings.actions import agenda, status
 from governance.meetings.actions import base as meeting_base
 from governance.meetings.actions import schedule as schedule_actions
 from governance.models import Meeting, Person, Submission
+from governance.models.meeting_fields import DETAIL_FIELDS
 from governance.public.views.exports import as_file
 from signpost.exports.formats import FORMATS
 
@@ -54,7 +55,7 @@ def schedule(request: HttpRequest, by: Person | None) -> HttpResponse:
     else:
         errors = [] if bodies else ["Only the clerk of a committee or board can schedule its meetings."]
     if by and meeting_form.is_valid():
-        values = {name: meeting_form.cleaned_data[name] for name in ("body", "place", "in_the_past")}
+        values = {name: meeting_form.cleaned_data[name] for name in ("body", "in_the_past", *DETAIL_FIELDS)}
         create = partial(_schedule, submission, starts_at=meeting_form.starts_at, by=by, **values)
         added = f" “{submission.passage.edition}” is on the agenda." if submission else ""
         if created := run_action(

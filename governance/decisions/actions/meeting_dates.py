@@ -1,4 +1,4 @@
-"""Correct a meeting's date, time or venue, or the date of a decision between meetings, and every date that follows."""
+"""Correct a meeting's start or details, or the date of a decision between meetings, and every date that follows."""
 
 from datetime import date, datetime
 
@@ -11,8 +11,10 @@ from governance.exceptions import raise_if_errors
 from governance.ledger import chain, corrections
 from governance.meetings.actions import external, merge, schedule
 from governance.meetings.actions.base import validate_clerk
+from governance.meetings.details import find_changes
 from governance.models import Basis, DateCorrection, Decision, Edition, Meeting, Person
 from governance.models.decisions.decision import DecisionQuerySet
+from governance.models.meeting_fields import MINUTED_FIELDS
 from governance.rules import attendance, effective_dates, terms_of_reference
 from governance.signals import record_changed
 from governance.states import HAS_MET, MeetingState
@@ -20,28 +22,29 @@ from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
 
-def correct_meeting(*, meeting: Meeting, starts_at: datetime, place: str, reason: str, by: Person) -> Meeting:
+def correct_meeting(*, meeting: Meeting, starts_at: datetime, reason: str, by: Person, **details: str) -> Meeting:
     """Correct the meeting. If that makes it a duplicate, merge the two and return the one that stays."""
     with chain.write_transaction():
         duplicate = merge.find_duplicate(Meeting.objects.get(pk=meeting.pk), starts_at)
-        meeting = correct_dates(meeting=meeting, starts_at=starts_at, place=place, reason=reason, by=by)
+        meeting = correct_dates(meeting=meeting, starts_at=starts_at, reason=reason, by=by, **details)
         if duplicate:
             return merge.merge_meetings(meeting=meeting, duplicate=duplicate, reason=reason, by=by)
         return meeting
 
 
-def correct_dates(*, meeting: Meeting, starts_at: datetime, place: str, reason: str, by: Person) -> Meeting:
+def correct_dates(*, meeting: Meeting, starts_at: datetime, reason: str, by: Person, **details: str) -> Meeting:
     """Correct the meeting, its decisions' dates and shortfalls, and the dates on which their editions take effect."""
     with chain.write_transaction():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
-        raise_if_errors(validate_meeting_correction(meeting=meeting, starts_at=starts_at, place=place, by=by))
+        raise_if_errors(validate_meeting_correction(meeting=meeting, starts_at=starts_at, by=by, **details))
         old_day = attendance.day_of(meeting)
         old_shortfalls = {decision: shortfalls.find_for_decision(decision) for decision in get_dated_decisions(meeting)}
         old_starts = {edition: _calculate_start(edition) for edition in get_dated_editions(meeting)}
-        # Adding a venue that was left blank corrects nothing that the public was told.
-        was_public = starts_at != meeting.starts_at or bool(meeting.place)
+        # Adding a detail that was left blank corrects nothing that the public was told.
+        replaced = [name for name in find_changes(meeting, details) if getattr(meeting, name)]
+        was_public = starts_at != meeting.starts_at or any(name in MINUTED_FIELDS for name in replaced)
 
-        with schedule.move_meeting(meeting=meeting, starts_at=starts_at, place=place, by=by):
+        with schedule.move_meeting(meeting=meeting, starts_at=starts_at, by=by, **details):
             corrections.save_correction(meeting, reason=reason, was_public=was_public, by=by)
 
         day = attendance.day_of(meeting)
@@ -75,12 +78,12 @@ def _move_editions(old_starts: dict[Edition, date | None], *, by: Person) -> Non
 
 
 def validate_meeting_correction(
-    *, meeting: Meeting, by: Person, starts_at: datetime | None = None, place: str | None = None
+    *, meeting: Meeting, by: Person, starts_at: datetime | None = None, **details: str | None
 ) -> list[str]:
     errors = _validate_officer(meeting, by)
     if meeting.state == MeetingState.DISCARDED:
         errors.append(ErrorDetail("This meeting has been discarded.", code="meeting_discarded"))
-    if starts_at == meeting.starts_at and place == meeting.place:
+    if starts_at == meeting.starts_at and not find_changes(meeting, details):
         errors.append(corrections.NOTHING_CHANGED)
     if errors or starts_at is None or starts_at == meeting.starts_at:
         return errors

@@ -251,7 +251,7 @@ def _start(published: moderngov.PublishedMeeting, body: Body, source: str, *, ac
             return existing
         meeting = existing or matches.find_entered_meeting(published, body) or Meeting(body=body)
         meeting.starts_at = published.starts_at
-        meeting.place = published.place
+        meeting.place = published.place or meeting.place
         if meeting.state != MeetingState.REPORTED:
             meeting.state = _choose_state(published)
         meeting.source = source[:300] or f"Modern.gov, meeting {published.id}"

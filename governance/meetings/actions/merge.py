@@ -8,6 +8,7 @@ from django.utils import timezone
 from governance.ledger import chain, corrections
 from governance.meetings.actions import external
 from governance.models import LegalHold, Meeting, Person, Withholding
+from governance.models.meeting_fields import DETAIL_FIELDS
 from governance.states import MeetingState
 from signpost.errors import ErrorDetail
 
@@ -75,9 +76,9 @@ def _must_stay(meeting: Meeting) -> bool:
 def _fill_in_details(survivor: Meeting, discarded: Meeting) -> None:
     if not survivor.has_start_time:
         survivor.starts_at = discarded.starts_at
-    survivor.place = survivor.place or discarded.place
-    survivor.source = survivor.source or discarded.source
-    survivor.official_record_url = survivor.official_record_url or discarded.official_record_url
+    for name in (*DETAIL_FIELDS, "source", "official_record_url"):
+        if not getattr(survivor, name):
+            setattr(survivor, name, getattr(discarded, name))
 
 
 def _move_agenda(source: Meeting, target: Meeting, by: Person) -> None:

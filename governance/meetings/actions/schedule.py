@@ -1,4 +1,7 @@
-"""Schedule a meeting, change its date and venue, or record a past one. Only the body's clerk can do this."""
+"""Schedule a meeting, change its date and details, or record a past one. Only the body's clerk can do this.
+
+`details` are the fields in `governance.models.meeting_fields`, such as `place`.
+"""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -12,6 +15,7 @@ from governance.lib import dates
 from governance.meetings import emails
 from governance.meetings.actions import apologies
 from governance.meetings.actions.base import run_elsewhere_error, validate_clerk
+from governance.meetings.details import find_changes, validate_details
 from governance.models import (
     Body,
     Meeting,
@@ -31,12 +35,13 @@ MAX_TIME_AHEAD = timedelta(days=10 * 365)
 
 
 def schedule_meeting(
-    *, body: Body, starts_at: datetime, by: Person, place: str = "", source: str = "", in_the_past: bool = False
+    *, body: Body, starts_at: datetime, by: Person, source: str = "", in_the_past: bool = False, **details: str
 ) -> Meeting:
     """Schedule a meeting. Pass `in_the_past` to enter one that has already taken place."""
     with chain.write_transaction():
         raise_if_errors(validate_schedule(body=body, starts_at=starts_at, by=by, in_the_past=in_the_past))
-        meeting = Meeting(body=body, starts_at=starts_at, place=place, source=source)
+        raise_if_errors(validate_details(details))
+        meeting = Meeting(body=body, starts_at=starts_at, source=source, **details)
         return chain.save_with_entry(meeting, action="meeting.scheduled", by=by)
 
 
@@ -64,35 +69,35 @@ def validate_schedule(*, body: Body, starts_at: datetime, by: Person, in_the_pas
     return errors + validate_start_time(body, starts_at)
 
 
-def amend_meeting(*, meeting: Meeting, starts_at: datetime, place: str, by: Person) -> Meeting:
-    """Change an upcoming meeting's venue or, until its papers are published, its time.
+def amend_meeting(*, meeting: Meeting, starts_at: datetime, by: Person, **details: str) -> Meeting:
+    """Change an upcoming meeting's details or, until its papers are published, its time.
 
-    A change of venue is emailed to the people who were sent the papers. A change of day withdraws any apologies.
+    A change is emailed to the people who were sent the papers. A change of day withdraws any apologies.
     """
     with chain.write_transaction():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
         raise_if_errors(validate_meeting_amendment(meeting=meeting, starts_at=starts_at, by=by))
-        with move_meeting(meeting=meeting, starts_at=starts_at, place=place, by=by):
+        with move_meeting(meeting=meeting, starts_at=starts_at, by=by, **details):
             return chain.save_with_entry(meeting, action="meeting.amended", by=by)
 
 
 @contextmanager
-def move_meeting(*, meeting: Meeting, starts_at: datetime, place: str, by: Person) -> Iterator[None]:
-    """Set the time and venue for the block to save, then send one email to the members of an upcoming meeting."""
+def move_meeting(*, meeting: Meeting, starts_at: datetime, by: Person, **details: str) -> Iterator[None]:
+    """Set the time and details for the block to save, then send one email to the members of an upcoming meeting."""
     old_start = meeting.starts_at
-    old_place = meeting.place
+    changes = find_changes(meeting, details)
+    raise_if_errors(validate_details(changes))
     is_upcoming = meeting.state in TO_COME and starts_at > timezone.now()
     if timezone.localdate(starts_at) != timezone.localdate(old_start):
         meeting.date_stated = ""
         if is_upcoming:
             apologies.withdraw_apologies(meeting=meeting, by=by)
     meeting.starts_at = starts_at
-    meeting.place = place
+    for name, text in changes.items():
+        setattr(meeting, name, text)
     yield
-    if is_upcoming and starts_at != old_start:
-        emails.notify_time_changed(meeting, old_start=old_start, old_place=old_place)
-    elif is_upcoming and place != old_place:
-        emails.notify_venue_changed(meeting)
+    if is_upcoming and (changes or starts_at != old_start):
+        emails.notify_meeting_changed(meeting, old_start=old_start, changed=changes)
 
 
 def validate_meeting_amendment(*, meeting: Meeting, by: Person, starts_at: datetime | None = None) -> list[str]:
@@ -100,7 +105,7 @@ def validate_meeting_amendment(*, meeting: Meeting, by: Person, starts_at: datet
     if meeting.state not in TO_COME:
         errors.append(
             ErrorDetail(
-                "The date and venue cannot be changed because the meeting’s status is "
+                "The date and details cannot be changed because the meeting’s status is "
                 f"“{meeting.get_state_display()}”.",
                 code="meeting_locked",
             )
@@ -133,18 +138,19 @@ def validate_meeting_amendment(*, meeting: Meeting, by: Person, starts_at: datet
 
 
 def record_historic_meeting(
-    *, body: Body, starts_at: datetime, source: str, by: Person, date_stated: str = "", place: str = ""
+    *, body: Body, starts_at: datetime, source: str, by: Person, date_stated: str = "", **details: str
 ) -> Meeting:
     """Record a past meeting known only from a source document. Its items can be listed; its decisions are imported."""
     with chain.write_transaction():
         raise_if_errors(validate_historic_meeting(body=body, starts_at=starts_at, source=source, by=by))
+        raise_if_errors(validate_details(details))
         meeting = Meeting(
             body=body,
             starts_at=starts_at,
             date_stated=date_stated,
-            place=place,
             source=source,
             state=MeetingState.REPORTED,
+            **details,
         )
         return chain.save_with_entry(meeting, action="meeting.reported", by=by)
 

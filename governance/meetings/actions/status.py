@@ -11,6 +11,7 @@ from governance.meetings import emails
 from governance.meetings.actions.base import release_submission, run_elsewhere_error, validate_clerk
 from governance.meetings.actions.schedule import move_meeting
 from governance.meetings.actions.unfinished_business import schedule_continuation, untaken_items, validate_new_date
+from governance.meetings.details import carry_details
 from governance.models import (
     CLOSED,
     CallIn,
@@ -122,8 +123,8 @@ def validate_call_off(*, meeting: Meeting, state: MeetingState, by: Person, reas
     return errors
 
 
-def postpone_meeting(*, meeting: Meeting, starts_at: datetime, reason: str, by: Person, place: str = "") -> Meeting:
-    """Postpone the meeting and return the new one, which has the same agenda.
+def postpone_meeting(*, meeting: Meeting, starts_at: datetime, reason: str, by: Person, **details: str) -> Meeting:
+    """Postpone the meeting and return the new one, which has the same agenda and any details not given.
 
     A later start on the same day is still the same meeting, so that is moved and returned.
     """
@@ -131,10 +132,10 @@ def postpone_meeting(*, meeting: Meeting, starts_at: datetime, reason: str, by: 
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
         raise_if_errors(validate_postponement(meeting=meeting, starts_at=starts_at, reason=reason, by=by))
         if timezone.localdate(starts_at) == timezone.localdate(meeting.starts_at):
-            with move_meeting(meeting=meeting, starts_at=starts_at, place=place or meeting.place, by=by):
+            with move_meeting(meeting=meeting, starts_at=starts_at, by=by, **carry_details(meeting, details)):
                 return chain.save_with_entry(meeting, action="meeting.amended", by=by, why=reason)
         meeting = _call_off(meeting, MeetingState.POSTPONED, reason=reason, by=by)
-        continuation = schedule_continuation(meeting, starts_at, place, by=by)
+        continuation = schedule_continuation(meeting, starts_at, by=by, **details)
         meeting.refresh_from_db()
         emails.notify_meeting_called_off(meeting)
         return continuation
@@ -147,7 +148,7 @@ def validate_postponement(
     return errors + validate_new_date(meeting, starts_at)
 
 
-def adjourn_meeting(*, meeting: Meeting, starts_at: datetime, reason: str, by: Person, place: str = "") -> Meeting:
+def adjourn_meeting(*, meeting: Meeting, starts_at: datetime, reason: str, by: Person, **details: str) -> Meeting:
     """Adjourn the meeting and return a new one with the outstanding items.
 
     Decisions taken before the adjournment remain valid and can still be recorded.
@@ -158,7 +159,7 @@ def adjourn_meeting(*, meeting: Meeting, starts_at: datetime, reason: str, by: P
         meeting.state = MeetingState.ADJOURNED
         chain.save_with_entry(meeting, action="meeting.adjourned", by=by, why=reason)
         _release_submissions(meeting, reason=reason, by=by)
-        return schedule_continuation(meeting, starts_at, place, by=by)
+        return schedule_continuation(meeting, starts_at, by=by, **details)
 
 
 def validate_adjournment(

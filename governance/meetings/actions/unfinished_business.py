@@ -1,6 +1,7 @@
 """Carry a meeting's unfinished business forward to another meeting."""
 
 from datetime import datetime
+from typing import Any
 
 from django.db.models import QuerySet
 from django.utils import timezone
@@ -11,6 +12,7 @@ from governance.meetings.actions import papers
 from governance.meetings.actions.agenda import list_item
 from governance.meetings.actions.base import validate_clerk
 from governance.meetings.actions.schedule import schedule_meeting, validate_schedule, validate_start_time
+from governance.meetings.details import carry_details
 from governance.models import (
     AgendaItem,
     Meeting,
@@ -69,12 +71,12 @@ def validate_carry_forward(*, meeting: Meeting, by: Person, onto: Meeting | None
     return errors
 
 
-def carry_forward_to_new_meeting(*, meeting: Meeting, starts_at: datetime, by: Person, place: str = "") -> Meeting:
+def carry_forward_to_new_meeting(*, meeting: Meeting, starts_at: datetime, by: Person, **details: str) -> Meeting:
     """Schedule a meeting for the outstanding items and return it."""
     with chain.write_transaction():
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
         raise_if_errors(validate_carry_forward_to_new_meeting(meeting=meeting, starts_at=starts_at, by=by))
-        return schedule_continuation(meeting, starts_at, place, by=by)
+        return schedule_continuation(meeting, starts_at, by=by, **details)
 
 
 def validate_carry_forward_to_new_meeting(
@@ -115,8 +117,11 @@ def untaken_items(meeting: Meeting) -> QuerySet[AgendaItem]:
     return not_taken.select_related("submission", "work_item__decision").order_by("number")
 
 
-def schedule_continuation(meeting: Meeting, starts_at: datetime, place: str, *, by: Person) -> Meeting:
-    onto = schedule_meeting(body=meeting.body, starts_at=starts_at, place=place or meeting.place, by=by)
+def schedule_continuation(
+    meeting: Meeting, starts_at: datetime, place: str = "", *, by: Person, **details: str
+) -> Meeting:
+    carried: dict[str, Any] = carry_details(meeting, {"place": place, **details})
+    onto = schedule_meeting(body=meeting.body, starts_at=starts_at, by=by, **carried)
     carry_forward(meeting=meeting, onto=onto, by=by)
     return onto
 

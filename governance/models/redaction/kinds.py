@@ -581,7 +581,13 @@ _WITHOUT_ENTRIES = (
     Kind("LedgerEntry", _APPEND_ONLY),
     Kind("LedgerPayload", _APPEND_ONLY),
     # Bulk data: each import or edit is recorded against the indicator.
-    Kind("Reading", _FREE),
+    Kind(
+        "Reading",
+        _FREE,
+        never_public=dict.fromkeys(
+            ("area_code", "area_name", "dfe_code", "region_code", "release", "symbol"), "the label of a statistic"
+        ),
+    ),
     # Anonymous answers with no text, which are only ever counted.
     Kind("ConsultationResponse", _FREE),
     # The keys of private links. Sending them is recorded against the round.
@@ -589,9 +595,9 @@ _WITHOUT_ENTRIES = (
     # Only stops an email from being sent twice.
     Kind("ConfirmationRequest", _FREE),
     # Page counts only.
-    Kind("PackLayout", _FREE),
+    Kind("PackLayout", _FREE, never_public={"volume": "a code"}),
     # A Wagtail workflow task, recreated whenever it is missing.
-    Kind("BoardStageTask", _FREE),
+    Kind("BoardStageTask", _FREE, never_public={"name": "for editors"}),
 )
 
 KINDS: dict[str, Kind] = {
