@@ -25,6 +25,13 @@ def get_editors() -> QuerySet[User]:
 
 class _ApprovalLock(WorkflowLock):
     def get_message(self, user: Any) -> str:
+        message = self._describe_wait(user)
+        if not self.object.permissions_for_user(user).can_unpublish():
+            return message
+        url = reverse("wagtailadmin_pages:unpublish", args=[self.object.pk])
+        return format_html('{} You can still <a href="{}">unpublish the live page</a>.', message, url)
+
+    def _describe_wait(self, user: Any) -> str:
         if self.task.get_actions(self.object, user):
             return format_html(
                 'This page is waiting for approval. <a href="{}">Approve it or request changes</a>.',

@@ -36,6 +36,12 @@ class _ApprovalPermissions(PagePermissionTester):
     def can_set_view_restrictions(self) -> bool:
         return bool(super().can_publish())
 
+    def can_unpublish(self) -> bool:
+        """Ignore the lock on an edit that waits for approval or its go-live date, but not an editor's own lock."""
+        if super().can_unpublish():
+            return True
+        return bool(self.page.live and not self.page.locked and super().can_publish() and is_approval_required())
+
     def can_unschedule(self) -> bool:
         return bool(super().can_publish())
 

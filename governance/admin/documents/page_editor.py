@@ -10,6 +10,7 @@ from wagtail.models import Page
 
 from governance.documents.drafting import comments
 from governance.documents.pages import GovernedPage
+from signpost.pages.comparison import CompareView
 
 _NOTIFIED_CHANGES = ("new_comments", "new_replies", "resolved_comments", "deleted_comments")
 
@@ -32,6 +33,7 @@ class DraftEditView(EditView):
 class DraftPageViewSet(PageViewSet):
     name = "draft_pages"
     edit_view_class = DraftEditView
+    revisions_compare_view_class = CompareView
 
     def on_register(self) -> None:
         """Serve every governed page type. `model` stays as `Page`, because listings cannot query an abstract one."""

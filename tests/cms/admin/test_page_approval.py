@@ -1,19 +1,26 @@
 """A second editor approves ordinary pages."""
 
+from datetime import timedelta
+
 import pytest
+from bs4 import BeautifulSoup
 from django.contrib.auth.models import Group
 from django.core import mail
 from django.core.management import CommandError, call_command
 from django.forms import modelform_factory
 from django.test import Client
 from django.urls import reverse
+from django.utils import timezone
 from wagtail.models import Page, Site, get_page_models
 
 from cms.models import HomePage, SiteSettings, StandardPage, StrategiesPage, User
 from cms.models.approval import NO_APPROVER
 from cms.models.settings_form import SiteSettingsForm
 from governance.documents.pages import GovernedPage
+from localoffer.models import GlossaryEntry, GlossaryPage
+from signpost.dates import format_date_time
 from signpost.pages.approval import PageApprovalMixin, is_approval_required
+from signpost.pages.comparison import compare_pages
 
 pytestmark = pytest.mark.django_db
 
@@ -152,3 +159,73 @@ def test_email_leads_only_the_reviewer_to_the_approve_button(page, author, revie
         action_url = reverse("wagtailadmin_pages:workflow_action", args=[page.pk, action, state.pk])
         assert action_url in reviewer.get(url).text
         assert action_url not in author.get(url).text
+
+
+def submit(page, **fields):
+    user = User.objects.get(email="author@example.org")
+    page.refresh_from_db()
+    for name, value in fields.items():
+        setattr(page, name, value)
+    page.save_revision(user=user)
+    page.get_workflow().start(page, user)
+
+
+def therapy_plan(url, cells):
+    columns = [{"type": "text", "heading": heading} for heading in ("Action", "Council", "NHS")]
+    rows = [{"values": ["Fund speech therapy", *cells]}]
+    return [
+        {"type": "paragraph", "value": f'<p>Read <a href="{url}">the criteria</a>.</p>'},
+        {"type": "table", "value": {"caption": "Who pays", "columns": columns, "rows": rows}},
+    ]
+
+
+@pytest.mark.parametrize(("view", "args"), [("edit", []), ("revisions_compare", ["live", "latest"])])
+def test_reviewer_sees_a_changed_link_and_a_moved_cell(page, reviewer, view, args):
+    page.body = therapy_plan("https://example.org/2024", ["Yes", ""])
+    page.save_revision().publish()
+    submit(page, body=therapy_plan("https://example.org/2027", ["", "Yes"]))
+
+    response = reviewer.get(reverse(f"wagtailadmin_pages:{view}", args=[page.pk, *args]))
+
+    link, council, nhs = BeautifulSoup(response.text, "html.parser").select(".comparison li")
+    assert "https://example.org/2027" in link.ins.text
+    assert "row “Fund speech therapy”, column “Council”" in council.text
+    assert "Yes" in nhs.ins.text
+
+
+def test_comparison_covers_settings_and_inline_rows():
+    before = GlossaryPage(title="Words", entries=[GlossaryEntry(term="Review", definition="Held every year")])
+    after = GlossaryPage(title="Words", entries=[GlossaryEntry(term="Review", definition="Held every <term>")])
+    after.show_in_menus = True
+
+    changes = {each.section: each.after for each in compare_pages(before, after).changed if each.after}
+
+    assert changes == {"Show in menus": "Yes", "Entries": "Review: Held every <term>"}
+
+
+def test_reviewer_is_told_when_a_scheduled_page_goes_live(page, reviewer):
+    go_live_at = timezone.now() + timedelta(days=60)
+    submit(page, go_live_at=go_live_at)
+    promise = f"will go live on {format_date_time(go_live_at)}"
+
+    screen = reviewer.get(reverse("wagtailadmin_pages:edit", args=[page.pk])).text
+    assert promise in screen
+    assert "Approve and schedule" in screen
+
+    review(reviewer, page)
+    assert promise in reviewer.get(reverse("wagtailadmin_home")).text
+    assert not page.live
+
+
+def test_live_page_can_be_unpublished_while_an_edit_waits(page, author, reviewer):
+    page.save_revision().publish()
+    submit(page, title="Latest news")
+    edit_url = reverse("wagtailadmin_pages:edit", args=[page.pk])
+    unpublish_url = reverse("wagtailadmin_pages:unpublish", args=[page.pk])
+    assert unpublish_url in author.get(edit_url).text
+    assert unpublish_url in reviewer.get(edit_url).text
+
+    author.post(unpublish_url)
+
+    assert Client().get("/news/").status_code == 404
+    assert "will make it public again" in reviewer.get(edit_url).text
