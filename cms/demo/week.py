@@ -8,7 +8,7 @@ from cms.demo.dates import as_of
 from cms.demo.governance.boards import COMMAND, COUNCIL, INVENTED, SINCE, moment
 from cms.demo.governance.executive import CLAUSE
 from governance.bodies.actions import memberships, registers
-from governance.decisions.actions import delegated, publish, record
+from governance.decisions.actions import correct, delegated, publish, record
 from governance.documents.actions import reviews
 from governance.lib.dates import ENGLAND
 from governance.meetings import minutes_text
@@ -96,7 +96,7 @@ def _set_review_dates(lead: Person, today: date) -> None:
 
 
 def _hold_board_meeting(board: Body, day: date, clerk: Person) -> None:
-    """Record a meeting's decisions, and leave them for the chair to confirm."""
+    """Record a meeting's decisions and fix a slip in the last. They stay private until the chair confirms them."""
     with as_of(moment(day - timedelta(days=16))):
         meeting = schedule.schedule_meeting(
             body=board, starts_at=moment(day), place="Council House, Committee Room 2", source=INVENTED, by=clerk
@@ -109,7 +109,9 @@ def _hold_board_meeting(board: Body, day: date, clerk: Person) -> None:
         _mark_all_present(meeting, clerk)
         for item, (_, wording, reasons) in zip(meeting.agenda.order_by("number"), BOARD_DECISIONS, strict=True):
             resolution = Resolution(outcome=Outcome.APPROVED, wording=wording, reasons=reasons, decided_on=day)
-            record.record_decision(agenda_item=item, resolution=resolution, by=clerk)
+            decision = record.record_decision(agenda_item=item, resolution=resolution, by=clerk)
+        agreed = decision.wording.replace("three months", "six months")
+        correct.correct_decision(decision=decision, wording=agreed, reason="The Board allowed longer.", by=clerk)
 
 
 def _record_cabinet_decision(cabinet: Body, day: date, clerk: Person) -> None:

@@ -8,9 +8,10 @@ from collections.abc import Collection, Iterator
 from typing import Any
 
 from django.db.models import Model
+from django.db.models.signals import post_save
 from django.utils.html import strip_tags
 
-from governance.models import Decision, Edition
+from governance.models import Decision, Edition, Minutes
 from governance.models.decisions.decision import DecisionQuerySet
 from governance.models.redaction import reader
 from governance.public.presenters import decision as decision_presenters
@@ -35,6 +36,16 @@ def register() -> None:
         )
     )
     record_changed.connect(on_record_changed)
+    post_save.connect(_on_minutes_saved, sender=Minutes)
+
+
+def _on_minutes_saved(instance: Minutes, **kwargs: Any) -> None:
+    """Queue the meeting's unconfirmed decisions, which published minutes make public."""
+    if instance.is_unpublished:
+        return
+    decisions = Decision.objects.unconfirmed().filter(agenda_item__meeting=instance.meeting_id)
+    for pk in decisions.values_list("pk", flat=True):
+        on_record_changed(Decision, pk)
 
 
 def on_record_changed(sender: type[Model], pk: int, **kwargs: Any) -> None:

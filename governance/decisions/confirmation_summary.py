@@ -5,9 +5,9 @@ from collections.abc import Iterator
 
 from governance.decisions import publication_warning, selectors, shortfalls
 from governance.decisions.condition_items import selectors as condition_items
-from governance.ledger import chain
+from governance.ledger import chain, embargo
 from governance.lib.dates import format_moment
-from governance.models import Basis, Condition, Decision, LedgerEntry
+from governance.models import Basis, Condition, Decision
 from governance.models.decisions.decision import OUTSIDE_A_MEETING
 from governance.models.redaction.reader import public_redactor
 from governance.models.redaction.related_rows import repeat_scopes
@@ -70,7 +70,7 @@ def _get_correction_reason(decision: Decision) -> str:
     if any(selectors.is_redacted(each) for each in (*decision.correction_chain, decision.replaces) if each):
         return _WITHHELD
     subject = chain.subject_of(decision)
-    entries = LedgerEntry.objects.filter(subject=subject, action="decision.recorded")
+    entries = embargo.get_reason_entries(decision)
     payload = entries.values_list("payload__canonical", flat=True).first() or "{}"
     reason: str = json.loads(payload).get("why", "")
     if any(each.is_repeated_in(reason, lambda: repeat_scopes(subject)) for each in public_redactor().hidden.copies):
@@ -129,4 +129,6 @@ def _optional_rows(decision: Decision) -> Iterator[tuple[str, str]]:
     yield "Taken in private", _privacy_reason(decision)
     yield "Public title", decision.public_title
     yield "Public summary", decision.public_wording
+    if decision.awaits_publication:
+        yield "Publication", publication_warning.describe_embargo(decision)
     yield "What happens next", publication_warning.describe_publication(decision)

@@ -3,11 +3,14 @@
 from itertools import pairwise
 from operator import attrgetter
 
+from django.utils import timezone
 from django.utils.text import get_text_list
 
 from governance.decisions import follow_up
-from governance.ledger.corrections import is_different
-from governance.models import Decision, Meeting, MeetingAction
+from governance.ledger.corrections import format_note, is_different
+from governance.meetings import details
+from governance.models import DateCorrection, Decision, Meeting, MeetingAction
+from governance.models.meeting_fields import MINUTED_FIELDS
 from governance.rules import exempt_information, voting
 from signpost.dates import format_date_time
 
@@ -16,17 +19,28 @@ _get_terms = attrgetter("text", "owner_title", "due_on", "suspensive", "changes_
 
 
 def describe_decision(decision: Decision) -> list[str]:
-    """Return one line with the date and content of the correction, or none. A private one has only its date."""
-    note = follow_up.describe_correction(decision)
-    if not note or exempt_information.is_private_decision(decision):
+    """Return a line for each correction since publication, oldest first. A private decision has only the dates."""
+    corrected = [version for version in decision.versions if version.corrected_on]
+    if corrected and exempt_information.is_private_decision(decision):
+        return follow_up.describe_correction(decision)
+    return [_describe_version(version) for version in corrected]
+
+
+def describe_redating(decision: Decision) -> list[str]:
+    """Return a line for each other day on which the date or time of the published decision was corrected."""
+    redated = [version for version in decision.versions if version.redated_at]
+    times = DateCorrection.objects.filter(decision__in=redated, was_public=True).values_list("corrected_at", flat=True)
+    days = {timezone.localdate(at) for at in times} - {version.corrected_on for version in decision.versions}
+    return [f"{format_note(day)}. Amended: date or time." for day in sorted(days)]
+
+
+def _describe_version(version: Decision) -> str:
+    note = f"{format_note(version.corrected_on)}."
+    earlier = version.previous_version
+    if earlier is None or any(map(exempt_information.is_private_decision, (earlier, version))):
         return note
-    earlier_id = decision.concerns_id if decision.kind == Decision.Kind.CORRECTION else decision.replaces_id
-    if earlier_id is None:
-        return note
-    earlier = Decision.objects.for_the_public().get(pk=earlier_id)
-    if exempt_information.is_private_decision(earlier):
-        return note
-    return [" ".join([*note, *_compare(earlier, decision)])]
+    public = Decision.objects.for_the_public().in_bulk([earlier.pk, version.pk])
+    return " ".join([note, *_compare(public[earlier.pk], public[version.pk])])
 
 
 def _compare(earlier: Decision, decision: Decision) -> list[str]:
@@ -66,14 +80,15 @@ def _get_proceedings(decision: Decision) -> dict[str, object]:
 
 
 def describe_meeting(meeting: Meeting) -> list[str]:
-    """Return sentences about the last change to the meeting's start or to a venue that had been given."""
-    versions = Meeting.history.filter(id=meeting.pk).order_by("-history_id").values("starts_at", "place")
+    """Return sentences about the last change to the meeting's start or to a minuted detail that had been given."""
+    versions = Meeting.history.filter(id=meeting.pk).order_by("-history_id").values("starts_at", *MINUTED_FIELDS)
     for after, before in pairwise(versions):
         sentences = []
         if before["starts_at"] != after["starts_at"]:
             sentences.append(f"The start was previously given as {format_date_time(before['starts_at'])}.")
-        if before["place"] and before["place"] != after["place"]:
-            sentences.append("The venue was changed.")
+        for name in MINUTED_FIELDS:
+            if before[name] and before[name] != after[name]:
+                sentences.append(f"The {details.get_label(name)} was changed.")
         if sentences:
             return sentences
     return []

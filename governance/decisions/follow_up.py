@@ -154,7 +154,7 @@ def describe(found: FollowUp) -> list[str]:
 
 def describe_correction(decision: Decision) -> list[str]:
     """Return the note that dates every correction since publication, or an empty list."""
-    note = corrections.format_dates(decision.correction_dates)
+    note = decision.correction_note
     return [f"{note}."] if note else []
 
 

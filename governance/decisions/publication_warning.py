@@ -1,4 +1,4 @@
-"""Tell whoever confirms a document's last approval that this will publish it."""
+"""Tell whoever confirms a decision what this will publish."""
 
 from django.utils import timezone
 
@@ -7,8 +7,15 @@ from governance.approvals.actions.effects import resolutions
 from governance.documents import approval_status
 from governance.ledger import visibility
 from governance.models import Condition, Decision, Passage
+from governance.rules import exempt_information
 from governance.states import GRANTING, ConditionState
 from signpost.dates import format_date
+
+
+def describe_embargo(decision: Decision) -> str:
+    if exempt_information.is_private_decision(decision):
+        return "Not public yet. Confirming publishes nothing that is exempt."
+    return "Not public yet. Confirming publishes this record."
 
 
 def describe_publication(decision: Decision) -> str:

@@ -12,13 +12,21 @@ from signpost.exports.outline import Heading, Outline, Paragraph, Part, paragrap
 
 
 def notice(meeting: Meeting) -> Outline:
-    """Return the outline of a meeting's decisions, in agenda order."""
+    """Return the outline of a meeting's decisions, in agenda order.
+
+    Until one is published, only officers can open the notice, and it previews them all.
+    """
     decisions = (
         Decision.objects.exclude_replaced().with_later_status().filter(agenda_item__meeting=meeting).for_the_public()
     )
     related = "agenda_item__meeting__body", "confirmation", "mover__person", "seconder__person", "concerns__agenda_item"
     ordered = decisions.select_related(*related).prefetch_related("conditions").order_by("agenda_item__number", "pk")
-    parts = [part for decision in ordered if not decision.is_direct_correction for part in _decision(decision)]
+    published = set(decisions.published().values_list("pk", flat=True))
+    is_preview = not published
+    parts: list[Part] = []
+    for decision in ordered:
+        if not decision.is_direct_correction:
+            parts += _decision(decision, is_shown=is_preview or decision.pk in published)
     return Outline(
         "Decision notice", formatting.format_meeting(meeting), tuple(parts or [Paragraph("No decisions were taken.")])
     )
@@ -29,10 +37,13 @@ def _wording_label(decision: Decision) -> str:
     return "Resolved" if is_resolved else decision.wording_heading
 
 
-def _decision(decision: Decision) -> Iterator[Part]:
+def _decision(decision: Decision, *, is_shown: bool) -> Iterator[Part]:
     item = decision.agenda_item
     title = exempt_information.title(item) if item else decision.title
     yield Heading(f"{item.display_number}. {title}" if item else title)
+    if not is_shown:
+        yield Paragraph("The outcome will be published when it has been confirmed.")
+        return
     yield from details(decision_selectors.get_version_to_publish(decision), as_taken_by=decision)
 
 

@@ -2,11 +2,11 @@
 
 from dataclasses import dataclass
 
-from django.db.models import F
+from django.db.models import F, Q
 from django.utils import timezone
 
 from governance.ledger.serializers import subject_of
-from governance.models import CLOSED, AgendaItem, LedgerEntry, PlannedDecision
+from governance.models import CLOSED, AgendaItem, Decision, LedgerEntry, PlannedDecision
 from governance.states import MeetingState, SubmissionState
 
 _State = PlannedDecision.State
@@ -15,7 +15,7 @@ _State = PlannedDecision.State
 @dataclass(frozen=True, slots=True)
 class ForwardPlan:
     to_come: tuple[PlannedDecision, ...]
-    # Past their last day, with no decision recorded yet.
+    # Past their last day, with no decision published yet.
     unrecorded: tuple[PlannedDecision, ...]
     taken: tuple[PlannedDecision, ...]
     withdrawn: tuple[PlannedDecision, ...]
@@ -30,8 +30,9 @@ def get_forward_plan() -> ForwardPlan:
     )
     today = timezone.localdate()
     year_ago = today.replace(day=1, year=today.year - 1)
-    planned = noticed.filter(state=_State.PLANNED).order_by("decide_from", "pk")
-    taken = noticed.filter(state=_State.TAKEN, decision__decided_on__gte=year_ago)
+    is_unpublished = Q(state=_State.TAKEN, decision__in=Decision.objects.unpublished())
+    planned = noticed.filter(Q(state=_State.PLANNED) | is_unpublished).order_by("decide_from", "pk")
+    taken = noticed.exclude(is_unpublished).filter(state=_State.TAKEN, decision__decided_on__gte=year_ago)
     withdrawn = {
         subject_of(entry): entry for entry in noticed.filter(state=_State.WITHDRAWN).order_by("decide_from", "pk")
     }

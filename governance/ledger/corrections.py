@@ -10,7 +10,6 @@ from typing import Any
 from django.db.models import CharField, DateTimeField, Model, OuterRef, Subquery, Value
 from django.db.models.functions import Cast, Concat, TruncDate
 from django.utils import timezone
-from django.utils.text import get_text_list
 
 from governance.exceptions import ActionError
 from governance.ledger import chain
@@ -74,13 +73,9 @@ def corrected_on_subquery(model: type[Model]) -> Subquery:
 
 def format_note(corrected_on: date | None) -> str:
     """Return the note for a document, or an empty string if there was no correction."""
-    return format_dates([corrected_on] if corrected_on else [])
-
-
-def format_dates(days: Iterable[date]) -> str:
-    """Return one note for all these corrections, or an empty string if there were none."""
-    listed = get_text_list([format_date(day) for day in days], "and")
-    return f"Corrected on {listed}" if listed else ""
+    if corrected_on is None:
+        return ""
+    return f"Corrected on {format_date(corrected_on)}"
 
 
 def add_note(text: str, corrected_on: date | None) -> str:

@@ -6,10 +6,11 @@ The answer is stored with what is recorded, so later terms of reference neither 
 
 from datetime import date
 
+from django.db.models import QuerySet
 from django.utils import timezone
 
 from governance.ledger import chain, visibility
-from governance.models import Attendance, Body, Decision, Meeting, Person, Terms
+from governance.models import AgendaItem, Attendance, Body, Decision, LedgerEntry, Meeting, Person, Terms
 from governance.rules import effective_dates, terms_of_reference
 
 
@@ -25,6 +26,23 @@ def save_decision(decision: Decision, *, action: str, why: str, by: Person) -> N
         chain.append_row(earlier, action=chain.CORRECTED, by=by, why=why)
         why = ""
     chain.save_with_entry(decision, action=action, by=by, why=why)
+
+
+def recording_publishes(item: AgendaItem) -> bool:
+    """Return whether a decision that is recorded on the item now would be public at once."""
+    if earlier := item.decisions.exclude_replaced().first():
+        return earlier.is_published
+    meeting = item.meeting
+    if meeting.minutes.filter(is_unpublished=False).exists():
+        return True
+    return not _waits_for_confirmation(meeting.body, timezone.localdate(meeting.starts_at))
+
+
+def get_reason_entries(decision: Decision) -> QuerySet[LedgerEntry]:
+    """Return the entry in which `save_decision()` put the reason for a correction."""
+    if decision.replaces and decision.is_embargoed:
+        return LedgerEntry.objects.filter(subject=chain.subject_of(decision.replaces), action=chain.CORRECTED)
+    return LedgerEntry.objects.filter(subject=chain.subject_of(decision), action="decision.recorded")
 
 
 def save_attendance(attendance: Attendance, *, by: Person) -> Attendance:

@@ -12,7 +12,6 @@ from governance.approvals import selectors as approval_selectors
 from governance.decisions import follow_up
 from governance.documents import approval_status
 from governance.documents import selectors as document_selectors
-from governance.ledger import corrections
 from governance.models import (
     CLOSED,
     Body,
@@ -105,6 +104,7 @@ def _get_route_decisions() -> DecisionQuerySet:
     """Return a queryset to filter. It is built once, because building it takes longer than running it."""
     return (
         Decision.objects.in_ledger()
+        .published()
         .exclude_replaced()
         .exclude_unconfirmed_corrections()
         .with_later_status()
@@ -172,6 +172,8 @@ def _step(
         return Step(body.name, "ahead")
     if submission.access in CLOSED:
         return Step(body.name, "here" if passage.ended_at is None else "done")
+    if _awaits_publication(submission, decision):
+        return Step(body.name, "stopped" if passage.ended_at else "here", detail="Outcome not published yet")
     if decision is None or submission.state != SubmissionState.DECIDED:
         return _waiting_step(body, submission, decision)
     accepted = approval_routes.can_advance(
@@ -179,7 +181,7 @@ def _step(
     )
     state = "done" if decision.is_settled and accepted else "stopped" if passage.ended_at else "here"
     detail = decision.get_outcome_display() + (f", {decision.taken_back}" if decision.taken_back else "")
-    if note := corrections.format_note(decision.corrected_on):
+    if note := decision.correction_note:
         detail = f"{detail}. {note}"
     if decision.taken_back:
         state = "stopped" if passage.ended_at else "here"
@@ -190,6 +192,17 @@ def _step(
         detail if decision.is_settled else f"{detail}, not yet confirmed",
         decision.get_absolute_url() if is_open(decision) else "",
     )
+
+
+def _awaits_publication(submission: Submission, last_published: Decision | None) -> bool:
+    """Return whether the board's latest decision is under embargo. It may follow a published one, such as a deferral."""
+    if submission.state != SubmissionState.DECIDED:
+        return False
+    if last_published is None:
+        return True
+    if last_published.outcome == Outcome.APPROVED and not last_published.taken_back:
+        return False
+    return submission.decisions.unconfirmed().exclude_unconfirmed_corrections().unpublished().exists()
 
 
 def _waiting_step(body: Body, submission: Submission, last: Decision | None) -> Step:

@@ -57,7 +57,7 @@ def _get_rows(source: str, today: date) -> QuerySet[Any]:
         case "meetings":
             return Meeting.objects.all()
         case "open_decisions":
-            return Decision.objects.exclude(taken_in_private())
+            return Decision.objects.published().exclude(taken_in_private())
         case "plan":
             return PlanYear.objects.filter(edition__in=adopted)
         case "scrutiny":

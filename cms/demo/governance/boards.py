@@ -182,6 +182,7 @@ def _create_body(name: str, slug: str, kind: LegalKind, quorum_rule: dict | None
         call_in_days=5 if can_be_called_in else None,
         call_in_until=time(17) if can_be_called_in else None,
         call_in_members=2 if can_be_called_in else 3,
+        publishing=Terms.Publishing.CONFIRMED,
         valid_from=SINCE,
         by=COMMAND,
     )

@@ -27,7 +27,7 @@ from governance.audit import timeline
 from governance.decisions.condition_items import selectors as condition_items
 from governance.exports import minutes as minutes_export
 from governance.exports import registry as export_registry
-from governance.ledger import corrections
+from governance.ledger import corrections, visibility
 from governance.meetings import emails, papers, work_programme
 from governance.meetings.actions import agenda as agenda_actions
 from governance.meetings.actions import attendance as attendance_actions
@@ -215,6 +215,7 @@ def get_attendance_context(progress: Progress, posted: list[AttendanceForm] | No
             "apologies": attendance_rules.members_with_apologies(meeting),
             "record_apologies": action_registry.get_available("meeting", meeting, progress.by, names=("apologies",)),
         }
+    context["is_attendance_unpublished"] = visibility.has_unpublished_attendance(meeting)
     if errors := get_blocking_errors(attendance_actions.validate_attendance, meeting=meeting, by=progress.by):
         return context | {"attendance_blockers": errors}
     rows = posted or attendance_forms(meeting)

@@ -67,7 +67,7 @@ def validate_publication(*, decision: Decision, by: Person) -> list[str]:
         errors.append(ErrorDetail(message, code="decision_is_correction"))
     if Decision.objects.filter(replaces=decision).exists():
         errors.append(
-            ErrorDetail("This decision has been re-recorded. Publish the new record.", code="decision_re_recorded")
+            ErrorDetail("This decision has been corrected. Publish the new record.", code="decision_re_recorded")
         )
     if decision.is_external:
         return errors + effective_dates.validate_can_be_called_in(decision)

@@ -12,7 +12,7 @@ from django.utils import timezone
 
 from governance import permissions
 from governance.exceptions import raise_if_errors
-from governance.ledger import chain
+from governance.ledger import chain, embargo
 from governance.models import AgendaItem, Attendance, Confirmation, Interest, Meeting, Membership, Minutes, Person, Post
 from governance.rules import agenda, terms_of_reference
 from governance.rules import attendance as attendance_rules
@@ -60,7 +60,7 @@ def record_attendance(
         attendance.arrived_at, attendance.left_at = arrived_at, left_at
         attendance.came_back = [_serialize_stretch(stretch) for stretch in came_back]
         attendance.in_place_of = in_place_of
-        saved = chain.save_with_entry(attendance, action="attendance.recorded", by=by)
+        saved = embargo.save_attendance(attendance, by=by)
         raise_if_errors(_validate_confirmed_unchanged(meeting, confirmed))
         return saved
 

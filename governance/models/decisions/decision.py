@@ -11,6 +11,7 @@ from django.db.models import Case, Exists, F, OuterRef, Q, Value, When
 from django.db.models.functions import Cast, Coalesce, Concat
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.text import get_text_list
 
 from governance.lib.corrected_fields import CorrectedDateField, CorrectedJSONField
 from governance.models.base import AppendOnly, GovernedQuerySet
@@ -548,14 +549,19 @@ class Decision(AppendOnly):
         return self.concerns if self.kind == self.Kind.CORRECTION else self.replaces
 
     @property
-    def public_corrections(self) -> list["Decision"]:
-        """Each version up to this one that took the place of a published one, oldest first."""
-        earlier = self.previous_version.public_corrections if self.previous_version else []
-        return [*earlier, self] if self.corrected_on else earlier
+    def versions(self) -> list["Decision"]:
+        """Each entry that led to this one, oldest first, and then this one."""
+        if self.previous_version is None:
+            return [self]
+        return [*self.previous_version.versions, self]
 
     @property
-    def correction_dates(self) -> list[date]:
-        return sorted({day for version in self.public_corrections if (day := version.corrected_on)})
+    def correction_note(self) -> str:
+        """A note with the date of every correction since publication, or "" if there has been none."""
+        days = sorted({version.corrected_on for version in self.versions if version.corrected_on})
+        if not days:
+            return ""
+        return f"Corrected on {get_text_list([format_date(day) for day in days], 'and')}"
 
     @property
     def quorum_of_outcome(self) -> dict[str, Any]:

@@ -11,7 +11,7 @@ from django.db.models import CharField, Exists, OuterRef, Subquery, Value
 from django.db.models.functions import Cast, Concat
 from django.utils import timezone
 
-from governance.decisions import follow_up, shortfalls, text_changes
+from governance.decisions import correction_notes, follow_up, shortfalls, text_changes
 from governance.decisions.follow_up import FollowUp
 from governance.documents import selectors as document_selectors
 from governance.documents import snapshot_format, text_diff
@@ -97,6 +97,7 @@ class DecisionPage:
     # Notices that the text was signed off unchanged: by this decision, and for each of its conditions by number.
     unchanged_notice: str = ""
     unchanged_conditions: Mapping[int, str] = field(default_factory=dict)
+    corrections: tuple[str, ...] = ()
 
     @property
     def taken(self) -> Decision:
@@ -177,7 +178,7 @@ def _get_page_queryset() -> DecisionQuerySet:
     """Return the public decisions, to filter. It is built once, because building it takes longer than running it."""
     subject = Concat(Value("decision:"), Cast(OuterRef("pk"), CharField()))
     entries = LedgerEntry.objects.filter(subject=subject, action__in=RECORDING_ACTIONS).order_by("-seq")
-    date_corrections = DateCorrection.objects.filter(decision=OuterRef("pk")).order_by("-pk")
+    date_corrections = DateCorrection.objects.filter(decision=OuterRef("pk"), was_public=True).order_by("-pk")
     related = ("body", "pin", "submission__passage__edition__document", "confirmation", "agenda_item__meeting")
     return (
         Decision.objects.open()
@@ -256,7 +257,12 @@ def build_page(decision: Decision) -> DecisionPage:
         quorums=quorum.describe_decision_quorum(decision),
         unchanged_notice=text_changes.describe_unchanged(decision) if decision.submission_id is None else "",
         unchanged_conditions={each.number: text_changes.describe_unchanged(each.discharge) for each in changed},
+        corrections=list_corrections(decision),
     )
+
+
+def list_corrections(decision: Decision) -> tuple[str, ...]:
+    return (*correction_notes.describe_decision(decision), *correction_notes.describe_redating(decision))
 
 
 def build_route(edition: Edition) -> tuple[Step, ...]:

@@ -10,8 +10,9 @@ from django.utils import timezone
 from governance.data_protection import retention
 from governance.decisions import selectors as decision_selectors
 from governance.exports import registry as export_registry
-from governance.ledger import corrections
+from governance.ledger import corrections, visibility
 from governance.meetings import papers
+from governance.meetings.details import Detail, list_details
 from governance.models import CLOSED, AgendaItem, Attendance, CallIn, Decision, Meeting, Paper, Rectification
 from governance.packs.volumes import Volume, list_volumes
 from governance.rules import attendance as attendance_rules
@@ -44,6 +45,7 @@ class PublicItem:
     in_part: tuple[Decision, ...]
     scrutiny: tuple[ScrutinyItem, ...] = ()
     corrected_on: date | None = None
+    awaits_publication: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,6 +63,10 @@ class MeetingPage:
     @property
     def is_to_come(self) -> bool:
         return self.meeting.state in TO_COME and not has_passed(self.meeting.starts_at, timezone.now())
+
+    @property
+    def details(self) -> list[Detail]:
+        return list_details(self.meeting, is_over=self.meeting.is_over)
 
     @property
     def was_called_off(self) -> bool:
@@ -118,7 +124,12 @@ def _items(meeting: Meeting) -> list[PublicItem]:
     corrected = corrections.get_public_corrections(
         item for item in agenda if item.recommendation or meeting.is_external
     )
-    return [_item(item, readable, current_papers, decided, scrutiny, corrected.get(item)) for item in agenda]
+    embargoed = Decision.objects.unpublished().filter(agenda_item__meeting=meeting)
+    waiting = set(embargoed.exclude_replaced().values_list("agenda_item", flat=True)) if meeting.has_met else set()
+    return [
+        _item(item, readable, current_papers, decided, scrutiny, corrected.get(item), item.pk in waiting)
+        for item in agenda
+    ]
 
 
 def _item(
@@ -128,6 +139,7 @@ def _item(
     decided: list[Decision],
     scrutiny: list[ScrutinyItem],
     corrected_on: date | None,
+    has_unpublished: bool,
 ) -> PublicItem:
     private = exempt_information.is_private(item)
     recorded = [each for each in decided if each.agenda_item_id == item.pk]
@@ -140,6 +152,7 @@ def _item(
         purpose=item.get_purpose_display(),
         recommendation="" if private or item.is_withdrawn else item.recommendation,
         corrected_on=corrected_on,
+        awaits_publication=has_unpublished and not recorded,
         why_urgent=exempt_information.public_urgency_reason(item),
         ground=exempt_information.describe_ground(item),
         summary=item.public_summary if private else "",
@@ -155,7 +168,7 @@ def _item(
 
 def _attendance(meeting: Meeting) -> tuple[tuple[str, str], ...]:
     """Return each member's public name and attendance."""
-    if meeting.state in TO_COME or meeting.state in CALLED_OFF:
+    if meeting.state in TO_COME or meeting.state in CALLED_OFF or visibility.has_unpublished_attendance(meeting):
         return ()
     recorded = meeting.attendance.select_related("membership__person", "in_place_of__person").order_by(
         "membership__seat", "pk"

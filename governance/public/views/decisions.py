@@ -10,7 +10,7 @@ from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_safe
 
-from governance.decisions import follow_up, shortfalls
+from governance.decisions import correction_notes, follow_up, shortfalls
 from governance.decisions import selectors as decision_selectors
 from governance.lib import csv_export
 from governance.models import Decision
@@ -120,6 +120,7 @@ def _render_public_summary(request: HttpRequest, pk: int) -> HttpResponse:
             *decision_presenters.describe_status(follow_up.for_decision(in_part)),
             *follow_up.describe_correction(in_part),
         ],
+        "redatings": correction_notes.describe_redating(in_part),
         "shortfalls": shortfalls.describe(in_part, is_private=True),
     }
     return render(request, "governance/decisions/public_summary.html", context)
@@ -164,7 +165,12 @@ def changes(request: HttpRequest, pk: int) -> HttpResponse:
 def text(request: HttpRequest, pk: int) -> HttpResponse:
     """Show the decided text, rendered only from its snapshot."""
     public_decision = _get_public_or_404(pk)
-    return render(request, "governance/decisions/text.html", {"decision": public_decision, "pin": public_decision.pin})
+    context = {
+        "decision": public_decision,
+        "pin": public_decision.pin,
+        "corrections": decision_presenters.list_corrections(public_decision),
+    }
+    return render(request, "governance/decisions/text.html", context)
 
 
 def _is_count(text: str) -> bool:
@@ -177,8 +183,8 @@ def _get_partly_public(pk: int) -> Decision | None:
 
 
 def _get_replacement(pk: int) -> Decision | None:
-    """Return the latest replacement of the decision, if it has a public page."""
-    first = last = Decision.objects.filter(pk=pk).first()
+    """Return the latest replacement of a published decision, if it has a public page."""
+    first = last = Decision.objects.published().filter(pk=pk).first()
     while replacement := last and Decision.objects.filter(replaces=last).first():
         last = replacement
     return last if last and last != first and last.has_public_page else None

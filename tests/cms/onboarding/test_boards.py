@@ -47,6 +47,7 @@ def test_one_form_creates_the_boards_route_people_and_invitations(board):
     assert [stage.body.name for stage in plan_stages] == [board.name, "Health and Wellbeing Board"]
     assert [stage.body.name for stage in stages] == ["Partnership workshop", board.name, "Health and Wellbeing Board"]
     assert [stage.body.terms.get().legal_kind for stage in stages] == ["workshop", "partnership", "council_committee"]
+    assert [stage.body.terms.get().publishing for stage in stages[1:]] == ["confirmed", "confirmed"]
     assert sorted(board.appointments.values_list("post", flat=True)) == ["chair", "clerk", "lead_officer"]
     assert board.memberships.count() == 3
     assert Person.objects.count() == 5, "someone on both boards is one person"
@@ -74,6 +75,7 @@ def test_a_board_that_another_team_runs_needs_no_chair_or_quorum(admin):
     cabinet, health = Body.objects.filter(official_record=Body.OfficialRecord.EXTERNAL)
     assert (health.memberships.count(), health.terms.get().quorum_rule) == (0, {})
     assert cabinet.terms.get().call_in_days == 5
+    assert cabinet.terms.get().publishing == "confirmed"
     assert "members" not in steps_to_do(admin)
 
 

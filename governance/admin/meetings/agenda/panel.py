@@ -20,6 +20,7 @@ from governance.decisions.actions import record as record_actions
 from governance.decisions.condition_items import selectors as condition_items
 from governance.documents import text_diff
 from governance.exceptions import ActionError, raise_if_errors
+from governance.ledger import embargo
 from governance.meetings.actions import attendance, status
 from governance.models import (
     AgendaItem,
@@ -106,6 +107,10 @@ class ItemPanel:
     @property
     def public_heading(self) -> str:
         return preview_heading(self.forms)
+
+    @property
+    def saving_publishes(self) -> bool:
+        return embargo.recording_publishes(self.item)
 
     @property
     def warnings(self) -> list[str]:
