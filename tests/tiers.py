@@ -77,6 +77,7 @@ EVERYDAY = (
     "tests/governance/plan/test_draft_plan.py",
     "tests/governance/prior_approvals/",
     "tests/governance/public/test_decision_page.py",
+    "tests/governance/public/test_embargo.py",
     "tests/governance/redaction/test_actions.py",
     "tests/governance/reports/test_outlines.py",
     "tests/governance/rounds/test_rounds.py",

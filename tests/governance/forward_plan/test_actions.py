@@ -186,7 +186,7 @@ def test_past_entry_is_not_listed_as_upcoming(client, executive):
     plan = officers.words(client.get("/forward-plan/"))
 
     assert "Upcoming decisions No decisions are planned at the moment." in plan
-    assert f"The outcome has not been recorded yet. {entry.title}" in plan
+    assert f"The outcome has not been published yet. {entry.title}" in plan
 
 
 def test_old_entry_is_listed_by_its_decision_date(client, executive):
