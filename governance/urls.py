@@ -4,6 +4,7 @@ from django.urls import path, register_converter
 from django.urls.converters import StringConverter
 
 from governance.public.views import (
+    checkpoints,
     circulations,
     confirmations,
     consultations,
@@ -61,6 +62,7 @@ urlpatterns = [
     path("decisions.json", decisions.register_json, name="decisions-json"),
     path("decisions.csv", decisions.register_csv, name="decisions-csv"),
     path("decisions/verify.py", decisions.verifier, name="verifier"),
+    path("decisions/check/<int:size>/<sha256:root>/", checkpoints.check, name="checkpoint"),
     path("decisions/<int:pk>/", decisions.decision, name="decision"),
     path("decisions/<int:pk>.json", decisions.decision_json, name="decision-json"),
     path("decisions/<int:pk>/text/", decisions.text, name="decision-text"),

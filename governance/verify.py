@@ -31,6 +31,7 @@ import zlib
 from decimal import Decimal
 from pathlib import Path
 from typing import Any
+from urllib.parse import unquote_plus
 
 HASHED_FIELDS = ("version", "seq", "at", "actor", "action", "subject", "payload_digest", "previous")
 GENESIS_HASH = "0" * 64
@@ -66,7 +67,7 @@ def main(arguments: list[str] | None = None) -> int:
     parser.add_argument(
         "--checkpoint",
         metavar="HEAD",
-        help="a checkpoint kept elsewhere: its file, its line in printed minutes, or a head of the chain",
+        help="a checkpoint kept elsewhere: its file, its link or line in a paper, or a head of the chain",
     )
     parser.add_argument("--record", metavar="DECISION", help="one decision, downloaded as /decisions/<number>.json")
     parser.add_argument("--text", metavar="PAGE", help="write the decided text to this HTML file")
@@ -137,9 +138,13 @@ def read_file(path: str) -> bytes:
 
 
 def load_trusted_checkpoint(text: str | None) -> "Checkpoint | str | None":
-    """Interpret `--checkpoint` as a head hash, a line from the minutes, or otherwise a file name."""
+    """Interpret `--checkpoint` as a head hash, a link or line from a paper, or otherwise a file name."""
     if text is None or SHA256.fullmatch(text):
         return text
+    link = Checkpoint.LINK.fullmatch(text.strip())
+    if link:
+        root = base64.b64encode(bytes.fromhex(link["root"])).decode()
+        return Checkpoint(f"{unquote_plus(link['origin'])}\n{link['size']}\n{root}\n".encode())
     printed = Checkpoint.PRINTED.fullmatch(text.strip())
     if printed is None:
         return Checkpoint(read_file(text))
@@ -811,7 +816,9 @@ class Checkpoint:
 
     FORM = re.compile(r"([^\n]+)\n(0|[1-9][0-9]{0,17})\n([^\n]+)\n(?:[^\n]+\n)*")
     SIGNATURE = re.compile(r"— ([^\s+]+) ([A-Za-z0-9+/=]+)")
-    # The one-line format printed in minutes. A PDF may wrap it, even inside the hash.
+    # The link in minutes, packs and cover reports. It is only parsed, never fetched.
+    LINK = re.compile(r"https?://\S+/(?P<size>[0-9]+)/(?P<root>[0-9a-f]{64})/\?ledger=(?P<origin>[^&\s]+)\S*")
+    # The one-line format in the minutes of releases 1 to 5. A PDF may wrap it, even inside the hash.
     PRINTED = re.compile(r"(\S+)\s+(0|[1-9][0-9]{0,17})\s+((?:[A-Za-z0-9+/]\s*){43}=)")
 
     def __init__(self, data: bytes) -> None:

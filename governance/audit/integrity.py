@@ -9,6 +9,7 @@ import hashlib
 import json
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
+from itertools import islice
 from typing import Any
 
 from django.db.models import Max, Model, QuerySet
@@ -77,6 +78,15 @@ def _verify(progress: Callable[[Iterator[LedgerEntry]], Iterable[LedgerEntry]]) 
     ]
     differing = _check_pages(unless_unreadable=bool(problems))
     return Report(chain.entries, chain.head, tuple(problems), differing, tuple(_describe_erasures()))
+
+
+def matches_checkpoint(size: int, root: bytes) -> bool:
+    """Return whether the first `size` entries have this root. Every entry and payload is hashed afresh."""
+    if size > LedgerEntry.objects.count():
+        return False
+    with unredacted():
+        chain = _read_chain(lambda entries: islice(entries, size))
+    return not chain.problems and chain.tree.root() == root
 
 
 def _describe_erasures() -> Iterator[str]:

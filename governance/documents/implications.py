@@ -1,6 +1,6 @@
 """Read the report implications (equality, finance, legal) that bodies require, and an edition's statement for each."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
 from django.db.models import Q, QuerySet
@@ -15,6 +15,8 @@ from signpost.errors import ErrorDetail
 
 # Both boards on the default strategy route require this. One statement answers for every body that does.
 HEALTH_INEQUALITIES = "Health inequalities impact"
+# The default routes offer these to every body, but do not require them.
+OFFERED_BY_DEFAULT = ("Finance", "Legal")
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,7 +71,22 @@ def of_edition(edition: Edition, *, body: Body | None = None, also: Iterable[int
     statements = edition.implications.select_related("kind").for_the_public()
     by_kind = {statement.kind_id: statement for statement in statements}
     kinds = get_implication_types(edition, bodies) | ImplicationType.objects.filter(pk__in=by_kind)
-    return _without_repeats(Line(kind, by_kind.get(kind.pk)) for kind in kinds.distinct())
+    lines = [Line(kind, by_kind.get(kind.pk)) for kind in kinds.distinct()]
+    return _without_repeats(_without_replaced_defaults(lines))
+
+
+def for_papers(edition: Edition, body: Body) -> list[Line]:
+    """Return the implications to print. An optional one is left out until it is written."""
+    return [line for line in of_edition(edition, body=body) if line.said or line.kind.required]
+
+
+def _without_replaced_defaults(lines: list[Line]) -> Iterator[Line]:
+    """Leave out an unused default type if a body has its own with the same name."""
+    own_codes = {line.kind.code for line in lines if line.kind.body_id}
+    for line in lines:
+        is_replaced = line.kind.body_id is None and line.kind.code in own_codes
+        if line.said or line.kind.required or not is_replaced:
+            yield line
 
 
 def list_recordable_kinds(edition: Edition) -> list[ImplicationType]:
@@ -112,7 +129,7 @@ def before_meeting(meeting: Meeting, edition: Edition) -> list[Line]:
     """
     published_at = meeting.papers_published_at
     if published_at is None or meeting.starts_at > timezone.now():
-        return of_edition(edition, body=meeting.body)
+        return for_papers(edition, meeting.body)
     history = Implication.history.filter(edition=edition.pk, history_date__lte=max(published_at, meeting.starts_at))
     statements = {version.id: version.instance for version in history.order_by("history_id")}
     return _without_repeats(

@@ -1,6 +1,6 @@
 """The agenda, and the agenda pack as a web page or Word file. `governance.packs` builds the pack's PDF."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from datetime import date, datetime
 
@@ -9,14 +9,15 @@ from django.utils.text import capfirst
 
 from governance.coproduction import selectors as coproduction_selectors
 from governance.documents import implications
-from governance.exports import cover_report, formatting, minutes
+from governance.exports import attendance_list, cover_report, formatting, minutes, verification
 from governance.files import snapshot_html
 from governance.ledger import corrections
 from governance.meetings import papers, previous_minutes, work_programme
-from governance.models import AgendaItem, Meeting, MeetingAction, Paper, Pin
+from governance.models import AgendaItem, Body, Meeting, MeetingAction, Paper, Pin
 from governance.rules import exempt_information
 from governance.states import CALLED_OFF
 from signpost.dates import format_date
+from signpost.exports.letterhead import get_letterhead
 from signpost.exports.outline import Bullets, Heading, Outline, Paragraph, Part, PinnedText, Table, paragraphs
 
 
@@ -35,7 +36,13 @@ def pack(meeting: Meeting) -> Outline:
     return Outline(
         "Agenda pack",
         formatting.format_meeting(meeting),
-        (*details(meeting), *business(meeting, has_cover_reports=True), *_minutes(meeting), *_papers(meeting)),
+        (
+            *details(meeting),
+            *business(meeting, has_cover_reports=True),
+            *_minutes(meeting),
+            *_papers(meeting),
+            verification.build_line(),
+        ),
         describe_status(meeting, meeting.papers_published_at),
     )
 
@@ -60,8 +67,18 @@ def details(meeting: Meeting) -> Iterator[Part]:
         yield Paragraph(meeting.place, "Venue")
     if meeting.body.how_to_attend:
         yield Paragraph(meeting.body.how_to_attend, "How to attend")
+    yield from attendance_list.list_members(meeting)
+    yield from _contact(meeting.body)
     if meeting.short_notice_reason:
         yield Paragraph(meeting.short_notice_reason, "Reason for late publication")
+
+
+def _contact(body: Body) -> Iterator[Part]:
+    """Yield only details that were entered for publication, so never the address of the clerk's account."""
+    if body.clerk_contact:
+        yield Paragraph(body.clerk_contact, "Contact the clerk")
+    elif contact := get_letterhead(None).contact:
+        yield Paragraph(f"{contact} (ask for the clerk to the {body})", "Contact")
 
 
 def business(meeting: Meeting, *, has_cover_reports: bool = False) -> Iterator[Part]:
@@ -94,7 +111,8 @@ def _item(
     item: AgendaItem, item_papers: list[Paper], has_cover_reports: bool, corrected_on: date | None
 ) -> Iterator[Part]:
     yield Heading(f"{item.display_number}. {exempt_information.title(item)}")
-    yield Paragraph(item.get_purpose_display(), "Purpose")
+    if item.purpose != AgendaItem.Purpose.STANDING:
+        yield Paragraph(item.get_purpose_display(), "Purpose")
     if urgent := exempt_information.public_urgency_reason(item):
         yield Paragraph(urgent, "Reason for urgency")
     if exempt_information.is_private(item):
@@ -139,35 +157,30 @@ def _implications(item: AgendaItem, item_papers: list[Paper]) -> Iterator[Part]:
 def _minutes(meeting: Meeting) -> Iterator[Part]:
     for item, outline in minutes.list_for_pack(meeting):
         yield Heading(f"Item {item.display_number}: {outline.title}")
-        yield from _demote_headings(outline)
+        yield from _demote_headings(outline.parts)
 
 
-def _demote_headings(outline: Outline) -> Iterator[Part]:
-    for part in outline.parts:
+def _demote_headings(parts: Iterable[Part]) -> Iterator[Part]:
+    for part in parts:
         yield replace(part, level=3) if isinstance(part, Heading) else part
 
 
 def _papers(meeting: Meeting) -> Iterator[Part]:
-    hashes = []
     for paper in papers.printed_papers(meeting):
         if exempt_information.is_private_paper(paper):
             continue
         yield Heading(formatting.format_paper(paper))
         if paper.pin:
             yield from submitted_text(paper, paper.pin)
-            hashes.append(f"paper {paper.number}: {paper.pin.fingerprint}")
         elif file := papers.public_file(paper):
             yield formatting.link(file.name, reverse("governance:paper", args=[meeting.pk, paper.number]), label="File")
-            hashes.append(f"paper {paper.number}: {file.sha256}")
         else:
             yield Paragraph("This paper is to follow." if papers.is_to_follow(paper) else "This paper is withheld.")
-    if hashes:
-        yield Paragraph("; ".join(hashes), "SHA-256 hashes")
 
 
 def submitted_text(paper: Paper, pin: Pin) -> Iterator[Part]:
     """Yield the cover report and then the draft, to go under the paper's heading."""
     if report := cover_report.for_paper(paper):
-        yield from _demote_headings(report)
+        yield from _demote_headings(verification.strip_line(report))
         yield Heading(f"The draft: {paper.title}")
     yield PinnedText(snapshot_html.with_embedded_images(pin))

@@ -1,6 +1,7 @@
-"""The attendance section of the minutes."""
+"""The members on an agenda, and the attendance section of the minutes."""
 
-from collections.abc import Iterator, Mapping
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping
 
 from django.template.defaultfilters import pluralize
 
@@ -14,6 +15,49 @@ from signpost.exports.outline import Bullets, Heading, Paragraph, Part, Table
 
 # In order of precedence.
 ROLES = {Post.CHAIR: "Chair", Post.VICE_CHAIR: "Vice-Chair"}
+
+
+def list_members(meeting: Meeting) -> Iterator[Part]:
+    """Yield the members on the day of the meeting, with the chair first, as each is shown to the public."""
+    roles = _roles(meeting)
+    rank = {person: position for position, person in enumerate(roles)}
+    seats = attendance_rules.members(meeting).order_by("seat", "pk")
+    groups: dict[str, list[Membership]] = {"Members": [], "Non-voting members": [], "Substitutes": []}
+    for seat in sorted(seats, key=lambda each: rank.get(each.person_id, len(rank))):
+        if seat.substitute:
+            groups["Substitutes"].append(seat)
+        elif seat.voting:
+            groups["Members"].append(seat)
+        else:
+            groups["Non-voting members"].append(seat)
+    for label, members in groups.items():
+        if members:
+            yield Paragraph(_join_names(members, roles), label)
+
+
+def describe_apologies(meeting: Meeting) -> str:
+    """Return a sentence that names the members who sent apologies, or "" if none did."""
+    rows = meeting.attendance.filter(state=Attendance.State.APOLOGIES).select_related("membership__person")
+    members = [each.membership for each in rows.order_by("membership__seat", "pk")]
+    if not members:
+        return ""
+    return f"Apologies for absence were received from: {_join_names(members, _roles(meeting))}."
+
+
+def _join_names(members: Iterable[Membership], roles: dict[int, str]) -> str:
+    """Return, for example, “Asha Patel (Chair); 3 councillors; an NHS representative”."""
+    names = []
+    unnamed: Counter[tuple[str, str]] = Counter()
+    for member in members:
+        if member.person_id in roles:
+            names.append(f"{member.public_name} ({roles[member.person_id]})")
+        elif member.public_name == member.anonymous_name:
+            unnamed[member.anonymous_name, member.get_seat_display()] += 1
+        else:
+            names.append(member.public_name)
+    for (singular, seat), count in unnamed.items():
+        names.append(singular if count == 1 else f"{count} {seat}s")
+    return "; ".join(names)
 
 
 def build_attendance(meeting: Meeting, marks: Mapping[int, str] | None = None) -> Iterator[Part]:

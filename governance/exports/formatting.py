@@ -9,6 +9,7 @@ from django.utils import timezone
 from django.utils.html import format_html
 
 from governance.emails import absolute_url
+from governance.exports import verification
 from governance.meetings.papers import is_to_follow
 from governance.models import Condition, Engagement, Meeting, MeetingAction, Paper, Pin
 from signpost.dates import format_date, format_time, format_weekday_date
@@ -61,7 +62,8 @@ def link(text: str, path: str, *, label: str) -> PinnedText:
 
 
 def fingerprint(pin: Pin) -> Paragraph:
-    return Paragraph(pin.fingerprint, "Version fingerprint (SHA-256)")
+    """Return the verification line, with the snapshot's fingerprint in its link."""
+    return verification.build_line(fingerprint=pin.fingerprint)
 
 
 def tabulate_engagements(engagements: Iterable[Engagement]) -> Table:

@@ -1,7 +1,6 @@
 """The minutes of a meeting: attendance and, for each item, its interests, decisions and actions."""
 
 from collections.abc import Iterator
-from contextlib import suppress
 
 from django.db.models import Prefetch, Q
 from django.utils import timezone
@@ -14,22 +13,25 @@ from governance.exports import (
     formatting,
     minutes_record,
     minutes_shortfalls,
+    verification,
     written_minutes,
 )
 from governance.exports.minutes_record import format_label
-from governance.ledger import checkpoints, corrections
+from governance.ledger import corrections
 from governance.meetings import minutes_text, previous_minutes
 from governance.meetings.actions import minutes as minutes_actions
 from governance.models import AgendaItem, Condition, Decision, Meeting, MeetingAction, Minutes, redacted
 from governance.models.decisions.decision import DecisionQuerySet, LaterStatus
 from governance.rules import exempt_information
-from signpost.exports.outline import Bullets, Heading, Outline, Paragraph, Part, as_text, paragraphs
+from signpost.exports.outline import Bullets, Outline, Paragraph, Part, as_text, paragraphs
 from signpost.exports.outline import parse_text as as_parts
 
 _DRAFT, _CONFIRMED = "Draft, not yet confirmed", "Confirmed at the meeting of "
 _MEETING_DETAILS = "Date, time or venue"
 _QUERIED = "Accuracy queried"
-_RECORD, _CHECKPOINT = "Verification", "Audit trail checkpoint"
+# Releases 1 to 5 ended the minutes with this heading and label.
+_RECORD = "Verification"
+_CHECKPOINT = "Audit trail checkpoint"
 
 
 def minutes(meeting: Meeting, *, with_checkpoint: bool = True) -> Outline:
@@ -45,8 +47,9 @@ def minutes(meeting: Meeting, *, with_checkpoint: bool = True) -> Outline:
         *_meeting_correction(meeting, usable),
         *_body(meeting, usable),
         *_corrected_actions(usable),
-        *(_verification() if with_checkpoint else ()),
     )
+    if with_checkpoint:
+        parts = (*parts, verification.build_line())
     return Outline("Minutes", formatting.format_meeting(meeting), parts, _describe_status(written))
 
 
@@ -69,9 +72,13 @@ def of_version(written: Minutes) -> Outline:
 
 def is_generated_line(line: str) -> bool:
     """Return whether a printed line is the status or checkpoint, which can differ between prints."""
-    return line in (_DRAFT, _RECORD) or line.startswith(
-        (_CONFIRMED, "Corrected on ", f"{_MEETING_DETAILS}: ", f"{_QUERIED}: ", f"{_CHECKPOINT}: ")
-    )
+    if line in (_DRAFT, _RECORD) or verification.is_line(line):
+        return True
+    return line.startswith((_CONFIRMED, "Corrected on ", f"{_MEETING_DETAILS}: ", f"{_QUERIED}: ", f"{_CHECKPOINT}: "))
+
+
+def is_former_checkpoint(line: str) -> bool:
+    return line.startswith(f"{_CHECKPOINT}: ")
 
 
 def generate_draft(meeting: Meeting) -> str:
@@ -226,11 +233,3 @@ def _corrected_actions(written: Minutes | None) -> Iterator[Part]:
             yield Paragraph(
                 f"{correction_notes.describe_action(action)} “{line}”", corrections.format_note(corrected_on)
             )
-
-
-def _verification() -> Iterator[Part]:
-    """Yield the ledger checkpoint. A copy held elsewhere lets anyone prove these decisions even if the ledger is
-    altered.
-    """
-    with suppress(checkpoints.InconsistentLedgerError):
-        yield from (Heading(_RECORD), Paragraph(checkpoints.one_line_summary(), _CHECKPOINT))

@@ -9,6 +9,7 @@ from django.utils.html import format_html, format_html_join
 from governance.decisions import correction_notes, follow_up, text_changes
 from governance.decisions import selectors as decision_selectors
 from governance.exports import attendance_list, formatting, minutes_shortfalls
+from governance.exports.standing_items import StandingItems
 from governance.meetings import minutes_text, previous_minutes
 from governance.models import AgendaItem, Condition, Decision, Interest, Meeting, MeetingAction, redacted
 from governance.models.decisions.decision import LaterStatus
@@ -30,9 +31,11 @@ def build_sections(meeting: Meeting, notes: Mapping[str, str]) -> dict[str, list
     """Return the public minutes by section. A note on a private item is left out."""
     attendance, is_quorate = attendance_list.summarise_attendance(meeting)
     items = load_agenda(meeting)
+    standing = StandingItems(meeting, list(items), notes)
     sections: dict[str, list[Part]] = {
         "meeting_heading": [Heading("Attendance")],
         minutes_text.ATTENDANCE: attendance,
+        **standing.build_sections(None),
         minutes_text.OPENING: to_parts(notes.get(minutes_text.OPENING, "")),
         minutes_text.SHORTFALLS: list(minutes_shortfalls.summarise_shortfalls(items)),
     }
@@ -41,6 +44,7 @@ def build_sections(meeting: Meeting, notes: Mapping[str, str]) -> dict[str, list
         note = "" if exempt_information.is_private(item) else notes.get(name, "")
         sections[f"heading_{item.pk}"] = list(introduce_item(item))
         sections[name] = to_parts(note)
+        sections |= standing.build_sections(item)
         sections[minutes_text.get_decisions_name(item)] = [
             *_minute_approval(item),
             *_minute_decisions(item, is_quorate),

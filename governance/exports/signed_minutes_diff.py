@@ -8,10 +8,11 @@ from docx.oxml.xmlchemy import BaseOxmlElement
 
 from governance.documents import text_diff
 from governance.documents.text_diff import Change, Paragraph
-from governance.exports.minutes import is_generated_line, of_version
+from governance.exports.minutes import is_former_checkpoint, is_generated_line, of_version
 from governance.exports.minutes_record import format_rejection
 from governance.files import storage
 from governance.files.word_body import read_body
+from governance.meetings import minutes_text
 from governance.models import Minutes
 from governance.models.redaction.reader import as_the_public
 from signpost.exports import to_docx
@@ -44,20 +45,35 @@ def get_differences(minutes: Minutes, letterhead: Letterhead) -> list[Paragraph]
     """Return the paragraphs that differ between the printed minutes and the signed ones."""
     assert minutes.signed is not None
     with as_the_public():
-        printed = to_docx.render(of_version(Minutes.objects.get(pk=minutes.pk)), letterhead)
-    signed = storage.path(minutes.signed.sha256).read_bytes()
-    compared = text_diff.between_lines(*(_extract_lines(each) for each in (printed, signed)))
+        public = Minutes.objects.get(pk=minutes.pk)
+        printed = _extract_lines(to_docx.render(of_version(public), letterhead))
+    signed = _extract_lines(storage.path(minutes.signed.sha256).read_bytes())
+    if any(map(is_former_checkpoint, signed)):
+        # The release that printed this copy did not generate these lines, so the chair did not delete them.
+        never_printed = set(_list_standing_lines(public)) - set(signed)
+        printed = [line for line in printed if line not in never_printed]
+    compared = text_diff.between_lines(_drop_generated(printed), _drop_generated(signed))
     return [each for each in compared if each.change != Change.SAME]
 
 
+def _list_standing_lines(minutes: Minutes) -> Iterator[str]:
+    sections = minutes_text.read_sections(minutes.text)
+    for name in minutes_text.STANDING_SECTIONS:
+        yield from minutes_text.list_lines(sections.get(name, ""))
+
+
+def _drop_generated(lines: list[str]) -> list[str]:
+    return [line for line in lines if not is_generated_line(line)]
+
+
 def _extract_lines(docx: bytes) -> list[str]:
-    """Return the paragraphs and table rows of a Word file, without the status and checkpoint lines."""
+    """Return the paragraphs and table rows of a Word file."""
     body = read_body(docx)
     lines = (
         " ".join(line.split())
         for line in _lines(body.xpath("w:p | w:tbl | w:sdt/w:sdtContent/*[self::w:p or self::w:tbl]"))
     )
-    return [line for line in map(_in_current_style, lines) if line and not is_generated_line(line)]
+    return [_in_current_style(line) for line in lines if line]
 
 
 def _in_current_style(line: str) -> str:

@@ -73,8 +73,14 @@ def issue() -> tuple[Checkpoint, bool]:
     return _save(text), True
 
 
+def get_current_root() -> tuple[int, bytes]:
+    """Return the ledger's size and root hash. Raise InconsistentLedgerError if an entry is missing."""
+    size = _entry_count()
+    return size, _TREE_CACHE.tree(size).root(size)
+
+
 def one_line_summary() -> str:
-    """Return the ledger's name, size and root hash on one line, for printed documents.
+    """Return the ledger's name, size and root hash on one line.
 
     `governance/verify.py` accepts this line as typed. Raise InconsistentLedgerError if an entry is missing.
     """

@@ -15,9 +15,13 @@ from governance.models.redaction.matching import split_paragraphs
 
 # Redaction replaces whole words even in markup, so no name is an ordinary word.
 ATTENDANCE = "meeting_attendance"
+APOLOGIES = "meeting_apologies"
+DECLARATIONS = "meeting_declarations"
 SHORTFALLS = "meeting_shortfalls"
 OPENING = "note_opening"
 CLOSING = "note_closing"
+# Minutes that were approved before version 6 lack these.
+STANDING_SECTIONS = (APOLOGIES, DECLARATIONS)
 
 _SECTION = re.compile(r'<div data-part="(\w+)">(.*?)</div>', re.DOTALL)
 _TAGS = {"h2", "h3", "p", "br", "ul", "ol", "li", "b", "i", "s", "sup", "sub", "a"}

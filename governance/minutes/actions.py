@@ -52,7 +52,8 @@ def correct_notes(
     exempt_notes: Mapping[int, str] | None = None,
     signed: KeptFile | None = None,
 ) -> Minutes:
-    """Correct approved minutes. Their decisions are brought up to date, and `notes` can include the attendance.
+    """Correct approved minutes. Their decisions are brought up to date, and `notes` can include the attendance,
+    apologies and declarations.
 
     A change to exempt notes alone makes no new public version.
     """
@@ -61,7 +62,14 @@ def correct_notes(
         raise_if_errors(minutes_actions.validate_correction(minutes=minutes, at_meeting=at_meeting, by=by))
         meeting = minutes.meeting
         current = build_html(meeting, {})
-        sections = {**current, **minutes_text.read_sections(minutes.text), **notes}
+        approved = minutes_text.read_sections(minutes.text)
+        sections = {**current, **approved, **notes}
+        for name in minutes_text.STANDING_SECTIONS:
+            if approved and name not in approved and not notes.get(name):
+                del sections[name]
+        # The approved list may give an interest in an item that has since become private.
+        if sections.get(minutes_text.DECLARATIONS) and minutes_actions.describe_newly_private(minutes):
+            sections[minutes_text.DECLARATIONS] = current[minutes_text.DECLARATIONS]
         has_exempt_change = _save_exempt_notes(meeting, sections, exempt_notes or {}, by)
         sections[minutes_text.SHORTFALLS] = current[minutes_text.SHORTFALLS]
         for item in meeting.agenda:

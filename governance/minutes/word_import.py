@@ -164,6 +164,7 @@ class _Sorter:
             names = [minutes_text.ATTENDANCE, minutes_text.SHORTFALLS]
         else:
             names = [f"{kind}_{self.item.pk}" for kind in ("heading", "decisions", "actions")]
+        names += minutes_text.STANDING_SECTIONS
         return any(key in self.lines.get(name, ()) for name in names)
 
     def _is_resolution(self, block: Tag, key: str) -> bool:

@@ -6,14 +6,14 @@ The PDF is built from these values and stored under their digest, so a PDF that 
 import hashlib
 from collections import defaultdict
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from pathlib import PurePath
 
 from django.urls import reverse
 
 from governance.emails import absolute_url
-from governance.exports import agenda, cover_report, formatting, minutes
+from governance.exports import agenda, cover_report, formatting, minutes, verification
 from governance.files import snapshot_html
 from governance.models import CLOSED, KeptFile, Meeting, Paper, PinnedFile
 from governance.models.redaction.reader import as_the_public, stored_value, unredacted
@@ -24,7 +24,7 @@ from signpost.exports.letterhead import Letterhead, get_letterhead
 from signpost.exports.outline import Heading, Outline, Paragraph, Part, PinnedText
 
 # Raise this when the same content must print differently, so that stored packs are rebuilt after an upgrade.
-BUILD_VERSION = 2
+BUILD_VERSION = 3
 # The key of the cover, contents and agenda.
 FRONT = "front"
 
@@ -60,6 +60,8 @@ class Content:
     # Printed at the top of every page.
     marking: str
     is_published: bool
+    # The verification line. It is not in the digest, or every new ledger entry would rebuild the pack.
+    closing: tuple[Part, ...] = field(default=(), repr=False, compare=False)
 
     @cached_property
     def digest(self) -> str:
@@ -83,6 +85,7 @@ def load_content(meeting_id: int, slug: str) -> Content | None:
             letterhead=get_letterhead(None),
             marking=". ".join(text for text, applies in markings if applies),
             is_published=volume.published_at is not None,
+            closing=(verification.build_line(),),
         )
 
 
@@ -145,9 +148,10 @@ def _sections(paper: Paper, status: str) -> Iterator[Section]:
     elif paper.pin:
         # A section of its own, so that a change to it cannot move the draft's published page numbers.
         if report := cover_report.for_paper(paper):
-            yield Section(f"{section.key}-cover", f"{reference}, cover report", paper.title, status, parts=report.parts)
+            parts = verification.strip_line(report)
+            yield Section(f"{section.key}-cover", f"{reference}, cover report", paper.title, status, parts=parts)
         text = PinnedText(snapshot_html.with_embedded_images(paper.pin))
-        yield replace(section, sha256=paper.pin.fingerprint, parts=(text,))
+        yield replace(section, parts=(text,))
         for number, file in enumerate(list_files(paper), start=1):
             title = cover_report.get_attachment_name(file)
             attachment = Section(

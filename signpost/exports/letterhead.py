@@ -1,5 +1,6 @@
 """The letterhead for printed documents. The app that knows the council's name registers a provider for it."""
 
+from base64 import b64encode
 from collections.abc import Callable
 from dataclasses import dataclass
 
@@ -18,6 +19,14 @@ class Letterhead:
     mark: str = ""
     # The path of the uploaded Word template, if there is one.
     word_template: str = ""
+    # A PNG image.
+    logo: bytes = b""
+    # The site's public email address and phone number.
+    contact: str = ""
+
+    @property
+    def logo_url(self) -> str:
+        return f"data:image/png;base64,{b64encode(self.logo).decode()}"
 
 
 _sources: list[Callable[[HttpRequest | None], Letterhead]] = []

@@ -30,7 +30,7 @@ def render(outline: Outline, letterhead: Letterhead) -> bytes:
     properties.created = timezone.now()
     styles = Styles(document)
     styles.set_language(outline.language)
-    page_layout.fill_margins(document, styles, name=letterhead.name, marking=outline.marking)
+    page_layout.fill_margins(document, styles, name=letterhead.name, marking=outline.marking, logo=letterhead.logo)
 
     body = BodyWriter(document, styles, page_layout.set_paper(document))
     body.add_text(letterhead.mark, "Document Status")

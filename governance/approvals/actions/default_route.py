@@ -6,7 +6,7 @@ from django.utils.text import slugify
 
 from governance.approvals import selectors
 from governance.bodies.actions import base, registers, terms
-from governance.documents.implications import HEALTH_INEQUALITIES
+from governance.documents.implications import HEALTH_INEQUALITIES, OFFERED_BY_DEFAULT
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
@@ -42,6 +42,7 @@ def create_default_route(
         route = registers.create_route(name=NAME, assumption=assumption, stages=stages, by=by)
         for body in boards:
             _require_health_inequalities(body=body, by=by)
+        _offer_default_implications(by=by)
         create_plan_route(by=by)
         return route
 
@@ -79,3 +80,11 @@ def _require_health_inequalities(*, body: Body, by: Actor) -> None:
     kind = kind or ImplicationType(body=body, code=code, name=HEALTH_INEQUALITIES)
     kind.required = True
     chain.save_with_entry(kind, action="implicationtype.asked_for", by=by)
+
+
+def _offer_default_implications(*, by: Actor) -> None:
+    for order, name in enumerate(OFFERED_BY_DEFAULT, start=1):
+        code = slugify(name)
+        if not ImplicationType.objects.filter(body=None, code=code).exists():
+            kind = ImplicationType(code=code, name=name, required=False, order=order)
+            chain.save_with_entry(kind, action="implicationtype.asked_for", by=by)

@@ -1,7 +1,6 @@
 """Number a volume's pages, list its contents and write its PDF."""
 
 import logging
-from collections.abc import Iterator
 from dataclasses import replace
 from itertools import accumulate
 from string import ascii_lowercase
@@ -15,7 +14,6 @@ from governance.packs.pdf.sections import Rendered, render_link, render_outline,
 from governance.packs.pdf.stamps import stamp
 from signpost.exports.outline import Heading, Paragraph, Part, PinnedText
 
-BACK = "back"
 UNREADABLE = "This file could not be added. Save it as a new PDF and replace the paper."
 
 logger = logging.getLogger(__name__)
@@ -32,7 +30,7 @@ def write(content: Content, published: dict[str, int], file: BinaryIO) -> tuple[
     """
     removed = Section("", "No longer in this pack", "Paper removed", parts=(Paragraph("Ask the clerk for details."),))
     sections = {key: replace(removed, key=key) for key in published if key != FRONT}
-    sections |= {each.key: each for each in (*content.sections, *_hashes(content))}
+    sections |= {each.key: each for each in content.sections}
     rendered = {key: _render(section) for key, section in sections.items()}
     try:
         while True:
@@ -49,7 +47,6 @@ def write(content: Content, published: dict[str, int], file: BinaryIO) -> tuple[
                 rendered[key].file.close()
                 rendered[key] = render_link(sections[key], UNREADABLE)
             else:
-                allotted.pop(BACK, None)
                 return allotted, {key: each.notices for key, each in rendered.items()}
     finally:
         for each in rendered.values():
@@ -73,12 +70,6 @@ def _render(section: Section) -> Rendered:
         return render_link(section, UNREADABLE)
 
 
-def _hashes(content: Content) -> Iterator[Section]:
-    if line := "; ".join(f"{each.reference}: {each.sha256}" for each in content.sections if each.sha256):
-        text = PinnedText(format_html('<p class="pack-hashes">{}</p>', line))
-        yield Section(BACK, "SHA-256 hashes", "Verify these papers", parts=(text,))
-
-
 def _first_pages(allotted: dict[str, int]) -> dict[str, int]:
     return dict(zip(allotted, accumulate(allotted.values(), initial=1), strict=False))
 
@@ -88,11 +79,7 @@ def _render_front(content: Content, sections: dict[str, Section], allotted: dict
     rows = format_html_join(
         "",
         '<tr><td><a href="{}{}">{}: {}</a></td><td>{}</td></tr>',
-        (
-            (SECTION_LINK, key, each.label, each.title, first_pages[key])
-            for key, each in sections.items()
-            if key != BACK
-        ),
+        ((SECTION_LINK, key, each.label, each.title, first_pages[key]) for key, each in sections.items()),
     )
     table = '<table class="pack-contents"><thead><tr><th scope="col">Paper</th><th scope="col">Page</th></tr></thead>{}</table>'
     parts: list[Part] = [*content.cover.parts]
@@ -101,6 +88,7 @@ def _render_front(content: Content, sections: dict[str, Section], allotted: dict
     if content.agenda:
         parts.append(Heading("Agenda"))
         parts += (replace(each, level=3) if isinstance(each, Heading) else each for each in content.agenda)
+    parts += content.closing
     return render_outline(replace(content.cover, parts=tuple(parts)), content.letterhead)
 
 

@@ -1,10 +1,11 @@
 """Set the paper size, and add to the header and footer without removing anything of the council's."""
 
 import re
+from io import BytesIO
 
 from docx.document import Document as WordFile
 from docx.enum.text import WD_ALIGN_PARAGRAPH
-from docx.shared import Mm
+from docx.shared import Emu, Mm
 from docx.text.paragraph import Paragraph
 
 from signpost.exports.word.elements import Element, make, remove_all
@@ -13,6 +14,8 @@ from signpost.word.elements import parse_points
 
 A4 = Mm(210), Mm(297)
 MARGIN = Mm(22)
+_LOGO_WIDTH = Mm(50)
+_LOGO_HEIGHT = Mm(12)
 CONTENT = ".//w:t[normalize-space()] | .//w:drawing | .//w:pict | .//w:object | .//w:instrText | .//w:fldSimple"
 
 
@@ -36,8 +39,8 @@ def _round_lengths(document: WordFile) -> None:
         length.getparent().set(length.attrname, str(twips))
 
 
-def fill_margins(document: WordFile, styles: Styles, *, name: str, marking: str) -> None:
-    """Put `marking` on every page, `name` in the header if there is none, and page numbers if there are none."""
+def fill_margins(document: WordFile, styles: Styles, *, name: str, marking: str, logo: bytes = b"") -> None:
+    """Put `marking` on every page, `logo` and `name` in an empty header, and page numbers if there are none."""
     section = document.sections[-1]
     pairs: list[tuple[Element, Element]] = [(section.header, section.footer)]
     if section.different_first_page_header_footer:
@@ -47,6 +50,8 @@ def fill_margins(document: WordFile, styles: Styles, *, name: str, marking: str)
     has_header = any(header.part.element.xpath(CONTENT) for header, _ in pairs)
     is_numbered = any(map(_has_page_number, pairs[0]))
     for header, footer in pairs:
+        if logo and not has_header:
+            _add_logo(_add_line(header, styles.get_id("Header")), logo, f"{name} logo")
         if name and not has_header:
             _add_line(header, styles.get_id("Header")).add_run(name)
         if marking:
@@ -57,6 +62,14 @@ def fill_margins(document: WordFile, styles: Styles, *, name: str, marking: str)
             for text, field in (("Page ", "PAGE"), (" of ", "NUMPAGES")):
                 line.add_run(text)
                 line._p.append(make("fldSimple", line.add_run("1").element, instr=field))
+
+
+def _add_logo(line: Paragraph, logo: bytes, alt: str) -> None:
+    picture = line.add_run().add_picture(BytesIO(logo))
+    scale = min(_LOGO_WIDTH / picture.width, _LOGO_HEIGHT / picture.height)
+    picture.width = Emu(round(picture.width * scale))
+    picture.height = Emu(round(picture.height * scale))
+    picture._inline.docPr.set("descr", alt)
 
 
 def _has_page_number(margin: Element) -> bool:

@@ -172,7 +172,10 @@ def _implications(facts: SharedFacts) -> DraftTask:
     if not facts.draft.is_same or any(line.needs_review for line in lines):
         hint = "The text has changed. Confirm or renew each one when you submit."
         return DraftTask(title, Status.TO_CONFIRM, hint, facts.get_url("papers"))
-    return DraftTask(title, Status.COMPLETED, f"Signed off: {'; '.join(written)}.", facts.get_url("papers"))
+    hint = f"Signed off: {'; '.join(written)}."
+    if optional := [line.name for line in lines if not line.said]:
+        hint += f" You can also add: {'; '.join(optional)}."
+    return DraftTask(title, Status.COMPLETED, hint, facts.get_url("papers"))
 
 
 def _papers(facts: SharedFacts) -> DraftTask:

@@ -133,5 +133,8 @@ class CorrectMinutesForm(NotesForm, LaterMeetingForm):
             self.intro = "To change a resolution, correct its decision on the meeting’s page."
             del self.fields[WORD_FILE]
             self.fields[minutes_text.ATTENDANCE] = build_note_field("Attendance")
-            approved = self.sections | minutes_text.read_sections(about.text)
-            self.initial[minutes_text.ATTENDANCE] = approved[minutes_text.ATTENDANCE]
+            self.fields[minutes_text.APOLOGIES] = build_note_field("Apologies")
+            self.fields[minutes_text.DECLARATIONS] = build_note_field("Declarations of interest")
+            approved = minutes_text.read_sections(about.text) or self.sections
+            for name in (minutes_text.ATTENDANCE, *minutes_text.STANDING_SECTIONS):
+                self.initial[name] = approved.get(name, "")
