@@ -62,9 +62,7 @@ def describe_status(meeting: Meeting, published_at: datetime | None, verb: str =
 
 
 def details(meeting: Meeting) -> Iterator[Part]:
-    yield Paragraph(formatting.format_datetime(meeting.starts_at), "Date and time")
-    if meeting.place:
-        yield Paragraph(meeting.place, "Venue")
+    yield from formatting.describe_meeting(meeting)
     if meeting.body.how_to_attend:
         yield Paragraph(meeting.body.how_to_attend, "How to attend")
     yield from attendance_list.list_members(meeting)

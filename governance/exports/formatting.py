@@ -10,10 +10,12 @@ from django.utils.html import format_html
 
 from governance.emails import absolute_url
 from governance.exports import verification
+from governance.meetings.details import list_details
 from governance.meetings.papers import is_to_follow
 from governance.models import Condition, Engagement, Meeting, MeetingAction, Paper, Pin
 from signpost.dates import format_date, format_time, format_weekday_date
-from signpost.exports.outline import Heading, Paragraph, Part, PinnedText, Table
+from signpost.exports.outline import Heading, Paragraph, Part, PinnedText, Table, paragraphs
+from signpost.exports.rich_text import LinkedText
 
 NOT_FOR_PUBLICATION = "Not for publication"
 
@@ -27,6 +29,16 @@ def format_meeting(meeting: Meeting) -> str:
     """Return, for example, “SEND Board, 11 June 2026”."""
     day = meeting.date_stated or format_date(timezone.localdate(meeting.starts_at))
     return f"{meeting.body_name}, {day}"
+
+
+def describe_meeting(meeting: Meeting, *, is_over: bool = False) -> Iterator[Part]:
+    """Yield when and where it meets and, unless it is over, how to take part."""
+    yield Paragraph(format_datetime(meeting.starts_at), "Date and time")
+    for detail in list_details(meeting, is_over=is_over):
+        if detail.is_link:
+            yield Paragraph(LinkedText([(detail.text, detail.text)]), detail.label)
+        else:
+            yield from paragraphs(detail.text, label=detail.label)
 
 
 def format_condition(each: Condition) -> str:

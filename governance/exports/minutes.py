@@ -129,9 +129,7 @@ def _describe_status(written: Minutes | None) -> str:
 
 
 def _heading(meeting: Meeting) -> Iterator[Part]:
-    yield Paragraph(formatting.format_datetime(meeting.starts_at), "Date and time")
-    if meeting.place:
-        yield Paragraph(meeting.place, "Venue")
+    yield from formatting.describe_meeting(meeting, is_over=True)
     if meeting.body.has_minutes_elsewhere:
         yield Paragraph("The signed minutes are the official record; they are kept elsewhere.")
 

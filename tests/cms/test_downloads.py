@@ -6,14 +6,16 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from docx import Document
+from wagtail.images import get_image_model
 from wagtail.images.models import Image
 from wagtail.images.tests.utils import get_test_image_file
 
 from cms.downloads.presenters import build_outline
 from cms.models import ActionPlanPage, StandardPage
 from governance.exports import edition as edition_export
-from signpost.exports import to_docx
+from signpost.exports import to_docx, to_html
 from signpost.exports.letterhead import Letterhead, get_letterhead
+from signpost.exports.outline import Outline
 from tests.governance.support import officers
 
 
@@ -79,9 +81,24 @@ def test_an_action_plan_sets_its_priorities_apart_from_its_text(demonstration):
         assert page.body[0].value not in generated
 
 
-@pytest.mark.parametrize(("site_name", "expected"), [("SEND Local Offer", "York Council"), ("York SEND", "York SEND")])
-def test_letterhead_names_the_council_unless_the_site_has_its_own_name(site_settings, site_name, expected):
-    site_settings.site_name, site_settings.council_name = site_name, "York Council"
+@pytest.mark.parametrize(("council", "expected"), [("York Council", "York Council"), ("The council", "York SEND")])
+def test_letterhead_names_the_council_once_it_is_entered(site_settings, council, expected):
+    site_settings.site_name = "York SEND"
+    site_settings.council_name = council
     site_settings.save()
 
     assert get_letterhead(None).name == expected
+
+
+def test_documents_have_the_logo_unless_its_file_is_lost(site_settings):
+    site_settings.logo = get_image_model().objects.create(title="Logo", file=get_test_image_file())
+    site_settings.save()
+    outline = Outline("Agenda", "", ())
+    letterhead = get_letterhead(None)
+
+    header = Document(BytesIO(to_docx.render(outline, letterhead))).sections[0].header
+    assert header.part.element.xpath(".//wp:docPr/@descr") == [f"{letterhead.name} logo"]
+    assert b'<img src="data:image/png;base64,iVBOR' in to_html.render(outline, letterhead)
+
+    site_settings.logo.renditions.get().file.delete(save=False)
+    assert get_letterhead(None).logo == b""

@@ -87,4 +87,4 @@ def _offer_default_implications(*, by: Actor) -> None:
         code = slugify(name)
         if not ImplicationType.objects.filter(body=None, code=code).exists():
             kind = ImplicationType(code=code, name=name, required=False, order=order)
-            chain.save_with_entry(kind, action="implicationtype.asked_for", by=by)
+            chain.save_with_entry(kind, action="implicationtype.offered", by=by)

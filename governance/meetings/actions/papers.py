@@ -15,6 +15,7 @@ from governance.ledger import chain
 from governance.meetings import emails, paper_numbers, papers
 from governance.meetings.actions import takedowns
 from governance.meetings.actions.base import run_elsewhere_error, validate_item_recorder
+from governance.meetings.draft_papers.emails import notify_leads_of_agenda
 from governance.meetings.draft_papers.selectors import current_appendices
 from governance.models import (
     CLOSED,
@@ -270,6 +271,7 @@ def publish_papers(*, meeting: Meeting, by: Person, short_notice_reason: str = "
         raise_if_errors(validate_publication(meeting=meeting, by=by, short_notice_reason=reason))
         now = timezone.now()
         notify_members = emails.notify_late_papers if meeting.papers_published_at else emails.notify_papers_published
+        new_items = _list_items_to_publish(meeting)
         _number_in_agenda_order(meeting, by)
         for paper in papers.current_papers(meeting).unpublished():
             paper.published_at = now
@@ -287,7 +289,16 @@ def publish_papers(*, meeting: Meeting, by: Person, short_notice_reason: str = "
             record_changed.send(sender=Edition, pk=submission.passage.edition_id)
         if not _has_begun(meeting):
             notify_members(meeting)
+            notify_leads_of_agenda(meeting, new_items)
         return meeting
+
+
+def _list_items_to_publish(meeting: Meeting) -> list[AgendaItem]:
+    """Return the whole agenda or, for a supplement, the items with new papers."""
+    items = meeting.agenda.order_by("number")
+    if meeting.papers_published_at:
+        items = items.filter(pk__in=papers.current_papers(meeting).unpublished().values("agenda_item"))
+    return [item for item in items if not item.is_withdrawn]
 
 
 def _number_in_agenda_order(meeting: Meeting, by: Person) -> None:

@@ -68,9 +68,12 @@ def read(page):
 
 
 def read_file(path):
-    """Return the text of a PDF or Word file, with single spaces."""
+    """Return the text of a PDF or Word file, and a PDF's links, with single spaces."""
     if path.suffix == ".pdf":
-        parts = [page.extract_text() for page in PdfReader(path).pages]
+        pages = PdfReader(path).pages
+        parts = [page.extract_text() for page in pages]
+        annotations = [each.get_object() for page in pages for each in page.annotations or ()]
+        parts += [each["/A"].get("/URI", "") for each in annotations if "/A" in each]
     else:
         parts = [paragraph.text for paragraph in docx.Document(path).element.xpath("//w:p")]
     return " ".join(" ".join(parts).split())

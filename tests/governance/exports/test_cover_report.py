@@ -57,7 +57,7 @@ def test_the_report_has_earlier_decisions_implications_and_appendices(cast, edit
     assert f"SEND Board, {decision.date_text}: Approved." in text
     assert "Finance: Within budget (Signed off by the Treasurer" in text
     assert "Attachment 1: plan" in text
-    assert decision.pin.fingerprint in text
+    assert "Audit trail: Check" in text
     assert "Earlier decisions" not in download(cast, submission=decision.submission)
 
 
@@ -80,7 +80,7 @@ def test_the_draft_and_its_attachments_can_be_downloaded(cast, edition):
     assert client.get(file_url).getvalue() == b"the plan as it was"
     text = download(cast, "draft")
     assert "Every child is heard." in text
-    assert pin.fingerprint in text
+    assert "Audit trail: Check" in text
 
 
 def test_a_corrected_decision_is_listed_once_with_its_conditions(cast, edition):

@@ -16,7 +16,7 @@ from pypdf import PdfReader
 from governance.exports import registry as export_registry
 from governance.exports.formatting import format_condition as in_words
 from governance.exports.minutes import generate_draft
-from governance.ledger import chain, checkpoints
+from governance.ledger import chain
 from governance.meetings.actions import action_items, papers, schedule, unfinished_business
 from governance.meetings.actions import agenda as agenda_actions
 from governance.meetings.actions import minutes as minutes_actions
@@ -210,12 +210,6 @@ def test_generated_draft_minutes_preserve_headings_and_lists(send_board, decided
         each for each in drafted.parts if isinstance(each, Heading)
     ]
     assert Bullets(("All thanked the clerk.",)) in written.parts
-
-
-def test_minutes_include_a_ledger_checkpoint(decided):
-    assert checkpoints.one_line_summary() in outline_text(
-        export_registry.KINDS["minutes"].outline(decided.agenda_item.meeting)
-    )
 
 
 def test_members_appear_in_their_public_form(send_board, decided):

@@ -65,23 +65,35 @@ def erase_paper(paper, by):
 
 def test_pack_holds_every_paper_with_contents_bookmarks_and_page_numbers(client, meeting, by, attach, submission):
     agenda.list_item(meeting=meeting, submission=submission, by=by)
-    sha256 = attach("<b>costs.pdf", pdf("Income", "Spending")).file.sha256
+    attach("<b>costs.pdf", pdf("Income", "Spending"))
     attach("waits.docx", build_word_file())
     attach("data.csv", b"a,b")
     papers.publish_papers(meeting=meeting, by=by)
 
     pages, data = read_pages(download_pack(client, meeting)), download_pack(client, meeting).getvalue()
 
-    expected = ["Every child is heard.", "Income", "Spending", "Waiting times fell.", "/papers/4/", sha256]
-    assert all(text in page for text, page in zip(expected, list(pages.values())[-6:], strict=True))
+    expected = ["Every child is heard.", "Income", "Spending", "Waiting times fell.", "/papers/4/"]
+    assert all(text in page for text, page in zip(expected, list(pages.values())[-5:], strict=True))
     assert all(f"Page {number}" in page for number, page in enumerate(pages.values(), 1))
-    assert submission.pin.fingerprint in "".join(list(pages.values())[-7].split())  # the cover report
+    assert "Purpose of the report" in list(pages.values())[-6]
+    assert str(pages).count("Audit trail:") == 1
     assert "Secret" not in str(pages)
     assert not files.has_location(data)
-    reader, title, number = PdfReader(BytesIO(data)), "Item 2, paper 2: <b>costs.pdf", len(pages) - 4
+    reader, title, number = PdfReader(BytesIO(data)), "Item 2, paper 2: <b>costs.pdf", len(pages) - 3
     assert f"{title} {number}" in pages["1"]
     bookmark = next(each for each in reader.outline if getattr(each, "title", "") == title)
     assert bookmark.page == reader.pages[0]["/Annots"][2]["/Dest"][0] == reader.pages[number - 1].indirect_reference
+
+
+def test_pack_keeps_its_checkpoint_as_the_ledger_grows(client, meeting, by, attach):
+    attach("costs.pdf", files.pdf())
+    papers.publish_papers(meeting=meeting, by=by)
+    data = download_pack(client, meeting).getvalue()
+    making.council_officer(Post.MONITORING_OFFICER)
+
+    assert storage.find(meeting.pk, "pack").path.exists()
+    link = PdfReader(BytesIO(data)).pages[0]["/Annots"][-1]["/A"]["/URI"]
+    assert "has not been rewritten" in client.get(link).text
 
 
 def test_corrected_paper_makes_a_supplement_once_published_and_moves_no_page(client, meeting, by, attach):

@@ -102,7 +102,7 @@ def verify_pack(folder, public):
 
     assert verify("ledger.jsonl") == 0
     minutes = next(text for url, text in public.items() if url.endswith("minutes.pdf"))
-    checkpoint = re.search(r"Audit trail checkpoint: (.+?=)", minutes)[1]
+    checkpoint = re.search(r"\S+/decisions/check/\S+", minutes)[0]
     assert verify("ledger.jsonl", "--checkpoint", checkpoint) == 0, checkpoint
     ledger = (folder / "ledger.jsonl").read_bytes()
     (folder / "altered.jsonl").write_bytes(ledger.replace(b'"approved"', b'"rejected"', 1))
