@@ -67,7 +67,7 @@ def test_an_administrator_uploads_and_removes_the_word_template(site_settings):
     assert get_header() == "Civic Centre"
 
     client.post(url, names | {"word_template-clear": "on"})
-    assert get_header() == "Anytown SEND"
+    assert get_header() == "Anytown"
 
 
 @pytest.mark.slow

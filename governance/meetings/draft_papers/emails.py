@@ -49,6 +49,6 @@ def _find_leads(item: AgendaItem) -> set[Person]:
     if not item.papers.filter(is_removed=False, file__name__regex=REPORT_FILE_NAME).exists():
         return set()
     body = item.meeting.body
-    authors = BoardReport.history.filter(body=body).values("history_user")
+    authors = BoardReport.history.filter(body=body).values("history_user_id")
     leads = Appointment.objects.on(today).filter(post=Post.LEAD_OFFICER).select_related("person")
     return {each.person for each in leads.filter(Q(body=body) | Q(person__user__in=authors))}

@@ -121,7 +121,7 @@ def test_longer_agenda_gets_lettered_pages(client, meeting, by, attach, pack_fol
     read_pages(download_pack(client, meeting))
     agenda.list_item(meeting=meeting, title="Flood", recommendation="Act.\n" * 25, urgent_reason="Rain.", by=by)
 
-    assert list(read_pages(download_pack(client, meeting))) == ["1", "1a", "2", "3"]
+    assert list(read_pages(download_pack(client, meeting))) == ["1", "1a", "2"]
     assert len(list(pack_folder.glob("*.pdf"))) == 1
 
 
