@@ -67,9 +67,6 @@ def correct_notes(
         for name in minutes_text.STANDING_SECTIONS:
             if approved and name not in approved and not notes.get(name):
                 del sections[name]
-        # The approved list may give an interest in an item that has since become private.
-        if sections.get(minutes_text.DECLARATIONS) and minutes_actions.describe_newly_private(minutes):
-            sections[minutes_text.DECLARATIONS] = current[minutes_text.DECLARATIONS]
         has_exempt_change = _save_exempt_notes(meeting, sections, exempt_notes or {}, by)
         sections[minutes_text.SHORTFALLS] = current[minutes_text.SHORTFALLS]
         for item in meeting.agenda:
@@ -77,6 +74,9 @@ def correct_notes(
             sections[name] = current[name]
             if exempt_information.is_private(item):
                 heading = f"heading_{item.pk}"
+                has_become_private = sections[heading] != minutes_text.clean_html(current[heading])
+                if has_become_private and minutes_text.DECLARATIONS in sections:
+                    sections[minutes_text.DECLARATIONS] = current[minutes_text.DECLARATIONS]
                 sections[heading] = current[heading]
                 sections[minutes_text.get_note_name(item)] = ""
         text = minutes_text.join_sections(sections)

@@ -155,12 +155,12 @@ def test_one_health_inequalities_statement_answers_both_boards(cast, draft):
 
     assert missing() == [["Health inequalities impact"]] * 2
 
-    (line,) = implications.of_edition(draft)
+    (line,) = [each for each in implications.of_edition(draft) if each.kind.required]
     sign_off = {"signed_off_by_post": "Director of Public Health", "signed_off_on": HELD_ON}
     record_implication(edition=draft, kind=line.kind, text="Positive.", by=cast.lead, **sign_off)
 
     assert missing() == [[], []]
-    assert [line.text for line in implications.of_edition(draft)] == ["Positive."]
+    assert [line.text for line in implications.of_edition(draft) if line.kind.required] == ["Positive."]
 
 
 def test_a_report_sees_a_workshop_from_when_it_was_held_or_arranged(cast, draft):
