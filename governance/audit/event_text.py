@@ -45,6 +45,7 @@ _MEMBERS = {
     "membership.ended": "ended the membership of {what} on the {body}",
     "membership.name_withheld": "withheld the name of a member of the {body}",
     "implicationtype.asked_for": "set a required implication for reports to the {body}: {what}",
+    "implicationtype.offered": "added an optional implication for all reports: {what}",
     "implicationtype.taken_over": "added an existing required implication to the audit trail: {what}",
 }
 

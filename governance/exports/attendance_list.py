@@ -41,7 +41,7 @@ def describe_apologies(meeting: Meeting) -> str:
     members = [each.membership for each in rows.order_by("membership__seat", "pk")]
     if not members:
         return ""
-    return f"Apologies for absence were received from: {_join_names(members, _roles(meeting))}."
+    return f"Apologies for absence were received from {_join_names(members, _roles(meeting))}."
 
 
 def _join_names(members: Iterable[Membership], roles: dict[int, str]) -> str:

@@ -76,7 +76,7 @@ def test_each_item_is_filled_from_the_record(send_board, meeting, member, by):
 
     text = read(meeting)
 
-    assert "1. Apologies\nApologies for absence were received from: a councillor." in text
+    assert "1. Apologies\nApologies for absence were received from a councillor." in text
     assert "2. Declarations of interest\nInterest in item 3: One member declared" in text
     assert "There were no" not in text
 
