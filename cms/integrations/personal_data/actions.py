@@ -17,7 +17,8 @@ from cms.integrations.personal_data.copies import (
     is_searchable,
 )
 from cms.integrations.personal_data.places import ELSEWHERE, Places
-from governance.data_protection.actions.erase import clean_up_after_commit, validate_officer
+from governance.data_protection.actions.erase import validate_officer
+from governance.data_protection.stored_text import clean_up_after_commit
 from governance.exceptions import raise_if_errors
 from governance.models import Person
 from localoffer.feedback.actions import submit

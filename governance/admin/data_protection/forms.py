@@ -11,8 +11,7 @@ from django.utils.text import Truncator
 
 from governance.admin.base_forms import BaseActionForm, ReasonForm
 from governance.admin.fields import DayInput, set_choices, textarea
-from governance.data_protection import erasure_scope
-from governance.data_protection.actions import erase
+from governance.data_protection import erasure_plan, erasure_scope
 from governance.data_protection.erasure_scope import ErasureTarget
 from governance.data_protection.page_comments import PageComment
 from governance.data_protection.retention import DueForDisposal
@@ -102,9 +101,9 @@ class ApproveErasureForm(BaseActionForm):
                 "{} Someone else has the same name, so it will remain in records that are not listed here.",
                 seen.help_text,
             )
-        targets, files = erase.preview_erasure(about, row) if row else ([], [])
+        targets, files = erasure_plan.preview_erasure(about, row) if row else ([], [])
         self._offer_to_leave(about, targets)
-        self._describe_losses(erase.list_other_rows(row, targets, files))
+        self._describe_losses(erasure_plan.list_other_rows(row, targets, files))
 
     def _describe_losses(self, others: list[Model]) -> None:
         seen = self.fields["seen"]

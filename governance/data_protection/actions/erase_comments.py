@@ -7,7 +7,8 @@ from wagtail.log_actions import log
 from wagtail.models import Page
 
 from governance.data_protection import erasure_scope, page_comments
-from governance.data_protection.actions.erase import clean_up_after_commit, validate_officer
+from governance.data_protection.actions.erase import validate_officer
+from governance.data_protection.stored_text import clean_up_after_commit
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.models import Edition, Person

@@ -11,7 +11,7 @@ from governance.admin.dashboard import todo
 from governance.approvals.actions import submit
 from governance.audit import integrity
 from governance.bodies.actions import memberships, registers
-from governance.data_protection import retention
+from governance.data_protection import erasure_plan, retention
 from governance.data_protection.actions import dispose, erase
 from governance.decisions.actions import confirm, queries
 from governance.exceptions import ActionError
@@ -513,7 +513,7 @@ class TestDisposal:
 
         with making.clock(timezone.now() + timedelta(days=800)):
             requests = dispose.request_disposal(rows=[edition], reason="Over.", by=protection)
-            assert Pin.objects.get() in erase.affected_rows(requests[0])
+            assert Pin.objects.get() in erasure_plan.affected_rows(requests[0])
             with django_capture_on_commit_callbacks(execute=True):
                 dispose.dispose(requests=requests, by=monitoring)
 

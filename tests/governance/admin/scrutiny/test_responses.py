@@ -16,7 +16,7 @@ from governance.admin.scrutiny.forms import ResponseForm
 from governance.audit import integrity
 from governance.bodies.actions import appointments, memberships, registers, terms
 from governance.corrections.actions import wording
-from governance.data_protection.actions import erase
+from governance.data_protection import erasure_plan
 from governance.exceptions import ActionError
 from governance.ledger import visibility
 from governance.meetings.actions import external, private_session
@@ -242,7 +242,7 @@ def test_erasing_a_response_covers_current_and_replaced_attachments(council):
     respond(council)
     respond(council, attachment=SimpleUploadedFile("second.txt", b"Second"))
 
-    affected = erase.affected_rows(ErasureRequest(subject=f"meetingaction:{council.action.pk}", part="answer"))
+    affected = erasure_plan.affected_rows(ErasureRequest(subject=f"meetingaction:{council.action.pk}", part="answer"))
 
     assert {row.name for row in affected if isinstance(row, KeptFile)} == {"letter.txt", "second.txt"}
 
