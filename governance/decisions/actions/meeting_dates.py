@@ -197,7 +197,13 @@ def _redate_decision(decision: Decision, day: date, old_shortfalls: list[str], *
         found = decision.shortfalls
     if is_same_day and found == decision.shortfalls:
         return
-    correction = DateCorrection(decision=decision, decided_on=day, shortfalls=found, corrected_at=timezone.now())
+    correction = DateCorrection(
+        decision=decision,
+        decided_on=day,
+        shortfalls=found,
+        corrected_at=timezone.now(),
+        was_public=decision.is_published,
+    )
     chain.save_with_entry(correction, action="datecorrection.made", by=by)
     chain.append_row(decision, action="decision.redated", by=by)
     record_changed.send(sender=Decision, pk=decision.pk)

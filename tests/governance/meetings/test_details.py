@@ -191,8 +191,8 @@ def test_redaction_and_erasure_remove_them_even_after_postponing(client, meeting
     papers.publish_papers(meeting=later, by=by)
     assert not find_in(read_page(client, later) + read_agenda(client, later))
 
-    with making.clock(later.starts_at + WEEK):
-        erase_row(meeting, monitoring, making.council_officer(Post.DATA_PROTECTION_OFFICER))
+    meeting.refresh_from_db()
+    erase_row(meeting, monitoring, making.council_officer(Post.DATA_PROTECTION_OFFICER))
     assert not find_in(str(list(Meeting.history.values())))
     assert integrity.verify().is_whole
 
