@@ -136,7 +136,7 @@ _DOCUMENTS = {
 
 _MEETINGS = {
     "meeting.scheduled": "scheduled a meeting: {what}",
-    "meeting.amended": "edited the date or venue of a meeting: {what}",
+    "meeting.amended": "edited the date or details of a meeting: {what}",
     "meeting.held": "marked a meeting as held: {what}",
     "meeting.not_held": "marked a meeting as not yet held: {what}",
     "meeting.cancelled": "cancelled a meeting: {what}",
