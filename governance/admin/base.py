@@ -30,7 +30,7 @@ Crumb = tuple[str, str]
 # Registry names of the corrections, overrides and information governance actions that go under "More actions".
 RARE_ACTIONS = frozenset(
     {
-        *("edit", "re-record", "re-record-correction", "void", "not-held", "note", "amend", "discard"),
+        *("edit", "void", "not-held", "note", "amend", "discard"),
         *("override", "withhold", "erase", "hold", "make-public", "submit-privately", "return-to-draft", "withdraw"),
     }
 )

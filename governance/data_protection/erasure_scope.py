@@ -446,7 +446,7 @@ def _edition_blockers(edition: Edition) -> list[str]:
 def _decision_blockers(decision: Decision) -> Iterator[str]:
     if Decision.objects.unconfirmed().filter(pk=decision.pk).exists():
         yield ErrorDetail(
-            "The decision has not been confirmed. Re-record it without the text instead.", code="decision_unconfirmed"
+            "The decision has not been confirmed. Correct it to remove the text instead.", code="decision_unconfirmed"
         )
     if CallIn.objects.filter(decision=decision, state__in=UNANSWERED).exists():
         yield ErrorDetail("The decision has been called in and the call-in is still open.", code="call_in_pending")

@@ -3,6 +3,7 @@
 import json
 from collections.abc import Iterator
 
+from governance.approvals.actions.effects import corrections, rounds
 from governance.decisions import publication_warning, selectors, shortfalls
 from governance.decisions.condition_items import selectors as condition_items
 from governance.ledger import chain, embargo
@@ -12,7 +13,7 @@ from governance.models.decisions.decision import OUTSIDE_A_MEETING
 from governance.models.redaction.reader import public_redactor
 from governance.models.redaction.related_rows import repeat_scopes
 from governance.rules import attendance, exempt_information, voting
-from governance.states import ConditionState
+from governance.states import ConditionState, EditionState, Outcome
 from signpost.dates import format_date
 
 NOT_RECORDED = "Not recorded"
@@ -131,4 +132,24 @@ def _optional_rows(decision: Decision) -> Iterator[tuple[str, str]]:
     yield "Public summary", decision.public_wording
     if decision.awaits_publication:
         yield "Publication", publication_warning.describe_embargo(decision)
-    yield "What happens next", publication_warning.describe_publication(decision)
+    yield "What happens next", _describe_rescission(decision) or publication_warning.describe_publication(decision)
+
+
+def _describe_rescission(decision: Decision) -> str:
+    """Say what confirming a rescission does to the edition that depends on the earlier decision, if any."""
+    earlier = decision.concerns
+    if earlier is None or decision.kind != Decision.Kind.RESCISSION or decision.outcome != Outcome.APPROVED:
+        return ""
+    passage = rounds.find_dependent_round(earlier)
+    if passage is None:
+        return ""
+    edition = passage.edition
+    match corrections.get_state_once_rescinded(earlier, edition):
+        case EditionState.LAPSED:
+            return (
+                f"“{edition.title}” will lapse as soon as you confirm this. It will no longer be in force, and no "
+                "earlier edition will take its place."
+            )
+        case EditionState.DRAFTING:
+            return f"“{edition.title}” will return to draft as soon as you confirm this."
+    return ""

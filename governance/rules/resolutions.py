@@ -277,7 +277,7 @@ def validate_kind(resolution: Resolution, *, body: Body) -> list[str]:
     if not Decision.objects.confirmed_or_imported().filter(pk=concerns.pk).exists():
         errors.append(
             ErrorDetail(
-                "That decision has not been confirmed, so the clerk can re-record it instead.",
+                "That decision has not been confirmed, so the clerk can correct it instead.",
                 code="earlier_decision_unconfirmed",
             )
         )

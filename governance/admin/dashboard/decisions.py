@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance.admin.dashboard.base import Task, TaskSource
+from governance.admin.next_steps import call_ins
 from governance.decisions import selectors as decision_selectors
 from governance.decisions.actions import duty_overrides, publish
 from governance.forward_plan import actions as forward_plan_actions
@@ -17,7 +18,6 @@ from governance.models import (
     PlannedDecision,
 )
 from governance.rules import effective_dates
-from governance.states import CallInState
 from signpost.home.tasks import Group
 
 
@@ -70,7 +70,7 @@ def publication_tasks(bodies: list[Body], clerk: Person) -> TaskSource:
                 yield Task(effective_dates.day_of(decision), title, "Enter date", decision, url, context=context)
             elif not publish.validate_publication(decision=decision, by=clerk):
                 day = effective_dates.day_of(decision)
-                title = "Start a decision’s call-in period"
+                title = call_ins.START_PERIOD
                 context = f"{decision.title} ({decision.body_name})"
                 yield Task(day, title, "Start call-in period", decision, context=context, group=Group.URGENT)
 
@@ -83,7 +83,7 @@ def rescission_tasks(bodies: list[Body]) -> TaskSource:
 
     def build() -> Iterator[Task]:
         for decision in rescissions:
-            title = "Re-record the rescission"
+            title = "Correct the rescission"
             context = f"The decision that it rescinds was corrected: {decision.title}"
             yield Task(timezone.localdate(decision.recorded_at), title, "Open decision", decision, context=context)
 
@@ -92,20 +92,15 @@ def rescission_tasks(bodies: list[Body]) -> TaskSource:
 
 def call_in_tasks(bodies: list[Body]) -> TaskSource:
     """Find call-ins that await a validity ruling or an outcome."""
-    call_ins = decision_selectors.call_ins_open().filter(decision__body__in=bodies)
+    waiting = decision_selectors.call_ins_open().filter(decision__body__in=bodies)
 
     def build() -> Iterator[Task]:
-        for call_in in call_ins:
-            instruction = (
-                "Decide whether this call-in is valid"
-                if call_in.state == CallInState.RECEIVED
-                else "Record the outcome of this call-in"
-            )
+        for call_in in waiting:
             day = timezone.localdate(call_in.received_at)
             context = f"{call_in.decision.title}, {call_in.decision.body}"
-            yield Task(day, instruction, "Open call-in", call_in, context=context, group=Group.URGENT)
+            yield Task(day, call_ins.get_title(call_in), "Open call-in", call_in, context=context, group=Group.URGENT)
 
-    return TaskSource(call_ins, build)
+    return TaskSource(waiting, build)
 
 
 def reconsideration_tasks(bodies: list[Body]) -> TaskSource:
@@ -119,6 +114,6 @@ def reconsideration_tasks(bodies: list[Body]) -> TaskSource:
             body = decision.body
             day = max(timezone.localdate(each.received_at) for each in decision.call_ins.all())
             context = f"{decision.title}, {body}"
-            yield Task(day, "Have a called-in decision reconsidered", "Open committee", body, context=context)
+            yield Task(day, call_ins.RECONSIDER, "Open committee", body, context=context)
 
     return TaskSource(referred, build)

@@ -1,9 +1,10 @@
 """Admin actions for decisions."""
 
+from dataclasses import replace
 from typing import Any
 
 from governance.admin.action_views.base import GovernanceAction, store_uploads
-from governance.admin.decisions.correction_forms import CorrectDecisionForm
+from governance.admin.decisions.correction_forms import CorrectDecisionForm, OptionalReasonForm
 from governance.admin.decisions.forms import (
     WRITTEN_VOTE_FIELDS,
     ApproveOverrideForm,
@@ -17,13 +18,11 @@ from governance.admin.decisions.forms import (
     OverrideForm,
     ReplyForm,
     RerecordCorrectionForm,
-    RerecordDecisionForm,
     SheetForm,
     VoidDecisionForm,
 )
 from governance.admin.external.forms import PublishForm
 from governance.admin.meetings.agenda.decision_forms import FormalitiesForm
-from governance.decisions import selectors
 from governance.decisions.actions import amend, confirm, correct, delegated, duty_overrides, publish, queries
 from governance.imports.actions import historic
 from governance.meetings.actions import private_session
@@ -51,6 +50,16 @@ def _validate_between_meetings(*, body: Body, by: Person) -> list[str]:
     return delegated.validate_delegated_decision(body=body, by=by)
 
 
+_CORRECT = GovernanceAction(
+    "Correct",
+    "Correction saved.",
+    correct.correct_decision,
+    "decision",
+    correct.validate_correct_decision,
+    form=CorrectDecisionForm,
+    opens_result=True,
+)
+
 DECISION = {
     "confirm": GovernanceAction(
         "Confirm decision",
@@ -60,15 +69,7 @@ DECISION = {
         confirm.validate_confirmation,
         form=ConfirmForm,
     ),
-    "correct-record": GovernanceAction(
-        "Correct",
-        "Correction saved.",
-        correct.correct_decision,
-        "decision",
-        correct.validate_correct_decision,
-        form=CorrectDecisionForm,
-        opens_result=True,
-    ),
+    "correct-record": _CORRECT,
     "reply": GovernanceAction(
         "Reply to query",
         "Reply sent.",
@@ -78,17 +79,8 @@ DECISION = {
         form=ReplyForm,
         button="Send reply",
     ),
-    "re-record": GovernanceAction(
-        "Re-record decision",
-        "Re-recorded: {about}.",
-        delegated.rerecord_decision,
-        "replaces",
-        delegated.validate_rerecord,
-        form=RerecordDecisionForm,
-        # The Correct form links to this one, but is not offered for a redacted record.
-        is_listed=selectors.is_redacted,
-        to_kwargs=_between_meetings_kwargs,
-    ),
+    # The URL from earlier releases.
+    "re-record": replace(_CORRECT, form=OptionalReasonForm, is_listed=lambda decision: False),
     "void": GovernanceAction(
         "Void decision",
         "Voided as entered by mistake: {about}.",
@@ -151,8 +143,8 @@ DECISION = {
         is_listed=lambda decision: False,
     ),
     "re-record-correction": GovernanceAction(
-        "Re-record correction",
-        "Re-recorded: {about}.",
+        "Correct",
+        "Correction saved.",
         amend.rerecord_correction,
         "replaces",
         amend.validate_rerecord_correction,

@@ -1,15 +1,15 @@
 """The form behind a decision's Correct button."""
 
 from copy import deepcopy
-from dataclasses import replace
+from dataclasses import fields, replace
+from functools import cached_property
 from typing import Any
 
 from django import forms
-from django.urls import reverse
 from django.utils import timezone
 
 from governance.admin.base_forms import BaseCorrectionForm
-from governance.admin.decisions import resolution_wording
+from governance.admin.decisions import correction_details, resolution_wording
 from governance.admin.decisions.forms import QueriesMixin
 from governance.admin.external.forms import build_publication_field
 from governance.admin.fields import DayInput, set_choices, set_queryset
@@ -20,8 +20,8 @@ from governance.admin.meetings.agenda.decision_forms import (
     VotesForm,
     get_conditions_initial,
 )
-from governance.decisions import sign_off
-from governance.decisions.actions import correct
+from governance.decisions import attendance_changes, selectors, sign_off
+from governance.decisions.actions import correct, recount
 from governance.models import Basis, Decision, PlannedDecision
 from governance.rules import approval_routes, effective_dates, exempt_information
 from governance.states import CONDITIONAL, ConditionState, Outcome
@@ -31,18 +31,20 @@ _RECORDING_FIELDS = DecisionForm.base_fields | VotesForm.base_fields | Formaliti
 
 
 class CorrectDecisionForm(QueriesMixin, BaseCorrectionForm):
-    """Prefilled with the decision's outcome, wording and conditions, and the details that depend on them."""
+    """Prefilled with the decision's outcome, wording and conditions, and the other details that can change."""
 
     intro_template = "governance/admin/decisions/_correction_intro.html"
 
     def configure(self, about: Decision) -> None:
         self.recorded = correct.get_resolution(about)
+        # Correcting a voided decision reinstates it, so start from its original values.
+        self.source = correct.get_unvoided(about)
         if about.agenda_item_id is None and about.original.is_settled:
             self.fields["decided_on"] = forms.DateField(widget=DayInput(), label="Date of decision")
             self.initial["decided_on"] = about.decided_on
         for name in _list_field_names(about):
             self.fields[name] = deepcopy(_RECORDING_FIELDS[name])
-            self.initial[name] = getattr(about, name, None)
+            self.initial[name] = getattr(self.source, name, None)
         if about.agenda_item and sign_off.lacks_public_summary(about) and not self.is_bound:
             # Only for display, so that accepting the suggestion counts as a change.
             self.initial["public_wording"] = about.agenda_item.public_summary
@@ -54,18 +56,32 @@ class CorrectDecisionForm(QueriesMixin, BaseCorrectionForm):
             set_queryset(self, "planned", about.body.planned_decisions.filter(state=PlannedDecision.State.PLANNED))
         if about.is_external:
             self._add_external_fields(about)
-        self.suggestions = _get_suggestions(about)
+        self.folded: set[str] = set()
+        if _is_replaceable(about):
+            self._add_details()
+        self.suggestions = _get_suggestions(self.source)
         self.suggestions.attach(self)
         self.conditions = ConditionFormSet(
             self.data,
             prefix="condition",
             more=3 if CONDITIONAL.intersection(outcomes) else 0,
-            initial=get_conditions_initial(about),
+            initial=get_conditions_initial(self.source),
             form_kwargs={"has_text": about.submission_id is not None},
         )
         for row, condition in zip(self.conditions.initial_forms, about.conditions.all(), strict=False):
             if condition.state == ConditionState.MET:
                 row.ask_if_still_met(condition)
+
+    def _add_details(self) -> None:
+        for name, field in correction_details.build_fields(self.about).items():
+            if name in self.fields:
+                continue
+            self.initial[name] = correction_details.get_initial(name, self.source, self.recorded)
+            # A detail that a client leaves out keeps its value. The hidden input tells that from an unticked box.
+            field.show_hidden_initial = isinstance(field, forms.BooleanField)
+            if not self.is_bound or name in self.data or self.add_initial_prefix(name) in self.data:
+                self.fields[name] = field
+                self.folded.add(name)
 
     def _add_external_fields(self, about: Decision) -> None:
         if about.submission_id is None and about.agenda_item_id:
@@ -79,31 +95,77 @@ class CorrectDecisionForm(QueriesMixin, BaseCorrectionForm):
     def subforms(self) -> list[forms.Form]:
         return self.conditions.forms
 
+    def visible_fields(self) -> list[forms.BoundField]:
+        return [field for field in super().visible_fields() if field.name not in self.folded]
+
     @property
-    def full_form_url(self) -> str:
-        """The form with every detail of an unconfirmed decision between meetings, or "" for any other decision."""
-        if self.about.is_settled or self.about.agenda_item_id or self.about.is_direct_correction:
-            return ""
-        return reverse("governance_admin:act", args=["decision", self.about.pk, "re-record"])
+    def folds(self) -> list[correction_details.Fold]:
+        to_show = set(self.errors)
+        if self.is_bound:
+            to_show.update(self.changed_data)
+        if self.recorded.votes.votes_for is not None or self.recorded.votes.mover:
+            to_show.add("votes_for")  # The votes have to agree with the outcome and the attendance.
+        if self.rescinds_corrected:
+            to_show.add("concerns")
+        folds = []
+        for title, names in correction_details.SECTIONS.items():
+            if shown := [self[name] for name in names if name in self.folded]:
+                folds.append(correction_details.Fold(title, shown, is_open=not to_show.isdisjoint(names)))
+        return folds
+
+    @cached_property
+    def attendance_change(self) -> str:
+        return attendance_changes.describe(self.about)
+
+    @property
+    def rescinds_corrected(self) -> bool:
+        return "concerns" in self.folded and self.initial["concerns"] != self.recorded.concerns
+
+    @cached_property
+    def warning(self) -> str:
+        sentences = []
+        if self.attendance_change:
+            sentences.append(self.attendance_change)
+            sentences += recount.validate_still_holds(self.about, self.about.agenda_item)
+        if self.rescinds_corrected:
+            sentences.append("The decision that this rescinds has been corrected. Save to refer to the new record.")
+        if self.about.is_mistake:
+            sentences.append("This decision was voided. Saving a correction reinstates it.")
+        if selectors.is_redacted(self.source):
+            sentences.append("Remove any text that has been withheld from this record before you save.")
+        return " ".join(sentences)
 
     def current_state(self) -> str:
         recorded = {**self.initial, "public_wording": self.about.public_wording}
         return repr(sorted(recorded.items()))
 
     def has_correction(self) -> bool:
+        if self.about.is_mistake or self.attendance_change or self.rescinds_corrected:
+            return True
         return super().has_correction() or self._have_conditions_changed()
 
     def clean(self) -> dict[str, Any]:
         super().clean()
         self.suggestions.check(self)
-        resolution_wording.check_public_summary(self, self.about)
+        resolution_wording.check_public_summary(self, self.source)
         self._clean_conditions()
         data = self.cleaned_data
-        counts = {name: data.pop(name) for name in _VOTE_FIELDS if name in data}
-        data["votes"] = replace(self.recorded.votes, **counts)
-        if planned := data.pop("planned", None):
-            data["formalities"] = replace(self.recorded.formalities, planned=planned, is_key=planned.is_key)
+        if "carried" in data:
+            data["by_consensus"] = data.pop("carried") == VotesForm.CONSENSUS or None
+        planned = data.get("planned")
+        if planned and planned.is_key and "planned" in self.changed_data:
+            data["is_key"] = True
+        data["votes"] = _move_into(self.recorded.votes, data)
+        data["formalities"] = _move_into(self.recorded.formalities, data)
+        data["mandate"] = _move_into(correct.get_mandate(self.source), data)
+        data["privacy"] = _move_into(correct.get_privacy(self.about), data)
         return data
+
+    def clean_kind(self) -> Decision.Kind:
+        return Decision.Kind(self.cleaned_data["kind"] or self.recorded.kind)
+
+    def clean_casting_vote(self) -> bool | None:
+        return self.cleaned_data["casting_vote"] or None
 
     def _have_conditions_changed(self) -> bool:
         return self.conditions.is_bound and self.conditions.has_changed()
@@ -123,18 +185,41 @@ class CorrectDecisionForm(QueriesMixin, BaseCorrectionForm):
         self.cleaned_data["conditions"] = [row.condition for row in rows]
 
 
+class OptionalReasonForm(CorrectDecisionForm):
+    """Correct, at a URL whose clients send no reason."""
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.fields["reason"].required = False
+
+    def clean_reason(self) -> str:
+        return self.cleaned_data["reason"] or "No reason was given."
+
+
+def _is_replaceable(decision: Decision) -> bool:
+    return not (decision.is_settled or decision.is_direct_correction)
+
+
+def _move_into(part: Any, data: dict[str, Any]) -> Any:
+    """Return a copy of the dataclass `part` with its values from `data`, and remove them from `data`."""
+    values = {field.name: data.pop(field.name) for field in fields(part) if field.name in data}
+    return replace(part, **values)
+
+
 def _list_field_names(decision: Decision) -> list[str]:
     names = ["outcome", "wording"]
     if exempt_information.was_taken_in_private(decision):
         names.append("public_wording")
     names.append("reasons")
+    if approval_routes.is_undecided(decision) and decision.body.planned_decisions.exists():
+        names.append("planned")
+    if _is_replaceable(decision):
+        return names
     names += [name for name in ("alternatives", "minute_number", "effective_on") if getattr(decision, name)]
     if decision.delegates:
         names += ["delegates", "delegates_until"]
     if decision.votes_for is not None or decision.basis == Basis.WRITTEN_PROCEDURE:
         names += _VOTE_FIELDS
-    if approval_routes.is_undecided(decision) and decision.body.planned_decisions.exists():
-        names.append("planned")
     return names
 
 

@@ -23,7 +23,7 @@ from governance.admin.fields import (
     textarea,
 )
 from governance.admin.hidden_content import DraftAttachmentsMixin, check_private_edition, check_private_item
-from governance.admin.meetings.agenda.decision_forms import ConditionFormSet, FormalitiesForm, get_conditions_initial
+from governance.admin.meetings.agenda.decision_forms import ConditionFormSet, FormalitiesForm
 from governance.decisions import confirmation_summary, mandates, shortfalls, sign_off, text_changes
 from governance.decisions.actions import duty_overrides
 from governance.documents import amendments
@@ -163,8 +163,9 @@ class CorrectionForm(BaseActionForm):
 
 
 class RerecordCorrectionForm(CorrectionForm):
-    """Prefilled from the correction that is being re-recorded."""
+    """Prefilled from the correction that is being replaced."""
 
+    button = BaseCorrectionForm.button
     outcome = forms.TypedChoiceField(
         choices=[
             (Outcome.APPROVED, "Yes, as in the corrected version"),
@@ -225,9 +226,6 @@ def build_vote_field(label: str) -> forms.IntegerField:
 
 
 class BetweenMeetingsForm(BaseActionForm):
-    # The decision that the form is prefilled from.
-    earlier: Decision | None = None
-
     submission = WaitingEditionField(
         Submission.objects.none(),
         required=False,
@@ -283,13 +281,14 @@ class BetweenMeetingsForm(BaseActionForm):
         help_text="Only for an exempt or confidential decision.",
     )
 
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, replaces: Decision | None = None, **kwargs: Any) -> None:
+        """`replaces` is a decision that is being corrected, whose own choices are then offered too."""
+        self.replaces = replaces
         super().__init__(*args, **kwargs)
         self.conditions = ConditionFormSet(
             self.data,
             prefix="condition",
             more=3,
-            initial=self.initial.get("conditions"),
             form_kwargs={"has_text": self.may_have_text},
         )
 
@@ -298,10 +297,7 @@ class BetweenMeetingsForm(BaseActionForm):
         return self.conditions.forms
 
     def configure(self, about: Body) -> None:
-        self.configure_fields(about)
-
-    def configure_fields(self, about: Body, *, replaces: Decision | None = None) -> None:
-        """Set the fields and choices for the body and, if given, the decision that is being replaced."""
+        replaces = self.replaces
         if resolutions.is_executive(about, timezone.localdate()):
             before = list(self.fields)[: list(self.fields).index("access")]
             formal = FormalitiesForm(body=about).fields
@@ -343,29 +339,11 @@ class BetweenMeetingsForm(BaseActionForm):
             )
         else:
             self.cleaned_data["conditions"] = self.conditions.completed
-        submission = self.cleaned_data.get("submission") if "submission" in self.fields else self.about.submission
+        submission = self.cleaned_data.get("submission")
         require_reason(self, self.shortfalls.get(submission, []))
-        self.get_suggestions(submission).check(self)
-        resolution_wording.check_public_summary(self, self.earlier)
-        return self.cleaned_data
-
-    def get_suggestions(self, submission: Submission | None) -> resolution_wording.Suggestions:
         recommendation = submission.recommendation if submission else ""
-        return resolution_wording.for_resolution(submission, recommendation).add_recorded(self.earlier)
-
-
-class RerecordDecisionForm(BetweenMeetingsForm):
-    """Prefilled from the decision that is being re-recorded."""
-
-    def configure(self, about: Any) -> None:
-        self.configure_fields(about.body, replaces=about)
-        # The submission cannot be changed.
-        del self.fields["submission"]
-        # To reinstate a voided decision, start from its original values.
-        before = self.earlier = about.replaces if about.is_mistake else about
-        self.get_suggestions(about.submission).attach(self)
-        decided = {name: getattr(before, name) for name in self.fields if hasattr(before, name)}
-        self.initial = decided | {"clause": before.authority, "conditions": get_conditions_initial(before)}
+        resolution_wording.for_resolution(submission, recommendation).check(self)
+        return self.cleaned_data
 
 
 class VoidDecisionForm(BaseActionForm):

@@ -8,6 +8,7 @@ from wagtail.admin import messages
 
 from governance.admin.action_views import registry
 from governance.admin.base import AvailableAction, form_view, render_admin
+from governance.admin.decisions.correction_urls import offer_correction
 from governance.admin.record_urls import get_detail_url
 from governance.decisions import sign_off
 from governance.decisions.forms import Entry, SignOffForm
@@ -45,11 +46,7 @@ def _list_answers(entry: Entry, by: Person | None) -> list[AvailableAction]:
     reply = registry.get_available("decision", decision, by, names=["reply"]) if entry.is_with_clerk else []
     if not reply:
         return []
-    if condition := getattr(decision, "discharged_condition", None):
-        answers = registry.get_available("condition", condition, by, names=["re-record"])
-    else:
-        names = ["correct-record", "re-record", "re-record-correction", "void"]
-        answers = registry.get_available("decision", decision, by, names=names)
+    answers = offer_correction(decision, by) + registry.get_available("decision", decision, by, names=["void"])
     if decision.agenda_item:
         answers.append(AvailableAction("Open agenda item", [], get_detail_url(decision.agenda_item)))
     return answers + reply

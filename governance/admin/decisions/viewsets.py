@@ -7,9 +7,11 @@ from django.db.models import QuerySet
 from django.http import HttpRequest
 
 from governance.admin.action_views import registry as action_registry
+from governance.admin.base import get_blocking_errors
 from governance.admin.model_admin import GovernanceModelAdmin, Inspect, ReadOnlyPermissions
 from governance.decisions import follow_up
 from governance.decisions.actions import correct
+from governance.meetings.actions.base import validate_clerk
 from governance.models import Basis, Condition, Decision, Person
 from signpost.dates import format_date
 
@@ -28,6 +30,7 @@ class DecisionInspect(Inspect):
         parts += [("call-in", each) for each in status.call_ins]
         return super().get_context_data(
             found=status,
+            is_clerk=not get_blocking_errors(validate_clerk, body=decision.body, by=by),
             unconfirmed_correction=correct.find_unconfirmed_correction(decision),
             since=follow_up.describe(status),
             available_actions=[
@@ -69,7 +72,7 @@ class DecisionAdmin(GovernanceModelAdmin):
 
     def status(self, decision: Decision) -> str:
         if hasattr(decision, "replaced_by"):
-            return "Re-recorded"
+            return "Replaced"
         if decision.taken_back:
             return f"{decision.taken_back[0].upper()}{decision.taken_back[1:]}"
         if decision.is_external:

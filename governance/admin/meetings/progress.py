@@ -6,6 +6,7 @@ from functools import cached_property
 from django.template.defaultfilters import pluralize
 from django.utils import timezone
 
+from governance.admin.decisions.correction_urls import get_correction_url
 from governance.admin.meetings.agenda.panel import get_current_decisions
 from governance.admin.meetings.steps import Step, get_step_url
 from governance.admin.record_urls import get_item_url
@@ -65,6 +66,12 @@ class ItemLine:
     @property
     def url(self) -> str:
         return get_item_url(self.item)
+
+    @property
+    def correction_url(self) -> str:
+        if self.decision is None or self.decision.taken_back:
+            return ""
+        return get_correction_url(self.decision)
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,7 +9,7 @@ from django.utils import timezone
 from django.utils.text import Truncator, capfirst
 
 from governance.admin.decisions.conditions import presenters
-from governance.admin.next_steps import drafts, meeting_sign_off, meetings
+from governance.admin.next_steps import call_ins, drafts, meeting_sign_off, meetings
 from governance.admin.next_steps.edition_step import (
     EditionStep,
     build_clerk_step,
@@ -58,10 +58,8 @@ def find_call_in_step(edition: Edition, today: date) -> EditionStep | None:
     if call_in is None:
         return None
     body = call_in.decision.body
-    if call_in.state == CallInState.RECEIVED:
-        step = build_clerk_step(body, today, "Decide whether this call-in is valid")
-    else:
-        step = build_clerk_step(body, today, "Record the outcome of this call-in")
+    step = build_clerk_step(body, today, call_ins.get_title(call_in))
+    if call_in.state != CallInState.RECEIVED:
         hearer = "full Council" if call_in.state == CallInState.TO_COUNCIL else "scrutiny"
         step = replace(step, waits_for=capfirst(hearer), heading=f"Waiting for {hearer} to hear the call-in")
     return replace(
@@ -81,7 +79,7 @@ def find_notice_step(decision: Decision, today: date) -> EditionStep | None:
     if not errors:
         return None
     is_sent_back = effective_dates.is_sent_back(decision)
-    title = "Have a called-in decision reconsidered" if is_sent_back else "Start a decision’s call-in period"
+    title = call_ins.RECONSIDER if is_sent_back else call_ins.START_PERIOD
     return replace(
         build_clerk_step(decision.body, today, title),
         since=effective_dates.day_of(decision),

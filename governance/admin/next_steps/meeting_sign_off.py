@@ -9,10 +9,11 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance import permissions
+from governance.admin.decisions.correction_urls import get_correction_url
 from governance.admin.meetings.steps import Step as Tab
 from governance.admin.next_steps.meeting_step import CLERK, MeetingStep, get_ids, list_clerks
 from governance.admin.record_urls import get_detail_url, get_item_url
-from governance.decisions import mandates, sign_off
+from governance.decisions import attendance_changes, mandates, sign_off
 from governance.decisions.actions import confirm
 from governance.decisions.selectors import CONFIRM_WITHIN
 from governance.models import Decision, Person, Terms
@@ -54,6 +55,9 @@ def iter_query_steps(decisions: Sequence[Decision], on: date) -> Iterator[Meetin
 
 def iter_confirmation_steps(decisions: Sequence[Decision], on: date) -> Iterator[MeetingStep]:
     waiting = list(sign_off.get_waiting().filter(pk__in=[each.pk for each in decisions]))
+    for outdated in attendance_changes.list_outdated(waiting):
+        waiting.remove(outdated)
+        yield _correct_for_attendance(outdated, on)
     if not waiting:
         return
     step = _build_step(waiting)
@@ -70,6 +74,24 @@ def iter_confirmation_steps(decisions: Sequence[Decision], on: date) -> Iterator
             yield step  # nobody's task here, because the chair works from the email
     if step.get_days_late(on):
         yield _chase(step, waiting[0], on)
+
+
+def _correct_for_attendance(decision: Decision, on: date) -> MeetingStep:
+    clerks = list_clerks(decision.body, on)
+    recorders = [clerk for clerk in clerks if clerk.pk == decision.recorded_by_id]
+    subject = f"item {decision.agenda_item.display_number}" if decision.agenda_item else "the decision"
+    return MeetingStep(
+        title=f"Correct {subject} to match the attendance",
+        detail="Attendance has changed, so the decision cannot be confirmed as it was recorded.",
+        waits_for=CLERK,
+        people=get_ids(recorders or clerks),
+        since=timezone.localdate(decision.recorded_at),
+        url=get_correction_url(decision),
+        button="Correct decision",
+        tab=Tab.DECISIONS,
+        group=Group.URGENT,
+        decision_ids=(decision.pk,),
+    )
 
 
 def _build_step(decisions: Sequence[Decision]) -> MeetingStep:

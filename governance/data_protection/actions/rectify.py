@@ -39,7 +39,7 @@ def validate_note(
     if isinstance(about, Decision) and Decision.objects.filter(replaces=about).exists():
         errors.append(
             ErrorDetail(
-                "This decision has been re-recorded. Add the note to the new record.", code="decision_re_recorded"
+                "This decision has been corrected. Add the note to the new record.", code="decision_re_recorded"
             )
         )
     if note is not None and not note.strip():

@@ -20,6 +20,14 @@ from signpost.errors import ErrorDetail
 
 
 def save_decision(*, decision: Decision, resolution: Resolution, by: Person) -> Decision:
+    """Save the decision as recorded by `by`, and ask for its confirmation. Call inside a transaction."""
+    decision.recorded_by = by
+    write_decision(decision=decision, resolution=resolution, by=by)
+    ask_chair.request_confirmation(decision)
+    return decision
+
+
+def write_decision(*, decision: Decision, resolution: Resolution, by: Person) -> None:
     """Fill in `decision` from `resolution` and save it with its conditions. Call inside a transaction."""
     for part in (resolution, resolution.votes, resolution.formalities):
         for name, value in model_fields(part).items():
@@ -28,7 +36,7 @@ def save_decision(*, decision: Decision, resolution: Resolution, by: Person) -> 
     decision.concerns = resolution.concerns or (
         None if decision.is_mistake else _find_reconsidered_decision(decision.submission)
     )
-    decision.recorded_at, decision.recorded_by = timezone.now(), by
+    decision.recorded_at = timezone.now()
     action = "decision.struck_out" if decision.is_mistake else "decision.recorded"
     embargo.save_decision(decision, action=action, by=by, why=resolution.correction_reason)
     for number, new in enumerate(resolution.conditions, start=1):
@@ -48,8 +56,6 @@ def save_decision(*, decision: Decision, resolution: Resolution, by: Person) -> 
         workflow.sync_workflow(decision.submission.passage.edition)
     for changed in filter(None, (decision, decision.replaces, decision.concerns)):
         record_changed.send(sender=Decision, pk=changed.pk)
-    ask_chair.request_confirmation(decision)
-    return decision
 
 
 def _update_forward_plan(decision: Decision, planned: PlannedDecision | None, *, by: Person) -> None:
@@ -162,7 +168,7 @@ def validate_replacement(decision: Decision | None, *, by: Person) -> list[str]:
         )
     if decision.recorded_by_id != by.pk and _is_still_clerk(decision.recorded_by, decision.body):
         errors.append(
-            ErrorDetail("Only the person who recorded this decision can re-record it.", code="not_the_recorder")
+            ErrorDetail("Only the person who recorded this decision can correct it.", code="not_the_recorder")
         )
     return errors
 
@@ -176,7 +182,7 @@ def validate_is_latest(last: Decision, replaces: Decision) -> list[str]:
         return []
     return [
         ErrorDetail(
-            f"This decision was re-recorded {format_moment(last.recorded_at)}: {last.get_outcome_display().lower()}.",
+            f"This decision was corrected {format_moment(last.recorded_at)}: {last.get_outcome_display().lower()}.",
             code="decision_re_recorded",
         )
     ]

@@ -5,14 +5,13 @@ the signed sheet. Confirming applies the decision at once. The recorder cannot c
 """
 
 from collections.abc import Sequence
-from typing import Any
 
 from django.db.models import Q
 from django.utils import timezone
 
 from governance import emails, permissions
 from governance.approvals.actions import advance
-from governance.decisions import mandates, sign_off, text_changes
+from governance.decisions import attendance_changes, mandates, sign_off, text_changes
 from governance.decisions.actions import ask_chair, meeting_dates, send_changes
 from governance.decisions.actions import base as decision_base
 from governance.documents import amendments
@@ -27,15 +26,12 @@ from governance.models import (
     ConfirmationLink,
     Decision,
     KeptFile,
-    Membership,
     Override,
     Person,
     Post,
     Terms,
 )
 from governance.rules import (
-    attendance,
-    quorum,
     separation_of_duties,
 )
 from governance.rules.resolutions import validate_kind_quorum, validate_postponement, validate_rescission_outcome
@@ -273,14 +269,14 @@ def _validate_confirmable(decision: Decision, by: Person) -> list[str]:
     errors: list[str] = []
     if Decision.objects.filter(replaces=decision).exists():
         errors.append(
-            ErrorDetail("This decision has been re-recorded. Confirm the new record.", code="decision_re_recorded")
+            ErrorDetail("This decision has been corrected. Confirm the new record.", code="decision_re_recorded")
         )
     is_rescission = decision.kind == Decision.Kind.RESCISSION
     if is_rescission and Decision.objects.rescinding_what_was_corrected().filter(pk=decision.pk).exists():
         errors.append(
             ErrorDetail(
-                "The minutes of the earlier decision have since been corrected. The clerk must re-record this "
-                "decision against the correction.",
+                "The minutes of the earlier decision have since been corrected. The clerk must correct this "
+                "decision to refer to the new record.",
                 code="rescinded_decision_corrected",
             )
         )
@@ -337,7 +333,7 @@ def _revalidate_decision(decision: Decision) -> list[str]:
     if decision.kind == Decision.Kind.CORRECTION and decision.concerns:
         errors += validate_postponement(decision.concerns, decision.effective_on)
     return [
-        ErrorDetail(f"{error} The clerk must re-record the decision.", code=code)
+        ErrorDetail(f"{error} The clerk must correct the decision.", code=code)
         for error, code in zip(errors, error_codes(errors), strict=True)
     ]
 
@@ -360,52 +356,6 @@ def validate_plan_can_be_released(corrected: Decision) -> list[str]:
 
 
 def _validate_attendance_unchanged(decision: Decision) -> list[str]:
-    """Check that the same people, not just the same number, count as present as when it was recorded."""
-    item = decision.agenda_item
-    if item is None or decision.is_direct_correction:
-        return []
-    counted = [membership.pk for membership in attendance.entitled_members(item)]
-    # Older decisions store only the totals.
-    differing = _describe_attendee_changes(decision.counted, counted) if decision.counted is not None else ""
-    differing = differing or _describe_quorum_changes(decision.quorum, quorum.for_item(item).as_json())
-    if not differing:
-        return []
-    return [
-        ErrorDetail(
-            f"Attendance has changed since this decision was recorded. {differing} The clerk must re-record the "
-            "decision.",
-            code="attendance_changed",
-        )
-    ]
-
-
-def _describe_attendee_changes(then: list[int], now: list[int]) -> str:
-    names = {
-        membership.pk: membership.person.name
-        for membership in Membership.objects.filter(pk__in=[*then, *now]).select_related("person")
-    }
-    removed = sorted(names[pk] for pk in set(then) - set(now) if pk in names)
-    added = sorted(names[pk] for pk in set(now) - set(then) if pk in names)
-    messages = [f"No longer counted as present: {', '.join(removed)}."] if removed else []
-    return " ".join([*messages, *([f"Now counted as present: {', '.join(added)}."] if added else [])])
-
-
-def _describe_quorum_changes(then: dict[str, Any], now: dict[str, Any]) -> str:
-    labels = {
-        "present": "Members present",
-        "members": "Voting members",
-        "required": "Quorum",
-        "met": "Quorate",
-    }
-    differing = [
-        f"{label}: was {_format_figure(then.get(name))}, now {_format_figure(now[name])}"
-        for name, label in labels.items()
-        if now[name] != then.get(name)
-    ]
-    return f"{'; '.join(differing)}." if differing else ""
-
-
-def _format_figure(value: int | bool | None) -> str:
-    if value is None:
-        return "not known"
-    return ("yes" if value else "no") if isinstance(value, bool) else str(value)
+    if change := attendance_changes.describe(decision):
+        return [ErrorDetail(f"{change} The clerk must correct the decision.", code="attendance_changed")]
+    return []

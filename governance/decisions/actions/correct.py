@@ -39,12 +39,21 @@ _KEPT_FIELDS = (
 
 
 def correct_decision(
-    *, decision: Decision, reason: str, by: Person, title: str = "", published_on: date | None = None, **changes: Any
+    *,
+    decision: Decision,
+    reason: str,
+    by: Person,
+    title: str = "",
+    published_on: date | None = None,
+    mandate: Mandate | None = None,
+    privacy: Privacy | None = None,
+    **changes: Any,
 ) -> Decision:
     """Record what should have been entered, and return the new entry.
 
     `changes` are fields of `Resolution`, such as `outcome`, `wording` and `conditions`. The others keep their values.
-    `title` and `published_on` are for a decision taken from a body's own record.
+    `title` and `published_on` are for a decision taken from a body's own record. `title`, `mandate` and `privacy` are
+    for an unconfirmed decision between meetings.
     """
     with chain.write_transaction():
         decision = Decision.objects.select_for_update().get(pk=decision.pk)
@@ -57,7 +66,16 @@ def correct_decision(
             return correction
         if decision.is_direct_correction and decision.concerns:
             return _record_correction(decision.concerns, resolution, replaces=decision, by=by)
-        return _rerecord(decision, resolution, by=by)
+        if item := decision.agenda_item:
+            return record.record_decision(agenda_item=item, resolution=resolution, replaces=decision, by=by)
+        return delegated.rerecord_decision(
+            replaces=decision,
+            mandate=mandate or get_mandate(get_unvoided(decision)),
+            resolution=resolution,
+            title=title or decision.title,
+            privacy=privacy or get_privacy(decision),
+            by=by,
+        )
 
 
 def validate_correct_decision(*, decision: Decision, by: Person) -> list[str]:
@@ -67,14 +85,15 @@ def validate_correct_decision(*, decision: Decision, by: Person) -> list[str]:
         return [ErrorDetail("An imported decision is corrected against its source.", code="imported_decision")]
     if decision.original.is_text_correction:
         return [ErrorDetail("Correct the text from the edition’s page.", code="concerns_other_decision")]
-    errors = _validate_not_redacted(decision)
     if decision.is_settled:
-        return errors + _validate_recorder(decision, by) + _validate_still_correctable(decision)
+        errors = _validate_not_redacted(decision) + _validate_recorder(decision, by)
+        return errors + _validate_still_correctable(decision)
     if decision.is_direct_correction:
-        return errors + _validate_recorder(decision, by) + decision_base.validate_replacement(decision, by=by)
+        errors = _validate_not_redacted(decision) + _validate_recorder(decision, by)
+        return errors + decision_base.validate_replacement(decision, by=by)
     if decision.agenda_item:
-        return errors + record.validate_decision(agenda_item=decision.agenda_item, by=by, replaces=decision)
-    return errors + delegated.validate_rerecord(replaces=decision, by=by)
+        return record.validate_decision(agenda_item=decision.agenda_item, by=by, replaces=decision)
+    return delegated.validate_rerecord(replaces=decision, by=by)
 
 
 def summarise_item_and_decision(
@@ -86,6 +105,7 @@ def summarise_item_and_decision(
             agenda_item=agenda_item, public_summary=public_summary, exclusion_resolution=exclusion_resolution, by=by
         )
         if decision := find_decision_to_summarise(item, by):
+            raise_if_errors(_validate_not_redacted(decision))
             reason = "A public summary was added, because the item was made private."
             correct_decision(decision=decision, public_wording=public_summary, reason=reason, by=by)
         return item
@@ -104,12 +124,12 @@ def find_decision_to_summarise(item: AgendaItem, by: Person) -> Decision | None:
 
 def get_resolution(decision: Decision) -> Resolution:
     """Return the content of a decision as recorded. For an entry that voids another, return the other's."""
-    decision = _get_unvoided(decision)
+    decision = get_unvoided(decision)
     planned = PlannedDecision.objects.filter(decision__in=decision.correction_chain).first()
     is_amended = decision.submission is not None and decision.pin_id != decision.submission.pin_id
     values = _read_fields(Resolution, decision)
     values["votes"] = Votes(**_read_fields(Votes, decision))
-    values["formalities"] = Formalities(planned=planned, **_read_fields(Formalities, decision))
+    values["formalities"] = replace(Formalities(**_read_fields(Formalities, decision)), planned=planned)
     values["conditions"] = [_copy_condition(each) for each in decision.conditions.all()]
     if decision.kind == Decision.Kind.RESOLUTION and decision.submission:
         # Saving finds the called-in decision that it reconsiders.
@@ -149,29 +169,16 @@ def _read_fields(value_type: Any, row: Any) -> dict[str, Any]:
     return {field.name: getattr(row, field.name) for field in fields(value_type) if hasattr(row, field.name)}
 
 
-def _get_unvoided(decision: Decision) -> Decision:
+def get_unvoided(decision: Decision) -> Decision:
     return decision.replaces if decision.is_mistake and decision.replaces else decision
 
 
-def _get_mandate(decision: Decision) -> Mandate:
+def get_mandate(decision: Decision) -> Mandate:
     return Mandate(clause=decision.authority, **_read_fields(Mandate, decision))
 
 
-def _get_privacy(decision: Decision) -> Privacy:
+def get_privacy(decision: Decision) -> Privacy:
     return Privacy(**_read_fields(Privacy, decision)) if decision.is_kept_private else OPEN
-
-
-def _rerecord(decision: Decision, resolution: Resolution, *, by: Person) -> Decision:
-    if decision.agenda_item:
-        return record.record_decision(agenda_item=decision.agenda_item, resolution=resolution, replaces=decision, by=by)
-    return delegated.rerecord_decision(
-        replaces=decision,
-        mandate=_get_mandate(_get_unvoided(decision)),
-        resolution=resolution,
-        title=decision.title,
-        privacy=_get_privacy(decision),
-        by=by,
-    )
 
 
 def _record_correction(
@@ -180,7 +187,7 @@ def _record_correction(
     resolution = replace(resolution, kind=Decision.Kind.CORRECTION, concerns=wrong)
     raise_if_errors(_validate_content(wrong, resolution))
     kept = {name: getattr(wrong, name) for name in _KEPT_FIELDS}
-    correction = Decision(replaces=replaces, **kept, **model_fields(_get_privacy(wrong)))
+    correction = Decision(replaces=replaces, **kept, **model_fields(get_privacy(wrong)))
     planned = resolution.formalities.planned
     if planned and planned.decision in wrong.correction_chain:
         # The forward plan keeps its link, which leads to the correction once that is confirmed.
@@ -268,7 +275,7 @@ def _validate_new_date(wrong: Decision, day: date) -> list[str]:
 
 
 def _validate_mandate_on(decision: Decision, day: date) -> list[str]:
-    mandate = _get_mandate(decision)
+    mandate = get_mandate(decision)
     return mandates.validate_mandate(decision.body, mandate, on=day, text=decision.pin, concerns=decision.concerns)
 
 

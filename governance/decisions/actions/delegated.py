@@ -188,14 +188,14 @@ def validate_rerecord(*, replaces: Decision, by: Person) -> list[str]:
     if replaces.basis not in OUTSIDE_A_MEETING:
         return [
             ErrorDetail(
-                "This decision was taken at a meeting. Re-record it from its agenda item.", code="decided_at_meeting"
+                "This decision was taken at a meeting. Correct it from its agenda item.", code="decided_at_meeting"
             )
         ]
     corrects_a_text = replaces.pin is not None and replaces.submission is None
     if replaces.kind != Decision.Kind.RESOLUTION or corrects_a_text:
         return [
             ErrorDetail(
-                "This record relates to another decision. Re-record it from that decision’s page.",
+                "This record relates to another decision. Correct it from that decision’s page.",
                 code="concerns_other_decision",
             )
         ]

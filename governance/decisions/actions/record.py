@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from governance import permissions
 from governance.approvals.actions.effects import rounds
-from governance.decisions import shortfalls
+from governance.decisions import attendance_changes, shortfalls
 from governance.decisions.actions import base as decision_base
 from governance.documents import approval_status
 from governance.documents.actions import snapshots
@@ -71,8 +71,7 @@ def record_decision(
         )
         decision = build_decision(item, resolution)
         # A correction needs its own quorum. `quorum_of_outcome` gives that of the original decision.
-        decision.quorum = quorum.for_item(item).as_json()
-        decision.counted = [membership.pk for membership in attendance.entitled_members(item)]
+        decision.counted, decision.quorum = attendance_changes.take_headcount(item)
         decision.shortfalls = shortfalls.find_for_item(item)
         decision.replaces = replaces
         if exempt_information.is_private(item):
@@ -305,7 +304,7 @@ def _validate_stays_discharge(replaces: Decision | None, resolution: Resolution 
         return []
     return [
         ErrorDetail(
-            "This decision records whether a condition was met. Re-record it from that condition, on the page "
+            "This decision records whether a condition was met. Correct it from that condition, on the page "
             "of the original decision.",
             code="re_record_from_condition",
         )

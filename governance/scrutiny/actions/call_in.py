@@ -5,6 +5,7 @@ The original decision is never changed. If it is referred back, the decision mak
 
 from collections.abc import Callable, Sequence
 from datetime import date, datetime
+from typing import Any
 
 from django.db.models import QuerySet
 from django.utils import timezone
@@ -49,7 +50,7 @@ def validate_request(*, decision: Decision, by: Person, received_at: datetime | 
     if Decision.objects.filter(replaces=decision).exists():
         errors.append(
             ErrorDetail(
-                "This decision has been re-recorded. Log the call-in against the new record.",
+                "This decision has been corrected. Log the call-in against the new record.",
                 code="decision_re_recorded",
             )
         )
@@ -66,9 +67,13 @@ def validate_request(*, decision: Decision, by: Person, received_at: datetime | 
                 "This decision has already been called in, and can only be called in once.", code="already_called_in"
             )
         )
+    return errors + _validate_not_in_future(received_at)
+
+
+def _validate_not_in_future(received_at: datetime | None) -> list[str]:
     if received_at is not None and received_at > timezone.now():
-        errors.append(ErrorDetail("The date and time cannot be in the future.", code="date_in_future"))
-    return errors
+        return [ErrorDetail("The date and time cannot be in the future.", code="date_in_future")]
+    return []
 
 
 def accept_call_in(*, call_in: CallIn, by: Person) -> CallIn:
@@ -246,23 +251,60 @@ def validate_end(*, call_in: CallIn, by: Person, reason: str | None = None) -> l
     return errors
 
 
-def correct_call_in(*, call_in: CallIn, grounds: str, reason: str, by: Person, answer: str | None = None) -> CallIn:
-    """Correct the wording of the grounds, and of the outcome if there is one. The result does not change."""
+def correct_call_in(
+    *,
+    call_in: CallIn,
+    grounds: str,
+    reason: str,
+    by: Person,
+    answer: str | None = None,
+    received_at: datetime | None = None,
+    signatories: Sequence[Person] | None = None,
+) -> CallIn:
+    """Correct the wording of the grounds, and of the outcome if there is one. The result does not change.
+
+    Until it is heard or closed, its time and signatories can be corrected too. The suspension follows the new time.
+    """
     with chain.write_transaction():
         call_in = CallIn.objects.select_for_update().get(pk=call_in.pk)
         raise_if_errors(validate_correction(call_in=call_in, by=by))
-        values = {"grounds": grounds}
+        values: dict[str, Any] = {"grounds": grounds}
         if call_in.answer and answer is not None:
             values["answer"] = answer
+        if received_at is not None:
+            values["received_at"] = received_at
+        if signatories is not None:
+            values["signatories"] = sorted({person.pk for person in signatories})
         changed = corrections.apply_values(call_in, values)
         for name in changed:
-            raise_if_errors(corrections.validate_wording(values[name]))
             raise_if_errors(_validate_author(call_in, name, by))
+            if name in ("grounds", "answer"):
+                raise_if_errors(corrections.validate_wording(values[name]))
+            else:
+                raise_if_errors(_validate_corrected_request(call_in))
         # No public page shows the grounds.
         was_public = "answer" in changed and not exempt_information.is_private_decision(call_in.decision)
         corrections.save_correction(call_in, reason=reason, was_public=was_public, by=by)
+        if "received_at" in changed:
+            _update_edition(call_in, by=by)
         record_changed.send(sender=Decision, pk=call_in.decision_id)
         return call_in
+
+
+def can_correct_request(call_in: CallIn) -> bool:
+    """Return whether the time and signatories can still be corrected."""
+    return call_in.state in (CallInState.RECEIVED, CallInState.ACCEPTED)
+
+
+def _validate_corrected_request(call_in: CallIn) -> list[str]:
+    """Check a corrected time and signatories. A request that has been accepted must stay valid."""
+    if not can_correct_request(call_in):
+        message = "The time and signatures cannot be changed once a call-in has been rejected, heard or closed."
+        return [ErrorDetail(message, code="call_in_closed")]
+    errors = _validate_not_in_future(call_in.received_at)
+    if call_in.state == CallInState.ACCEPTED:
+        errors += find_defects(call_in)
+    return errors
 
 
 def validate_correction(*, call_in: CallIn, by: Person) -> list[str]:
@@ -290,15 +332,19 @@ def _close_without_hearing(
 
 
 def _save(call_in: CallIn, action: str, *, by: Person) -> CallIn:
-    """Save the call-in, and suspend or redate the edition that depends on the decision."""
     chain.save_with_entry(call_in, action=action, by=by)
+    _update_edition(call_in, by=by)
+    record_changed.send(sender=Decision, pk=call_in.decision_id)
+    return call_in
+
+
+def _update_edition(call_in: CallIn, *, by: Person) -> None:
+    """Suspend or redate the edition that depends on the decision."""
     if call_in.decision.submission:
         edition = call_in.decision.submission.passage.edition
         if effective_dates.is_suspended(call_in.decision):
             adopt.suspend_edition(edition=edition, by=by)
         adopt.update_effective_date(edition=edition, by=by)
-    record_changed.send(sender=Decision, pk=call_in.decision_id)
-    return call_in
 
 
 def _validate_transition(call_in: CallIn, state: CallInState) -> list[str]:

@@ -10,7 +10,7 @@ from governance.admin.dashboard import todo
 from governance.admin.meetings.agenda import panel as agenda_item_panel
 from governance.approvals.actions import submit as submit_actions
 from governance.audit import integrity
-from governance.decisions import follow_up
+from governance.decisions import confirmation_summary, follow_up
 from governance.decisions import selectors as decision_selectors
 from governance.decisions.actions import amend, confirm
 from governance.decisions.actions import record as record_actions
@@ -318,7 +318,7 @@ class TestRescission:
         assert_rejected(
             "rescinded_decision_corrected", confirm.confirm_decision, decision=rescinded, by=send_board.chair
         )
-        assert "Re-record the rescission" in todo.get_tasks(send_board.clerk)[0].sentence
+        assert "Correct the rescission" in todo.get_tasks(send_board.clerk)[0].sentence
 
         again = record(send_board, rescinded.agenda_item, replaces=rescinded, **concerning(corrected, RESCISSION))
         settle(send_board, again)
@@ -795,3 +795,13 @@ def test_cannot_rescind_or_correct_at_earlier_meeting(send_board, kind):
     )
 
     assert "before_earlier_decision" in error_codes(errors)
+
+
+@pytest.mark.parametrize(("after_days", "effect"), [(0, "will lapse"), (30, "will return to draft")])
+def test_chair_is_told_what_a_rescission_does(send_board, wellbeing, edition, submission, after_days, effect):
+    approval = adopt(send_board, wellbeing, edition, after_days)
+    lost = record(wellbeing, item(wellbeing), Outcome.REJECTED, **concerning(approval, RESCISSION))
+    carried = record(wellbeing, item(wellbeing), **concerning(approval, RESCISSION))
+
+    assert f"“{edition.title}” {effect}" in dict(confirmation_summary.build_summary(carried))["What happens next"]
+    assert "What happens next" not in dict(confirmation_summary.build_summary(lost))

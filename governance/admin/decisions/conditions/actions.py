@@ -69,7 +69,7 @@ CONDITION = {
     ),
     "re-record": GovernanceAction(
         "Correct",
-        "Re-recorded: {about}.",
+        "Correction saved.",
         conditions.rerecord_discharge,
         "condition",
         conditions.validate_rerecord_discharge,

@@ -9,7 +9,8 @@ from wagtail.admin import messages
 
 from governance import permissions
 from governance.admin.action_views import registry as action_registry
-from governance.admin.base import get_current_person, render_admin
+from governance.admin.base import AvailableAction, get_current_person, render_admin
+from governance.admin.decisions.correction_urls import offer_correction
 from governance.admin.meetings.agenda.decision_forms import ItemForms
 from governance.admin.meetings.agenda.panel import ItemActions, ItemPanel
 from governance.admin.meetings.attendance.forms import AttendanceForm
@@ -45,7 +46,7 @@ _OTHER_ITEM_ACTIONS = (
     "amend",
     "override",
 )
-_DECISION_ACTIONS = ("publish", "send-link", "confirm-from-sheet", "correct-record", "edit")
+_DECISION_ACTIONS = ("publish", "send-link", "confirm-from-sheet")
 
 
 @permissions.cache_lookups()
@@ -99,7 +100,7 @@ def _shows_form(request: HttpRequest, line: ItemLine, panel: ItemPanel) -> bool:
         return True
     is_requested = panel.posted is not None or "record" in request.GET
     is_only_minutes = line.item.minutes_of_id and not line.is_outstanding
-    if (panel.replaces or panel.condition or is_only_minutes) and not is_requested:
+    if (panel.decision or panel.condition or is_only_minutes) and not is_requested:
         return False
     return not panel.to_write_up
 
@@ -117,8 +118,13 @@ def _item_actions(item: AgendaItem, by: Person | None, decision: Decision | None
         outstanding=action_registry.get_available("item", item, by, names=_OUTSTANDING_ITEM_ACTIONS),
         elsewhere=action_registry.get_available("item", item, by, names=_OTHER_ITEM_ACTIONS),
         to_take_off=_removal_guidance(item, by, decision),
-        after=action_registry.get_available("decision", decision, by, names=_DECISION_ACTIONS) if decision else (),
+        after=_decision_actions(decision, by) if decision else (),
     )
+
+
+def _decision_actions(decision: Decision, by: Person | None) -> list[AvailableAction]:
+    actions = action_registry.get_available("decision", decision, by, names=_DECISION_ACTIONS)
+    return actions + offer_correction(decision, by)
 
 
 def _removal_guidance(item: AgendaItem, by: Person | None, decision: Decision | None) -> list[str]:

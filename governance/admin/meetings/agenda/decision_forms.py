@@ -206,6 +206,13 @@ class VotesForm(forms.Form):
         for name in ("mover", "seconder"):
             set_queryset(self, name, members)
 
+    @classmethod
+    def get_method(cls, votes: Votes) -> str:
+        """Return the choice of `carried` for recorded votes."""
+        if votes.by_consensus:
+            return cls.CONSENSUS
+        return "" if votes.votes_for is None else "votes"
+
     @property
     def votes(self) -> Votes:
         values = {name: value for name, value in self.cleaned_data.items() if name not in ("carried", "casting_vote")}
@@ -338,7 +345,7 @@ class ConditionFormSet(_ConditionForms):
 class ItemForms:
     """All the forms for one agenda item: time, interests, decision, votes and conditions.
 
-    The decision is prefilled from the recommendation, or from the decision that is being re-recorded.
+    The decision is prefilled from the recommendation.
     """
 
     def __init__(
@@ -366,7 +373,7 @@ class ItemForms:
             )
             for interest in [*declared, None]
         ]
-        self._build_decision_forms(data, _decision_initial(item, replaces), get_conditions_initial(replaces))
+        self._build_decision_forms(data, _decision_initial(item), [])
 
     def _build_decision_forms(
         self, data: Any, initial: Mapping[str, Any], conditions: list[dict[str, Any]], more: int = 1
@@ -466,25 +473,15 @@ def _interest_initial(interest: Interest | None) -> dict[str, Any]:
     return {name: getattr(interest, name) for name in InterestForm.base_fields}
 
 
-def _decision_initial(item: AgendaItem, earlier: Decision | None) -> dict[str, Any]:
-    if earlier is None:
-        pin = item.submission.pin if item.submission else None
-        # Ignore amendments made at an earlier meeting that deferred the item.
-        amendments = pin.amended_by.filter(pinned_at__gte=item.meeting.starts_at) if pin else None
-        newest = amendments.order_by("pinned_at").last() if amendments else None
-        return {"wording": item.recommendation, "amended": newest}
-    voted = {True: VotesForm.CONSENSUS, None: "votes" if earlier.votes_for is not None else ""}
-    names = [*DecisionForm.base_fields, *VotesForm.base_fields, *FormalitiesForm.base_fields]
-    amended = earlier.pin if item.submission and earlier.pin_id != item.submission.pin_id else None
-    return {name: getattr(earlier, name) for name in names if hasattr(earlier, name)} | {
-        "amended": amended,
-        "carried": voted[earlier.by_consensus or None],
-    }
+def _decision_initial(item: AgendaItem) -> dict[str, Any]:
+    pin = item.submission.pin if item.submission else None
+    # Ignore amendments made at an earlier meeting that deferred the item.
+    amendments = pin.amended_by.filter(pinned_at__gte=item.meeting.starts_at) if pin else None
+    newest = amendments.order_by("pinned_at").last() if amendments else None
+    return {"wording": item.recommendation, "amended": newest}
 
 
-def get_conditions_initial(earlier: Decision | None) -> list[dict[str, Any]]:
-    if earlier is None:
-        return []
+def get_conditions_initial(earlier: Decision) -> list[dict[str, Any]]:
     return [
         {name: getattr(each, name) for name in ConditionForm.base_fields}
         | {"changes_text": "yes" if each.changes_text else "no"}

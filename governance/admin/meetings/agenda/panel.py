@@ -79,18 +79,12 @@ class ItemPanel:
         return quorum.for_item(self.item).sentences
 
     @cached_property
-    def replaces(self) -> Decision | None:
-        if self.decision is None or self.decision.is_settled:
-            return None
-        return _get_replaceable_decision(self.item, self.by)
-
-    @cached_property
     def to_write_up(self) -> list[str]:
         return get_blocking_errors(attendance.validate_item_editable, agenda_item=self.item, by=self.by)
 
     @cached_property
     def to_record(self) -> list[str]:
-        return get_blocking_errors(validate_recording, agenda_item=self.item, by=self.by, replaces=self.replaces)
+        return get_blocking_errors(validate_recording, agenda_item=self.item, by=self.by)
 
     @cached_property
     def to_confirm(self) -> list[str]:
@@ -99,7 +93,7 @@ class ItemPanel:
     @property
     def opens_presence(self) -> bool:
         """Whether to unfold the time and interests, because some are declared, wrong or needed for the quorum."""
-        if self.available_actions.interests or any(form.errors for form in self.forms.presence_forms):
+        if self.decision or self.available_actions.interests or any(form.errors for form in self.forms.presence_forms):
             return True
         part_time = self.item.meeting.attendance.exclude(arrived_at=None, left_at=None)
         return self.item.taken_at is None and part_time.exists()
@@ -199,7 +193,7 @@ def build_forms(item: AgendaItem, by: Person | None, data: Any = None, *, presen
 
 
 def _get_replaceable_decision(item: AgendaItem, by: Person | None) -> Decision | None:
-    """Return the item's current decision if `by` recorded it and may still re-record it."""
+    """Return the item's current decision if `by` recorded it and may still replace it."""
     last = Decision.objects.exclude_replaced().filter(agenda_item=item).first()
     if by is None or last is None or record_actions.validate_decision(agenda_item=item, by=by, replaces=last):
         return None
@@ -232,7 +226,7 @@ def validate_recording(*, agenda_item: AgendaItem, by: Person, replaces: Decisio
 def record(item_forms: ItemForms, by: Person, *, replaces: str) -> Decision:
     """Record the decision and mark the meeting as held, or raise ActionError and do neither.
 
-    `replaces` is the ID of the unconfirmed decision that the clerk is correcting, if any.
+    `replaces` is the ID of the unconfirmed decision to replace. Only a client of an earlier release sends it.
     """
     item = item_forms.item
     earlier = Decision.objects.filter(agenda_item=item, pk=int(replaces)).first() if replaces.isdecimal() else None

@@ -11,6 +11,7 @@ from governance.admin.meetings.agenda import panel as agenda_item_panel
 from governance.admin.meetings.agenda import public_heading
 from governance.admin.meetings.agenda.context import render_item
 from governance.admin.meetings.agenda.forms import AgendaItemForm
+from governance.admin.meetings.attendance.recount import update_decisions
 from governance.admin.meetings.attendance.views import save_attendance
 from governance.admin.meetings.context import get_meeting, get_waiting_submissions, render_meeting
 from governance.admin.meetings.progress import Progress
@@ -47,6 +48,7 @@ def write_up(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     If the decision is refused, the rest stays saved and the page is shown again with the clerk's input.
     """
     item = _item(pk)
+    is_decided = item.decisions.exists()
     show_again = partial(render_item, request, item.meeting_id, str(pk))
     if "with-attendance" in request.POST and (rows := save_attendance(request, item.meeting, by)):
         item_forms = agenda_item_panel.build_forms(item, by, data=request.POST)
@@ -61,9 +63,13 @@ def write_up(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
             if request.POST["record"] == "next":
                 return redirect(_get_next_url(item, by))
             return redirect(get_item_url(item))
+        if is_decided:
+            update_decisions(request, item.meeting, by)
     except ActionError as error:
         return show_again(forms=item_forms, errors=error.reasons)
     messages.success(request, f"Time and interests saved for item {item.display_number}.")
+    if is_decided:
+        return redirect(get_item_url(item))
     more = "add-condition" in request.POST
     return show_again(forms=item_forms.without_validation(more=more))
 

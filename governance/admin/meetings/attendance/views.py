@@ -9,6 +9,7 @@ from wagtail.admin import messages
 
 from governance.admin.base import action_view, read_only_view
 from governance.admin.meetings.attendance.forms import AttendanceForm, attendance_forms
+from governance.admin.meetings.attendance.recount import update_decisions
 from governance.admin.meetings.context import get_meeting, render_meeting
 from governance.admin.meetings.steps import Step, get_step_url
 from governance.audit import timeline
@@ -38,6 +39,7 @@ def save_attendance(request: HttpRequest, meeting: Meeting, by: Person) -> list[
         return rows
     try:
         _record_attendance(meeting, request.POST, by)
+        update_decisions(request, meeting, by)
     except ActionError as error:
         messages.error(request, " ".join(error.reasons))
         conflicts = _find_conflicts(attendance_forms(meeting, request.POST))

@@ -1,5 +1,7 @@
 """Forms for call-ins."""
 
+from typing import Any
+
 from django import forms
 from django.utils import timezone
 
@@ -38,7 +40,9 @@ class AcceptCallInForm(BaseActionForm):
         if not call_in.checks_signatures(about.decision):
             self.warning = "Accept it once the team that received it has ruled it valid."
         if defects := call_in.find_defects(about):
-            self.warning = f"{' '.join(defects)} Go back and reject it. If you entered it wrongly, record it again."
+            self.warning = (
+                f"{' '.join(defects)} If you entered it wrongly, go back and select Correct. Otherwise, reject it."
+            )
 
 
 class CallInOutcomeForm(BaseActionForm):
@@ -87,7 +91,11 @@ class CallInOutcomeForm(BaseActionForm):
 
 
 class CorrectCallInForm(BaseCorrectionForm):
+    received_at = forms.DateTimeField(widget=DateTimeLocalInput(), label="Date and time received", required=False)
     grounds = forms.CharField(widget=textarea(4))
+    signatories = forms.ModelMultipleChoiceField(
+        Person.objects.none(), label="Signed by", widget=forms.CheckboxSelectMultiple, required=False
+    )
     answer = forms.CharField(widget=textarea(3), label="Wording of the outcome")
 
     def configure(self, about: CallIn) -> None:
@@ -97,3 +105,20 @@ class CorrectCallInForm(BaseCorrectionForm):
             self.fields["grounds"].help_text = f"The clerk of the {about.decision.body} can correct this."
             self.fields["answer"].help_text = f"The clerk of the {about.heard_at.body} can correct this."
         super().configure(about)
+        # The input has no seconds, and dropping them is not a correction.
+        self.initial["received_at"] = about.received_at.replace(second=0, microsecond=0)
+        eligible = call_in.eligible_signatories(about.decision, timezone.localdate(about.received_at))
+        set_queryset(self, "signatories", eligible | Person.objects.filter(pk__in=about.signatories))
+        if not call_in.can_correct_request(about):
+            del self.fields["received_at"]
+            del self.fields["signatories"]
+        elif not call_in.checks_signatures(about.decision):
+            del self.fields["signatories"]
+
+    def clean(self) -> dict[str, Any]:
+        """Keep the recorded time and signatories unless new ones are given."""
+        super().clean()
+        for name in ("received_at", "signatories"):
+            if name not in self.changed_data or not self.cleaned_data.get(name):
+                self.cleaned_data.pop(name, None)
+        return self.cleaned_data

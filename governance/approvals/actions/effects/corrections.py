@@ -25,12 +25,21 @@ def apply_rescission(*, original: Decision, by: Actor) -> None:
     if passage is None:
         return
     edition = Edition.objects.select_for_update().get(pk=passage.edition_id)
-    if edition.state == EditionState.IN_FORCE:
-        rounds.set_edition_state(edition=edition, state=EditionState.LAPSED, by=by)
-    elif _is_affected_by(original, edition):
+    state = get_state_once_rescinded(original, edition)
+    if state == EditionState.DRAFTING:
         rounds.close_passage(passage=passage, by=by)
-        rounds.set_edition_state(edition=edition, state=EditionState.DRAFTING, by=by)
+    if state:
+        rounds.set_edition_state(edition=edition, state=state, by=by)
     workflow.sync_workflow(edition)
+
+
+def get_state_once_rescinded(original: Decision, edition: Edition) -> EditionState | None:
+    """Return the state that rescinding `original` gives the edition, or None if it is not affected."""
+    if edition.state == EditionState.IN_FORCE:
+        return EditionState.LAPSED
+    if _is_affected_by(original, edition):
+        return EditionState.DRAFTING
+    return None
 
 
 def _is_affected_by(decision: Decision, edition: Edition) -> bool:

@@ -4,7 +4,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.admin.decisions.forms import RerecordDecisionForm
+from governance.admin.decisions.correction_forms import CorrectDecisionForm
 from governance.admin.meetings.agenda.decision_forms import DecisionForm
 from governance.decisions.actions import delegated
 from governance.models import AgendaItem, Basis, Decision
@@ -94,7 +94,7 @@ def test_re_recording_checks_the_earlier_wording_against_the_new_outcome(send_bo
 
     for form in (
         bind(item, Outcome.DEFERRED, wording, replaces=at_meeting),
-        RerecordDecisionForm({"outcome": Outcome.DEFERRED, "wording": wording}, about=between),
+        CorrectDecisionForm({"outcome": Outcome.DEFERRED, "wording": wording}, about=between),
     ):
         assert form.has_error("wording", CODE) is is_refused
 
@@ -103,6 +103,6 @@ def test_a_public_summary_is_rewritten_with_the_outcome(send_board):
     earlier = Decision(body=send_board.body, outcome=Outcome.APPROVED, public_wording="The recommendation was agreed.")
     earlier.recorded_at, earlier.pk = timezone.now(), 0
 
-    form = RerecordDecisionForm({"outcome": Outcome.REJECTED, "public_wording": earlier.public_wording}, about=earlier)
+    form = CorrectDecisionForm({"outcome": Outcome.REJECTED, "public_wording": earlier.public_wording}, about=earlier)
 
     assert form.has_error("public_wording", CODE)

@@ -132,7 +132,7 @@ def test_concurrent_decision_is_reported_and_input_preserved(cast, clerk, item):
 
 
 @pytest.mark.slow
-def test_unconfirmed_decision_can_be_rerecorded(clerk, item):
+def test_decided_item_has_no_decision_form_but_accepts_a_replacement(clerk, item):
     url = reverse("governance_admin:item", args=[item.pk])
     clerk.post(url, decision_data(item))
     first = Decision.objects.get()
@@ -140,7 +140,7 @@ def test_unconfirmed_decision_can_be_rerecorded(clerk, item):
     shown = officers.text(clerk.get(f"{get_item_url(item)}&record"))
     clerk.post(url, decision_data(item, outcome="noted", wording="That it be noted.") | {"replaces": str(first.pk)})
 
-    assert f'name="replaces" value="{first.pk}"' in shown
+    assert f'name="item-{item.pk}-outcome"' not in shown
     assert Decision.objects.exclude_replaced().get().outcome == "noted"
     assert Decision.objects.count() == 2
 

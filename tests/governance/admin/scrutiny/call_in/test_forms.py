@@ -1,16 +1,21 @@
 """The clerk's screens for call-in."""
 
+from datetime import timedelta
+
 import pytest
 from django.utils import timezone
 
 from governance.admin.record_urls import get_detail_url, get_record_url
 from governance.admin.scrutiny.call_in.forms import CallInForm, CallInOutcomeForm
 from governance.decisions.actions import publish
-from governance.scrutiny.actions.call_in import receive_call_in
+from governance.ledger import corrections
+from governance.rules import effective_dates
+from governance.scrutiny.actions.call_in import accept_call_in, correct_call_in, receive_call_in, refuse_call_in
 from governance.states import CallInState
 from tests.factories import governance as making
-from tests.governance.admin.support.action_forms import WHY, action_url, signed_in
+from tests.governance.admin.support.action_forms import WHY, action_url, signed_in, submit_action
 from tests.governance.support.officers import text
+from tests.governance.support.rejections import assert_rejected
 
 
 @pytest.fixture
@@ -57,3 +62,29 @@ def test_decision_makers_are_not_offered_as_signatories(executive, call_in):
 
 def test_hearing_has_no_default_outcome(call_in):
     assert CallInOutcomeForm(about=call_in).fields["state"].choices[0][0] == ""
+
+
+def test_wrong_time_and_signatures_are_corrected_without_a_ruling(clerk, executive, call_in):
+    in_time = call_in.received_at
+    too_early = in_time - timedelta(days=30)
+    typed = {"grounds": call_in.grounds, "reason": "Mistyped."}
+    fix = {"call_in": call_in, "by": executive.clerk, **typed}
+    correct_call_in(received_at=too_early, **fix)
+    assert not effective_dates.is_suspended(call_in.decision)
+    signed = [*call_in.signatories, making.councillors("Bo Lind")[0].pk]
+
+    submit_action(clerk, "call-in", call_in, "correct", received_at=in_time.isoformat(), signatories=signed, **typed)
+
+    assert effective_dates.is_suspended(call_in.decision)
+    assert corrections.get_corrected_on(call_in) is None
+    assert accept_call_in(call_in=call_in, by=executive.clerk).signatories == signed
+    assert_rejected("before_publication", correct_call_in, received_at=too_early, **fix)
+
+
+def test_time_cannot_move_to_the_future_or_after_a_rejection(executive, call_in):
+    fix = {"call_in": call_in, "grounds": call_in.grounds, "reason": "Mistyped.", "by": executive.clerk}
+    hour = timedelta(hours=1)
+
+    assert_rejected("date_in_future", correct_call_in, received_at=call_in.received_at + hour, **fix)
+    refuse_call_in(call_in=call_in, reason="Too few signed.", by=executive.clerk)
+    assert_rejected("call_in_closed", correct_call_in, received_at=call_in.received_at - hour, **fix)
