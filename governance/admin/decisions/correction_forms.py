@@ -20,7 +20,7 @@ from governance.admin.meetings.agenda.decision_forms import (
     VotesForm,
     get_conditions_initial,
 )
-from governance.decisions import attendance_changes, selectors, sign_off
+from governance.decisions import attendance_changes, selectors, shortfalls, sign_off
 from governance.decisions.actions import correct, recount
 from governance.models import Basis, Decision, PlannedDecision
 from governance.rules import approval_routes, effective_dates, exempt_information
@@ -140,7 +140,12 @@ class CorrectDecisionForm(QueriesMixin, BaseCorrectionForm):
         return repr(sorted(recorded.items()))
 
     def has_correction(self) -> bool:
-        if self.about.is_mistake or self.attendance_change or self.rescinds_corrected:
+        if (
+            self.about.is_mistake
+            or self.attendance_change
+            or self.rescinds_corrected
+            or self._have_shortfalls_changed()
+        ):
             return True
         return super().has_correction() or self._have_conditions_changed()
 
@@ -166,6 +171,16 @@ class CorrectDecisionForm(QueriesMixin, BaseCorrectionForm):
 
     def clean_casting_vote(self) -> bool | None:
         return self.cleaned_data["casting_vote"] or None
+
+    def _have_shortfalls_changed(self) -> bool:
+        decision = self.about
+        if not _is_replaceable(decision):
+            return False
+        if decision.agenda_item:
+            found = shortfalls.find_for_item(decision.agenda_item)
+        else:
+            found = shortfalls.find_missing_implications(decision.submission)
+        return bool(found != decision.shortfalls)
 
     def _have_conditions_changed(self) -> bool:
         return self.conditions.is_bound and self.conditions.has_changed()

@@ -1,5 +1,7 @@
 """A clerk fixes attendance, interests and any detail of a decision before it is confirmed."""
 
+from unittest.mock import patch
+
 import pytest
 from bs4 import BeautifulSoup
 from django.urls import reverse
@@ -10,7 +12,7 @@ from governance.admin.meetings.steps import Step, get_step_url
 from governance.admin.record_urls import get_detail_url, get_item_url
 from governance.audit import integrity
 from governance.bodies.actions import appointments
-from governance.decisions import sign_off
+from governance.decisions import shortfalls, sign_off
 from governance.decisions.actions import ask_chair, conditions, confirm, delegated, publish, queries, recount
 from governance.models import Basis, Decision, Post, Seat, Terms
 from governance.rules import effective_dates
@@ -177,6 +179,31 @@ def test_decision_follows_an_interest_that_is_added_or_voided():
     assert scene.current.quorum["present"] == 2
     scene.clerk.post(action_url("interest", scene.item.interests.get(), "void"), {"reason": "Wrong item."})
     assert scene.current.quorum["present"] == 3
+
+
+def test_public_sees_neither_slip(client):
+    scene = Scene(publishing=Terms.Publishing.CONFIRMED)
+    first = scene.record(Outcome.DEFERRED, wording="That it be deferred.")
+    scene.save_apologies(1)
+    scene.correct(scene.current, outcome="approved", wording="That it be approved.")
+    assert client.get(first.get_absolute_url(), follow=True).status_code == 404
+
+    page = client.get(making.settle(scene.board, scene.current).get_absolute_url()).text
+
+    assert "That it be approved." in page
+    assert "deferred" not in page
+    assert "Corrected on" not in page
+    assert integrity.verify().is_whole
+
+
+def test_correct_updates_a_shortfall_without_any_other_change():
+    scene = Scene()
+    with patch.object(shortfalls, "find_for_item", return_value=["Paper 1 was late."]):
+        first = scene.record()
+
+    scene.correct(first)
+
+    assert scene.current.shortfalls == shortfalls.find_for_item(scene.item) != first.shortfalls
 
 
 def test_each_page_leads_to_both_fixes():
