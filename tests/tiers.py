@@ -62,6 +62,7 @@ EVERYDAY = (
     "tests/governance/decisions/test_record.py",
     "tests/governance/documents/test_snapshots.py",
     "tests/governance/documents/test_text_diff.py",
+    "tests/governance/exports/test_cover_report_changes.py",
     "tests/governance/evidence/",
     "tests/governance/exports/test_edition.py",
     "tests/governance/forward_plan/",

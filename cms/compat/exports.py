@@ -1,14 +1,16 @@
-"""Adapters for release 2's outlines and reports."""
+"""Adapters for earlier releases' outlines, reports and comparisons."""
 
 from collections.abc import Collection
 from dataclasses import replace
 from datetime import date
 from typing import Any
 
+from bs4 import BeautifulSoup
 from django.http import HttpRequest
 from docx.document import Document as WordFile
 
 from cms.compat.members import OldConstructor
+from governance.models import Pin
 from governance.reports import pack_pages, sections, selectors
 from localoffer.reports.exports import PDF
 from signpost.exports import outline
@@ -59,3 +61,23 @@ class BoardsMembers:
         if not PDF.is_available():
             return None
         return PDF.render(replace(paper, standing=standing), get_letterhead(request))
+
+
+def describe_link_changes(before: Pin, after: Pin) -> list[str]:
+    """List the links and attachments that changed."""
+    old = _describe_links(before)
+    new = _describe_links(after)
+    removed = [f"Removed {link}" for url, link in old.items() if url not in new]
+    added = [f"Added {link}" for url, link in new.items() if url not in old]
+    return removed + added
+
+
+def _describe_links(pin: Pin) -> dict[str, str]:
+    links = {}
+    for link in BeautifulSoup(pin.html, "html.parser").select("a[href]"):
+        url = str(link["href"])
+        if url.startswith("#file-"):
+            links[url] = f"the file “{link.get_text().strip()}”"
+        else:
+            links[url] = f"a link to {url}"
+    return links

@@ -3,7 +3,6 @@
 from collections import Counter
 from collections.abc import Iterable, Iterator
 
-from bs4 import BeautifulSoup
 from django.conf import settings
 from django.template.defaultfilters import pluralize
 from django.utils.html import format_html, format_html_join
@@ -17,6 +16,8 @@ from cms.downloads.presenters import get_summary_field
 from cms.word.revision import CurrentDraft, RawBlock, is_new_picture, list_pictures
 from governance.documents import text_diff
 from signpost.blocks.media import EASY_READ_RENDITION
+from signpost.comparison.changes import Comparison
+from signpost.comparison.engine import compare_html
 from signpost.exports.direction import add_directions
 
 
@@ -49,11 +50,10 @@ def _get_picture_url(picture: str | int | None) -> str:
     return get_rendition_or_not_found(image, EASY_READ_RENDITION).url if image else ""
 
 
-def compare(draft: CurrentDraft, blocks: list[RawBlock], *, summary: str) -> list[text_diff.Paragraph]:
-    before, after = (list(_get_lines(draft.page, each)) for each in (draft.blocks.values(), blocks))
-    for lines, text in ((before, getattr(draft.page, get_summary_field(draft.page))), (after, summary)):
-        lines.insert(0, " ".join(["Summary:", *text.split()]))
-    return [each for each in text_diff.between_lines(before, after) if each.change != text_diff.Change.SAME]
+def compare(draft: CurrentDraft, blocks: list[RawBlock], *, summary: str) -> Comparison:
+    page = draft.page
+    before = _render_text(page, getattr(page, get_summary_field(page)), draft.blocks.values())
+    return compare_html(before, _render_text(page, summary, blocks))
 
 
 def list_losses(draft: CurrentDraft, blocks: list[RawBlock]) -> Iterator[str]:
@@ -82,15 +82,6 @@ def _word_can_express(block: RawBlock) -> bool:
     return block["type"] in ("heading", "paragraph", "table", "image", "quote")
 
 
-def _get_lines(page: Page, blocks: Iterable[RawBlock]) -> Iterator[str]:
-    for block in blocks:
-        if block["type"] == "image":
-            label = "New picture" if is_new_picture(block) else "Picture"
-            yield f"{label}: {block['value']['alt'] or ''} {block['value']['caption'] or ''}"
-            continue
-        soup = BeautifulSoup(render_block(page, block), "html.parser")
-        for link in soup.find_all("a", href=True):
-            link.append(f" ({link['href']})")
-        for heading in soup.find_all(["h2", "h3", "h4"]):
-            heading.insert(0, "Heading: " if heading.name == "h2" else "Subheading: ")
-        yield from text_diff.extract_paragraphs(str(soup))
+def _render_text(page: Page, summary: str, blocks: Iterable[RawBlock]) -> str:
+    rendered = [render_block(page, block) for block in blocks]
+    return "".join([format_html("<p>Summary: {}</p>", summary), *rendered])

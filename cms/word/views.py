@@ -132,5 +132,5 @@ class RevisePageView(WordImportView):
         if actions.get_displaced_comments(self.page, blocks):
             self.notices.append("Colleagues’ open comments on the changed text will move to the page’s title.")
         self.losses = list(presenters.list_losses(self.draft, blocks))
-        self.changes = presenters.compare(self.draft, blocks, summary=options.cleaned_data["summary"])
+        self.comparison = presenters.compare(self.draft, blocks, summary=options.cleaned_data["summary"])
         self.is_unchanged = blocks == list(self.draft.blocks.values())

@@ -100,10 +100,12 @@ def _with_text_changes(edition: Edition, lines: list[Line]) -> list[Line]:
 
 
 def _text_changes(before: Pin, after: Pin) -> tuple[FieldChange, ...]:
-    return tuple(
-        FieldChange("text", paragraph.before, paragraph.after, paragraph.words)
-        for paragraph in text_diff.between(before, after).changed
-    )
+    changes = []
+    for section in text_diff.between(before, after).sections:
+        for each in section.changed:
+            label = f"{section.heading}. {each.label.removesuffix('.')}"
+            changes.append(FieldChange(label, each.before, each.after, each.words))
+    return tuple(changes)
 
 
 def of_body(body: Body) -> list[Line]:

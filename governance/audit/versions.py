@@ -1,7 +1,7 @@
 """List the stages that an edition's text went through, and what changed at each."""
 
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 
 from django.db.models import Q
@@ -12,7 +12,6 @@ from governance.documents import approval_status, text_diff
 from governance.models import Access, Decision, Edition, Passage, Person, Pin, Submission, TextCorrection, Workshop
 from governance.models.decisions.decision import CONCERNS_PREFIXES
 from governance.states import GRANTING
-from governance.text_corrections import preview
 from signpost.dates import format_date
 
 
@@ -47,7 +46,8 @@ class Comparison:
     first: int
     second: int
     difference: text_diff.Difference
-    links: list[str]
+    # Accepted for programs written against earlier releases. `difference` now includes the links.
+    links: list[str] = field(default_factory=list)
 
     @property
     def after(self) -> Version:
@@ -83,8 +83,7 @@ def compare(versions: list[Version], first: str = "", second: str = "") -> Compa
         return None
     earlier, later = sorted(numbers[each] for each in chosen)
     difference = text_diff.between(versions[earlier - 1].pin, versions[later - 1].pin)
-    links = preview.describe_link_changes(difference.before, difference.after)
-    return Comparison(versions, earlier, later, difference, [] if difference.is_withheld else links)
+    return Comparison(versions, earlier, later, difference)
 
 
 def _add_changes(rows: list[Version], first_summary: str = "First version.") -> list[Version]:

@@ -26,10 +26,7 @@ class Draft:
     is_same: bool = True
     removed: tuple[str, ...] = ()
     added: tuple[str, ...] = ()
-
-    @property
-    def changed_lines(self) -> int:
-        return max(len(self.removed), len(self.added))
+    difference: text_diff.Difference | None = None
 
 
 def compare(edition: Edition, *, is_read: bool = True) -> Draft:
@@ -43,12 +40,13 @@ def compare(edition: Edition, *, is_read: bool = True) -> Draft:
     draft = preview_snapshot(edition)
     if draft is None or is_same_text(pin, draft):
         return Draft(pin)
-    changes = text_diff.between(pin, draft).changed
+    difference = text_diff.between(pin, draft)
     return Draft(
         pin,
         is_same=False,
-        removed=tuple(each.before for each in changes if each.before),
-        added=tuple(each.after for each in changes if each.after),
+        removed=tuple(each.before for each in difference.changed if each.before),
+        added=tuple(each.after for each in difference.changed if each.after),
+        difference=difference,
     )
 
 

@@ -39,6 +39,7 @@ from governance.models.redaction.reader import stored_value
 from governance.redaction import report_files
 from governance.rules import exempt_information
 from governance.states import ConditionState, Outcome
+from signpost.comparison.outline import tabulate_changes
 from signpost.dates import format_date, format_weekday_date
 from signpost.exports.outline import Bullets, Outline, Paragraph, Part, Table, paragraphs, parse_text
 
@@ -57,7 +58,9 @@ class _Report:
     as_at: date
     recommendation: str
     statements: list[implications.Line]
+    # The changes since this board last considered the draft.
     difference: Difference | None
+    since_stage_before: Difference | None
     # Why the report is private. Empty if it is public.
     ground: str
     supporting: draft_papers.BoardPapers
@@ -87,7 +90,8 @@ def for_submission(submission: Submission) -> Outline:
         as_at=min(meeting_on or today, today),
         recommendation=submission.recommendation,
         statements=implications.of_edition(submission.passage.edition, body=submission.body),
-        difference=text_diff.since_last(own_decisions, pin),
+        difference=text_diff.since_last(text_diff.exclude_sign_offs(own_decisions), pin),
+        since_stage_before=papers.compare_with_stage_before(submission),
         ground=exempt_information.describe_ground(submission),
         supporting=draft_papers.for_submission(submission),
     )
@@ -112,6 +116,7 @@ def for_paper(paper: Paper) -> Outline | None:
         recommendation="This item has been withdrawn." if item.is_withdrawn else item.recommendation,
         statements=implications.before_meeting(paper.meeting, item.submission.passage.edition),
         difference=papers.difference(paper),
+        since_stage_before=papers.compare_with_stage_before(item.submission, paper),
         ground=ground,
         supporting=draft_papers.for_paper(paper, item.submission),
         presented_by=item.presented_by,
@@ -134,6 +139,7 @@ def _build(report: _Report) -> Outline:
         "Background": [*paragraphs(note.background)],
         "Earlier decisions": [*_earlier_decisions(report)],
         f"Changes since the {body} last considered it": [*_changes(report.difference)],
+        "Changes since the stage before": [*_changes_since_stage_before(report)],
         "Consultation and co-production": [*_coproduction(report)] or [Paragraph("None has been recorded.")],
         "Implications": [*_implications(report.statements)] or [Paragraph("None have been recorded.")],
         "Appendices": [*_appendices(report)],
@@ -230,13 +236,24 @@ def _condition(condition: Condition, as_at: date) -> str:
 
 
 def _changes(difference: Difference | None) -> Iterator[Part]:
-    """Yield the changes to the text. The table is omitted if over half of it changed."""
+    if difference:
+        yield Paragraph(difference.sentence)
+        yield from tabulate_changes(difference.sections)
+
+
+def _changes_since_stage_before(report: _Report) -> Iterator[Part]:
+    difference = report.since_stage_before
     if difference is None:
         return
-    yield Paragraph(difference.sentence)
-    if 0 < 2 * len(difference.changed) <= len(difference.paragraphs):
-        rows = tuple((each.before or "(new)", each.after or "(deleted)") for each in difference.changed)
-        yield Table("Changes", ("Previous wording", "New wording"), rows)
+    label = "Compared with the text at the partnership workshop"
+    if decision := difference.since:
+        taken = decision if decision.is_direct_correction else decision.original
+        label = f"Compared with the text that the {taken.body_name} considered on {taken.date_text}"
+    yield Paragraph(difference.sentence, label)
+    if difference.changed and report.difference and report.difference.changed == difference.changed:
+        yield Paragraph("These are the changes listed in the section above.")
+    else:
+        yield from tabulate_changes(difference.sections)
 
 
 def _coproduction(report: _Report) -> Iterator[Part]:

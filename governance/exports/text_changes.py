@@ -3,7 +3,8 @@
 from governance.decisions import text_changes
 from governance.exports import formatting
 from governance.models import Decision, Pin
-from signpost.exports.outline import Outline, Paragraph, Part, Table
+from signpost.comparison.outline import tabulate_changes
+from signpost.exports.outline import Outline, Paragraph, Part
 
 
 def build_outline(decision: Decision, version: Pin) -> Outline:
@@ -19,7 +20,6 @@ def build_outline(decision: Decision, version: Pin) -> Outline:
             f"Changes since the decision of the {decision.body_name}",
         )
     )
-    if difference and difference.changed:
-        rows = tuple((each.before or "(new)", each.after or "(deleted)") for each in difference.changed)
-        parts.append(Table("Changes", ("Previous wording", "New wording"), rows))
+    if difference:
+        parts.extend(tabulate_changes(difference.sections))
     return Outline("Changes for sign-off", version.title, tuple(parts))

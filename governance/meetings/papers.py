@@ -1,22 +1,23 @@
 """Queries about a meeting's papers: their deadline, current versions and public visibility."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime
 
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 
-from governance.documents import text_diff
+from governance.documents import approval_status, text_diff
 from governance.documents.actions import snapshots
 from governance.documents.text_diff import Difference
 from governance.files import storage
 from governance.ledger.serializers import subject_of
-from governance.models import AgendaItem, Decision, KeptFile, Meeting, Paper, Submission, Withholding
+from governance.models import CLOSED, AgendaItem, Decision, KeptFile, Meeting, Paper, Pin, Submission, Withholding
 from governance.models.meetings import PaperQuerySet
 from governance.models.redaction.paper_files import FILE_PART
 from governance.models.redaction.reader import Redactor, as_the_public
 from governance.models.redaction.related_rows import by_kind
 from governance.redaction import report_files
+from governance.redaction.permissions import readers_of
 from governance.rules import approval_routes, attendance, exempt_information, terms_of_reference
 from governance.rules.notice_periods import ClearDays
 from governance.states import CALLED_OFF
@@ -250,7 +251,35 @@ def difference(paper: Paper) -> Difference | None:
         return None
     public = Decision.objects.open().confirmed_or_imported().exclude(agenda_item__meeting=paper.meeting_id)
     before = public.filter(body=paper.meeting.body_id, recorded_at__lt=paper.published_at or timezone.now())
-    return text_diff.since_last(before, paper.pin)
+    return text_diff.since_last(text_diff.exclude_sign_offs(before), paper.pin)
+
+
+def compare_with_stage_before(submission: Submission, paper: Paper | None = None) -> Difference | None:
+    """Return the changes since the stage before, as far as everyone who reads the submission or its paper may see them.
+
+    A workshop's text, or one taken in private, is shown only in a private report to a body that may read it.
+    """
+    pin = (paper or submission).pin
+    if pin is None:
+        return None
+    decisions = Decision.objects.confirmed_or_imported()
+    if paper and paper.published_at:
+        decisions = decisions.filter(recorded_at__lte=paper.published_at)
+    found = text_diff.since_stage_before(decisions, submission, pin)
+    if found is None or found.before == pin or approval_status.is_readable(found.before):
+        return found
+    is_private = exempt_information.is_private_paper(paper) if paper else submission.access in CLOSED
+    if is_private and _may_read(submission.body_id, found.before):
+        return found
+    # A text that was amended at a meeting can be public although the one in the papers is not.
+    if found.since and found.since.pin and approval_status.is_readable(found.since.pin):
+        return text_diff.between(found.since.pin, pin, since=found.since)
+    return replace(found, paragraphs=(), is_private=True)
+
+
+def _may_read(body_id: int, pin: Pin) -> bool:
+    subject = subject_of(pin)
+    return any(reader.pk == body_id for reader in readers_of([subject]).get(subject, ()))
 
 
 def validate_not_removed(paper: Paper) -> list[str]:

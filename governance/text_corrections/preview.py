@@ -2,8 +2,6 @@
 
 from difflib import SequenceMatcher
 
-from bs4 import BeautifulSoup
-
 from governance.documents import draft_diff
 from governance.models import Pin
 
@@ -41,23 +39,3 @@ def _restore_figures(*, approved: str, unedited: str, edited: str) -> str:
                 lines[start + offset : end + offset] = original
                 break
     return "\n".join(lines)
-
-
-def describe_link_changes(before: Pin, after: Pin) -> list[str]:
-    """List the links and attachments that changed, which a comparison of the wording does not show."""
-    old = _describe_links(before)
-    new = _describe_links(after)
-    removed = [f"Removed {link}" for url, link in old.items() if url not in new]
-    added = [f"Added {link}" for url, link in new.items() if url not in old]
-    return removed + added
-
-
-def _describe_links(pin: Pin) -> dict[str, str]:
-    links = {}
-    for link in BeautifulSoup(pin.html, "html.parser").select("a[href]"):
-        url = str(link["href"])
-        if url.startswith("#file-"):
-            links[url] = f"the file “{link.get_text().strip()}”"
-        else:
-            links[url] = f"a link to {url}"
-    return links

@@ -9,7 +9,6 @@ from governance.documents import text_diff
 from governance.ledger.corrections import format_note
 from governance.models import Edition, Pin, TextCorrection
 from governance.states import GRANTING
-from governance.text_corrections import preview
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,10 +22,6 @@ class Correction:
     @property
     def difference(self) -> text_diff.Difference:
         return text_diff.between(self.before, self.after)
-
-    @property
-    def link_changes(self) -> list[str]:
-        return preview.describe_link_changes(self.before, self.after)
 
 
 def list_corrections(adopted: Pin | None) -> list[Correction]:

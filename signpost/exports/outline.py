@@ -6,7 +6,7 @@ from dataclasses import dataclass, fields, replace
 from itertools import groupby
 from typing import Any, ClassVar, TypeAlias
 
-from signpost.exports.rich_text import ColouredText, LinkedText
+from signpost.exports.rich_text import ColouredText, LinkedText, MarkedText
 
 # In a Word file, an HTML element with this attribute becomes a content control, tagged with its value.
 CONTROL_ATTRIBUTE = "data-word-tag"
@@ -130,7 +130,7 @@ class Outline:
 def map_text(node: Any, transform: Callable[[str], str]) -> Any:
     """Return a copy of an outline or part with a function applied to every string in it."""
     match node:
-        case LinkedText() | ColouredText():
+        case LinkedText() | MarkedText() | ColouredText():
             return node.map(transform)
         case str():
             return transform(node)

@@ -1,4 +1,4 @@
-"""Text with links or a background colour. Both are strings, so an output that has neither gets the plain text."""
+"""Text with links, marked changes or a background colour. Each is a string, so a plain output gets the plain text."""
 
 import re
 from collections.abc import Callable, Iterable, Mapping
@@ -35,6 +35,26 @@ class LinkedText(str):
 
     def map(self, transform: Callable[[str], str]) -> "LinkedText":
         return LinkedText((transform(text), transform(url)) for text, url in self.spans)
+
+
+class MarkedText(str):
+    """Text made of runs of words, each a string and its tag: "ins", "del" or ""."""
+
+    __slots__ = ("runs",)
+    runs: tuple[tuple[str, str], ...]
+
+    def __new__(cls, runs: Iterable[tuple[str, str]]) -> Self:
+        runs = tuple(runs)
+        self = super().__new__(cls, " ".join(text for text, _ in runs))
+        self.runs = runs
+        return self
+
+    def __html__(self) -> str:
+        pieces = (format_html("<{0}>{1}</{0}>", tag, text) if tag else text for text, tag in self.runs)
+        return format_html_join(" ", "{}", zip(pieces))
+
+    def map(self, transform: Callable[[str], str]) -> "MarkedText":
+        return MarkedText((transform(text), tag) for text, tag in self.runs)
 
 
 class ColouredText(str):

@@ -116,4 +116,4 @@ def _require_access(request: HttpRequest, edition: Edition) -> None:
 def _compare(before: Pin | None, after: Pin | None) -> dict[str, Any]:
     if before is None or after is None:
         return {}
-    return {"difference": text_diff.between(before, after), "links": preview.describe_link_changes(before, after)}
+    return {"difference": text_diff.between(before, after)}

@@ -67,6 +67,7 @@ def paper(request: HttpRequest, pk: int, number: int) -> HttpResponse:
         "engagement_gap": coproduction_selectors.get_gap(submission) if submission else None,
         "has_coproduction": public_paper.pin and coproduction_selectors.has_public_record(public_paper.pin.edition),
         "difference": papers.difference(public_paper),
+        "since_stage_before": papers.compare_with_stage_before(submission, public_paper) if submission else None,
         "standing": papers.status_label(public_paper) if decision is None else "",
         "decision": decision,
     }

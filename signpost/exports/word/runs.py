@@ -28,6 +28,7 @@ _LINK = re.compile(r"https?://|mailto:|tel:|sms:|/|#.", re.IGNORECASE)
 _ENGLISH = re.compile(r"([A-Za-z\u200e](?:[ -~]*[A-Za-z0-9])?)")
 # In the order that Word's schema requires.
 _SWITCHES = {"b": {"b", "strong", "summary"}, "i": {"i", "em"}, "strike": {"s", "del"}}
+_COLOURS = {"del": "942514", "ins": "005A30"}
 
 
 @dataclass(slots=True)
@@ -105,6 +106,9 @@ class RunWriter:
         properties = [make(name) for name, tags in _SWITCHES.items() if span.tags & tags]
         if is_link or "code" in span.tags:
             properties.insert(0, make("rStyle", val=self.styles.get_id("Hyperlink" if is_link else "HTML Code")))
+        properties.extend(make("color", val=colour) for tag, colour in _COLOURS.items() if tag in span.tags)
+        if "ins" in span.tags:
+            properties.append(make("u", val="single"))
         if span.tags & {"sup", "sub"}:
             properties.append(make("vertAlign", val="superscript" if "sup" in span.tags else "subscript"))
         if is_right_to_left(span.text):

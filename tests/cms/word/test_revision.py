@@ -64,7 +64,9 @@ def test_download_comes_back_with_only_its_edit(page, client, upload, confirm):
     confirm(preview)
 
     view, after = preview.context["view"], latest(page)
-    assert [(each.before, each.after) for each in view.changes] == [("4.2 Wait 20 weeks.", "4.2 Wait 12 weeks.")]
+    assert [(each.before, each.after) for each in view.comparison.changed] == [
+        ("4.2 Wait 20 weeks.", "4.2 Wait 12 weeks.")
+    ]
     assert not view.losses
     assert after.pop(1)["value"] == before.pop(1)["value"].replace("20 weeks", "12 weeks")
     assert after == before

@@ -182,7 +182,10 @@ def test_snapshot_shows_changes_since_the_previous_one(send_board):
 
     assert lines[f"pin:{first.pk}"].changes == ()
     (changed,) = lines[f"pin:{second.pk}"].changes
-    assert changed.sentence == "text: from “Every child is heard.” to “Every child is heard and asked.”"
+    assert (
+        changed.sentence
+        == "Opening text. Paragraph changed: from “Every child is heard.” to “Every child is heard and asked.”"
+    )
 
 
 @pytest.mark.django_db

@@ -12,6 +12,7 @@ from governance.decisions.actions import conditions, send_changes
 from governance.documents import approval_status
 from governance.documents import selectors as document_selectors
 from governance.documents.actions import editions
+from governance.exports import cover_report
 from governance.ledger import visibility
 from governance.models import Condition
 from governance.models.redaction.reader import as_the_public
@@ -19,6 +20,7 @@ from governance.redaction import actions as redaction_actions
 from governance.reports import pack_pages
 from governance.states import Outcome
 from governance.text_corrections import actions as corrections
+from signpost.exports.outline import as_text
 from tests.factories import governance as making
 from tests.governance.admin.support.action_forms import signed_in
 from tests.governance.support import approval_rounds, officers, public_pages
@@ -119,6 +121,14 @@ def test_the_public_sees_neither_the_workshops_text_nor_names(client, edition, s
     assert public_pages.urls_containing(pages, "1,000,000") == []
     assert public_pages.urls_containing(pages, send_board.lead.name) == []
     assert visibility.grounds(f"pin:{edition.workshops.get().pin_id}")
+
+
+def test_a_public_cover_report_does_not_quote_the_workshops_text(edition):
+    with as_the_public():
+        text = as_text(cover_report.for_submission(edition.passages.get().submissions.earliest("pk")))
+
+    assert "partnership workshop: The earlier text is not public" in text
+    assert "1,000,000" not in text
 
 
 def test_a_submitted_text_is_not_public_until_a_board_publishes_it(client, send_board, route):

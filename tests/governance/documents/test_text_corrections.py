@@ -8,6 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 from PIL import Image
 
+from cms.compat.exports import describe_link_changes
 from cms.models import StrategyPage
 from governance import verify
 from governance.admin.action_views import registry
@@ -23,7 +24,7 @@ from governance.redaction import actions as redaction_actions
 from governance.reports import selectors as report_selectors
 from governance.rules.types import Resolution
 from governance.states import Outcome
-from governance.text_corrections import actions, permissions, preview
+from governance.text_corrections import actions, permissions
 from tests.factories import governance as making
 from tests.governance.admin.support.action_forms import signed_in
 from tests.governance.support.rejections import assert_rejected
@@ -181,7 +182,7 @@ def test_keeps_the_approved_figures_and_chart(send_board, clerk_client, monkeypa
 
 
 def test_changed_link_is_shown():
-    changes = preview.describe_link_changes(Pin(html='<a href="/a/">Help</a>'), Pin(html='<a href="/b/">Help</a>'))
+    changes = describe_link_changes(Pin(html='<a href="/a/">Help</a>'), Pin(html='<a href="/b/">Help</a>'))
 
     assert changes == ["Removed a link to /a/", "Added a link to /b/"]
 

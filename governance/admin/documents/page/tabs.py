@@ -53,6 +53,9 @@ def _text(facts: EditionFacts) -> dict[str, Any]:
         context["difference"] = text_diff.since_own_decision(waiting.body, waiting.pin)
     if facts.may_read:
         context["versions"] = versions.list_versions(facts.edition)
+        if waiting and waiting.pin:
+            settled = Decision.objects.confirmed_or_imported()
+            context["since_stage_before"] = text_diff.since_stage_before(settled, waiting, waiting.pin)
     return context
 
 

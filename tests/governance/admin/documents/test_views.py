@@ -148,9 +148,9 @@ def test_a_draft_that_differs_from_the_pin_is_shown_line_by_line(cast, lead, edi
     shown = officers.text(lead.get(tab(edition, "text")))
 
     assert "The figures are of last year." in shown
-    assert "The draft differs in 1 line." in shown
-    assert '<del><span class="w-sr-only">Submitted version: </span>Every child is heard.</del>' in shown
-    assert "Every child and young person is heard.</ins>" in shown
+    assert "The draft has been edited since: 1 paragraph changed." in shown
+    assert "Every child <ins>and young person</ins> is heard." in shown
+    assert shown.index('aria-label="Versions"') < shown.index("Version locked on")
 
 
 @pytest.mark.slow
