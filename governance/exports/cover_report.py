@@ -14,11 +14,11 @@ from django.utils import timezone
 from django.utils.text import capfirst
 
 from governance.coproduction import selectors as coproduction_selectors
+from governance.decisions import follow_up
 from governance.documents import implications, text_diff
 from governance.documents.text_diff import Difference
 from governance.exports import formatting
 from governance.files import snapshot_html
-from governance.ledger import corrections
 from governance.meetings import papers
 from governance.meetings.draft_papers import selectors as draft_papers
 from governance.models import (
@@ -89,7 +89,7 @@ def for_submission(submission: Submission) -> Outline:
         meeting_on=meeting_on,
         as_at=min(meeting_on or today, today),
         recommendation=submission.recommendation,
-        statements=implications.of_edition(submission.passage.edition, body=submission.body),
+        statements=implications.for_papers(submission.passage.edition, submission.body),
         difference=text_diff.since_last(text_diff.exclude_sign_offs(own_decisions), pin),
         since_stage_before=papers.compare_with_stage_before(submission),
         ground=exempt_information.describe_ground(submission),
@@ -209,8 +209,7 @@ def _decision(decision: Decision, as_at: date) -> Iterator[Part]:
     sentences = [f"{decision.get_outcome_display()}."]
     if decision.taken_back:
         sentences.append(f"{capfirst(decision.taken_back)}.")
-    if decision.corrected_on:
-        sentences.append(f"{corrections.format_note(decision.corrected_on)}.")
+    sentences += follow_up.describe_correction(decision)
     if exempt_information.is_private_decision(decision):
         sentences.append("This decision was taken in private.")
         lines = [decision.public_wording]
