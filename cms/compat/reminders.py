@@ -1,7 +1,7 @@
-"""Adapters for the separate reminders. Each sends the weekly email instead."""
+"""Adapters for emails that were combined: reminders into the weekly email, and changes to a meeting into one."""
 
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, datetime
 
 from django.db.models import Model
 from django.utils import timezone
@@ -10,7 +10,9 @@ from cms.weekly_email.actions import SentEmail, send_weekly_emails
 from governance.decisions.selectors import conditions_due
 from governance.ledger.actors import Actor, Command
 from governance.meetings import work_programme
-from governance.models import Condition, MeetingAction, PlanAction
+from governance.meetings.details import find_changes
+from governance.meetings.emails import notify_meeting_changed
+from governance.models import Condition, Meeting, MeetingAction, PlanAction
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,3 +48,11 @@ def send_crisis_contact_reminders(*, today: date) -> None:
 
 def _count_records(sent: list[SentEmail], model: type[Model]) -> int:
     return len({task.subject for email in sent for task in email.tasks if isinstance(task.subject, model)})
+
+
+def notify_venue_changed(meeting: Meeting) -> None:
+    notify_meeting_changed(meeting, old_start=meeting.starts_at, changed=["place"])
+
+
+def notify_time_changed(meeting: Meeting, *, old_start: datetime, old_place: str) -> None:
+    notify_meeting_changed(meeting, old_start=old_start, changed=find_changes(meeting, {"place": old_place}))
