@@ -72,7 +72,7 @@ class OpenQueriesForm(BaseActionForm):
 
 
 class PublishMinutesForm(OpenQueriesForm):
-    intro = "The draft minutes, and any later changes to them, will be public."
+    intro = "The draft minutes, and any later changes to them, will be public. So will the attendance and decisions."
 
 
 class SignedForm(OpenQueriesForm):
