@@ -70,7 +70,7 @@ class Difference:
     def sentence(self) -> str:
         """A one-sentence summary of the diff."""
         if self.is_private:
-            return "The earlier text is not public, so this report cannot show whether it has changed."
+            return "The earlier text is not public, so any changes cannot be shown here."
         if self.is_none:
             return "Nothing changed."
         if self.is_withheld:

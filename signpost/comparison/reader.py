@@ -161,6 +161,8 @@ def _read_cell(tag: Tag) -> Block:
         offset = count_characters(text)
         if offset:
             marks.append(Mark("line break", offset))
+        if block.starts > 1:  # a list as well as its first item
+            marks.append(Mark("start of a list", offset))
         marks.extend(replace(mark, start=mark.start + offset) for mark in block.marks)
         files.extend(block.files)
         text = f"{text} {block.text}".strip()

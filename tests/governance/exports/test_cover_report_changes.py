@@ -8,6 +8,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from governance.admin.record_urls import get_item_url
 from governance.approvals.actions.submit import submit_edition
 from governance.decisions.actions import send_changes
 from governance.decisions.delegates.actions import review_changes
@@ -88,6 +89,13 @@ def test_the_second_board_is_shown_all_that_the_first_boards_chair_signed_off(ca
     assert f"SEND Board considered on {decision.date_text}: 2 paragraphs and 2 table cells changed." in as_text(report)
     tab = officers.signed_in(cast.lead).get(reverse("governance_admin:edition-text", args=[decision.pin.edition_id]))
     assert "<del>12</del> <ins>8</ins>" in tab.text
+
+
+def test_the_second_boards_clerk_sees_the_changes_beside_the_item(cast):
+    edition = change_between_boards(cast).pin.edition
+    item = approval_rounds.decide(cast, edition, confirmed=False).agenda_item
+
+    assert "<del>12</del> <ins>8</ins>" in officers.signed_in(cast.clerk).get(get_item_url(item)).text
 
 
 def test_word_marks_changes_by_colour_and_by_line(cast):

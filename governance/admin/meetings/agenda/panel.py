@@ -22,6 +22,7 @@ from governance.documents import text_diff
 from governance.exceptions import ActionError, raise_if_errors
 from governance.ledger import embargo
 from governance.meetings.actions import attendance, status
+from governance.meetings.papers import compare_with_stage_before
 from governance.models import (
     AgendaItem,
     Condition,
@@ -145,7 +146,11 @@ class ItemPanel:
             .filter(body=self.item.meeting.body_id)
             .exclude(agenda_item=self.item)
         )
-        return text_diff.since_last(own, pin) if pin else None
+        return text_diff.since_last(text_diff.exclude_sign_offs(own), pin) if pin else None
+
+    @property
+    def since_stage_before(self) -> text_diff.Difference | None:
+        return compare_with_stage_before(self.item.submission) if self.item.submission else None
 
     @property
     def engagement_gap(self) -> EngagementGap | None:
