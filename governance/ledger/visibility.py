@@ -277,12 +277,16 @@ def _amended_in_private(model: type[Model], pin: str) -> QuerySet:
 
 
 def _submitted_only_in_private(model: type[Model]) -> QuerySet:
+    """Return a model's private texts. Subqueries are kept few, because older SQLite limits their depth."""
     submissions, decisions = PRIVATE_TEXTS[model]
     access_of = f"{submissions}__access"
     closed = model._default_manager.filter(**{f"{access_of}__in": CLOSED}).exclude(**{access_of: Access.OPEN})
     if decisions:
-        closed = closed.exclude(**{f"{decisions}__in": Decision.objects.open().exclude_replaced()})
-    return closed.exclude(editions__in=_public_editions()) if model is Document else closed
+        in_public = Decision.objects.open().exclude_replaced().filter(**{decisions: OuterRef("pk")})
+        closed = closed.exclude(Exists(in_public))
+    if model is Document:
+        return closed.exclude(pk__in=_public_editions().values("document"))
+    return closed
 
 
 def _public_editions() -> QuerySet[Edition]:

@@ -77,8 +77,8 @@ class Kind:
     private_by: tuple[str, ...] = ()
     # The lookup prefix of a decision that it is as private as, along with the decisions which that one concerns.
     private_with_decision: str | None = None
-    # For the content of a document, the lookups to its submissions and decisions. It is private if it was submitted
-    # only in private, unless it was decided on in public before that.
+    # For the content of a document, the lookups to its submissions, and from a decision to it. It is private if it was
+    # submitted only in private, unless it was decided on in public before that.
     submissions: str = ""
     decisions: str = ""
     # The columns that stay public when the row is private (section 100C of the Local Government Act 1972).
@@ -160,7 +160,7 @@ _DOCUMENTS = (
         containers=(("edition", "pk"), ("document", "document")),
         read_by=_EDITION_BODIES,
         submissions="passages__submissions",
-        decisions="passages__submissions__decisions",
+        decisions="submission__passage__edition",
     ),
     _of_edition("Workshop", "venue", "organisations", "shared_priorities", "source"),
     Kind(
@@ -173,7 +173,7 @@ _DOCUMENTS = (
         containers=_edition_at("edition"),
         read_by=("submissions__body", "edition__document__overseen_by"),
         submissions="submissions",
-        decisions="submissions__decisions",
+        decisions="submission__passage",
     ),
     Kind(
         "Submission",
@@ -194,7 +194,7 @@ _DOCUMENTS = (
         read_by=_PIN_BODIES,
         searched_by=_prefixed("edition", _EDITION_BODIES),
         submissions="submissions",
-        decisions="decisions",
+        decisions="pin",
     ),
     Kind(
         "PriorApproval",
@@ -213,7 +213,7 @@ _DOCUMENTS = (
         read_by=_prefixed("pin", _PIN_BODIES),
         searched_by=_prefixed("pin__edition", _EDITION_BODIES),
         submissions="pin__submissions",
-        decisions="pin__decisions",
+        decisions="pin__files",
         slug="pinned-file",
     ),
     _of_edition(
