@@ -53,8 +53,8 @@ def _earlier_decision_rows(decision: Decision) -> Iterator[tuple[str, str]]:
         yield "Decision type", f"{decision.get_kind_display()}. This relates to {was}."
     if earlier and decision.is_direct_correction and earlier.wording != decision.wording:
         yield "Wording before this correction", earlier.wording
-    if reason := _get_correction_reason(decision):
-        yield "Reason for correction", reason
+    if reasons := _list_correction_reasons(decision):
+        yield "Reason for correction", "\n".join(reasons)
     if condition := Condition.objects.filter(discharge=decision).first():
         yield f"Condition {condition.number}", condition.text
     if decision.unchanged_reason:
@@ -62,6 +62,17 @@ def _earlier_decision_rows(decision: Decision) -> Iterator[tuple[str, str]]:
             "Text unchanged",
             f"The condition asked for a change, but none was made. Reason: {decision.unchanged_reason}",
         )
+
+
+def _list_correction_reasons(decision: Decision) -> list[str]:
+    """Return each reason that the chair has yet to confirm, oldest first."""
+    reasons = _list_correction_reasons(decision.replaces) if decision.replaces else []
+    reason = _get_correction_reason(decision)
+    if reason == _WITHHELD:  # an earlier reason could reveal the same text
+        return [reason]
+    if reason and reason not in reasons:
+        reasons.append(reason)
+    return reasons
 
 
 def _get_correction_reason(decision: Decision) -> str:

@@ -14,6 +14,7 @@ from governance.audit import integrity
 from governance.bodies.actions import appointments
 from governance.decisions import shortfalls, sign_off
 from governance.decisions.actions import ask_chair, conditions, confirm, delegated, publish, queries, recount
+from governance.decisions.confirmation_summary import build_summary
 from governance.models import Basis, Decision, Post, Seat, Terms
 from governance.rules import effective_dates
 from governance.rules.types import Mandate, Resolution, Votes
@@ -78,6 +79,14 @@ def test_saving_attendance_updates_the_decision_and_keeps_the_chairs_task():
     assert ask_chair.find_meeting_recipients(scene.item.meeting) == {scene.board.chair: True}
     making.settle(scene.board, scene.current)
     assert integrity.verify().is_whole
+
+
+def test_the_chair_sees_the_reason_for_each_correction():
+    scene = Scene()
+    scene.correct(scene.record(), wording="That £45,000 be spent.")
+    scene.save_apologies(1)
+
+    assert ("Reason for correction", "A slip.\nAttendance was corrected.") in build_summary(scene.current)
 
 
 def test_chairs_link_and_query_survive():
