@@ -10,22 +10,15 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from governance.ledger import chain, visibility
-from governance.models import AgendaItem, Attendance, Body, Decision, LedgerEntry, Meeting, Person, Terms
+from governance.models import AgendaItem, Body, Decision, LedgerEntry, Meeting, Terms
 from governance.rules import effective_dates, terms_of_reference
 
 
-def save_decision(decision: Decision, *, action: str, why: str, by: Person) -> None:
-    """Save a new decision with its embargo. Call inside a transaction."""
-    earlier = decision.replaces
-    if earlier:
-        decision.is_embargoed = not earlier.is_published
-    else:
-        decision.is_embargoed = _waits_for_confirmation(decision.body, effective_dates.day_of(decision))
-    if earlier and decision.is_embargoed and why:
-        # The new entry will be published whole as its proof, so the reason stays with the version that never is.
-        chain.append_row(earlier, action=chain.CORRECTED, by=by, why=why)
-        why = ""
-    chain.save_with_entry(decision, action=action, by=by, why=why)
+def applies_to(decision: Decision) -> bool:
+    """Return whether a new decision must wait for publication."""
+    if decision.replaces:
+        return not decision.replaces.is_published
+    return _waits_for_confirmation(decision.body, effective_dates.day_of(decision))
 
 
 def recording_publishes(item: AgendaItem) -> bool:
@@ -39,16 +32,15 @@ def recording_publishes(item: AgendaItem) -> bool:
 
 
 def get_reason_entries(decision: Decision) -> QuerySet[LedgerEntry]:
-    """Return the entry in which `save_decision()` put the reason for a correction."""
+    """Return the entry in which `write_decision()` put the reason for a correction."""
     if decision.replaces and decision.is_embargoed:
         return LedgerEntry.objects.filter(subject=chain.subject_of(decision.replaces), action=chain.CORRECTED)
     return LedgerEntry.objects.filter(subject=chain.subject_of(decision), action="decision.recorded")
 
 
-def save_attendance(attendance: Attendance, *, by: Person) -> Attendance:
-    """Save a member's attendance, with an entry that says whether it is public. Call inside a transaction."""
-    action = visibility.ATTENDANCE_DRAFTED if _is_attendance_embargoed(attendance.meeting) else "attendance.recorded"
-    return chain.save_with_entry(attendance, action=action, by=by)
+def get_attendance_action(meeting: Meeting) -> str:
+    """Return the ledger action for attendance that is saved now. It records whether the attendance is public."""
+    return visibility.ATTENDANCE_DRAFTED if _is_attendance_embargoed(meeting) else "attendance.recorded"
 
 
 def _is_attendance_embargoed(meeting: Meeting) -> bool:

@@ -5,7 +5,6 @@ from datetime import date, datetime
 from typing import Any
 
 from django.db import models
-from django.template.defaultfilters import yesno
 from django.utils.html import format_html, linebreaks
 from django.utils.text import capfirst
 from modelcluster.models import get_all_child_relations
@@ -71,7 +70,7 @@ def _describe_value(row: models.Model, field: models.Field) -> str:
         case None:
             return ""
         case bool():
-            return yesno(value, "Yes,No")
+            return "Yes" if value else "No"
         case datetime():
             return format_date_time(value)
         case date():

@@ -26,7 +26,7 @@ LEDGER_WRITE = re.compile(r"\b(?:ledger_)?chain\.(save_with_entry|append|write_t
 
 
 def is_action_module(path):
-    return "actions" in (path.stem, path.parent.name) and "admin" not in path.parts
+    return "actions" in path.relative_to(ROOT).with_suffix("").parts and "admin" not in path.parts
 
 
 def action_modules():

@@ -136,7 +136,7 @@ def amend_vote(*, membership: Membership, voting: bool, substitute: bool, by: Pe
         if not substitute:
             for attendance in membership.attendance.filter(in_place_of__isnull=False):
                 attendance.in_place_of = None
-                embargo.save_attendance(attendance, by=by)
+                chain.save_with_entry(attendance, action=embargo.get_attendance_action(attendance.meeting), by=by)
         return membership
 
 

@@ -37,8 +37,7 @@ def write_decision(*, decision: Decision, resolution: Resolution, by: Person) ->
         None if decision.is_mistake else _find_reconsidered_decision(decision.submission)
     )
     decision.recorded_at = timezone.now()
-    action = "decision.struck_out" if decision.is_mistake else "decision.recorded"
-    embargo.save_decision(decision, action=action, by=by, why=resolution.correction_reason)
+    _save_with_embargo(decision, resolution.correction_reason, by)
     for number, new in enumerate(resolution.conditions, start=1):
         row = Condition(decision=decision, number=number, **model_fields(new))
         if new.rewords:
@@ -48,6 +47,16 @@ def write_decision(*, decision: Decision, resolution: Resolution, by: Person) ->
         for old in decision.replaces.conditions.filter(state=ConditionState.OPEN):
             old.state = ConditionState.LAPSED
             chain.save_with_entry(old, action="condition.lapsed", by=by)
+
+
+def _save_with_embargo(decision: Decision, why: str, by: Person) -> None:
+    action = "decision.struck_out" if decision.is_mistake else "decision.recorded"
+    decision.is_embargoed = embargo.applies_to(decision)
+    if decision.replaces and decision.is_embargoed and why:
+        # The new entry will be published whole as its proof, so the reason stays with the version that never is.
+        chain.append_row(decision.replaces, action=chain.CORRECTED, by=by, why=why)
+        why = ""
+    chain.save_with_entry(decision, action=action, by=by, why=why)
     _update_forward_plan(decision, resolution.formalities.planned, by=by)
     if condition := resolution.condition:
         condition.discharge = decision

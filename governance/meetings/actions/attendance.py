@@ -60,7 +60,7 @@ def record_attendance(
         attendance.arrived_at, attendance.left_at = arrived_at, left_at
         attendance.came_back = [_serialize_stretch(stretch) for stretch in came_back]
         attendance.in_place_of = in_place_of
-        saved = embargo.save_attendance(attendance, by=by)
+        saved = chain.save_with_entry(attendance, action=embargo.get_attendance_action(attendance.meeting), by=by)
         raise_if_errors(_validate_confirmed_unchanged(meeting, confirmed))
         return saved
 
