@@ -47,6 +47,14 @@ def write_decision(*, decision: Decision, resolution: Resolution, by: Person) ->
         for old in decision.replaces.conditions.filter(state=ConditionState.OPEN):
             old.state = ConditionState.LAPSED
             chain.save_with_entry(old, action="condition.lapsed", by=by)
+    _update_forward_plan(decision, resolution.formalities.planned, by=by)
+    if condition := resolution.condition:
+        condition.discharge = decision
+        chain.save_with_entry(condition, action="condition.discharge_recorded", by=by)
+    if decision.submission:
+        workflow.sync_workflow(decision.submission.passage.edition)
+    for changed in filter(None, (decision, decision.replaces, decision.concerns)):
+        record_changed.send(sender=Decision, pk=changed.pk)
 
 
 def _save_with_embargo(decision: Decision, why: str, by: Person) -> None:
@@ -57,14 +65,6 @@ def _save_with_embargo(decision: Decision, why: str, by: Person) -> None:
         chain.append_row(decision.replaces, action=chain.CORRECTED, by=by, why=why)
         why = ""
     chain.save_with_entry(decision, action=action, by=by, why=why)
-    _update_forward_plan(decision, resolution.formalities.planned, by=by)
-    if condition := resolution.condition:
-        condition.discharge = decision
-        chain.save_with_entry(condition, action="condition.discharge_recorded", by=by)
-    if decision.submission:
-        workflow.sync_workflow(decision.submission.passage.edition)
-    for changed in filter(None, (decision, decision.replaces, decision.concerns)):
-        record_changed.send(sender=Decision, pk=changed.pk)
 
 
 def _update_forward_plan(decision: Decision, planned: PlannedDecision | None, *, by: Person) -> None:
