@@ -65,7 +65,9 @@ def _mark_cell(table: Table, y: int, x: int, change: Change) -> Paragraph:
 
 
 def _place_cell(cell: Paragraph, table: Table, y: int, x: int) -> Paragraph:
-    column = _quote(table.get_column_heading(x)) or x + 1
+    # Authors often type headings in the first row without marking them as headings.
+    heading = table.get_column_heading(x) or table.rows[0].cells[x].text
+    column = _quote(heading) or x + 1
     return replace(cell, section=table.section, place=f"{_name_row(table, y)}, column {column}")
 
 

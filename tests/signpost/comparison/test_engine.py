@@ -25,6 +25,14 @@ def test_a_value_moved_between_columns_is_named_by_its_row_and_columns():
     ]
 
 
+def test_a_column_with_no_marked_heading_is_named_by_its_first_cell():
+    html = "<table><tr><td>Action</td><td>NHS</td></tr><tr><td>Therapy</td><td>{}</td></tr></table>"
+
+    assert changes(html.format("Yes"), html.format("No")) == [
+        ("Table cell changed: row “Therapy”, column “NHS”.", "Yes", "No")
+    ]
+
+
 def test_a_new_row_and_column_leave_the_other_cells_unchanged():
     before = table(("Action", "NHS"), ("Therapy", "Yes"))
     after = table(HEAD, ("Travel", "Yes", ""), ("Therapy", "No", "Yes"))
