@@ -40,18 +40,34 @@ def build_sections(meeting: Meeting, notes: Mapping[str, str]) -> dict[str, list
         minutes_text.SHORTFALLS: list(minutes_shortfalls.summarise_shortfalls(items)),
     }
     for item in items:
-        name = minutes_text.get_note_name(item)
-        note = "" if exempt_information.is_private(item) else notes.get(name, "")
-        sections[f"heading_{item.pk}"] = list(introduce_item(item))
-        sections[name] = to_parts(note)
-        sections |= standing.build_sections(item)
-        sections[minutes_text.get_decisions_name(item)] = [
-            *_minute_approval(item),
-            *_minute_decisions(item, is_quorate),
-        ]
-        sections[f"actions_{item.pk}"] = [_label_action(line) for line in list_actions(item)]
+        sections |= _build_item_sections(item, standing, is_quorate)
     sections[minutes_text.CLOSING] = to_parts(notes.get(minutes_text.CLOSING, ""))
     return sections
+
+
+def list_empty_items(meeting: Meeting, notes: Mapping[str, str]) -> list[AgendaItem]:
+    """Return the items that would have only a heading."""
+    _, is_quorate = attendance_list.summarise_attendance(meeting)
+    items = list(load_agenda(meeting))
+    standing = StandingItems(meeting, items, notes)
+    empty = []
+    for item in items:
+        sections = _build_item_sections(item, standing, is_quorate)
+        if sum(len(parts) for parts in sections.values()) == 1:
+            empty.append(item)
+    return empty
+
+
+def _build_item_sections(item: AgendaItem, standing: StandingItems, is_quorate: bool | None) -> dict[str, list[Part]]:
+    name = minutes_text.get_note_name(item)
+    note = "" if exempt_information.is_private(item) else standing.notes.get(name, "")
+    return {
+        f"heading_{item.pk}": list(introduce_item(item)),
+        name: to_parts(note),
+        **standing.build_sections(item),
+        minutes_text.get_decisions_name(item): [*_minute_approval(item), *_minute_decisions(item, is_quorate)],
+        f"actions_{item.pk}": [_label_action(line) for line in list_actions(item)],
+    }
 
 
 def to_parts(html: str) -> list[Part]:

@@ -18,6 +18,7 @@ from signpost.exports import to_docx
 from signpost.exports.letterhead import Letterhead
 from signpost.exports.outline import Heading, Paragraph, as_text
 from tests.factories import governance as making
+from tests.governance.admin.support.action_forms import action_url, signed_in
 
 pytestmark = pytest.mark.django_db
 
@@ -145,3 +146,12 @@ def test_a_word_copy_can_be_imported_and_compared(meeting, by, edit, differences
     assert read_minutes(data, list(meeting.agenda), build_html(meeting, {})).notes == {}
     minutes = sign_minutes(minutes=minutes, signed=store_file(name="signed.docx", data=data, by=by), by=by)
     assert len(get_differences(minutes, letterhead)) == differences
+
+
+def test_the_clerk_is_told_of_an_empty_item_before_publishing(meeting, by):
+    minutes = write_notes(meeting=meeting, notes={}, by=by)
+
+    page = signed_in(by, "Governance officer").get(action_url("minutes", minutes, "publish")).text
+
+    assert page.count("Nothing is minuted") == 1
+    assert "Nothing is minuted under item 3," in page

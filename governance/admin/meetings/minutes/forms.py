@@ -11,9 +11,10 @@ from governance.admin.meetings.minutes.note_field import build_note_field
 from governance.admin.meetings.minutes.notes_form import WORD_FILE, NotesForm
 from governance.decisions import sign_off
 from governance.exports.minutes import apply_corrections
+from governance.exports.minutes_record import list_empty_items
 from governance.meetings import minutes_text, previous_minutes
 from governance.meetings.actions import minutes as minutes_actions
-from governance.models import AgendaItem, Meeting
+from governance.models import AgendaItem, Meeting, Minutes
 
 
 class OfficialRecordForm(BaseActionForm):
@@ -73,6 +74,13 @@ class OpenQueriesForm(BaseActionForm):
 
 class PublishMinutesForm(OpenQueriesForm):
     intro = "The draft minutes, and any later changes to them, will be public. So will the attendance and decisions."
+
+    def configure(self, about: Minutes) -> None:
+        super().configure(about)
+        if not minutes_text.has_sections(about.text):
+            return
+        for item in list_empty_items(about.meeting, minutes_text.read_notes(about.text)):
+            self.intro += f" Nothing is minuted under item {item.display_number}, “{item.title}”."
 
 
 class SignedForm(OpenQueriesForm):
