@@ -63,7 +63,7 @@ def get_waiting() -> QuerySet[Decision]:
     queried = DecisionQuery.objects.filter(replied_at=None).values("decision")
     waiting = Decision.objects.unconfirmed().exclude(pk__in=queried)
     waiting = waiting.exclude(agenda_item__access__in=CLOSED, public_wording="")
-    return waiting.select_related("body", "agenda_item__meeting").order_by("agenda_item__number", "pk")
+    return waiting.select_related("body", "agenda_item__meeting", "confirmation").order_by("agenda_item__number", "pk")
 
 
 def list_waiting_for(person: Person, decision: Decision) -> list[Decision]:
