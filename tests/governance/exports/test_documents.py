@@ -268,7 +268,7 @@ def test_pack_shows_changes_since_the_last_decision(client, send_board, route, e
     table = next(each for each in export_registry.KINDS["pack"].outline(meeting).parts if isinstance(each, Table))
     paper = client.get(f"/meetings/{meeting.pk}/papers/1/").content.decode()
 
-    assert table.rows == (("Every child is heard.", "Every child is heard, and every parent."),)
+    assert table.rows == (("Paragraph changed.", "Every child is heard.", "Every child is heard, and every parent."),)
     assert "<del>heard.</del>" in paper
     assert "<ins>heard, and every parent.</ins>" in paper
 

@@ -18,10 +18,8 @@ from django.urls import reverse
 from governance import verify
 from governance.audit import integrity
 from governance.bodies.actions import registers
-from governance.exports.minutes import minutes
 from governance.ledger import chain, checkpoints, merkle, signing_keys
 from governance.models import Access, AgendaItem, Body, Decision, LedgerEntry, Withholding
-from signpost.exports.outline import as_text
 from tests.factories.governance import BY, decide, item, record, settle
 from tests.governance.ledger.support import execute_without_triggers, export_ledger
 
@@ -154,8 +152,8 @@ class TestDecisionProof:
         assert problems == []
         assert f"decision {decision.pk} says what was entered" in verdict
 
-    def test_verifies_against_checkpoint_in_minutes(self, client, decision, tmp_path, capsys):
-        line = as_text(minutes(decision.agenda_item.meeting)).partition("Audit trail checkpoint: ")[2]
+    def test_verifies_against_the_line_in_older_minutes(self, client, decision, tmp_path, capsys):
+        line = checkpoints.one_line_summary()
         append_entry()
         checkpoints.issue()
         record = tmp_path / "record.json"

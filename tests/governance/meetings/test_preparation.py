@@ -33,13 +33,13 @@ def meeting(initial_data):
 
 @pytest.fixture
 def email_from(cast, meeting, mailoutbox, django_capture_on_commit_callbacks):
-    """Run an action on the meeting and return the one email that it sends."""
+    """Run an action on the meeting and return the one email that it sends to members."""
 
     def run(action, **arguments):
         mailoutbox.clear()
         with django_capture_on_commit_callbacks(execute=True):
             action(meeting=meeting, by=cast.clerk, **arguments)
-        (mail,) = mailoutbox
+        (mail,) = (each for each in mailoutbox if each.to != [cast.lead.user.email])
         return mail
 
     return run
@@ -95,9 +95,10 @@ def test_invitation_survives_the_mail_queue(cast, meeting, queued, mailoutbox, d
         papers.publish_papers(meeting=meeting, by=cast.clerk)
     assert not mailoutbox
 
-    send_email.call(**DBTaskResult.objects.get(task_path=send_email.module_path).args_kwargs["kwargs"])
+    for task in DBTaskResult.objects.filter(task_path=send_email.module_path):
+        send_email.call(**task.args_kwargs["kwargs"])
 
-    (delivered,) = mailoutbox
+    (delivered,) = (each for each in mailoutbox if each.to == ["asha@example.org"])
     body, file = delivered.message().get_payload()
     event = read_event(delivered, "REQUEST")
     assert body.get_content_type() == "multipart/alternative"

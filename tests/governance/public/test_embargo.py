@@ -10,6 +10,7 @@ from django.utils import timezone
 from cms.integrations import decision_search
 from governance import verify
 from governance.admin.bodies.forms import TermsForm
+from governance.admin.record_urls import get_item_url
 from governance.bodies.actions import terms
 from governance.decisions import sign_off
 from governance.decisions.actions import correct, delegated, meeting_dates, publish
@@ -117,7 +118,7 @@ def test_wrong_attendance_that_is_fixed_before_confirmation_is_never_public(clie
 @pytest.mark.slow
 def test_staff_see_the_decision_and_that_it_is_not_public(send_board, item):
     clerk = officers.signed_in(send_board.clerk, role=officers.GROUPS["clerk"])
-    item_url = reverse("governance_admin:item", args=[item.pk])
+    item_url = get_item_url(item)
     making.attend(item, send_board.clerk, *send_board.members)
     assert "Saving does not publish" in clerk.get(item_url).text
     decision = fix(send_board, making.record(send_board, item), wording=SLIP)

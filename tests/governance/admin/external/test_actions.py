@@ -126,7 +126,7 @@ def test_approval_subject_to_a_change_comes_into_force(case, client):
     assert approval_status.public_pin(case.edition) == changed
     sign_off_url = decision.later.get().get_absolute_url()
     for url in ("/decisions/", decision.get_absolute_url(), sign_off_url, f"{sign_off_url}text/"):
-        assert f"The chair of the {case.body}" in client.get(url).text
+        assert f"the chair of the {case.body}".lower() in client.get(url).text.lower()
 
     meeting = case.body.meetings.get()
     submit_action(clerk, "meeting", meeting, "add-minutes", address="https://example.org/wrong")

@@ -105,7 +105,7 @@ def test_each_officer_gets_the_next_task_and_the_amended_text_goes_forward(
         assert tasks(cast.clerk)["Arrange sign-off"] == url
     assert "can travel to school.</ins>" in chair.get(url).text
     paper = WordDocument(BytesIO(clerk.get(f"{url}download/").content))
-    assert paper.tables[0].rows[1].cells[1].text == CHANGED
+    assert paper.tables[0].rows[1].cells[2].text == CHANGED
     assert any(format_date(timezone.localdate()) in each.text for each in paper.paragraphs if "sent" in each.text)
 
     clerk.post(sign_off_url(decision), sign_off_data(cast, clerk, sign_off_url(decision)))
