@@ -6,12 +6,12 @@ Only `public_versions` and the functions built on it check what the public may s
 import re
 from collections import Counter
 from collections.abc import Collection, Iterable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from itertools import chain
 from typing import Any
 
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet, prefetch_related_objects
 from django.db.models.functions import Coalesce
 from django.utils import timezone
 
@@ -32,10 +32,11 @@ from governance.models import (
     SubmittedUpdate,
 )
 from governance.states import EditionState
-from signpost.dates import AcademicYear
+from signpost.dates import AcademicYear, format_date
 
 Status = ProgressUpdate.Status
 
+ABANDONED = (EditionState.WITHDRAWN, EditionState.REJECTED)
 NO_UPDATE = "no_update"
 # In the order that decides a priority's status: it takes the first one that any of its actions has.
 STATUS_LABELS: dict[str, str] = {
@@ -58,6 +59,8 @@ class ActionProgress:
     as_at: date
     amendments: list[PlanAmendment] = field(default_factory=list)
     corrected_on: date | None = None
+    # The latest update in the plans that it was carried over from, which may not be public. Publish only its status.
+    earlier_update: ProgressUpdate | None = None
 
     @property
     def due(self) -> Due:
@@ -102,13 +105,44 @@ class ActionProgress:
         return self.updates[0] if self.updates else None
 
     @property
+    def opening_status(self) -> str:
+        """The status until the first update in this plan. Work completed in an earlier plan is not counted again."""
+        if self.earlier_update and self.earlier_update.status != Status.COMPLETE:
+            return self.earlier_update.status
+        return NO_UPDATE
+
+    @property
     def reported_status(self) -> str:
-        return self.updates[0].status if self.updates else NO_UPDATE
+        return self.updates[0].status if self.updates else self.opening_status
+
+    @property
+    def earlier_note(self) -> str:
+        """The last report on a carried-over action, until it has an update of its own."""
+        if self.updates or self.earlier_update is None:
+            return ""
+        status = STATUS_LABELS[self.earlier_update.status]
+        return f"Last reported as “{status}” on {format_date(self.earlier_update.dated)}, in an earlier plan"
+
+    @property
+    def is_completed_earlier(self) -> bool:
+        """Whether its original was completed after it was carried over, and nobody has acted on that."""
+        if self.updates or self.is_withdrawn or self.earlier_update is None:
+            return False
+        return self.earlier_update.status == Status.COMPLETE
+
+    @property
+    def is_past_first_due(self) -> bool:
+        """Whether it was carried over, and is still unfinished after the date that was first promised."""
+        if self.action.first_due_on is None or self.action.first_due_period == DuePeriod.ONGOING:
+            return False
+        is_finished = self.is_complete or self.is_withdrawn or self.is_completed_earlier
+        return not is_finished and self.action.first_due_on < self.as_at
 
     @property
     def status(self) -> str:
-        """The reported status, except that an overdue action cannot be on track."""
-        return Status.AMBER if self.reported_status == Status.GREEN and self.is_overdue else self.reported_status
+        """The reported status, except that an overdue action cannot be on track. Carrying it over is no cure."""
+        is_late = self.is_overdue or (self.is_past_first_due and not self.updates)
+        return Status.AMBER if self.reported_status == Status.GREEN and is_late else self.reported_status
 
     @property
     def status_label(self) -> str:
@@ -250,6 +284,13 @@ def pending_revision(year: PlanYear) -> PlanYear | None:
     return year.versions().filter(pk__gt=year.pk, edition__state__in=states).first()
 
 
+def find_next_plan(year: PlanYear) -> PlanYear | None:
+    """Return the current version of the plan that follows this one, approved or not, unless it was abandoned."""
+    is_next = Q(follows=year.key) | Q(edition__document=year.edition.document_id, start_year__gt=year.start_year)
+    following = PlanYear.objects.filter(is_next, original=None).exclude(edition__state__in=ABANDONED).last()
+    return version_in_force(following) if following else None
+
+
 def ambitions(year: PlanYear) -> QuerySet[Ambition]:
     return year.ambitions.filter(is_removed=False)
 
@@ -305,6 +346,11 @@ def overdue_actions(plan: Iterable[PriorityProgress]) -> list[ActionProgress]:
     return sorted(overdue, key=lambda progress: progress.due_on)
 
 
+def carried_actions(plan: Iterable[PriorityProgress]) -> list[ActionProgress]:
+    """Return the carried-over actions in the result of `priorities_with_progress`."""
+    return [progress for priority in plan for progress in priority.actions if progress.action.is_carried]
+
+
 def amendments_in(plan: Iterable[PriorityProgress]) -> list[PlanAmendment]:
     """Return the amendments in the result of `priorities_with_progress`, oldest first."""
     found = (each.amendments for priority in plan for each in (*priority.actions, *priority.withdrawn))
@@ -346,6 +392,8 @@ def _by_priority(
     rows: Iterable[Priority], as_at: date | None, frozen_by: ReportingRound | None = None
 ) -> list[PriorityProgress]:
     plan = {priority.pk: PriorityProgress(priority, []) for priority in rows}
+    retained = [each.priority for each in plan.values() if each.priority.retained_from_id]
+    prefetch_related_objects(retained, "retained_from__year")
     for progress in _with_progress(actions().filter(priority__in=plan), as_at, frozen_by):
         group = plan[progress.action.priority_id]
         progress.action.priority = group.priority
@@ -388,7 +436,30 @@ def _with_progress(
     by_pk = {progress.action.pk: progress for progress in by_key.values()}
     for milestone in _with_corrected_on(Milestone.objects.filter(action__in=by_pk, is_removed=False)):
         by_pk[milestone.action_id].milestones.append(milestone)
+    kept = [action for action in rows if action.carried_from_id]
+    prefetch_related_objects(kept, "carried_from__priority__year")
+    for action_key, earlier in _find_earlier_updates(kept, as_at, frozen_by).items():
+        by_key[action_key] = replace(by_key[action_key], earlier_update=earlier)
     return list(by_key.values())
+
+
+def _find_earlier_updates(
+    kept: list[PlanAction], as_at: date, frozen_by: ReportingRound | None
+) -> dict[int, ProgressUpdate]:
+    """Map each carried-over action's key to its latest update in an earlier plan. It reads back a plan at a time."""
+    updates = ProgressUpdate.objects.filter(is_removed=False, dated__lte=as_at)
+    if frozen_by:
+        updates = updates.filter(pk__lte=frozen_by.last_update_id)
+    found: dict[int, ProgressUpdate] = {}
+    sources = {action.key: action.carried_from_id for action in kept if action.carried_from_id and action.is_carried}
+    while sources:
+        of_sources = updates.filter(_any_version("action", set(sources.values()))).order_by("dated", "pk")
+        latest = {each.key: each for each in of_sources.annotate(key=Coalesce("action__original", "action"))}
+        found.update({key: latest[source] for key, source in sources.items() if source in latest})
+        unreported = PlanAction.objects.filter(pk__in=set(sources.values()) - set(latest)).exclude(first_due_on=None)
+        older = {each.pk: each.carried_from_id for each in unreported if each.carried_from_id}
+        sources = {key: older[source] for key, source in sources.items() if source in older}
+    return found
 
 
 def _counts_in_round(update: ProgressUpdate, round: ReportingRound, previous: ReportingRound | None) -> bool:

@@ -56,6 +56,8 @@ class PlanYear(Versioned):
     revision_reason = models.TextField("what is changing, and why", blank=True)
     # A revised edition already includes the amendments up to this one.
     last_amendment_id = models.PositiveBigIntegerField(default=0)
+    # The first version of the plan that it was started from.
+    follows = models.ForeignKey("self", null=True, blank=True, on_delete=models.PROTECT, related_name="+")
 
     DISCARDED = Q(edition__state=EditionState.DISCARDED)
     objects = UndiscardedManager()  # type: ignore[misc]  # django-stubs forbids what Django allows
@@ -93,6 +95,11 @@ class PlanYear(Versioned):
         return f"{self.starts_on:%B %Y} to {self.ends_on:%B %Y}"
 
     @property
+    def short_name(self) -> str:
+        """The plan in a sentence: its academic year, or else its title in quotation marks."""
+        return self.label if self.is_annual else f"“{self.title}”"
+
+    @property
     def starts_on(self) -> date:
         return self.first_day or AcademicYear(self.start_year).first
 
@@ -123,6 +130,8 @@ class Priority(Versioned):
     title = models.CharField(max_length=255)
     description = models.TextField(blank=True)
     origin = models.TextField("why it is a priority", blank=True)
+    # The first version of the same priority in the previous plan.
+    retained_from = models.ForeignKey("self", null=True, blank=True, on_delete=models.PROTECT, related_name="+")
     is_removed = models.BooleanField("removed", default=False)
 
     # When its public wording was last corrected. Annotated by `governance.plan.selectors`.
@@ -144,6 +153,10 @@ class Priority(Versioned):
 
     def get_absolute_url(self) -> str:
         return reverse("governance:plan_priority", args=[self.year.slug, self.number])
+
+    @property
+    def retained_note(self) -> str:
+        return f"Retained from {self.retained_from.year.short_name}" if self.retained_from else ""
 
 
 class PlanAction(Versioned):
@@ -169,6 +182,13 @@ class PlanAction(Versioned):
     )
     due_on = models.DateField("due date")
     due_period = models.CharField(max_length=10, choices=DuePeriod, blank=True)
+    # The first version of the same action in the previous plan.
+    carried_from = models.ForeignKey(
+        "self", null=True, blank=True, on_delete=models.PROTECT, related_name="+", verbose_name="carried over from"
+    )
+    # When it was first promised, however many plans ago. Empty if it is new, or repeats an action that was complete.
+    first_due_on = models.DateField("first due date", null=True, blank=True)
+    first_due_period = models.CharField(max_length=10, choices=DuePeriod, blank=True)
     # False if it was added after this edition's approval, or withdrawn before it.
     in_snapshot = models.BooleanField(default=True)
     # IDs, not foreign keys: governance does not depend on the directory.
@@ -200,6 +220,23 @@ class PlanAction(Versioned):
     @property
     def due_text(self) -> str:
         return describe_due(self.due_on, self.due_period)
+
+    @property
+    def is_carried(self) -> bool:
+        """Whether it continues work that was unfinished in the previous plan."""
+        return self.first_due_on is not None
+
+    @property
+    def carried_note(self) -> str:
+        """For example, "Carried over from 2026/27, first due 19 December 2026". Empty for a new action."""
+        if self.carried_from is None:
+            return ""
+        previous = self.carried_from.priority.year.short_name
+        if self.first_due_on is None:
+            return f"Repeated from {previous}"
+        if self.first_due_period == DuePeriod.ONGOING:
+            return f"Carried over from {previous}"
+        return f"Carried over from {previous}, first due {describe_due(self.first_due_on, self.first_due_period)}"
 
     @property
     def details(self) -> list[tuple[str, str]]:
