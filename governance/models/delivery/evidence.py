@@ -16,6 +16,7 @@ class Finding(Ledgered):
     edition = models.ForeignKey(Edition, on_delete=models.PROTECT, related_name="findings")
     title = models.CharField("finding", max_length=255)
     detail = models.TextField(blank=True)
+    copied_from = models.ForeignKey("self", null=True, blank=True, on_delete=models.PROTECT, related_name="+")
     is_invented = models.BooleanField("invented example", default=False)
     is_removed = models.BooleanField("removed", default=False)
 
@@ -75,6 +76,9 @@ class Judgement(Ledgered):
 
     edition = models.ForeignKey(Edition, on_delete=models.PROTECT, related_name="judgements")
     criterion = models.ForeignKey(InspectionCriterion, on_delete=models.PROTECT, related_name="judgements")
+    # The criterion as it was judged. Set when the criterion is edited after the edition has been submitted.
+    criterion_number = models.PositiveSmallIntegerField(null=True, blank=True)
+    criterion_title = models.CharField("criterion as judged", max_length=255, blank=True)
     rating = models.CharField("judgement", max_length=12, choices=Rating)
     reasons = models.TextField()
     is_invented = models.BooleanField("invented example", default=False)
@@ -91,10 +95,19 @@ class Judgement(Ledgered):
         ]
 
     def __str__(self) -> str:
-        return f"{self.criterion}: {self.get_rating_display()}"
+        return f"{self.heading}: {self.get_rating_display()}"
 
     def get_absolute_url(self) -> str:
         return f"{self.edition.get_absolute_url()}#judgement-{self.pk}"
+
+    @property
+    def heading(self) -> str:
+        return self.criterion_title or self.criterion.title
+
+    @property
+    def colour(self) -> str:
+        """The colour of the rating's tag."""
+        return {"strength": "green", "developing": "yellow", "improve": "orange"}[self.rating]
 
 
 class NationalDocument(Ledgered):
