@@ -88,7 +88,7 @@ def _progress(plan: Plan, previous: ReportingRound | None = None) -> Worksheet:
             "" if each.is_withdrawn else _describe_due(each),
             *([_status(previous.status_of(each.action) or "")] if previous else []),
             "Withdrawn" if each.is_withdrawn else _status(each.status),
-            *((each.latest_update.text, each.latest_update.dated) if each.latest_update else ("", "")),
+            *((each.latest_update.text, each.latest_update.dated) if each.latest_update else (each.earlier_note, "")),
         ]
         for each in _all_actions(plan)
     ]
@@ -174,6 +174,7 @@ def _describe_due(progress: ActionProgress) -> str:
         ("Overdue", progress.is_overdue),
         (f"Was {progress.action.due_text}", progress.is_rescheduled),
         ("Added after approval", progress.is_added),
+        (progress.action.carried_note, bool(progress.action.carried_from_id)),
     ]
     return "\n".join(text for text, applies in lines if applies)
 

@@ -131,16 +131,19 @@ class ActionProgress:
         return self.earlier_update.status == Status.COMPLETE
 
     @property
+    def is_unfinished(self) -> bool:
+        return not (self.is_complete or self.is_withdrawn or self.is_completed_earlier)
+
+    @property
     def is_past_first_due(self) -> bool:
         """Whether it was carried over, and is still unfinished after the date that was first promised."""
         if self.action.first_due_on is None or self.action.first_due_period == DuePeriod.ONGOING:
             return False
-        is_finished = self.is_complete or self.is_withdrawn or self.is_completed_earlier
-        return not is_finished and self.action.first_due_on < self.as_at
+        return self.is_unfinished and self.action.first_due_on < self.as_at
 
     @property
     def status(self) -> str:
-        """The reported status, except that an overdue action cannot be on track. Carrying it over is no cure."""
+        """The reported status, except that an action cannot be on track if it is overdue or was carried over late."""
         is_late = self.is_overdue or (self.is_past_first_due and not self.updates)
         return Status.AMBER if self.reported_status == Status.GREEN and is_late else self.reported_status
 
@@ -154,7 +157,7 @@ class ActionProgress:
 
     @property
     def is_overdue(self) -> bool:
-        return not (self.is_complete or self.is_withdrawn or self.is_ongoing) and self.due_on < self.as_at
+        return self.is_unfinished and not self.is_ongoing and self.due_on < self.as_at
 
     def missed_round(self, round: ReportingRound, previous: ReportingRound | None) -> bool:
         """Return whether nobody reported on the action in a round. `previous` is the round before it."""
@@ -286,7 +289,9 @@ def pending_revision(year: PlanYear) -> PlanYear | None:
 
 def find_next_plan(year: PlanYear) -> PlanYear | None:
     """Return the current version of the plan that follows this one, approved or not, unless it was abandoned."""
-    is_next = Q(follows=year.key) | Q(edition__document=year.edition.document_id, start_year__gt=year.start_year)
+    is_next = Q(follows=year.key)
+    if year.is_annual:
+        is_next |= Q(first_day=None, start_year__gt=year.start_year)
     following = PlanYear.objects.filter(is_next, original=None).exclude(edition__state__in=ABANDONED).last()
     return version_in_force(following) if following else None
 
@@ -349,6 +354,11 @@ def overdue_actions(plan: Iterable[PriorityProgress]) -> list[ActionProgress]:
 def carried_actions(plan: Iterable[PriorityProgress]) -> list[ActionProgress]:
     """Return the carried-over actions in the result of `priorities_with_progress`."""
     return [progress for priority in plan for progress in priority.actions if progress.action.is_carried]
+
+
+def completed_earlier(plan: Iterable[PriorityProgress]) -> list[ActionProgress]:
+    """Return the carried-over actions whose originals have since been completed."""
+    return [progress for progress in carried_actions(plan) if progress.is_completed_earlier]
 
 
 def amendments_in(plan: Iterable[PriorityProgress]) -> list[PlanAmendment]:

@@ -23,6 +23,8 @@ from signpost.errors import ErrorDetail
 
 Row = dict[str, Any]
 
+_CARRIED_FIELDS = ("carried_from_id", "first_due_on", "first_due_period")
+
 
 def plan_content(page_id: int | None) -> Row | None:
     """Return the plan of the edition on this page as JSON values, or None if the edition has no plan."""
@@ -52,15 +54,18 @@ def _read(page_id: int | None, *, for_display: bool) -> Row | None:
     year = plan.pk
     milestones = _group(Milestone.objects.filter(action__priority__year=year), "action", "pk", "title", "due_on")
     actions = _group(
-        PlanAction.objects.filter(priority__year=year, in_snapshot=True),
+        PlanAction.objects.filter(priority__year=year, in_snapshot=True).select_related("carried_from__priority__year"),
         "priority",
         *("pk", "number", *PlanAction.APPROVED_FIELDS),
-        *(["details", "due_text"] if for_display else []),
+        *(["details", "due_text", "carried_note"] if for_display else _CARRIED_FIELDS),
     )
     measures = _read_measures(plan, for_display=for_display)
-    priorities = _group(Priority.objects.filter(year=year), "year", "pk", "number", "title", "description", "origin")[
-        year
-    ]
+    priorities = _group(
+        Priority.objects.filter(year=year).select_related("retained_from__year"),
+        "year",
+        *("pk", "number", "title", "description", "origin"),
+        "retained_note" if for_display else "retained_from_id",
+    )[year]
     if not for_display:
         _undo_corrections(Priority, priorities)
         _undo_corrections(PlanAction, chain.from_iterable(actions.values()))
@@ -70,11 +75,20 @@ def _read(page_id: int | None, *, for_display: bool) -> Row | None:
     for priority in priorities:
         pk = priority.pop("pk")
         priority["actions"], priority["measures"] = actions[pk], measures[pk]
+        _omit_if_empty(priority, "retained_from_id")
         for action in actions[pk]:
+            _omit_if_empty(action, *_CARRIED_FIELDS)
             action["milestones"] = milestones[action.pop("pk")]
     ambitions = [each.text for each in Ambition.objects.filter(year=year, is_removed=False)]
     fields = ("start_year", "title", "first_day", "last_day", "summary", "revision_reason")
     return {name: getattr(plan, name) for name in fields} | {"ambitions": ambitions, "priorities": priorities}
+
+
+def _omit_if_empty(row: Row, *names: str) -> None:
+    """A plan that carries nothing over must hash as it did in the releases that had no such fields."""
+    for name in names:
+        if not row.get(name):
+            row.pop(name, None)
 
 
 def _undo_corrections(model: type[Priority | PlanAction | Milestone], rows: Iterable[Row]) -> None:

@@ -3,8 +3,10 @@
 from django.urls import reverse
 
 from governance.admin.base import Crumb
-from governance.models import PlanAction, PlanYear, Priority
+from governance.models import Person, PlanAction, PlanYear, Priority
+from governance.plan import selectors
 from governance.plan.actions import content
+from governance.plan.permissions import validate_plan_lead
 
 
 def detail_url(row: PlanYear | content.PlanItem) -> str:
@@ -27,3 +29,17 @@ def crumbs_to(row: PlanYear | Priority | PlanAction | None = None) -> list[Crumb
         return [*crumbs_to(), (row.title or row.label, detail_url(row))]
     label = f"Priority {row.number}" if isinstance(row, Priority) else f"Action {row.reference}"
     return [*crumbs_to(content.parent_of(row)), (label, detail_url(row))]
+
+
+def get_next_plan_label(previous: PlanYear) -> str:
+    return "Start next year’s plan" if previous.is_annual else "Start the next plan"
+
+
+def find_next_plan_url(document_id: str, by: Person | None) -> str:
+    """Return the screen that starts a document's next edition, if it holds an approved plan that `by` leads."""
+    if not document_id or by is None:
+        return ""
+    for year in selectors.plans_in_force():
+        if str(year.edition.document_id) == document_id and not validate_plan_lead(edition=year.edition, by=by):
+            return reverse("plan_admin:next", args=[year.pk])
+    return ""

@@ -9,6 +9,7 @@ from governance.admin.fields import DayInput, raise_errors, set_choices, set_que
 from governance.models import Body, Document, PlanYear, Post
 from governance.permissions import holds
 from governance.plan.actions import years
+from governance.plan.selectors import ABANDONED
 from signpost.dates import AcademicYear
 
 DRAFT_INTRO = "This creates a draft edition. The public sees the plan once the boards have approved it."
@@ -28,6 +29,8 @@ def _ask_for_board(form: BaseActionForm) -> None:
 
 
 class StartYearForm(BaseActionForm):
+    """Start an empty annual plan, until there is an approved one to start from."""
+
     intro = DRAFT_INTRO
 
     document = forms.ModelChoiceField(
@@ -36,14 +39,6 @@ class StartYearForm(BaseActionForm):
         help_text="The document that holds the SEND action plan. Each later year is an edition of it.",
     )
     start_year = forms.TypedChoiceField(label="Academic year", coerce=int)
-    copy_previous = forms.TypedChoiceField(
-        label="How to start",
-        choices=[("yes", "Copy this document’s previous plan"), ("no", "Start with an empty plan")],
-        coerce=lambda answer: answer == "yes",
-        widget=forms.RadioSelect,
-        help_text="A copy has the ambitions, priorities, measures and unfinished actions. Due dates move to the new year.",
-        error_messages={"required": "Select whether to copy the previous plan."},
-    )
 
     def configure(self, about: PlanYear) -> None:
         today = timezone.localdate()
@@ -53,12 +48,11 @@ class StartYearForm(BaseActionForm):
         # In August, this academic year will end before a plan can be approved.
         suggested = offered[2:] if today.month == 8 else offered[1:]
         self.initial["start_year"] = next((year for year in suggested if not years.validate_start_year(year)), None)
-        plans = years.annual_plans().exclude(edition__state__in=years.ABANDONED)
+        plans = years.annual_plans().exclude(edition__state__in=ABANDONED)
         if latest := plans.select_related("edition").first():
             set_queryset(self, "document", Document.objects.filter(pk__in=plans.values("edition__document")))
             self.initial["document"] = latest.edition.document_id
             return
-        del self.fields["copy_previous"]
         documents = Document.objects.filter(kind=Document.Kind.ACTION_PLAN).exclude(
             pk__in=PlanYear.objects.exclude(first_day=None).values("edition__document")
         )

@@ -6,7 +6,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 
 from governance.admin.base import get_blocking_errors, get_current_person, read_only_view, render_admin
-from governance.admin.plan.navigation import crumbs_to, detail_url
+from governance.admin.plan.navigation import crumbs_to, detail_url, get_next_plan_label
 from governance.admin.plan.table.export import export_rows
 from governance.admin.plan.table.filters import FilterForm, sort_rows
 from governance.admin.plan.table.presenters import present_table
@@ -54,6 +54,9 @@ def year(request: HttpRequest, pk: int) -> HttpResponse:
         takes_updates=context["in_force"] == plan_year and plan_year.edition.state in approval_status.BEGUN,
         pending_revision=selectors.pending_revision(plan_year),
         may_revise=not get_blocking_errors(revisions.validate_revision, by=by, year=plan_year),
+        next_plan=selectors.find_next_plan(plan_year),
+        next_plan_label=get_next_plan_label(plan_year),
+        completed_earlier=selectors.completed_earlier(plan),
         may_restart=not get_blocking_errors(years.validate_restart, by=by, year=plan_year),
         is_public=plan_year in selectors.approved_years(),
         **context,

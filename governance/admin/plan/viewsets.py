@@ -5,10 +5,11 @@ from typing import Any
 
 from django.db.models import Model, QuerySet
 from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import redirect
 from django.urls import URLPattern, path
 from wagtail.admin import messages
 
-from governance.admin.base import Crumb, form_view, get_current_person
+from governance.admin.base import Crumb, form_view, get_blocking_errors, get_current_person
 from governance.admin.base_forms import BaseActionForm
 from governance.admin.ledger_views import FormScreen, LedgerViewSet
 from governance.admin.plan import forms, owner_views, plan_forms, views, workbooks
@@ -16,11 +17,12 @@ from governance.admin.plan.assign_owners import assign_owners
 from governance.admin.plan.corrections import CORRECTION_SCREENS
 from governance.admin.plan.measure_forms import MeasureForm
 from governance.admin.plan.navigation import crumbs_to, detail_url
+from governance.admin.plan.next_plan.views import next_plan
 from governance.documents.actions import editions
 from governance.models import Ambition, Measure, Milestone, Person, PlanAction, PlanYear, Priority
 from governance.plan import selectors
 from governance.plan.actions import content, progress, revisions, years
-from governance.plan.permissions import validate_plan_editor
+from governance.plan.permissions import validate_plan_editor, validate_plan_lead
 
 NO_EMAIL = "{name} has no email address, so a reporting round cannot reach them. Ask a clerk to add one."
 
@@ -127,13 +129,23 @@ class YearViewSet(PlanViewSet):
     def validate(self, row: PlanYear, by: Person) -> list[str]:
         return editions.validate_begin_edition(by=by)
 
+    def edit(self, request: HttpRequest, by: Person | None, **keys: int) -> HttpResponse:
+        """Start from the latest approved annual plan, if there is one."""
+        for year in selectors.plans_in_force():
+            if year.is_annual and not get_blocking_errors(validate_plan_lead, edition=year.edition, by=by):
+                return redirect("plan_admin:next", year.pk)
+        return super().edit(request, by, **keys)
+
     def save(self, row: None, **values: Any) -> PlanYear:
-        return years.start_year(**values) if "document" in values else years.start_first_year(**values)
+        if "document" in values:
+            return years.start_year(copy_previous=False, **values)
+        return years.start_first_year(**values)
 
     def get_urlpatterns(self) -> list[URLPattern]:
         return [
             *super().get_urlpatterns(),
             path("<int:pk>/", views.year, name="year"),
+            path("<int:pk>/next/", next_plan, name="next"),
             path("<int:pk>/owners/", assign_owners, name="assign-owners"),
             path("<int:pk>/workbook/", workbooks.download_plan, name="workbook"),
             path("rounds/<int:pk>/workbook/", workbooks.download_round, name="round-workbook"),

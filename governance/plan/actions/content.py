@@ -94,6 +94,11 @@ def add_measure(
     return _save(measure, "created", by)
 
 
+def add_item(*, item: Item, by: Actor) -> Item:
+    """Add an item that the caller has built."""
+    return _save(item, "created", by)
+
+
 def edit_item(*, item: Item, changes: Mapping[str, Any], by: Actor) -> Item:
     """Set some of an item's `EDITABLE_FIELDS`. Raises ValueError for any other field."""
     require_editable(type(item), changes)

@@ -12,23 +12,22 @@ from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.lib.due_dates import format_due, parse_due
-from governance.models import Body, Document, Edition, Measure, Person, PlanAction, PlanYear
+from governance.models import Body, Document, Edition, Person, PlanAction, PlanYear
 from governance.plan import selectors, validators
-from governance.plan.actions import content
-from governance.plan.permissions import validate_plan_editor, validate_plan_lead
+from governance.plan.actions import carry_over, content
+from governance.plan.carry_over import Choices, propose_choices, propose_plan, strip_years
+from governance.plan.permissions import validate_plan_amender, validate_plan_editor, validate_plan_lead
+from governance.plan.selectors import ABANDONED
 from governance.plan.validators import START_YEARS
-from governance.signals import priority_copied
 from governance.states import EditionState
 from signpost.dates import AcademicYear
 from signpost.errors import ErrorDetail
-
-ABANDONED = (EditionState.WITHDRAWN, EditionState.REJECTED)
 
 
 def start_year(*, document: Document, start_year: int, by: Person, copy_previous: bool = True) -> PlanYear:
     """Start a year's plan in the document's draft edition for that year, creating the edition if there is none.
 
-    Only an earlier plan of the same document is copied.
+    Only an earlier plan of the same document is copied, with the default choices of `start_next_plan`.
     If the year's earlier edition was withdrawn or rejected, its plan moves to the new edition and nothing is copied.
     """
     with chain.write_transaction():
@@ -41,8 +40,37 @@ def start_year(*, document: Document, start_year: int, by: Person, copy_previous
         year = create_year(edition=edition, start_year=start_year, by=by)
         earlier = annual_plans().filter(start_year__lt=start_year).exclude(edition__state__in=ABANDONED)
         if copy_previous and (previous := earlier.filter(edition__document=document).first()):
-            _copy_plan(selectors.version_in_force(previous), year, by)
+            previous = selectors.version_in_force(previous)
+            return _fill_from(previous, year, propose_choices(previous, year), by)
         return year
+
+
+def start_next_plan(*, previous: PlanYear, by: Person, choices: Choices | None = None, **details: Any) -> PlanYear:
+    """Start the plan that follows an approved one, with its ambitions and the chosen items.
+
+    After a plan with its own dates, `details` may give the `title`, `starts_on`, `ends_on` and `slug`.
+    """
+    with chain.write_transaction():
+        previous = selectors.version_in_force(previous)
+        raise_if_errors(validate_next_plan(previous=previous, by=by))
+        year = _start_after(previous, by, details)
+        return _fill_from(previous, year, choices or propose_choices(previous, year), by)
+
+
+def validate_next_plan(*, previous: PlanYear, by: Actor) -> list[str]:
+    if errors := validate_plan_amender(year=previous, by=by):
+        return errors
+    if selectors.find_next_plan(previous) or find_abandoned_next(previous):
+        return [ErrorDetail("The next plan has already been started.", code="next_plan_exists")]
+    return []
+
+
+def find_abandoned_next(previous: PlanYear) -> PlanYear | None:
+    """Return the next plan if it was withdrawn or rejected. `restart_plan` continues it."""
+    abandoned = PlanYear.objects.filter(original=None, edition__state__in=ABANDONED)
+    if previous.is_annual:
+        return abandoned.filter(first_day=None, start_year=propose_plan(previous).start_year).first()
+    return abandoned.filter(follows=previous.key).first()
 
 
 def start_first_year(*, overseen_by: Body, by: Person, **values: Any) -> PlanYear:
@@ -97,13 +125,16 @@ def annual_plans() -> QuerySet[PlanYear]:
     return PlanYear.objects.filter(first_day=None, original=None)
 
 
-def create_year(*, edition: Edition, start_year: int, by: Actor, summary: str = "") -> PlanYear:
+def create_year(
+    *, edition: Edition, start_year: int, by: Actor, summary: str = "", follows: PlanYear | None = None
+) -> PlanYear:
     """Give an existing action plan edition an empty plan."""
     with chain.write_transaction():
         edition = Edition.objects.get(pk=edition.pk)
         raise_if_errors(validate_year(edition=edition, start_year=start_year, by=by))
         year = PlanYear(edition=edition, start_year=start_year, summary=summary, review_updates=True)
         year.pk = _find_discarded_id(start_year)
+        year.follows_id = follows.key if follows else None
         return chain.save_with_entry(year, action="planyear.created", by=by)
 
 
@@ -237,43 +268,30 @@ def _draft_edition(document: Document, year: PlanYear, by: Person) -> Edition:
     drafts = document.editions.filter(state=EditionState.DRAFTING, plan_year=None, slug__startswith=year.slug)
     return drafts.first() or editions.begin_edition(
         document=document,
-        title=f"{document.title} {year.label}"[:255],
+        title=f"{strip_years(document.title)} {year.label}"[:255],
         period=year.label,
         period_ends=year.ends_on,
         by=by,
     )
 
 
-def _copy_plan(previous: PlanYear, year: PlanYear, by: Actor) -> None:
-    """Copy the ambitions, priorities and measures, and the actions and milestones that are not complete."""
-    edit_year(year=year, summary="", update_interval_days=previous.update_interval_days, by=by)
+def _fill_from(previous: PlanYear, year: PlanYear, choices: Choices, by: Actor) -> PlanYear:
+    year.follows_id = previous.key
+    year.update_interval_days = previous.update_interval_days
+    chain.save_with_entry(year, action="planyear.changed", by=by)
     for ambition in selectors.ambitions(previous):
         content.add_ambition(year=year, text=ambition.text, by=by)
-    for source in selectors.priorities_with_progress(previous):
-        old = source.priority
-        priority = content.add_priority(
-            year=year, number=old.number, title=old.title, description=old.description, origin=old.origin, by=by
-        )
-        priority_copied.send(type(priority), source=old, copy=priority, by=by)
-        for measure in selectors.measures(old):
-            values = {name: getattr(measure, name) for name in content.EDITABLE_FIELDS[Measure]}
-            moved = {_same_day_in(year, due_on): value for due_on, value in measure.dated_targets}
-            values["interim_targets"] = Measure.serialize_targets(moved.items())
-            content.add_measure(priority=priority, by=by, **values)
-        for progress in source.actions:
-            if progress.is_complete:
-                continue
-            values = {name: getattr(progress.action, name) for name in content.EDITABLE_FIELDS[PlanAction]}
-            del values["own_reference"]  # the new year is numbered afresh
-            values |= {"due_on": _same_day_in(year, progress.due_on), "due_period": progress.due.due_period}
-            action = content.add_action(priority=priority, by=by, **values)
-            for milestone in progress.milestones:
-                if milestone.completed_on is None:
-                    due_on = _same_day_in(year, milestone.due_on)
-                    content.add_milestone(action=action, title=milestone.title, due_on=due_on, by=by)
+    return carry_over.apply_choices(year=year, choices=choices, by=by)
 
 
-def _same_day_in(year: PlanYear, day: date) -> date:
-    calendar_year = year.start_year if day.month >= year.starts_on.month else year.start_year + 1
-    is_leap_day = (day.month, day.day) == (2, 29)
-    return date(calendar_year, day.month, 28 if is_leap_day else day.day)
+def _start_after(previous: PlanYear, by: Person, details: dict[str, Any]) -> PlanYear:
+    """Start an empty plan. After one with its own dates, an academic year begins the annual plans if there are none."""
+    document = previous.edition.document
+    proposed = propose_plan(previous)
+    values: dict[str, Any] = {"title": proposed.title, "starts_on": proposed.starts_on, "ends_on": proposed.ends_on}
+    values |= details
+    academic = AcademicYear.containing(values["starts_on"])
+    is_academic_year = (values["starts_on"], values["ends_on"]) == (academic.first, academic.last)
+    if previous.is_annual or (is_academic_year and not annual_plans().exists()):
+        return start_year(document=document, start_year=academic.begins, copy_previous=False, by=by)
+    return start_plan(overseen_by=document.overseen_by, by=by, **values)

@@ -57,7 +57,7 @@ def _list_cells(row: ActionRow, notices: dict[str, str]) -> Row:
         progress.due_text if progress.due.due_period else "",
         "Yes" if progress.is_overdue else "No",
         Cell(row.status_label, plan_workbook.FILLS.get(row.status, "")),
-        update.text if update else "",
+        update.text if update else progress.earlier_note,
         update.dated if update else None,
         row.reporting_label,
         notices.get(f"person:{action.owner_id}", row.owner_name),

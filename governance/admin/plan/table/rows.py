@@ -13,6 +13,7 @@ WITHDRAWN = "withdrawn"
 STATUSES = selectors.STATUS_LABELS | {WITHDRAWN: "Withdrawn"}
 FLAGS = {
     "overdue": "Overdue",
+    "carried": "Carried over",
     "waiting": "Waiting for review",
     "returned": "Returned to owner",
     "update_due": "Update due",
@@ -51,6 +52,8 @@ class ActionRow:
         """Return whether a key of `STATUSES` or `FLAGS` applies."""
         if key == "overdue":
             return self.progress.is_overdue
+        if key == "carried":
+            return self.action.is_carried and not self.progress.is_withdrawn
         return key in (self.status, self.reporting)
 
 

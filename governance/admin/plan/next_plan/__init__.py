@@ -1,0 +1,1 @@
+"""The screen that starts the next plan from the current one."""

@@ -1,0 +1,171 @@
+"""The form on which the lead officer keeps or drops each priority, action and measure."""
+
+from copy import deepcopy
+from dataclasses import dataclass, field
+from decimal import Decimal
+from typing import Any
+
+from django import forms
+
+from governance.admin.base_forms import OptimisticLockForm
+from governance.admin.plan.plan_forms import StartPlanForm
+from governance.admin.plan.table.rows import ActionRow, load_rows
+from governance.indicators.series import Point
+from governance.indicators.values import to_number
+from governance.lib.due_dates import format_due, parse_due
+from governance.models import Measure, PlanYear
+from governance.plan import carry_over, selectors, validators
+from governance.plan.measures import build_trajectory
+from governance.plan.trajectory import Trajectory
+
+
+@dataclass(frozen=True, slots=True)
+class ActionFields:
+    row: ActionRow
+    keep: forms.BoundField
+    due: forms.BoundField
+
+
+@dataclass(frozen=True, slots=True)
+class MeasureFields:
+    measure: Measure
+    trajectory: Trajectory
+    latest: Point | None
+    is_target_beaten: bool
+    keep: forms.BoundField
+    baseline: forms.BoundField
+    target: forms.BoundField
+
+
+@dataclass(frozen=True, slots=True)
+class PriorityFields:
+    progress: selectors.PriorityProgress
+    keep: forms.BoundField
+    actions: list[ActionFields] = field(default_factory=list)
+    measures: list[MeasureFields] = field(default_factory=list)
+
+
+class NextPlanForm(OptimisticLockForm):
+    """`about` is the previous plan. `year` is the next one: a draft, or unsaved if it has not been started."""
+
+    def __init__(self, *args: Any, year: PlanYear, **kwargs: Any) -> None:
+        self.year = year
+        self.copies = carry_over.Copies(year)
+        self.details: list[forms.BoundField] = []
+        self.groups: dict[int, PriorityFields] = {}
+        super().__init__(*args, **kwargs)
+
+    def configure(self, about: PlanYear) -> None:
+        if not (self.year.pk or self.year.is_annual):
+            self._add_details()
+        plan = selectors.priorities_with_progress(about)
+        for each in plan:
+            priority = each.priority
+            is_kept = not self.year.pk or priority.key in self.copies.priorities
+            keep = self._add_checkbox(f"priority-{priority.key}", f"Keep priority {priority.number}", is_kept)
+            self.groups[priority.pk] = PriorityFields(each, keep)
+        for row in load_rows(about, plan):
+            self.groups[row.action.priority_id].actions.append(self._add_action(row))
+        for measure, latest in carry_over.load_latest_figures(about):
+            self.groups[measure.priority_id].measures.append(self._add_measure(measure, latest))
+
+    def clean(self) -> dict[str, Any]:
+        data = super().clean()
+        if any(each.errors for each in self.details):
+            return data
+        year = self.year
+        if self.details:
+            year = PlanYear(first_day=data["starts_on"], last_day=data["ends_on"])
+            if errors := validators.validate_plan_dates(year.starts_on, year.ends_on):
+                self._add_errors(self["ends_on"], errors, "invalid")
+                return data
+        choices = carry_over.Choices()
+        for group in self.groups.values():
+            if data[group.keep.name]:
+                choices.priorities.add(group.progress.priority.key)
+                for action in group.actions:
+                    self._read_action(action, year, choices)
+                for measure in group.measures:
+                    self._read_measure(measure, choices)
+        return {"choices": choices} | {each.name: data[each.name] for each in self.details}
+
+    def _add(self, name: str, form_field: forms.Field, initial: object) -> forms.BoundField:
+        self.fields[name] = form_field
+        self.initial[name] = initial
+        return self[name]
+
+    def _add_checkbox(self, name: str, label: str, is_kept: bool) -> forms.BoundField:
+        return self._add(name, forms.BooleanField(label=label, required=False), is_kept)
+
+    def _add_figure(self, name: str, label: str, value: float) -> forms.BoundField:
+        return self._add(name, forms.FloatField(label=label, required=False), to_number(Decimal(str(value))))
+
+    def _add_details(self) -> None:
+        initial = {"title": self.year.title, "starts_on": self.year.starts_on, "ends_on": self.year.ends_on, "slug": ""}
+        for name, value in initial.items():
+            self.details.append(self._add(name, deepcopy(StartPlanForm.base_fields[name]), value))
+
+    def _add_action(self, row: ActionRow) -> ActionFields:
+        action = row.action
+        copy = self.copies.actions.get(action.key)
+        is_kept = row.progress.is_unfinished
+        if action.priority.key in self.copies.priorities:
+            is_kept = copy is not None
+        if copy:
+            due = format_due(copy.due_on, copy.due_period)
+        elif self.details:
+            due = ""  # it depends on the dates that are entered
+        else:
+            due = format_due(*carry_over.propose_due(row.progress.due, self.year))
+        due_field = forms.CharField(label=f"New due date for {action.reference}", max_length=60, required=False)
+        return ActionFields(
+            row,
+            keep=self._add_checkbox(f"action-{action.key}", f"Keep action {action.reference}", is_kept),
+            due=self._add(f"due-{action.key}", due_field, due),
+        )
+
+    def _add_measure(self, measure: Measure, latest: Point | None) -> MeasureFields:
+        copy = self.copies.find_measure(measure)
+        is_kept = copy is not None or measure.priority.key not in self.copies.priorities
+        proposed = carry_over.propose_figures(measure, latest)
+        figures = copy or proposed
+        return MeasureFields(
+            measure,
+            build_trajectory(measure, self.about, measure.indicator.unit, public=False),
+            latest,
+            is_target_beaten=proposed.target != measure.target,
+            keep=self._add_checkbox(f"measure-{measure.pk}", f"Keep measure: {measure}", is_kept),
+            baseline=self._add_figure(f"baseline-{measure.pk}", f"New baseline for {measure}", figures.baseline),
+            target=self._add_figure(f"target-{measure.pk}", f"New target for {measure}", figures.target),
+        )
+
+    def _read_action(self, fields: ActionFields, year: PlanYear, choices: carry_over.Choices) -> None:
+        if not self.cleaned_data[fields.keep.name]:
+            return
+        due = carry_over.propose_due(fields.row.progress.due, year)
+        if text := self.cleaned_data.get(fields.due.name):
+            try:
+                due = parse_due(text, year.ends_on)
+            except ValueError as error:
+                self._add_errors(fields.due, [str(error)], "invalid")
+        self._add_errors(fields.due, validators.validate_due_date(due.due_on, year), "outside_year")
+        choices.actions[fields.row.action.key] = due
+
+    def _read_measure(self, fields: MeasureFields, choices: carry_over.Choices) -> None:
+        if not self.cleaned_data[fields.keep.name]:
+            return
+        values = []
+        for each in (fields.baseline, fields.target):
+            value = self.cleaned_data.get(each.name)
+            if value is not None:
+                values.append(value)
+                errors = validators.validate_measure_value(value, fields.measure.indicator)
+                self._add_errors(each, errors, "out_of_range")
+            elif not each.errors:
+                self._add_errors(each, ["Enter a figure, or untick the measure."], "required")
+        if not self.errors:
+            choices.measures[fields.measure.pk] = carry_over.Figures(*values)
+
+    def _add_errors(self, bound: forms.BoundField, errors: list[str], code: str) -> None:
+        for error in errors:
+            self.add_error(bound.name, forms.ValidationError(error, code=code))
