@@ -15,7 +15,7 @@ from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.ledger.serializers import subject_of
-from governance.models import Condition, Decision, Edition, LedgerEntry, Passage
+from governance.models import Condition, Decision, Edition, LedgerEntry, Passage, PlanYear
 from governance.rules import approval_routes, effective_dates
 from governance.signals import record_changed
 from governance.states import ConditionState, EditionState
@@ -67,7 +67,8 @@ def validate_adoption(*, passage: Passage) -> list[str]:
 def effective_date(passage: Passage) -> date | None:
     """Return the date that the route sets after the last decision, but no earlier than every decision takes effect.
 
-    Nor is it earlier than the sign-off of a condition that had to be met first.
+    Nor is it earlier than the sign-off of a condition that had to be met first or, unless a body set a date,
+    than a new plan's first day.
     Return None while a decision awaits publication for call-in, or has been called in.
     """
     return calculate_effective_date(passage, approval_status.acceptances(passage).values())
@@ -83,7 +84,21 @@ def calculate_effective_date(passage: Passage, approvals: Iterable[Decision]) ->
         approval_routes.stages(passage), decided_on=max(effective_dates.first_day(decision) for decision in decided)
     )
     signed_off = [day for decision in decided for day in _list_sign_off_dates(decision)]
-    return max(by_route, *(day for day in starts if day), *signed_off)
+    earliest = max(by_route, *(day for day in starts if day), *signed_off)
+    if any(decision.effective_on for decision in decided):
+        return earliest
+    return max(earliest, _find_default_start(passage.edition_id) or earliest)
+
+
+def _find_default_start(edition_id: int) -> date | None:
+    """Return a new plan's first day, unless the plan has already come into force before it."""
+    plan = PlanYear.objects.filter(edition=edition_id, original=None).select_related("edition").first()
+    if plan is None:
+        return None
+    edition = plan.edition
+    if edition.state != EditionState.ADOPTED and edition.effective_on and edition.effective_on < plan.starts_on:
+        return None
+    return plan.starts_on
 
 
 def _list_sign_off_dates(decision: Decision) -> list[date]:
@@ -238,8 +253,15 @@ def _is_overtaken(edition: Edition, *, newer: Edition) -> bool:
     """Return whether `newer` was decided later and `edition` either started before it or was merely delayed.
 
     Delays come from a notice, a call-in or the route's waiting period. A future effective date that a body set
-    explicitly is honoured, whatever is in force until then.
+    explicitly is honoured, whatever is in force until then. Revising one year's plan never displaces the next year's.
     """
+    plan = PlanYear.objects.filter(edition=edition).first()
+    other_plan = PlanYear.objects.filter(edition=newer).first()
+    if plan and other_plan and plan.key != other_plan.key:
+        if plan.starts_on > other_plan.starts_on:
+            return False
+        if plan.original_id:
+            return True
     decided, newer_decided = map(_decision_order, (edition, newer))
     if decided is None or newer_decided is None:
         return _began_before(edition, newer)

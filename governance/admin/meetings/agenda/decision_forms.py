@@ -83,7 +83,7 @@ class DecisionForm(forms.Form):
         required=False,
         widget=DayInput(),
         label="Effective date",
-        help_text="Leave blank for the earliest date allowed.",
+        help_text="Leave blank for the earliest date allowed. A new action plan then waits for its first day.",
     )
     amended = forms.ModelChoiceField(
         Pin.objects.none(),
