@@ -47,6 +47,7 @@ CACHED_VIEWS = frozenset(
         "governance:meeting",
         "governance:meetings",
         "governance:plan",
+        "governance:plan_outturn",
         "governance:plan_priority",
         "governance:plan_year",
         "governance:scrutiny",

@@ -286,6 +286,8 @@ _PLAN_AND_EVIDENCE = {
     "progressupdate.created": "added: {what}",
     "progressupdate.removed": "removed: {what}",
     "roundfigures.created": "froze the figures of a reporting round",
+    "outturn.published": "published: {what}",
+    "outturn.corrected": "corrected: {what}",
     "indicator.created": "added the indicator {what}",
     "indicator.updated": "edited the indicator {what}",
     "indicator.imported": "imported readings for {what}",

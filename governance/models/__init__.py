@@ -36,6 +36,7 @@ from governance.models.delivery.evidence import (
 )
 from governance.models.delivery.figures import RoundFigures
 from governance.models.delivery.indicators import Indicator, Reading
+from governance.models.delivery.outturn import Outturn
 from governance.models.delivery.plan import Ambition, Measure, Milestone, PlanAction, PlanYear, Priority, ProgressUpdate
 from governance.models.delivery.plan_amendments import PlanAmendment
 from governance.models.delivery.reports import BoardReport, ReportParagraph
@@ -111,6 +112,7 @@ __all__ = [
     "Minutes",
     "NationalDocument",
     "Opening",
+    "Outturn",
     "Override",
     "OverrideProposal",
     "PackLayout",

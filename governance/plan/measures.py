@@ -13,7 +13,7 @@ from governance.indicators import charts, frozen
 from governance.indicators.selectors import load_series
 from governance.indicators.series import Point, Series
 from governance.indicators.values import format_value, suppress
-from governance.models import Indicator, Measure, PlanYear, Priority, ReportingRound, RoundFigures
+from governance.models import Indicator, Measure, Outturn, PlanYear, Priority, ReportingRound, RoundFigures
 from governance.plan.selectors import revisions_of
 from governance.plan.trajectory import Target, Trajectory, Verdict
 
@@ -99,6 +99,19 @@ def for_round(round: ReportingRound, *, public: bool = True) -> ByPriority:
     else:
         series = load_series([each.indicator for each in measures], as_at=round.ends_on, public=public)
     return _group(round.year, measures, series, round.closed_on or timezone.localdate(), public)
+
+
+def for_outturn(outturn: Outturn) -> ByPriority:
+    """Return the public measures as the outturn froze them."""
+    series = frozen.load_series(outturn.figures, public=True)
+    measures = [each for each in list_measures(outturn.year) if each.indicator_id in series]
+    return _group(outturn.year, measures, series, outturn.published_on, public=True)
+
+
+def in_order(by_priority: ByPriority) -> list[MeasureProgress]:
+    return sorted(
+        (each for group in by_priority.values() for each in group), key=lambda each: each.measure.priority.number
+    )
 
 
 def list_measures(year: PlanYear) -> list[Measure]:

@@ -33,6 +33,8 @@ class Verdict:
     label: str
     reason: str
     is_on_course: bool | None = None
+    # Whether it judges the plan's last figure against the final target.
+    is_final: bool = False
 
     def __str__(self) -> str:
         return f"{self.label}. {self.reason}"
@@ -95,7 +97,7 @@ class Trajectory:
             label, reason = f"{label} (provisional)", f"{reason} The period has not ended, so the figure may change."
         elif is_last:
             label = "Target met" if is_met else "Target missed"
-            reason += " This is the last figure that the plan covers."
+            return Verdict(label, f"{reason} This is the last figure that the plan covers.", is_met, is_final=True)
         elif outdated:
             return Verdict(outdated, reason)
         elif passed := [target for target in self.targets if judged_on < target.due_on < as_at]:

@@ -8,7 +8,7 @@ from governance.exports import formatting
 from governance.models import BoardReport
 from governance.models.redaction.reader import as_the_public, redacted
 from governance.reports import sections, selectors
-from governance.reports.note import documents, figures, plan
+from governance.reports.note import documents, figures, last_year, plan
 from governance.reports.note.paragraphs import GeneratedParagraph, apply_edits
 from signpost.dates import format_weekday_date
 from signpost.exports.outline import Heading, Outline, Paragraph, Part
@@ -28,10 +28,12 @@ def list_paragraphs(report: BoardReport, as_at: date) -> list[GeneratedParagraph
     """Return the generated paragraphs, from public facts, with the officer's changes as the current user reads them."""
     with as_the_public():
         year = selectors.report_plan(report, as_at)
+        ended = selectors.find_ended_plan(year, as_at) if year else None
         all_series = selectors.chart_series(report, year, as_at)
         generated = [
             *figures.national(all_series),
             *documents.evidence(report, as_at),
+            *(last_year.describe(ended, as_at) if ended else ()),
             *(plan.describe(year, as_at) if year else ()),
             *figures.local(all_series),
             *documents.review(report, as_at),

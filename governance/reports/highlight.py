@@ -92,7 +92,7 @@ def _plan(
     yield from _amendments(report, versions, current, as_at)
     by_priority = measures.for_round(current) if current else measures.for_plan(year, as_at)
     yield from plan_sections.measures(by_priority)
-    ordered = plan_sections.in_order(by_priority)
+    ordered = measures.in_order(by_priority)
     if not report.indicator_ids:
         yield from plan_sections.charts(each for each in ordered if each is by_priority[each.measure.priority_id][0])
     elif current:
@@ -125,6 +125,9 @@ def _without_rounds(
     yield sections.status_table(plan)
     yield from _changes(year, plan, coverage, status_changes.get_previous_coverage(report, as_at))
     yield from _overdue(plan)
+    if carried := plan_selectors.carried_actions(plan):
+        yield Heading("Carried-over actions")
+        yield sections.actions_table("Unfinished in an earlier plan", carried)
 
 
 def _changes(

@@ -65,7 +65,8 @@ def write(
                 link for shelf in progress(shelves, desc="Documents") for link in pack.add_document(shelf)
             ],
             "Plan and co-production": [
-                *pack.add_plans(),
+                *pack.add_pages("plan", pack_pages.plans(as_at)),
+                *pack.add_pages("outturn", pack_pages.outturns(as_at)),
                 pack.add_page("co-production.html", pack_pages.coproduction(as_at)),
             ],
             "Decisions": [
@@ -117,9 +118,12 @@ class _Writer:
         self.add_file(name, to_html.render(outline, self.letterhead))
         return outline.title, name
 
-    def add_plans(self) -> list[Link]:
-        pages = enumerate(pack_pages.plans(self.as_at), start=1)
-        return [self.add_page("plan.html" if number == 1 else f"plan-{number}.html", page) for number, page in pages]
+    def add_pages(self, stem: str, pages: Iterable[Outline]) -> list[Link]:
+        links = []
+        for number, page in enumerate(pages, start=1):
+            suffix = f"-{number}" if number > 1 else ""
+            links.append(self.add_page(f"{stem}{suffix}.html", page))
+        return links
 
     def add_document(self, shelf: DocumentOverview) -> list[Link]:
         stem = f"documents/{shelf.document.slug}"

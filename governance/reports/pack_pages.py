@@ -19,7 +19,7 @@ from governance.models.redaction.reader import as_the_public
 from governance.plan import measures
 from governance.plan import selectors as plan_selectors
 from governance.prior_approvals import selectors as prior_approvals
-from governance.reports import plan_sections, sections, selectors
+from governance.reports import outturn, plan_sections, sections, selectors
 from governance.rules import exempt_information
 from governance.text_corrections import selectors as correction_selectors
 from governance.verify import PACK_FILE_LIST
@@ -48,6 +48,10 @@ def _summary(as_at: date) -> Iterator[Part]:
         yield from (Heading(str(year)), sections.overall_position(progress), sections.status_table(progress))
     if not plans:
         yield from (Heading("Action plan"), Paragraph(sections.NO_PLAN))
+    for year in selectors.last_ended_plans(as_at):
+        results = outturn.load_as_at(year, as_at)
+        yield Heading(outturn.get_title(results))
+        yield Paragraph(outturn.summarise(results))
     yield Heading("Decisions, minutes and ledger")
     decisions, meetings = len(selectors.public_decisions(as_at)), selectors.meetings_with_minutes(as_at).count()
     yield Paragraph(
@@ -128,6 +132,13 @@ def plans(as_at: date) -> list[Outline]:
     return pages or [_outline("Action plan", as_at, [Paragraph(sections.NO_PLAN)])]
 
 
+def outturns(as_at: date) -> Iterator[Outline]:
+    for year in selectors.last_ended_plans(as_at):
+        results = outturn.load_as_at(year, as_at)
+        parts: list[Part] = [Paragraph(outturn.summarise(results)), *outturn.build_tables(results)]
+        yield _outline(outturn.get_title(results), as_at, parts)
+
+
 def _plan(year: PlanYear, as_at: date) -> Iterator[Part]:
     versions = plan_selectors.revisions_of(year, as_at)
     yield from paragraphs(year.summary)
@@ -139,12 +150,13 @@ def _plan(year: PlanYear, as_at: date) -> Iterator[Part]:
     for each in plan_selectors.priorities_with_progress(year, as_at):
         yield Heading(str(each.priority))
         yield Paragraph(each.status_label, "Status")
+        yield from paragraphs(each.priority.retained_note)
         yield from paragraphs(each.priority.description)
         yield from paragraphs(each.priority.origin, label="Why it is a priority")
         if each.actions:
             yield sections.actions_table(f"Actions for priority {each.priority.number}", each.actions)
     by_priority = measures.for_plan(year, as_at)
-    ordered = plan_sections.in_order(by_priority)
+    ordered = measures.in_order(by_priority)
     yield from plan_sections.measures(by_priority)
     yield from plan_sections.charts(ordered)
     all_series = load_series([each.indicator for each in ordered], published_by=as_at).values()

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 
 from governance.models import Decision, PlanAmendment, PlanYear
-from governance.plan.measures import ByPriority, MeasureProgress
+from governance.plan.measures import ByPriority, MeasureProgress, in_order
 from governance.reports import sections
 from signpost.dates import format_date
 from signpost.exports.outline import Heading, Image, Part, Table
@@ -46,6 +46,12 @@ def amendments(caption: str, changes: Sequence[PlanAmendment]) -> Iterator[Table
 
 
 def measures(by_priority: ByPriority) -> Iterator[Part]:
+    if ordered := in_order(by_priority):
+        yield Heading("Measures")
+        yield measures_table("Progress against targets", ordered)
+
+
+def measures_table(caption: str, ordered: Iterable[MeasureProgress]) -> Table:
     rows = tuple(
         (
             f"{each.title}{' (invented example data)' if each.indicator.is_invented else ''}",
@@ -53,20 +59,12 @@ def measures(by_priority: ByPriority) -> Iterator[Part]:
             ColouredText(each.verdict.label, each.verdict.colour),
             f"{each.verdict.reason} Baseline: {each.baseline}. Final target: {each.target}.",
         )
-        for each in in_order(by_priority)
+        for each in ordered
     )
-    if rows:
-        yield Heading("Measures")
-        yield Table("Progress against targets", ("Measure", "Priority", "Position", "Figures"), rows)
+    return Table(caption, ("Measure", "Priority", "Position", "Figures"), rows)
 
 
 def charts(chosen: Iterable[MeasureProgress]) -> Iterator[Part]:
     for each in chosen:
         if each.points:
             yield Image(each.render_chart(), each.description, sections.source_note(each.indicator))
-
-
-def in_order(by_priority: ByPriority) -> list[MeasureProgress]:
-    return sorted(
-        (each for group in by_priority.values() for each in group), key=lambda each: each.measure.priority.number
-    )

@@ -55,7 +55,7 @@ class RoundStatus:
             yield Paragraph("No action is reported as off track or at risk, and none is overdue.")
         if missing := self.list_unreported():
             rows = tuple(
-                (sections.action_name(each), sections.responsible(each), sections.status_cell(each.status))
+                (_name_with_origin(each), sections.responsible(each), sections.status_cell(each.status))
                 for each in missing
             )
             yield Table("Not reported on in this round", ("Action", "Responsible", "Last known status"), rows)
@@ -93,3 +93,8 @@ class RoundStatus:
 
 def _needs_attention(progress: ActionProgress) -> bool:
     return progress.status in (Status.RED, Status.AMBER) or progress.is_overdue
+
+
+def _name_with_origin(progress: ActionProgress) -> str:
+    name = sections.action_name(progress)
+    return f"{name} ({progress.action.carried_note})" if progress.action.carried_note else name

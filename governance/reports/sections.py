@@ -13,7 +13,7 @@ from django.utils.text import get_text_list
 from governance.indicators.charts import render_chart
 from governance.indicators.series import Series
 from governance.ledger import corrections
-from governance.models import Decision, Document, Edition, Indicator, PlanYear
+from governance.models import Decision, Document, Edition, Indicator, Outturn, PlanYear, Priority
 from governance.plan.selectors import NO_UPDATE, STATUS_LABELS, ActionProgress, PriorityProgress, Status
 from governance.prior_approvals import selectors as prior_approvals
 from governance.reports import selectors
@@ -46,7 +46,7 @@ def bulleted(lead: str, items: Iterable[str]) -> str:
     return "\n- ".join(map(sentences, (lead, *items)))
 
 
-def url_of(row: Document | Edition | Indicator | PlanYear) -> str:
+def url_of(row: Document | Edition | Indicator | Outturn | PlanYear) -> str:
     return f"{settings.SITE_URL}{row.get_absolute_url()}"
 
 
@@ -99,13 +99,16 @@ def overall_position(plan: Sequence[PriorityProgress]) -> Paragraph:
 def describe_totals(actions: Sequence[ActionProgress]) -> str:
     counts = Counter(each.status for each in actions)
     listed = join(f"{counts[status]} {wording}" for status, (_, wording) in STATUSES.items() if counts[status])
-    return f"The plan has {len(actions)} action{pluralize(actions)}: {listed}."
+    totals = f"The plan has {len(actions)} action{pluralize(actions)}: {listed}."
+    if late := sum(each.is_past_first_due for each in actions):
+        totals += f" {late} carried-over {pluralize(late, 'action is,actions are')} past the date first promised."
+    return totals
 
 
 def status_table(plan: Sequence[PriorityProgress]) -> Table:
     rows = tuple(
         (
-            corrections.add_note(f"{each.priority.number}. {each.priority.title}", each.priority.corrected_on),
+            f"{each.priority.number}. {priority_title(each.priority)}",
             status_cell(each.status),
             _describe_completion(each),
         )
@@ -131,15 +134,26 @@ def responsible(progress: ActionProgress) -> str:
     return ", ".join(filter(None, (progress.action.owner_title, progress.action.organisation)))
 
 
-def due(progress: ActionProgress) -> str:
-    notes = {"overdue": progress.is_overdue, f"moved from {progress.action.due_text}": progress.is_rescheduled}
-    return ", ".join([progress.due_text, *filter(notes.get, notes)])
+def due(progress: ActionProgress, *, marks_overdue: bool = True) -> str:
+    text = progress.due_text
+    if marks_overdue and progress.is_overdue:
+        text += ", overdue"
+    if progress.is_rescheduled:
+        text += f", moved from {progress.action.due_text}"
+    if carried := progress.action.carried_note:
+        text += f". {carried}"
+    return text
+
+
+def priority_title(priority: Priority) -> str:
+    title = corrections.add_note(priority.title, priority.corrected_on)
+    return f"{title} ({priority.retained_note})" if priority.retained_note else title
 
 
 def latest_update(progress: ActionProgress) -> str:
     update = progress.latest_update
     note = "" if progress.status == progress.reported_status else " (reported as on track)"
-    return f"{format_date(update.dated)}{note}: {update.text}" if update else ""
+    return f"{format_date(update.dated)}{note}: {update.text}" if update else progress.earlier_note
 
 
 def actions_table(caption: str, actions: Iterable[ActionProgress]) -> Table:

@@ -82,6 +82,29 @@ def current_plans(as_at: date) -> list[PlanYear]:
     return [main, *others] if main else []
 
 
+def last_ended_plans(as_at: date) -> list[PlanYear]:
+    """Return the last public plan to end in each series, latest first."""
+    ended = [year for year in plan_selectors.approved_years(as_at) if year.ends_on < as_at]
+    latest: list[PlanYear] = []
+    for year in sorted(ended, key=lambda year: year.ends_on, reverse=True):
+        if not any(_is_same_series(later, year) for later in latest):
+            latest.append(year)
+    return latest
+
+
+def find_ended_plan(year: PlanYear, as_at: date) -> PlanYear | None:
+    """Return the plan whose outturn belongs in a note on `year`: itself once it has ended, or else the one before."""
+    if year.ends_on < as_at:
+        return year
+    return next((each for each in last_ended_plans(as_at) if _is_same_series(year, each)), None)
+
+
+def _is_same_series(later: PlanYear, earlier: PlanYear) -> bool:
+    if later.is_annual and earlier.is_annual:
+        return True
+    return later.follows_id == earlier.key or later.edition.document_id == earlier.edition.document_id
+
+
 def report_plan(report: BoardReport, as_at: date) -> PlanYear | None:
     """Return the version of the report's plan that was public on the date."""
     if report.plan is None:

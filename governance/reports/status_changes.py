@@ -14,7 +14,7 @@ from django.db.models.functions import Coalesce
 
 from governance.ledger.serializers import subject_of
 from governance.models import BoardReport, LedgerEntry, ProgressUpdate
-from governance.plan.selectors import NO_UPDATE, ActionProgress, PriorityProgress
+from governance.plan.selectors import ActionProgress, PriorityProgress
 from governance.reports import selectors
 
 
@@ -78,7 +78,7 @@ def find_changes(plan: Sequence[PriorityProgress], previous: Coverage | None) ->
                 reported[row.key].append(row)
     for progress in actions:
         last = next(iter(reported[progress.action.key]), None)
-        status = last.status if last else NO_UPDATE
+        status = last.status if last else progress.opening_status
         for update in reversed(progress.updates):
             if update.status != status and (last is None or (update.dated, update.pk) > (last.dated, last.pk)):
                 yield StatusChange(progress, status, update.status, update.dated)

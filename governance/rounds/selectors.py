@@ -6,7 +6,16 @@ from dataclasses import dataclass, replace
 
 from django.db.models import Q, QuerySet, prefetch_related_objects
 
-from governance.models import Indicator, Person, PlanAction, PlanYear, ReportingLink, ReportingRound, SubmittedUpdate
+from governance.models import (
+    Indicator,
+    Outturn,
+    Person,
+    PlanAction,
+    PlanYear,
+    ReportingLink,
+    ReportingRound,
+    SubmittedUpdate,
+)
 from governance.plan import selectors as plans
 from governance.rounds.items import Item, State, Subject, get_key
 
@@ -87,19 +96,22 @@ def list_waiting(year: PlanYear) -> list[Item]:
 
 
 def list_owned(person: Person) -> list[Item]:
-    """Return a person's actions in recent plans, and the figures that an open round asks them for."""
+    """Return a person's actions in recent plans, and the figures that an open round asks them for.
+
+    An outturn ends reporting on its plan, unless a round is opened again.
+    """
     owned = person.plan_actions.order_by().values("pk").union(person.indicators.order_by().values("pk"))
     if not owned.exists():  # most people own nothing, and every dashboard calls this
         return []
     asking = ReportingRound.objects.filter(closed_on=None, year__priorities__measures__indicator__owner=person)
     years = [each.action.priority.year for each in plans.actions_owned_by(person)]
     years += [each.year for each in asking.select_related("year")]
-    return [
-        item
-        for year in {each.key: each for each in years}.values()
-        for item in _list_items(year, get_open_round(year))
-        if item.owner == person and (item.progress or (item.round and item.is_requested))
-    ]
+    items = []
+    for year in {each.key: each for each in years}.values():
+        round = get_open_round(year)
+        if round or not Outturn.objects.filter(year=year).exists():
+            items += _list_items(year, round)
+    return [item for item in items if item.owner == person and (item.progress or (item.round and item.is_requested))]
 
 
 def group_by_owner(round: ReportingRound) -> list[OwnerItems]:

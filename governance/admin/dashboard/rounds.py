@@ -1,15 +1,19 @@
 """The lead officer's tasks in reporting on a plan."""
 
 from collections.abc import Iterator
-from datetime import date
+from datetime import date, timedelta
 
+from django.db.models import Q
 from django.template.defaultfilters import pluralize
 from django.urls import reverse
 
-from governance.admin.dashboard.base import Task, TaskSource
+from governance.admin.dashboard.base import LOOK_BACK, Task, TaskSource
 from governance.documents.approval_status import BEGUN
 from governance.models import Body, PlanYear, ReportingRound, SubmittedUpdate
+from governance.outturn.selectors import find_outturn
+from governance.plan.selectors import approved_years
 from governance.rounds import selectors
+from signpost.dates import AcademicYear
 
 
 def review_tasks(bodies: list[Body], on: date) -> TaskSource:
@@ -50,3 +54,19 @@ def open_round_tasks(bodies: list[Body]) -> TaskSource:
             )
 
     return TaskSource(rounds, build)
+
+
+def outturn_tasks(bodies: list[Body], on: date) -> TaskSource:
+    """Ask for the outturn of each plan that ended in the last year."""
+    is_last_year = Q(first_day=None, start_year=AcademicYear.containing(on).before.begins)
+    ended = PlanYear.objects.filter(is_last_year | Q(last_day__lt=on, last_day__gte=on - LOOK_BACK))
+    years = ended.filter(outturns=None, edition__state__in=BEGUN, edition__document__overseen_by__in=bodies)
+
+    def build() -> Iterator[Task]:
+        for year in approved_years(on):
+            if year in years and not find_outturn(year):
+                url = reverse("rounds_admin:outturn", args=[year.pk])
+                since = year.ends_on + timedelta(days=1)
+                yield Task(since, "Publish the outturn", "Preview outturn", year.edition, url, context=str(year))
+
+    return TaskSource(years, build)

@@ -3,12 +3,13 @@
 from django.urls import path
 
 from governance.admin.plan import owner_views
-from governance.admin.rounds import notes, review, views
+from governance.admin.rounds import notes, outturn, review, views
 
 app_name = "rounds_admin"
 urlpatterns = [
     path("", views.index, name="index"),
     path("plans/<int:pk>/open/", views.open_round, name="open"),
+    path("plans/<int:pk>/outturn/", outturn.publish, name="outturn"),
     path("<int:pk>/", views.detail, name="round"),
     path("<int:pk>/edit/", views.edit, name="edit"),
     path("<int:pk>/email/", views.email_owners, name="email"),

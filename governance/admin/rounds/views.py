@@ -26,6 +26,8 @@ from governance.emails import absolute_url
 from governance.exceptions import ActionError
 from governance.ledger import corrections
 from governance.models import Person, PlanYear, ReportingLink, ReportingRound
+from governance.outturn.actions import validate_publish
+from governance.outturn.selectors import find_outturn
 from governance.plan import selectors as plans
 from governance.plan.permissions import is_being_entered
 from governance.reports.round_status import RoundStatus
@@ -38,7 +40,11 @@ from governance.rounds.actions.reopen import reopen_round, validate_reopen
 @read_only_view
 def index(request: HttpRequest) -> HttpResponse:
     rows = [
-        _plan_context(request, year) | {"rounds": list(selectors.list_rounds(year).reverse())}
+        _plan_context(request, year)
+        | {
+            "rounds": list(selectors.list_rounds(year).reverse()),
+            "can_open": not get_blocking_errors(rounds.validate_open, by=get_current_person(request), year=year),
+        }
         for year in plans.plans_in_force()
     ]
     return render_admin(request, "rounds/index", TITLE, plans=rows)
@@ -174,5 +180,13 @@ def reopen(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
 
 
 def _plan_context(request: HttpRequest, year: PlanYear) -> dict[str, Any]:
-    is_lead = not get_blocking_errors(permissions.validate_lead, by=get_current_person(request), year=year)
-    return {"year": year, "is_lead": is_lead, "waiting": len(selectors.list_waiting(year)) if is_lead else 0}
+    by = get_current_person(request)
+    is_lead = not get_blocking_errors(permissions.validate_lead, by=by, year=year)
+    has_ended = year.ends_on < timezone.localdate()
+    return {
+        "year": year,
+        "is_lead": is_lead,
+        "waiting": len(selectors.list_waiting(year)) if is_lead else 0,
+        "outturn": find_outturn(year) if has_ended else None,
+        "can_publish_outturn": has_ended and not get_blocking_errors(validate_publish, by=by, year=year),
+    }

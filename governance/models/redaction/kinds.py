@@ -491,6 +491,7 @@ _DELIVERY = (
     _of_plan("ProgressUpdate", "text", parent=("planaction", "action"), year="action__priority__year"),
     _of_plan("Measure", parent=("priority", "priority"), year="priority__year"),
     Kind("RoundFigures", ModelPolicy(Mutability.APPEND_ONLY, salted=frozenset({"figures"}))),
+    Kind("Outturn", ModelPolicy(Mutability.APPEND_ONLY, salted=frozenset({"figures"}))),
     Kind(
         "Indicator",
         public=("title", "definition", "source", "caveats", "slug"),

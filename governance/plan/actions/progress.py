@@ -9,7 +9,7 @@ from governance.documents import approval_status
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
-from governance.models import Milestone, Person, PlanAction, ProgressUpdate, ReportingRound
+from governance.models import Milestone, Outturn, Person, PlanAction, ProgressUpdate, ReportingRound
 from governance.permissions import validate_partnership_officer
 from governance.plan import selectors, validators
 from governance.plan.permissions import validate_progress_reporter
@@ -65,6 +65,11 @@ def validate_removal(*, update: ProgressUpdate, by: Actor) -> list[str]:
     if any(update.pk <= each.last_update_id for each in selectors.closed_rounds(update.action.priority.year)):
         message = "This update is part of a closed round. Add a new one, or ask the monitoring officer to redact it."
         return [ErrorDetail(message, code="round_closed")]
+    if Outturn.objects.filter(year__in=update.action.priority.year.versions(), last_update_id__gte=update.pk).exists():
+        message = (
+            "This update is part of the plan’s outturn. Add a new one, or ask the monitoring officer to redact it."
+        )
+        return [ErrorDetail(message, code="in_outturn")]
     return []
 
 

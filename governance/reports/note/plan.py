@@ -19,13 +19,13 @@ from signpost.exports.outline import Table
 
 
 def describe(year: PlanYear, as_at: date) -> Iterator[GeneratedParagraph]:
-    priorities = list(plan_selectors.priorities(year))
+    priorities = list(plan_selectors.priorities(year).prefetch_related("retained_from__year"))
     name = f"action plan for the academic year {year.label}" if year.is_annual else str(year).removeprefix("The ")
     text = sections.sentences(
         f"The {name} has {apnumber(len(priorities))} priorit{pluralize(len(priorities), 'y,ies')}{_basis(year)}.",
         sections.approvals(year.edition, as_at, "This revised edition" if year.original_id else "It"),
     )
-    rows = tuple((str(each.number), corrections.add_note(each.title, each.corrected_on)) for each in priorities)
+    rows = tuple((str(each.number), sections.priority_title(each)) for each in priorities)
     table = Table(f"Priorities for {year.label}", ("Number", "Priority"), rows)
     yield GeneratedParagraph(
         "local-plan", "Action plan and priorities", text, {name: sections.url_of(year)}, (table,) if rows else ()

@@ -1,0 +1,76 @@
+"""Preview a plan's outturn, and publish or correct it."""
+
+from functools import partial
+from typing import Any
+
+from django import forms
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404
+from django.utils import timezone
+
+from governance.admin.base import form_view, get_blocking_errors
+from governance.admin.base_forms import BaseActionForm, correction_reason_field
+from governance.admin.form_pages import post_data, process_form
+from governance.admin.rounds.navigation import crumbs_to
+from governance.models import Outturn, Person, PlanYear
+from governance.models.redaction.reader import as_the_public
+from governance.outturn import actions, selectors
+from governance.outturn.presenters import load_results
+from governance.plan.selectors import version_in_force
+from governance.reports.outturn import build_tables
+from governance.rounds import selectors as rounds
+
+
+class OutturnForm(BaseActionForm):
+    def configure(self, about: PlanYear) -> None:
+        self.waiting = rounds.list_waiting(about)
+        self.published = selectors.find_outturn(about)
+        if self.waiting:
+            self.fields["leave_out"] = forms.BooleanField(
+                label="Leave the unreviewed updates out of the outturn",
+                error_messages={"required": "Review the updates first, or tick this box."},
+            )
+        if self.published:
+            self.fields["reason"] = correction_reason_field()
+            self.fields["reason"].help_text = "Kept in the audit trail. The public sees the date of the correction."
+
+    def clean(self) -> dict[str, Any]:
+        self.cleaned_data.pop("leave_out", None)
+        return self.cleaned_data
+
+
+@form_view
+def publish(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
+    year = version_in_force(get_object_or_404(PlanYear, pk=pk))
+    form = OutturnForm(post_data(request), about=year)
+    errors = get_blocking_errors(actions.validate_publish, by=by, year=year)
+    verb = "Correct" if form.published else "Publish"
+    preview = {} if errors else _build_preview(year)
+    return process_form(
+        request,
+        form,
+        partial(actions.publish_outturn, year=year, by=by),
+        title=f"{verb} the outturn for {year.short_name}",
+        crumbs=crumbs_to(),
+        button=f"{verb} outturn",
+        success="Outturn published.",
+        blocking_errors=errors,
+        template="rounds/outturn",
+        **preview,
+    )
+
+
+def _build_preview(year: PlanYear) -> dict[str, Any]:
+    with as_the_public():
+        results = load_results(selectors.draft_outturn(year, timezone.localdate()))
+        tables = [(table.kind, table) for table in build_tables(results)]
+    last_round = rounds.get_open_round(year)
+    requested = rounds.list_requested(last_round) if last_round else []
+    return {
+        "year": year,
+        "results": results,
+        "parts": tables,
+        "round": last_round,
+        "outstanding": [item for item in requested if item.is_outstanding],
+        "undecided": results.by_outcome.get(Outturn.Outcome.UNFINISHED),
+    }

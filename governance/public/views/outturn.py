@@ -1,0 +1,22 @@
+"""The public outturn of a plan that has ended."""
+
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.views.decorators.http import require_safe
+
+from governance.models.redaction.reader import as_the_public
+from governance.outturn.presenters import load_results
+from governance.outturn.selectors import find_outturn
+from governance.plan.selectors import approved_years
+from governance.public.presenters.plan import SHORT_LABELS
+
+
+@require_safe
+def detail(request: HttpRequest, year: str) -> HttpResponse:
+    with as_the_public():
+        plan_year = next((each for each in approved_years() if each.slug == year), None)
+        outturn = find_outturn(plan_year) if plan_year else None
+        if outturn is None:
+            raise Http404
+        context = {"year": outturn.year, "results": load_results(outturn), "labels": SHORT_LABELS}
+        return render(request, "governance/plan/outturn.html", context)

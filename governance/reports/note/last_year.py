@@ -1,0 +1,52 @@
+"""Paragraphs on the last plan to end: what it promised, what it delivered and what is still late."""
+
+from collections.abc import Iterator
+from datetime import date
+
+from django.template.defaultfilters import pluralize
+
+from governance.lib.due_dates import describe_due
+from governance.models import Outturn, PlanYear
+from governance.outturn import selectors as outturns
+from governance.outturn.presenters import load_results
+from governance.plan.selectors import ActionProgress
+from governance.reports import outturn, sections
+from governance.reports.note.paragraphs import GeneratedParagraph
+
+Outcome = Outturn.Outcome
+
+
+def describe(year: PlanYear, as_at: date) -> Iterator[GeneratedParagraph]:
+    results = outturn.load_as_at(year, as_at)
+    links = {"outturn": sections.url_of(results.outturn)} if results.published_on else {}
+    yield GeneratedParagraph("local-outturn", "Outturn of the last plan", outturn.summarise(results), links)
+    if late := list(_describe_late_actions(year, as_at)):
+        lead = f"{len(late)} of its actions {pluralize(late, 'is,are')} still late:"
+        yield GeneratedParagraph("local-late", "Actions that are still late", sections.bulleted(lead, late))
+    elif results.by_outcome.keys() & {Outcome.CARRIED, Outcome.UNFINISHED}:
+        yield GeneratedParagraph("local-late", "Actions that are still late", "None of its actions is still late.")
+    if tables := tuple(outturn.build_tables(results)):
+        yield GeneratedParagraph("appendix-outturn", "Appendix: outturn of the last plan", exhibits=tables)
+
+
+def _describe_late_actions(year: PlanYear, as_at: date) -> Iterator[str]:
+    """Give the position on the note's date, because work goes on after the outturn is frozen."""
+    continued = outturns.map_continued_actions(outturns.find_public_successor(year, as_at), as_at)
+    for result in load_results(outturns.draft_outturn(year, as_at)).actions:
+        progress = result.progress
+        if result.outcome in (Outcome.COMPLETED, Outcome.DROPPED) or progress.is_ongoing:
+            continue
+        promise = f"{sections.action_name(progress)}, first due {_describe_first_due(progress)}."
+        current = continued.get(progress.action.key)
+        if current is None:
+            yield f"{promise} No decision to carry it over has been published. {progress.status_label}."
+        elif not current.is_complete:
+            position = f"It is now action {current.action.reference} (due: {current.due_text})."
+            yield f"{promise} {position} {current.status_label}."
+
+
+def _describe_first_due(progress: ActionProgress) -> str:
+    action = progress.action
+    if action.first_due_on:
+        return describe_due(action.first_due_on, action.first_due_period)
+    return action.due_text
