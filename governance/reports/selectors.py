@@ -96,7 +96,11 @@ def find_ended_plan(year: PlanYear, as_at: date) -> PlanYear | None:
     """Return the plan whose outturn belongs in a note on `year`: itself once it has ended, or else the one before."""
     if year.ends_on < as_at:
         return year
-    return next((each for each in last_ended_plans(as_at) if _is_same_series(year, each)), None)
+    ended = last_ended_plans(as_at)
+    before = [each for each in ended if _is_same_series(year, each)]
+    if ended and not before and year == plan_year(as_at):  # a longer plan has become the main one
+        before = [each for each in ended if each.is_annual]
+    return next(iter(before), None)
 
 
 def _is_same_series(later: PlanYear, earlier: PlanYear) -> bool:
