@@ -75,6 +75,7 @@ EVERYDAY = (
     "tests/governance/meetings/test_details.py",
     "tests/governance/minutes/",
     "tests/governance/packs/test_pdf.py",
+    "tests/governance/plan/test_carry_over.py",
     "tests/governance/plan/test_draft_plan.py",
     "tests/governance/prior_approvals/",
     "tests/governance/public/test_decision_page.py",

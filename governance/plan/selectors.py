@@ -221,6 +221,10 @@ class PriorityProgress:
         return {status: counts[status] for status in STATUS_LABELS if counts[status]}
 
     @property
+    def carried_count(self) -> int:
+        return sum(each.action.is_carried for each in self.actions)
+
+    @property
     def latest_update(self) -> ProgressUpdate | None:
         updates = (each.updates[0] for each in self.actions if each.updates)
         return max(updates, key=lambda update: (update.dated, update.pk), default=None)

@@ -42,7 +42,9 @@ EDITION = {
         reviews.begin_review,
         "edition",
         reviews.validate_begin_review,
-        is_listed=lambda edition: review_dates.find_replacement(edition) is None,
+        is_listed=lambda edition: (
+            review_dates.find_replacement(edition) is None and not review_dates.is_ended_plan(edition)
+        ),
     ),
     "end-review": GovernanceAction(
         "Close review with no changes",
@@ -51,6 +53,7 @@ EDITION = {
         "edition",
         reviews.validate_end_review,
         form=EndReviewForm,
+        is_listed=lambda edition: not review_dates.is_ended_plan(edition),
     ),
     "edit": GovernanceAction(
         "Edit details",

@@ -11,10 +11,11 @@ from django.views.decorators.http import require_http_methods
 from wagtail.admin import messages
 from wagtail.models import Page
 
-from governance.admin.base import can_view_governance, form_view, render_admin
+from governance.admin.base import can_view_governance, form_view, get_current_person, render_admin
 from governance.admin.documents.forms import StartDraftForm
 from governance.admin.documents.progress import get_draft_url
 from governance.admin.documents.views import get_crumb, get_parallel_warnings
+from governance.admin.plan.navigation import find_next_plan_url
 from governance.documents.drafting import actions, permissions
 from governance.documents.pages import GovernedPage
 from governance.exceptions import ActionError
@@ -33,6 +34,10 @@ def start(request: HttpRequest) -> HttpResponse:
     page = adoptable.get(request.GET.get("page", ""))
     if "page" in request.GET and page is None:
         blocking_errors = ["That page already has a draft, or you cannot edit it."]
+
+    document_id = (request.POST or request.GET).get("document", "")
+    if is_officer and page is None and (url := find_next_plan_url(document_id, get_current_person(request))):
+        return redirect(url)
 
     form = StartDraftForm(request.POST or None, user=request.user, page=page, initial=request.GET.dict())
     action_errors: list[str] = []

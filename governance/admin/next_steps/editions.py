@@ -7,7 +7,7 @@ from datetime import date, datetime
 from django.utils import timezone
 
 from governance.admin.documents.page.facts import SharedFacts
-from governance.admin.next_steps import approved, boards, decisions, drafts
+from governance.admin.next_steps import approved, boards, decisions, drafts, plans
 from governance.admin.next_steps.edition_step import EditionStep
 from governance.models import Edition, Meeting
 from governance.models.redaction.reader import unredacted
@@ -28,7 +28,7 @@ def iter_steps(facts: SharedFacts, today: date) -> Iterator[EditionStep]:
     if edition.state == EditionState.ADOPTED:
         yield approved.get_start_step(edition, today)
     elif edition.state == EditionState.IN_FORCE:
-        yield approved.get_review_step(edition, today)
+        yield plans.find_step(edition, today) or approved.get_review_step(edition, today)
     elif facts.open_submission:
         yield from boards.iter_steps(facts, facts.open_submission, today)
     elif facts.submission:

@@ -1,9 +1,11 @@
+from datetime import date
+
 import pytest
 
 from governance.documents.actions import editions
 from governance.indicators import actions as indicator_actions
 from governance.models import Document, Indicator
-from governance.plan.actions import content, years
+from governance.plan.actions import content, progress, years
 from tests.governance.indicators.tables import BY, load, row
 from tests.governance.support import approval_rounds, plans
 
@@ -69,3 +71,22 @@ def measured_plan_data(module_db):
         by=BY,
     )
     return {"cast": cast, "measure": measure}
+
+
+@pytest.fixture(scope="module")
+def ending_plan_data(module_db):
+    """Module data with the plan for 2080/81: a red action that is late, a complete one, and a measure at 58."""
+    cast = approval_rounds.boards()
+    with plans.on_day(2080, 9, 10):
+        plan = plans.draft_plan(cast)
+        late = content.edit_item(item=plan.action, changes={"due_on": date(2080, 12, 19)}, by=BY)
+        done = content.add_action(priority=plan.priority, title="Hold a fair", due_on=date(2081, 3, 1), by=BY)
+        indicator, _ = load(row(2023, 51), row(2024, 58), slug="on-time")
+        measure = content.add_measure(
+            priority=plan.priority, indicator=indicator, baseline=51, target=70, direction="higher", by=BY
+        )
+        approval_rounds.adopt(cast, plan.year.edition)
+    with plans.on_day(2081, 4, 2):
+        progress.add_update(action=late, status="red", text="No employers yet.", by=cast.lead)
+        progress.add_update(action=done, status="complete", text="Held.", by=cast.lead)
+    return {"cast": cast, "year": plan.year, "late": late, "done": done, "measure": measure}

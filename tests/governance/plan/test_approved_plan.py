@@ -147,7 +147,7 @@ def test_a_new_year_copies_the_unfinished_parts_of_the_last(cast, plan, second):
 
     [priority] = selectors.priorities_with_progress(year)
     [copy] = priority.actions
-    assert (copy.action.title, copy.action.owner, copy.status) == (plan.action.title, plan.owner, "no_update")
+    assert (copy.action.title, copy.action.owner, copy.status) == (plan.action.title, plan.owner, "amber")
     assert copy.action.due_on == copy.milestones[0].due_on == year.ends_on
     assert [each.text for each in selectors.ambitions(year)] == ["Meaningful employment"]
     assert year.edition.predecessor == plan.year.edition

@@ -1,10 +1,11 @@
 """A small action plan for the current academic year."""
 
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 
 from django.utils import timezone
 
+from cms.demo.dates import as_of
 from governance.bodies.actions import registers
 from governance.documents.actions import editions
 from governance.models import Document, Milestone, Person, PlanAction, PlanYear, Priority
@@ -21,6 +22,11 @@ class Plan:
     action: PlanAction
     milestone: Milestone
     owner: Person
+
+
+def on_day(year, month, day):
+    """Move the clock to noon on a day."""
+    return as_of(datetime(year, month, day, 12, tzinfo=UTC))
 
 
 def draft_plan(cast: Boards) -> Plan:

@@ -3,6 +3,7 @@
 from tests.governance.plan.conftest import (
     approved_plan_data,
     draft_plan_data,
+    ending_plan_data,
     measured_plan_data,
     rate_indicator,
     travel_plan,
@@ -12,6 +13,7 @@ from tests.governance.plan.conftest import (
 __all__ = [
     "approved_plan_data",
     "draft_plan_data",
+    "ending_plan_data",
     "measured_plan_data",
     "rate_indicator",
     "travel_plan",

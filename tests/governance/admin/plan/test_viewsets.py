@@ -46,7 +46,7 @@ def test_the_lead_adds_edits_and_removes_an_action(lead, plan):
 @pytest.mark.slow
 def test_the_lead_starts_a_year_and_fills_it_in(lead, plan, rate_indicator):
     form = lead.get(reverse("plan_admin:add")).context["form"]
-    year = lead.post(reverse("plan_admin:add"), form.initial | {"copy_previous": "no"}, follow=True).context["year"]
+    year = lead.post(reverse("plan_admin:add"), form.initial, follow=True).context["year"]
     assert year.start_year == plan.year.start_year + 1
 
     lead.post(reverse("plan_admin:edit-year", args=[year.pk]), {"summary": "Next steps", "update_interval_days": 30})
@@ -66,14 +66,11 @@ def test_the_lead_starts_a_year_and_fills_it_in(lead, plan, rate_indicator):
     assert all(text in page for text in ("Next steps", "every 30 days", "Inclusive city", "Priority 1: Transport"))
 
 
-def test_a_new_year_offers_only_the_plans_document_and_asks_whether_to_copy(plan, travel_plan):
+def test_a_new_year_offers_only_the_plans_document(plan, travel_plan):
     form = plan_forms.StartYearForm(about=None)
 
     assert list(form.fields["document"].queryset) == [plan.year.edition.document]
-    assert plan_forms.StartYearForm(form.initial, about=None).has_error("copy_previous", "required")
-    copying = plan_forms.StartYearForm(form.initial | {"copy_previous": "yes"}, about=None)
-    assert copying.is_valid()
-    assert copying.cleaned_data["copy_previous"] is True
+    assert plan_forms.StartYearForm(form.initial, about=None).is_valid()
 
 
 def test_an_owner_with_no_email_address_is_marked_and_saved_with_a_warning(lead, plan):
