@@ -83,6 +83,7 @@ EVERYDAY = (
     "tests/governance/redaction/test_actions.py",
     "tests/governance/reports/test_outlines.py",
     "tests/governance/rounds/test_rounds.py",
+    "tests/governance/outturn/test_outturn.py",
     "tests/governance/rules/",
     "tests/governance/scrutiny/test_questions.py",
     "tests/governance/test_states.py",

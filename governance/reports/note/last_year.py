@@ -36,13 +36,13 @@ def _describe_late_actions(year: PlanYear, as_at: date) -> Iterator[str]:
         progress = result.progress
         if result.outcome in (Outcome.COMPLETED, Outcome.DROPPED) or progress.is_ongoing:
             continue
-        promise = f"{sections.action_name(progress)}, first due {_describe_first_due(progress)}."
+        promise = f"Action {sections.action_name(progress)}, first due {_describe_first_due(progress)}."
         current = continued.get(progress.action.key)
         if current is None:
-            yield f"{promise} It is not recorded as carried over. Last status: {progress.status_label}."
+            yield f"{promise} It is not recorded as carried over. Its last status was “{progress.status_label}”."
         elif not current.is_complete:
             position = f"It is now action {current.action.reference} (due: {current.due_text})."
-            yield f"{promise} {position} Status: {current.status_label}."
+            yield f"{promise} {position} Its status is “{current.status_label}”."
 
 
 def _describe_first_due(progress: ActionProgress) -> str:
