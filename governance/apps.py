@@ -15,12 +15,12 @@ class GovernanceConfig(AppConfig):
         from governance.checks import check_text_columns, check_triggers
         from governance.consultations import signal_handlers as reviewer_links
         from governance.decisions import signal_handlers as chair_links
-        from governance.evidence.signal_handlers import copy_citations
+        from governance.evidence.signal_handlers import copy_citations, copy_evidence
         from governance.ledger import erasure_triggers
         from governance.ledger.actors import register_sqlite_functions
         from governance.packs.signal_handlers import update_packs
         from governance.rounds import signal_handlers as owner_links
-        from governance.signals import priority_copied
+        from governance.signals import edition_copied, priority_copied
         from signpost import reserved_urls
 
         checks.register(check_text_columns, checks.Tags.models)
@@ -29,6 +29,7 @@ class GovernanceConfig(AppConfig):
         connection_created.connect(register_sqlite_functions)
         connection_created.connect(erasure_triggers.register_sqlite_functions)
         priority_copied.connect(copy_citations)
+        edition_copied.connect(copy_evidence)
         post_save.connect(update_packs, sender="governance.LedgerEntry")
         post_migrate.connect(_install_triggers, sender=self)
         # These need a deleted account's person, so they come before it is unlinked.

@@ -9,6 +9,9 @@ record_changed = Signal()
 # Sent, in the same transaction, when a new plan year copies a priority. The arguments are `source`, `copy` and `by`.
 priority_copied = Signal()
 
+# Sent, in the same transaction, when a draft starts from the current edition. The arguments are `edition` and `by`.
+edition_copied = Signal()
+
 # Sent, in the same transaction, when a user account gains a post or a seat, and with it the body's exempt items. The
 # arguments are `held`, which is the appointment or membership, and `by`.
 access_granted = Signal()

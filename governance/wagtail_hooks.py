@@ -144,7 +144,6 @@ def governance_viewsets() -> list[ViewSet]:
         evidence.CriterionViewSet(),
         evidence.NationalDocumentViewSet(),
         evidence.FindingViewSet(),
-        evidence.JudgementViewSet(),
         indicators.IndicatorViewSet(),
         indicators.ReadingViewSet(),
         reports.ReportViewSet(),

@@ -1,13 +1,16 @@
 """Page types for the documents that boards approve. Each page is one edition."""
 
-from typing import Any
+from copy import copy
+from typing import Any, Self
 
 from django.db import models
 from django.utils.safestring import SafeString
 from wagtail.admin.panels import FieldPanel
 
 from governance.documents.pages import GovernedPage
-from governance.models import Document
+from governance.evidence import snapshot as sef_snapshot
+from governance.models import Document, Judgement, Pin
+from governance.models.redaction.reader import unredacted
 from governance.plan import snapshot
 from signpost.blocks import ContentField
 from signpost.blocks.panels import WordImportPanel
@@ -52,11 +55,37 @@ class NeedsAssessmentPage(EditionPage):
 
 
 class SelfEvaluationPage(EditionPage):
+    """The page's text, followed by its edition's judgements."""
+
     document_kind = Document.Kind.SEF
+    pinned_schema = 2
+
+    _submitted: Pin | None = None
 
     class Meta:
         verbose_name = "self-evaluation (SEF)"
         verbose_name_plural = "self-evaluations (SEF)"
+
+    def pinned_content(self) -> dict[str, Any]:
+        content = super().pinned_content()
+        with unredacted():
+            judgements = self._read_judgements()
+        if judgements is not None:
+            content["judgements"] = [sef_snapshot.serialize(each) for each in judgements]
+        return content
+
+    def generated_html(self) -> SafeString:
+        return sef_snapshot.render(self._read_judgements())
+
+    def as_submitted(self, pin: Pin) -> Self:
+        page = copy(self)
+        page._submitted = pin
+        return page
+
+    def _read_judgements(self) -> list[Judgement] | None:
+        if self._submitted:
+            return sef_snapshot.read_snapshot(self._submitted)
+        return sef_snapshot.read_draft(self.pk)
 
 
 class ActionPlanPage(EditionPage):
@@ -72,8 +101,8 @@ class ActionPlanPage(EditionPage):
         plan = snapshot.plan_content(self.pk)
         return super().pinned_content() | ({"plan": plan} if plan else {})
 
-    def readable_html(self) -> SafeString:
-        return super().readable_html() + snapshot.plan_html(self.pk)
+    def generated_html(self) -> SafeString:
+        return snapshot.plan_html(self.pk)
 
     def validate_draft(self) -> list[str]:
         return snapshot.validate_plan(self.pk) or super().validate_draft()

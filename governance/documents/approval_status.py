@@ -333,6 +333,6 @@ def validate_publish(revision: Revision, on: date | None = None) -> list[str]:
     reasons: list[str] = []
     if not has_begun(edition, on):
         reasons.append(ErrorDetail("This edition has not come into force yet.", code="not_yet_in_force"))
-    if not snapshot_format.matches(pin, revision.as_object().pinned_content()):
+    if not snapshot_format.matches(pin, revision.as_object().as_submitted(pin).pinned_content()):
         reasons.append(ErrorDetail("This is not the version that was adopted.", code="not_adopted_version"))
     return reasons

@@ -5,7 +5,7 @@ governance/middleware.py). Every way of publishing the page checks the approval 
 """
 
 import logging
-from typing import Any
+from typing import Any, Self
 
 import nh3
 from django.contrib.auth.context_processors import PermWrapper
@@ -28,7 +28,7 @@ from governance.documents.drafting.permissions import writes_for_lead
 from governance.documents.drafting.selectors import is_open_to_editors
 from governance.documents.permissions import GovernedPagePermissions
 from governance.files import snapshot_html
-from governance.models import Edition
+from governance.models import Edition, Pin
 from governance.models.redaction import columns, reader
 from governance.redaction import permissions as redaction_permissions
 from governance.states import CORRECTABLE, EditionState
@@ -180,7 +180,16 @@ class GovernedPage(Page):
     def readable_html(self) -> SafeString:
         """Return the sanitised HTML that a snapshot stores: no title, and a placeholder for each image."""
         markup, _ = self._render()
-        return mark_safe(nh3.clean(markup, tags=READABLE_TAGS, attributes=READABLE_ATTRIBUTES))  # noqa: S308 (just cleaned)
+        cleaned = nh3.clean(markup, tags=READABLE_TAGS, attributes=READABLE_ATTRIBUTES)
+        return mark_safe(cleaned) + self.generated_html()  # noqa: S308 (just cleaned)
+
+    def generated_html(self) -> SafeString:
+        """Return the end of the text, which comes from the edition's records instead of the page's fields."""
+        return mark_safe("")
+
+    def as_submitted(self, pin: Pin) -> Self:
+        """Return the page with any part of its draft that revisions do not store as it is in `pin`."""
+        return self
 
     def preview_html(self) -> SafeString:
         """Return the draft as the public would see it, with its images embedded."""

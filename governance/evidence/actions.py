@@ -1,15 +1,18 @@
 """Record findings, judgements, inspection criteria and national documents, and link them to priorities."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 
 from django.db.models import Model
 from django.utils import timezone
 
 from governance import permissions
-from governance.exceptions import raise_if_errors
+from governance.documents import approval_status
+from governance.evidence import replacements, selectors, snapshot
+from governance.exceptions import ActionError, raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.models import (
+    Appointment,
     Citation,
     Document,
     Edition,
@@ -20,12 +23,18 @@ from governance.models import (
     Judgement,
     NationalDocument,
     Person,
+    Pin,
     Post,
     Priority,
 )
+from governance.models.redaction.reader import stored_value
+from governance.states import CORRECTABLE, EditionState
 from signpost.errors import ErrorDetail
 
 Evidence = Finding | Judgement | NationalDocument
+
+# The reason that is recorded when a script corrects a judgement without giving one.
+_NO_REASON = "No reason was given."
 
 # These paraphrase the themes of the area SEND inspection framework (Ofsted and the Care Quality Commission).
 DEFAULT_CRITERIA = (
@@ -84,6 +93,38 @@ def save_finding(
         return row
 
 
+def validate_judgements(*, edition: Edition, by: Actor) -> list[str]:
+    """Check that `by` may edit the judgements now. Edits to approved ones are a draft until a correction is accepted."""
+    if errors := validate_edition(edition=edition, kind=Document.Kind.SEF, by=by):
+        return errors
+    if edition.page and approval_status.is_locked_for_approval(edition.page):
+        message = "The judgements are locked while this edition is awaiting approval."
+        return [ErrorDetail(message, code="judgements_locked")]
+    is_live = edition.state in (EditionState.DRAFTING, EditionState.IN_GOVERNANCE, *CORRECTABLE)
+    if not is_live and not snapshot.is_summary(edition):
+        return [ErrorDetail("This edition has ended, so its judgements cannot be changed.", code="edition_ended")]
+    return []
+
+
+def is_corrected_directly(edition: Edition) -> bool:
+    """Return whether a change to a judgement needs a reason, because no snapshot stands between it and the public."""
+    return edition.state in approval_status.BEGUN and snapshot.is_summary(edition)
+
+
+def save_judgements(
+    *, edition: Edition, answers: Mapping[InspectionCriterion, tuple[str, str]], by: Actor, reason: str = ""
+) -> None:
+    """Save a rating and reasons for each of these criteria. An empty rating removes the judgement."""
+    with chain.write_transaction():
+        for criterion, (rating, reasons) in answers.items():
+            if rating:
+                save_judgement(
+                    edition=edition, criterion=criterion, rating=rating, reasons=reasons, reason=reason, by=by
+                )
+            elif judgement := edition.judgements.filter(criterion=criterion, is_removed=False).first():
+                remove(item=judgement, reason=reason, by=by)
+
+
 def save_judgement(
     *,
     edition: Edition,
@@ -92,10 +133,15 @@ def save_judgement(
     reasons: str,
     by: Actor,
     is_invented: bool = False,
+    reason: str = _NO_REASON,
 ) -> Judgement:
-    """Record a self-evaluation's judgement against a criterion, replacing any that it already has."""
+    """Record a self-evaluation's judgement against a criterion, replacing any that it already has.
+
+    `reason` explains a correction (see `is_corrected_directly`).
+    """
     with chain.write_transaction():
-        errors = validate_edition(edition=edition, kind=Document.Kind.SEF, by=by)
+        edition = Edition.objects.get(pk=edition.pk)
+        errors = validate_judgements(edition=edition, by=by)
         if rating not in Judgement.Rating.values:
             errors.append(ErrorDetail("Select a judgement.", code="invalid_rating"))
         if not reasons.strip():
@@ -105,9 +151,64 @@ def save_judgement(
             errors.append(ErrorDetail("This criterion has been removed from the list.", code="criterion_removed"))
         raise_if_errors(errors)
         row = row or Judgement(edition=edition, criterion=criterion, is_invented=is_invented)
-        row.rating, row.reasons = rating, reasons
-        _save(row, by)
+        if (row.rating, row.reasons) == (rating, reasons):
+            return row
+        row.rating = rating
+        row.reasons = reasons
+        if row.pk and is_corrected_directly(edition):
+            _correct(row, reason, by)
+        else:
+            _save(row, by)
         return row
+
+
+def restore_judgements(*, pin: Pin, by: Actor) -> None:
+    """Reset an edition's judgements to those in its snapshot. The caller checks who `by` is."""
+    with chain.write_transaction():
+        judgements = snapshot.read_snapshot(pin)
+        if judgements is None:
+            return
+        approved = {each.pk: each for each in judgements}
+        for row in pin.edition.judgements.filter(is_removed=False).exclude(pk__in=approved):
+            _remove(row, by)
+            _remove_citations(row, by)
+        for row in pin.edition.judgements.filter(pk__in=approved):
+            original = approved[row.pk]
+            if row.is_removed or (row.rating, row.reasons) != (original.rating, original.reasons):
+                row.is_removed = False
+                row.rating = original.rating
+                row.reasons = original.reasons
+                _save(row, by)
+
+
+def copy_evidence(*, edition: Edition, by: Actor) -> None:
+    """Copy the last edition's findings or judgements, unless redacted, to a new draft. The caller checks who `by` is."""
+    with chain.write_transaction():
+        previous = selectors.find_previous_edition(edition)
+        if previous is None:
+            return
+        for finding in previous.edition.findings.filter(is_removed=False).for_the_public():
+            if not _is_redacted(finding, "title", "detail"):
+                _copy_finding(finding, edition, by)
+        for judgement in selectors.list_public_judgements(previous):
+            if not judgement.criterion.is_removed and not _is_redacted(judgement, "reasons"):
+                values = {
+                    name: getattr(judgement, name) for name in ("criterion_id", "rating", "reasons", "is_invented")
+                }
+                _save(Judgement(edition=edition, **values), by)
+
+
+def _is_redacted(row: Finding | Judgement, *columns: str) -> bool:
+    return any(getattr(row, column) != stored_value(row, column) for column in columns)
+
+
+def _copy_finding(source: Finding, edition: Edition, by: Actor) -> None:
+    copy = Finding(
+        edition=edition, copied_from=source, title=source.title, detail=source.detail, is_invented=source.is_invented
+    )
+    _save(copy, by)
+    for link in source.indicator_links.filter(is_removed=False):
+        _save(FindingIndicator(finding=copy, indicator_id=link.indicator_id), by)
 
 
 def create_default_criteria(*, by: Actor) -> None:
@@ -129,9 +230,20 @@ def save_criterion(
             errors.append(ErrorDetail("Enter the criterion.", code="title_required"))
         raise_if_errors(errors)
         row = InspectionCriterion.objects.get(pk=criterion.pk) if criterion else InspectionCriterion()
+        if row.pk and (row.number, row.title) != (number, title):
+            _freeze_criterion(row, by)
         row.number, row.title = number, title
         _save(row, by)
         return row
+
+
+def _freeze_criterion(criterion: InspectionCriterion, by: Actor) -> None:
+    """Store the criterion's present wording and position on the judgements of every edition that is not a draft."""
+    unfrozen = criterion.judgements.filter(criterion_number=None, is_removed=False)
+    for judgement in unfrozen.exclude(edition__state=EditionState.DRAFTING):
+        judgement.criterion_number = criterion.number
+        judgement.criterion_title = criterion.title
+        chain.save_with_entry(judgement, action="judgement.criterion_kept", by=by)
 
 
 def validate_criterion_number(*, number: int, criterion: InspectionCriterion | None = None) -> list[str]:
@@ -174,20 +286,38 @@ def save_national_document(
 def validate_removal(*, item: Evidence | InspectionCriterion, by: Actor) -> list[str]:
     if item.is_removed:
         return [ErrorDetail("This has already been removed.", code="already_removed")]
-    if isinstance(item, Finding | Judgement):
-        return validate_edition(edition=item.edition, kind=Document.Kind(item.edition.document.kind), by=by)
+    if isinstance(item, Finding):
+        return validate_edition(edition=item.edition, kind=Document.Kind.JSNA, by=by)
+    if isinstance(item, Judgement):
+        return validate_judgements(edition=item.edition, by=by) or _validate_not_approved(item)
     return permissions.validate_partnership_officer(by)
 
 
-def remove(*, item: Evidence | InspectionCriterion, by: Actor) -> None:
+def _validate_not_approved(judgement: Judgement) -> list[str]:
+    pin = approval_status.adopted_pin(judgement.edition)
+    if pin and judgement in (snapshot.read_snapshot(pin) or ()):
+        message = f"The boards approved judgement {judgement.criterion.number}, so only a new edition can leave it out."
+        return [ErrorDetail(message, code="judgement_approved")]
+    return []
+
+
+def remove(*, item: Evidence | InspectionCriterion, by: Actor, reason: str = _NO_REASON) -> None:
     """Remove an item from view, and from any priority that cites it. A removed criterion's judgements remain."""
     with chain.write_transaction():
         row = type(item).objects.get(pk=item.pk)
         raise_if_errors(validate_removal(item=row, by=by))
-        _remove(row, by)
+        if isinstance(row, Judgement) and is_corrected_directly(row.edition):
+            row.is_removed = True
+            _correct(row, reason, by)
+        else:
+            _remove(row, by)
         if not isinstance(row, InspectionCriterion):
-            for citation in row.citations.filter(is_removed=False):
-                _remove(citation, by)
+            _remove_citations(row, by)
+
+
+def _remove_citations(item: Evidence, by: Actor) -> None:
+    for citation in item.citations.filter(is_removed=False):
+        _remove(citation, by)
 
 
 def set_citations(*, priority: Priority, evidence: Collection[Evidence], by: Actor) -> None:
@@ -208,6 +338,21 @@ def set_citations(*, priority: Priority, evidence: Collection[Evidence], by: Act
             _remove(citation, by)
 
 
+def move_citations(*, by: Person) -> None:
+    """Move the citations in the plans that `by` leads to the editions in force. Those with no match stay."""
+    with chain.write_transaction():
+        today = timezone.localdate()
+        posts = Appointment.objects.on(today).filter(person=by, post=Post.LEAD_OFFICER)
+        found = replacements.list_replacements([post.body for post in posts if post.body], today)
+        moves = {each.citation: each.new for each in found if each.new}
+        if not moves:
+            raise ActionError([ErrorDetail("You have no citations to move.", code="nothing_to_move")])
+        for citation, new in moves.items():
+            _remove(citation, by)
+            if not new.citations.filter(priority=citation.priority, is_removed=False).exists():
+                _cite(citation.priority, new, by)
+
+
 def _cite(priority: Priority, item: Evidence, by: Actor) -> None:
     field = {Finding: "finding", Judgement: "judgement", NationalDocument: "national_document"}[type(item)]
     _save(Citation(priority=priority, **{field: item}), by)
@@ -219,6 +364,10 @@ def _ids(row: Model | None) -> list[int]:
 
 def _save(row: Model, by: Actor) -> None:
     chain.save_with_entry(row, action=f"{row._meta.model_name}.{'changed' if row.pk else 'created'}", by=by)
+
+
+def _correct(row: Judgement, reason: str, by: Actor) -> None:
+    chain.save_correction(row, reason=reason, was_public=approval_status.is_public(row.edition), by=by)
 
 
 def _remove(row: Evidence | InspectionCriterion | FindingIndicator | Citation, by: Actor) -> None:

@@ -8,8 +8,21 @@ from django.db.models import Prefetch, QuerySet
 from django.utils import timezone
 
 from governance.documents import approval_status
+from governance.documents.approval_status import PublicAccess
 from governance.documents.selectors import find_in_force
-from governance.models import Citation, Edition, Finding, FindingIndicator, Judgement, NationalDocument, Priority
+from governance.evidence import snapshot
+from governance.ledger import corrections
+from governance.models import (
+    Citation,
+    Edition,
+    Finding,
+    FindingIndicator,
+    InspectionCriterion,
+    Judgement,
+    NationalDocument,
+    Priority,
+)
+from governance.models.redaction.reader import is_field_withheld, redacted
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,6 +40,14 @@ class CitedEvidence:
     replacement_url: str = ""
 
 
+@dataclass(frozen=True, slots=True)
+class JudgementSummary:
+    """Judgements that no board was shown."""
+
+    judgements: list[Judgement]
+    corrected_on: date | None
+
+
 def list_findings(edition: Edition) -> QuerySet[Finding]:
     """Return the edition's findings, each with its links to public indicators as `public_links`."""
     links = FindingIndicator.objects.filter(is_removed=False, indicator__is_public=True).select_related("indicator")
@@ -35,8 +56,44 @@ def list_findings(edition: Edition) -> QuerySet[Finding]:
     )
 
 
-def list_judgements(edition: Edition) -> QuerySet[Judgement]:
-    return edition.judgements.filter(is_removed=False).select_related("criterion").order_by("criterion__number", "pk")
+def list_unjudged_criteria(edition: Edition) -> QuerySet[InspectionCriterion]:
+    judged = edition.judgements.filter(is_removed=False).values("criterion")
+    return InspectionCriterion.objects.filter(is_removed=False).exclude(pk__in=judged)
+
+
+def get_judgement_summary(edition: Edition) -> JudgementSummary | None:
+    """Return the judgements to show after the edition's text, or None if they are part of it."""
+    if not snapshot.is_summary(edition):
+        return None
+    corrected = corrections.get_public_corrections(edition.judgements.all())
+    return JudgementSummary(list(snapshot.list_judgements(edition)), max(corrected.values(), default=None))
+
+
+def list_public_judgements(access: PublicAccess) -> list[Judgement]:
+    """Return a public edition's judgements as the public reads them, without any edits that await a correction."""
+    approved = _read_approved(access)
+    if approved is not None:
+        return approved
+    return [redacted(each) for each in snapshot.list_judgements(access.edition)]
+
+
+def _read_approved(access: PublicAccess) -> list[Judgement] | None:
+    """Return the judgements in the public text, or None if they are not part of it."""
+    if access.pin is None or (approved := snapshot.read_snapshot(access.pin)) is None:
+        return None
+    if is_field_withheld(access.pin, "html"):
+        return []
+    return [redacted(each) for each in approved]
+
+
+def find_previous_edition(edition: Edition) -> PublicAccess | None:
+    """Return the document's last public edition before this one."""
+    public = find_public_editions([edition.pk], timezone.localdate())
+    earlier = [pk for pk in public if pk < edition.pk]
+    if not earlier:
+        return None
+    previous, _ = public[max(earlier)]
+    return previous
 
 
 def get_priority_evidence(priority: Priority, on: date | None = None) -> list[CitedEvidence]:
@@ -53,19 +110,26 @@ def get_evidence_by_priority(priorities: Iterable[Priority], on: date | None = N
         .for_the_public()
     )
     cited = [(citation.priority_id, citation.cited) for citation in citations]
-    editions = _find_public_editions(
-        [item.edition_id for _, item in cited if isinstance(item, Finding | Judgement)], on
-    )
+    editions = find_public_editions([item.edition_id for _, item in cited if isinstance(item, Finding | Judgement)], on)
+    approved = {pk: _read_approved(access) for pk, (access, _) in editions.items()}
     for priority_id, item in cited:
         if isinstance(item, NationalDocument):
             evidence[priority_id].append(_describe_national_document(item, on))
         elif item and item.edition_id in editions:
-            item.edition, in_force = editions[item.edition_id]
-            evidence[priority_id].append(_describe_local_evidence(item, in_force))
+            access, in_force = editions[item.edition_id]
+            if shown := _find_approved_copy(item, approved[item.edition_id]):
+                shown.edition = access.edition
+                evidence[priority_id].append(_describe_local_evidence(shown, in_force.edition if in_force else None))
     return evidence
 
 
-def _find_public_editions(ids: Collection[int], on: date) -> dict[int, tuple[Edition, Edition | None]]:
+def _find_approved_copy(item: Finding | Judgement, approved: list[Judgement] | None) -> Finding | Judgement | None:
+    if approved is None:
+        return item
+    return next((each for each in approved if each == item), None)
+
+
+def find_public_editions(ids: Collection[int], on: date) -> dict[int, tuple[PublicAccess, PublicAccess | None]]:
     """Map the ID of each public edition of the same documents to itself and its document's edition in force."""
     documents = Edition.objects.filter(pk__in=ids).values("document")
     editions = list(Edition.objects.filter(document__in=documents).select_related("document").for_the_public())
@@ -73,9 +137,13 @@ def _find_public_editions(ids: Collection[int], on: date) -> dict[int, tuple[Edi
     public = [edition for edition in editions if readings[edition.pk].is_public]
     in_force = {}
     for document_id in {edition.document_id for edition in public}:
-        reading = find_in_force([edition for edition in public if edition.document_id == document_id], readings, on)
-        in_force[document_id] = reading.edition if reading else None
-    return {edition.pk: (edition, in_force[edition.document_id]) for edition in public if not edition.is_withheld}
+        of_document = [edition for edition in public if edition.document_id == document_id]
+        in_force[document_id] = find_in_force(of_document, readings, on)
+    return {
+        edition.pk: (readings[edition.pk], in_force[edition.document_id])
+        for edition in public
+        if not edition.is_withheld
+    }
 
 
 def _describe_local_evidence(item: Finding | Judgement, in_force: Edition | None) -> CitedEvidence:

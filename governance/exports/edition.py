@@ -12,6 +12,7 @@ from django.utils.html import format_html, linebreaks
 
 from governance.documents import approval_status, draft_diff
 from governance.documents import selectors as document_selectors
+from governance.evidence import snapshot as sef_snapshot
 from governance.exports import formatting
 from governance.files import snapshot_html
 from governance.models import CLOSED, Edition, Pin, Submission
@@ -92,11 +93,14 @@ def _read_content(pin: Pin) -> dict[str, Any]:
 
 
 def _mark_parts(html: str, content: dict[str, Any]) -> str:
-    """Mark the summary and the action plan, which a snapshot's HTML does not set apart from the body."""
+    """Mark the summary and the plan or judgements, which a snapshot's HTML does not set apart from the body."""
+    opening = ""
     if plan := content.get("plan"):
         first = [{"number": each["number"], "title": each["title"]} for each in plan["priorities"][:1]]
         opening = render_to_string("governance/snapshots/plan.html", plan | {"priorities": first}).strip()
-        if opening and (start := html.rfind(opening)) >= 0:
-            html = f'{html[:start]}<div {CONTROL_ATTRIBUTE}="{GENERATED}">{html[start:]}</div>'
+    elif content.get("judgements"):
+        opening = sef_snapshot.HEADING
+    if opening and (start := html.rfind(opening)) >= 0:
+        html = f'{html[:start]}<div {CONTROL_ATTRIBUTE}="{GENERATED}">{html[start:]}</div>'
     summary = nh3.clean(linebreaks(content.get("summary") or "", autoescape=True))
     return f'<div class="summary">{summary}</div>{html[len(summary) :]}' if html.startswith(summary) else html

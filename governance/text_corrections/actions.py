@@ -5,6 +5,7 @@ from django.utils import timezone
 from governance.decisions.actions.amend import validate_lead_officer
 from governance.documents import approval_status, draft_diff, publishing
 from governance.documents.actions import snapshots
+from governance.evidence.actions import restore_judgements
 from governance.exceptions import ActionError, raise_if_errors
 from governance.ledger import chain, corrections
 from governance.models import Decision, Edition, Person, Pin, TextCorrection
@@ -156,5 +157,7 @@ def discard_edits(*, edition: Edition, by: Person) -> None:
     """Reset the draft to the edition's text. The edits stay in the page's history."""
     with chain.write_transaction():
         raise_if_errors(validate_send(edition=edition, by=by))
-        if revision := _get_current(edition).revision:
+        current = _get_current(edition)
+        restore_judgements(pin=current, by=by)
+        if revision := current.revision:
             revision.as_object().save_revision(user=by.user, log_action=True, previous_revision=revision, clean=False)

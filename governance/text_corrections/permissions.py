@@ -5,11 +5,12 @@ from django.utils import timezone
 from wagtail.models import Revision
 
 from governance import permissions
-from governance.models import Appointment, Person, Pin, Post
+from governance.models import Appointment, Judgement, Person, Pin, Post
 from governance.redaction.permissions import can_read_draft
 from signpost.errors import ErrorDetail
 
 CHECKING_POSTS = (Post.CLERK, Post.LEAD_OFFICER, Post.SCRUTINY_OFFICER, Post.MONITORING_OFFICER)
+_JUDGEMENT_EDITS = ("judgement.created", "judgement.changed")
 
 
 def validate_checker(corrected: Pin, by: Person) -> list[str]:
@@ -44,7 +45,13 @@ def _has_edited(corrected: Pin, person: Person) -> bool:
     """Return whether the person sent the correction or wrote any of it. Writing the approved text does not count."""
     if corrected.pinned_by_id == person.pk:
         return True
-    if corrected.amends is None or not corrected.authors.contains(person):
+    if corrected.amends is None:
+        return False
+    period = (corrected.amends.pinned_at, corrected.pinned_at)
+    judged = Judgement.history.filter(edition=corrected.edition_id, history_change_reason__in=_JUDGEMENT_EDITS)
+    if judged.filter(history_user_id=person.user_id, history_date__range=period).exists():
+        return True
+    if not corrected.authors.contains(person):
         return False
     revisions = Revision.page_revisions.filter(object_id=str(corrected.edition.page_id), user=person.user_id)
-    return bool(revisions.filter(created_at__range=(corrected.amends.pinned_at, corrected.pinned_at)).exists())
+    return bool(revisions.filter(created_at__range=period).exists())

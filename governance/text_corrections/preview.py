@@ -12,7 +12,7 @@ def preview_correction(current: Pin) -> Pin | None:
     if draft is None or draft_diff.is_same_text(current, draft):
         return None
     if current.revision:
-        unedited = str(current.revision.as_object().readable_html())
+        unedited = str(current.revision.as_object().as_submitted(current).readable_html())
         draft.html = _restore_figures(approved=current.html, unedited=unedited, edited=draft.html)
     if draft_diff.is_same_text(current, draft):
         return None

@@ -21,10 +21,15 @@ INVENTED_FINDINGS = (
 # Criterion number, rating, reasons, and the priorities that cite it.
 JUDGEMENTS = (
     (1, Rating.DEVELOPING, "Most needs are found before school, but waits for assessment are too long.", (1,)),
+    (2, Rating.DEVELOPING, "Most parents feel heard at reviews, but fewer young people do.", ()),
     (3, Rating.IMPROVE, "Support in mainstream schools varies too much from one school to another.", (3,)),
     (4, Rating.STRENGTH, "Most supported interns move into paid work.", (6,)),
     (5, Rating.DEVELOPING, "There are good clubs, but too few at weekends and in the holidays.", (5,)),
+    (6, Rating.STRENGTH, "The council and the NHS share one set of ambitions, and report on them in public.", ()),
+    (7, Rating.STRENGTH, "The parent carer forum helps to design and review services.", ()),
+    (8, Rating.DEVELOPING, "The needs assessment is up to date, but health and education data are not joined up.", ()),
     (9, Rating.IMPROVE, "Too many children travel out of the city for a specialist place.", (4,)),
+    (10, Rating.DEVELOPING, "We audit EHC plans each term, but are slow to act on what we find.", ()),
     (11, Rating.DEVELOPING, "Joint training has started, but has not reached every school.", (2,)),
 )
 

@@ -12,6 +12,7 @@ from governance.admin.dashboard import (
     data_protection,
     decisions,
     documents,
+    evidence,
     meetings,
     prior_approvals,
     rounds,
@@ -79,6 +80,7 @@ def _clerk_sources(bodies: list[Body], clerk: Person, on: date) -> list[TaskSour
 
 def _lead_officer_sources(bodies: list[Body], on: date) -> list[TaskSource]:
     return [
+        evidence.citation_tasks(bodies, on),
         rounds.review_tasks(bodies, on),
         rounds.open_round_tasks(bodies),
     ]

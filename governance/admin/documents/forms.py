@@ -1,17 +1,22 @@
 """Forms for documents and their editions."""
 
+from collections.abc import Iterable
 from typing import Any
 
 from django import forms
 from django.core.validators import MaxLengthValidator
+from django.utils import timezone
 from django.utils.text import slugify
 
 from governance.admin.base_forms import ActionModelForm, BaseActionForm
 from governance.admin.fields import DayInput, set_choices, set_queryset, textarea
 from governance.documents.actions.editions import get_page_models
+from governance.documents.approval_status import BEGUN
 from governance.documents.drafting import permissions
+from governance.documents.next_edition import suggest_details
 from governance.documents.pages import GovernedPage
 from governance.models import Body, Document, Edition
+from governance.models.redaction.reader import redacted_rows_filter
 
 PERIOD_HELP_TEXT = "For example, “2026 to 2029”. It forms part of the web address."
 
@@ -23,6 +28,13 @@ def build_review_cycle_field() -> forms.IntegerField:
 class _DocumentChoiceField(forms.ModelChoiceField):
     def label_from_instance(self, obj: Any) -> str:
         return f"New edition of {obj}"
+
+
+def _build_suggestions(documents: Iterable[Document]) -> dict[str, dict[str, str]]:
+    """Map each document's ID to a title and period that follow its last approved edition."""
+    approved = Edition.objects.filter(document__in=documents, state__in=BEGUN).exclude(redacted_rows_filter("edition"))
+    latest = {edition.document_id: edition for edition in approved.select_related("document").order_by("pk")}
+    return {str(pk): suggest_details(edition, timezone.localdate()) for pk, edition in latest.items()}
 
 
 class StartDraftForm(forms.Form):
@@ -44,7 +56,7 @@ class StartDraftForm(forms.Form):
         required=False,
         initial=True,
         label="Start from the current edition",
-        help_text="Copies the approved text into the new draft, if there is a current edition.",
+        help_text="Copies its approved text, and any key findings or judgements, into the new draft.",
     )
     period_ends = forms.DateField(required=False, widget=DayInput(), label="End date")
     summary = forms.CharField(required=False, widget=textarea(2), help_text="One sentence for the public page.")
@@ -73,6 +85,8 @@ class StartDraftForm(forms.Form):
             self.initial["title"] = page.draft_title
         documents = documents.filter(kind__in=kinds)
         self.document_ids = [str(document.pk) for document in documents]
+        self.suggestions = _build_suggestions(list(documents))
+        self.initial = {**self.suggestions.get(str(self.initial.get("document")), {}), **self.initial}
         set_queryset(self, "document", documents)
         set_choices(self, "kind", [(kind, label) for kind, label in Document.Kind.choices if kind in kinds])
 

@@ -82,7 +82,7 @@ def _save(form: StartDraftForm, user: Any) -> Document | Edition:
         title=data["title"],
         period=data["period"],
         period_ends=data["period_ends"],
-        copy_current=data["copy_current"],
+        copy_current=data["copy_current"] or bool(form.page),  # an adopted page keeps its text, and gains the evidence
         page=form.page,
         by=user,
     )

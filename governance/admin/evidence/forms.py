@@ -33,14 +33,6 @@ class FindingForm(ActionModelForm):
             self.initial["indicators"] = sorted(links.values_list("indicator", flat=True))
 
 
-class JudgementForm(ActionModelForm):
-    rating = forms.ChoiceField(choices=Judgement.Rating, widget=forms.RadioSelect, label="Judgement")
-
-    class Meta(ActionModelForm.Meta):
-        model = Judgement
-        fields = ["rating", "reasons"]
-
-
 class CriterionForm(ActionModelForm):
     number = forms.IntegerField(min_value=1, max_value=999)
 
@@ -49,7 +41,7 @@ class CriterionForm(ActionModelForm):
         fields = ["number", "title"]
         widgets = {"title": textarea(2)}
         help_texts = {
-            "title": "The wording also appears beside earlier judgements. If the meaning changes, add a new criterion."
+            "title": "Editions that have been submitted keep the old wording. If the meaning changes, add a new criterion."
         }
 
     def clean_number(self) -> int:

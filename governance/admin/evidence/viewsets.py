@@ -3,12 +3,13 @@
 from typing import Any
 
 from django.db.models import Count, Q, QuerySet
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect
 from django.urls import URLPattern, path, reverse
 
-from governance.admin.base import Crumb, get_blocking_errors, get_current_person, read_only_view, render_admin
-from governance.admin.evidence import forms
+from governance.admin.base import Crumb, form_view, get_blocking_errors, read_only_view, render_admin
+from governance.admin.evidence import citations, forms
+from governance.admin.evidence.judgements import edit_judgements
 from governance.admin.ledger_views import FormScreen, LedgerViewSet
 from governance.evidence import actions, selectors
 from governance.models import (
@@ -70,7 +71,10 @@ class EvidenceViewSet(LedgerViewSet):
         for row in context["object_list"]:
             is_superseded = any(item.is_superseded for item in evidence[row.pk])
             row.status = "Cites superseded evidence" if is_superseded else ""
-        return {"editions": _get_editions().order_by("document__kind", "-pk")}
+        return {
+            "editions": _get_editions().order_by("document__kind", "-pk"),
+            "can_move": bool(citations.list_own_replacements(request)),
+        }
 
     def year_column(self, row: Priority) -> str:
         return str(row.year.edition if row.year.original_id else row.year)
@@ -82,20 +86,41 @@ class EvidenceViewSet(LedgerViewSet):
         return [("Link evidence", self.get_url("citations", row.pk))] if by and not self.validate(row, by) else []
 
     def get_urlpatterns(self) -> list[URLPattern]:
-        return [*super().get_urlpatterns(), path("editions/<int:pk>/", read_only_view(self.edition), name="edition")]
+        return [
+            *super().get_urlpatterns(),
+            path("editions/<int:pk>/", form_view(self.edition), name="edition"),
+            path("move-citations/", citations.move, name="move"),
+            path("editions/<int:parent_pk>/judgements/<int:criterion_pk>/", _open_criterion, name="criterion"),
+            path("remove/judgement/<int:pk>/", _open_judgement, name="judgement"),
+        ]
 
-    def edition(self, request: HttpRequest, pk: int) -> HttpResponse:
-        edition, by = get_object_or_404(_get_editions(), pk=pk), get_current_person(request)
-        kind, crumbs = Document.Kind(edition.document.kind), self.get_crumbs(edition)
-        errors = get_blocking_errors(actions.validate_edition, edition=edition, kind=kind, by=by)
-        context: dict[str, Any] = {"edition": edition, "blocking_errors": errors}
-        if kind == Document.Kind.JSNA:
-            findings = selectors.list_findings(edition)
-            return render_admin(request, "evidence/findings", edition.title, *crumbs, findings=findings, **context)
-        judgements = {judgement.criterion_id: judgement for judgement in selectors.list_judgements(edition)}
-        criteria = InspectionCriterion.objects.filter(Q(is_removed=False) | Q(pk__in=list(judgements)))
-        rows = [(criterion, judgements.get(criterion.pk)) for criterion in criteria]
-        return render_admin(request, "evidence/judgements", edition.title, *crumbs, rows=rows, **context)
+    def edition(self, request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+        edition = get_object_or_404(_get_editions(), pk=pk)
+        if edition.document.kind == Document.Kind.SEF:
+            return edit_judgements(request, by, edition)
+        return render_admin(
+            request,
+            "evidence/findings",
+            edition.title,
+            *self.get_crumbs(edition),
+            edition=edition,
+            findings=selectors.list_findings(edition),
+            blocking_errors=get_blocking_errors(
+                actions.validate_edition, edition=edition, kind=Document.Kind.JSNA, by=by
+            ),
+        )
+
+
+@read_only_view
+def _open_criterion(request: HttpRequest, parent_pk: int, criterion_pk: int) -> HttpResponse:
+    url = reverse("evidence_admin:edition", args=[parent_pk], fragment=f"criterion-{criterion_pk}")
+    return redirect(url, permanent=True)
+
+
+@read_only_view
+def _open_judgement(request: HttpRequest, pk: int) -> HttpResponseBase:
+    judgement = get_object_or_404(Judgement, pk=pk, edition__in=_get_editions())
+    return _open_criterion(request, judgement.edition_id, judgement.criterion_id)
 
 
 class EvidenceItemViewSet(LedgerViewSet):
@@ -153,72 +178,31 @@ class NationalDocumentViewSet(EvidenceItemViewSet):
         return actions.save_national_document(document=row, **values)
 
 
-class EditionItemViewSet(EvidenceItemViewSet):
-    """Rows that are listed on the page of an edition of this `kind`, and that its lead officer changes."""
-
-    kind: Document.Kind
-    index_path = None
-
-    def get_queryset(self, request: HttpRequest) -> QuerySet[Any]:
-        return super().get_queryset(request).filter(edition__in=_get_editions())
-
-    def validate(self, row: Finding | Judgement, by: Person) -> list[str]:
-        return actions.validate_edition(edition=row.edition, kind=self.kind, by=by)
-
-    def get_crumbs(self, row: Finding | Judgement) -> list[Crumb]:
-        url = reverse("evidence_admin:edition", args=[row.edition_id])
-        return [*self.get_parent_crumbs(), (row.edition.title, url)]
-
-
-class FindingViewSet(EditionItemViewSet):
+class FindingViewSet(EvidenceItemViewSet):
     model = Finding
     name = "findings_admin"
-    kind = Document.Kind.JSNA
+    index_path = None
     parent_field = "edition"
     add_path = "editions/<int:parent_pk>/findings/new/"
     edit_path = "editions/<int:parent_pk>/findings/<int:pk>/"
     form_class = forms.FindingForm
     screens = [_build_remove_screen("finding", "finding")]
 
+    def get_queryset(self, request: HttpRequest) -> QuerySet[Any]:
+        return super().get_queryset(request).filter(edition__in=_get_editions())
+
+    def validate(self, row: Finding, by: Person) -> list[str]:
+        return actions.validate_edition(edition=row.edition, kind=Document.Kind.JSNA, by=by)
+
+    def get_crumbs(self, row: Finding) -> list[Crumb]:
+        url = reverse("evidence_admin:edition", args=[row.edition_id])
+        return [*self.get_parent_crumbs(), (row.edition.title, url)]
+
     def get_parent_queryset(self, request: HttpRequest) -> QuerySet[Edition]:
         return _get_editions()
 
     def save(self, row: Finding | None, **values: Any) -> Finding:
         return actions.save_finding(finding=row, **values)
-
-
-def _save_judgement(judgement: Judgement, **values: Any) -> Judgement:
-    return actions.save_judgement(edition=judgement.edition, criterion=judgement.criterion, **values)
-
-
-class JudgementViewSet(EditionItemViewSet):
-    model = Judgement
-    name = "judgements_admin"
-    kind = Document.Kind.SEF
-    add_path = edit_path = None
-    screens = [
-        FormScreen(
-            "record",
-            "editions/<int:parent_pk>/judgements/<int:criterion_pk>/",
-            forms.JudgementForm,
-            _save_judgement,
-            title="Record judgement",
-            success="Judgement saved.",
-        ),
-        _build_remove_screen("judgement", "judgement"),
-    ]
-
-    def get_row(self, request: HttpRequest, pk: int | None = None, parent_pk: int | None = None, **keys: int) -> Any:
-        """Return the edition's judgement against the criterion in the URL, which is unsaved if there is none yet."""
-        if pk is not None:
-            return super().get_row(request, pk)
-        edition = get_object_or_404(_get_editions(), pk=parent_pk)
-        criterion = get_object_or_404(InspectionCriterion, pk=keys["criterion_pk"])
-        judgement = edition.judgements.filter(criterion=criterion, is_removed=False).first()
-        return judgement or Judgement(edition=edition, criterion=criterion)
-
-    def get_form_context(self, row: Judgement) -> dict[str, Any]:
-        return {"about": (row.criterion.title, reverse("criteria_admin:index"))}
 
 
 def _get_editions() -> QuerySet[Edition]:

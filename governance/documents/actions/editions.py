@@ -19,7 +19,7 @@ from governance.exceptions import ActionError, raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.models import CLOSED, Appointment, Body, Document, Edition, Person, Post, Submission
-from governance.signals import record_changed
+from governance.signals import edition_copied, record_changed
 from governance.states import EditionState
 from signpost.errors import ErrorDetail
 
@@ -167,6 +167,7 @@ def begin_edition(
     """Create a draft edition and its page. It follows the document's latest adopted edition.
 
     The page is empty, unless `copy_current` is set and `current_text` finds a text to start from.
+    `copy_current` also copies the findings of a JSNA or the judgements of a self-evaluation.
     """
     with chain.write_transaction():
         raise_if_errors(validate_begin_edition(by=by, document=document, period=period))
@@ -203,7 +204,7 @@ def create_draft(
             source = current_text(document) if copy_current else None
             page = _create_page(document, title=title, slug=f"{document.slug}-{slug}", owner=owner, source=source)
         comments.subscribe(page, owner)
-        return create_edition(
+        edition = create_edition(
             document=document,
             slug=slug,
             title=title,
@@ -214,6 +215,9 @@ def create_draft(
             period_ends=period_ends,
             provenance=provenance,
         )
+        if copy_current:
+            edition_copied.send(sender=Edition, edition=edition, by=by)
+        return edition
 
 
 def current_text(document: Document) -> GovernedPage | None:

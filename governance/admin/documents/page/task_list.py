@@ -12,7 +12,9 @@ from governance.admin.documents.page.facts import EditionFacts, SharedFacts
 from governance.admin.record_urls import get_detail_url
 from governance.approvals.selectors import workshop_routes
 from governance.consultations.permissions import validate_shareable
+from governance.evidence.selectors import list_unjudged_criteria
 from governance.meetings.draft_papers.selectors import current_appendices
+from governance.models import Document
 from signpost.dates import format_date
 from signpost.errors import error_codes
 
@@ -59,6 +61,10 @@ def list_tasks(facts: SharedFacts) -> list[DraftTask]:
     """Return the tasks in order, with links to the forms that the user may fill in."""
     workshop = _workshop(facts)
     for_lead = [workshop, _people(facts), _implications(facts), _papers(facts), _submit(facts, workshop)]
+    if facts.edition.document.kind == Document.Kind.SEF:
+        for_lead.insert(0, _judgements(facts))
+    elif facts.edition.document.kind == Document.Kind.JSNA:
+        for_lead.insert(0, _findings(facts))
     if not facts.is_lead:
         for_lead = [replace(task, url="") for task in for_lead]
     return [_text(facts), *for_lead]
@@ -103,6 +109,26 @@ def _text(facts: SharedFacts) -> DraftTask:
         return DraftTask(title, Status.NEEDS_CHANGES, hint, url, "Edit text")
     saved_on = timezone.localdate(edition.page.latest_revision_created_at)
     return DraftTask(title, Status.SAVED, f"Last saved on {format_date(saved_on)}.", url)
+
+
+def _judgements(facts: SharedFacts) -> DraftTask:
+    title = "Judgements"
+    url = reverse("evidence_admin:edition", args=[facts.edition.pk])
+    missing = list_unjudged_criteria(facts.edition)
+    if not missing:
+        return DraftTask(title, Status.SAVED, "Every criterion has a judgement. Check that each is up to date.", url)
+    names = "; ".join(f"{criterion.number}. {criterion.title}" for criterion in missing)
+    is_started = facts.edition.judgements.filter(is_removed=False).exists()
+    status = Status.IN_PROGRESS if is_started else Status.NOT_STARTED
+    return DraftTask(title, status, f"Not judged: {names}.", url, "Record judgements")
+
+
+def _findings(facts: SharedFacts) -> DraftTask:
+    title = "Key findings"
+    url = reverse("evidence_admin:edition", args=[facts.edition.pk])
+    if count := facts.edition.findings.filter(is_removed=False).count():
+        return DraftTask(title, Status.SAVED, f"{count} finding{pluralize(count)}. Check that each is up to date.", url)
+    return DraftTask(title, Status.OPTIONAL, "Add the findings that a plan’s priorities can cite.", url)
 
 
 def _comments(facts: EditionFacts) -> list[DraftTask]:

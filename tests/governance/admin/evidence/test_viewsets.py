@@ -42,18 +42,32 @@ def test_a_finding_is_published_with_its_public_indicators(lead, client, jsna):
 
 
 @pytest.mark.slow
-def test_a_second_judgement_replaces_the_first(lead, client, initial_data):
+def test_a_sef_already_in_force_gets_judgements_and_then_needs_a_reason_to_change_one(lead, client, initial_data):
     sef = initial_data["sef"]
-    url = reverse("judgements_admin:record", args=[sef.pk, initial_data["criterion"].pk])
-    lead.post(url, {"rating": Judgement.Rating.STRENGTH, "reasons": "Waits are short."})
-    assert lead.post(
-        url, {"rating": Judgement.Rating.IMPROVE, "reasons": "Waits are long."}, follow=True
-    ).redirect_chain
+    criterion = initial_data["criterion"].pk
+    url = lead.get(f"/admin/evidence/editions/{sef.pk}/judgements/{criterion}/").url
+    lead.post(url, {f"rating_{criterion}": Judgement.Rating.STRENGTH, f"reasons_{criterion}": "Waits are short."})
+    assert "Corrected on" not in client.get(sef.get_absolute_url()).text
+
+    change = {f"rating_{criterion}": Judgement.Rating.IMPROVE, f"reasons_{criterion}": "Waits are long."}
+    assert lead.post(url, change).status_code == 422
+    lead.post(url, change | {"reason": "Copied from the wrong row."})
 
     page = client.get(sef.get_absolute_url()).text
     assert "Area for improvement" in page
+    assert "Corrected on" in page
     assert "Waits are short." not in page
     assert sef.judgements.get().history.count() == 2
+    assert lead.get(f"/admin/evidence/remove/judgement/{sef.judgements.get().pk}/").url == url
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("given", "missing"), [("rating", "reasons"), ("reasons", "rating")])
+def test_half_a_judgement_is_sent_back(lead, initial_data, given, missing):
+    criterion = initial_data["criterion"].pk
+    url = reverse("evidence_admin:edition", args=[initial_data["sef"].pk])
+    response = lead.post(url, {f"{given}_{criterion}": "strength", f"{missing}_{criterion}": ""})
+    assert response.context["form"].has_error(f"{missing}_{criterion}", "required")
 
 
 @pytest.mark.slow

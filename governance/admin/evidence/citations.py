@@ -1,0 +1,38 @@
+"""The screen that moves a lead officer's citations to the JSNA and self-evaluation in force."""
+
+from functools import partial
+from typing import cast
+
+from django import forms
+from django.http import HttpRequest, HttpResponse
+from django.urls import reverse
+from django.utils import timezone
+
+from governance.admin.base import form_view
+from governance.admin.form_pages import post_data, process_form
+from governance.documents.drafting.permissions import get_led_bodies
+from governance.evidence import actions, replacements
+from governance.models import Person
+
+
+def list_own_replacements(request: HttpRequest) -> list[replacements.Replacement]:
+    return replacements.list_replacements(get_led_bodies(request.user), timezone.localdate())
+
+
+@form_view
+def move(request: HttpRequest, by: Person | None) -> HttpResponse:
+    found = list_own_replacements(request)
+    unmatched = [each for each in found if each.new is None]
+    return process_form(
+        request,
+        forms.Form(post_data(request)),
+        partial(actions.move_citations, by=cast(Person, by)),  # `form_view` refuses a POST without a person
+        title="Move citations",
+        crumbs=[("Evidence", reverse("evidence_admin:index"))],
+        blocking_errors=[],
+        success="Citations moved.",
+        next_url=request.path if unmatched else "",
+        template="evidence/move",
+        matched=[each for each in found if each.new],
+        unmatched=unmatched,
+    )
