@@ -7,6 +7,7 @@ from django.utils import timezone
 
 from governance import permissions
 from governance.admin.dashboard import (
+    carry_over,
     committees,
     conditions,
     data_protection,
@@ -80,6 +81,7 @@ def _clerk_sources(bodies: list[Body], clerk: Person, on: date) -> list[TaskSour
 
 def _lead_officer_sources(bodies: list[Body], on: date) -> list[TaskSource]:
     return [
+        carry_over.completed_original_tasks(bodies, on),
         evidence.citation_tasks(bodies, on),
         rounds.review_tasks(bodies, on),
         rounds.open_round_tasks(bodies),
