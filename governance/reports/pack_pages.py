@@ -11,6 +11,7 @@ from governance.audit import versions
 from governance.coproduction import selectors as coproduction_selectors
 from governance.documents import selectors as document_selectors
 from governance.documents.selectors import DocumentOverview
+from governance.evidence import snapshot as sef_snapshot
 from governance.exports import decision_notice, formatting
 from governance.files import snapshot_html
 from governance.indicators.selectors import load_series
@@ -98,10 +99,9 @@ def document(shelf: DocumentOverview) -> Outline:
     if findings := edition.findings.filter(is_removed=False):
         rows = tuple((each.title, _marked(each.detail, each.is_invented)) for each in findings)
         parts.append(Table("Key findings", ("Finding", "Detail"), rows))
-    if judgements := edition.judgements.filter(is_removed=False).select_related("criterion"):
+    if sef_snapshot.is_summary(edition) and (judgements := sef_snapshot.list_judgements(edition)):
         judged = tuple(
-            (each.criterion.title, each.get_rating_display(), _marked(each.reasons, each.is_invented))
-            for each in judgements
+            (each.heading, each.get_rating_display(), _marked(each.reasons, each.is_invented)) for each in judgements
         )
         parts.append(Table("Judgements", ("Criterion", "Judgement", "Reasons"), judged))
     return _outline(edition.title, shelf.on, [*parts, *_changes(history)])

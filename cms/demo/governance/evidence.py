@@ -4,6 +4,11 @@ The first finding and the national documents come from the briefing note of 13 M
 The other findings, the judgements and the choice of evidence for each priority are invented.
 """
 
+from django.utils import timezone
+
+from governance.documents.actions import editions
+from governance.documents.drafting.selectors import get_leads
+from governance.documents.next_edition import suggest_details
 from governance.evidence import actions
 from governance.ledger.actors import Command
 from governance.models import Edition, Indicator, InspectionCriterion, Judgement, NationalDocument, Priority
@@ -32,6 +37,11 @@ JUDGEMENTS = (
     (10, Rating.DEVELOPING, "We audit EHC plans each term, but are slow to act on what we find.", ()),
     (11, Rating.DEVELOPING, "Joint training has started, but has not reached every school.", (2,)),
 )
+# The judgements that differ in the next edition's draft.
+NEW_JUDGEMENTS = (
+    (3, Rating.DEVELOPING, "Schools now share one standard for support, but some do not yet meet it."),
+    (11, Rating.STRENGTH, "Joint training has reached every school."),
+)
 
 
 def load() -> None:
@@ -59,6 +69,22 @@ def load() -> None:
     for priority in Priority.objects.filter(is_removed=False):
         evidence = [item for item, numbers in cited if priority.number in numbers]
         actions.set_citations(priority=priority, evidence=evidence, by=BY)
+    _draft_next_sef(sef)
+
+
+def _draft_next_sef(last: Edition) -> None:
+    period = suggest_details(last, timezone.localdate())["period"]
+    draft = editions.begin_edition(
+        document=last.document,
+        title=f"SEND self-evaluation {period}",
+        period=period,
+        copy_current=True,
+        provenance=Edition.Provenance.INVENTED,
+        by=get_leads(last)[0],
+    )
+    for number, rating, reasons in NEW_JUDGEMENTS:
+        criterion = InspectionCriterion.objects.get(number=number, is_removed=False)
+        actions.save_judgement(edition=draft, criterion=criterion, rating=rating, reasons=reasons, by=BY)
 
 
 def _add_national_documents() -> tuple[NationalDocument, NationalDocument]:

@@ -38,7 +38,7 @@ def test_a_new_sef_starts_from_the_approved_judgements_and_names_missing_ones(le
     url = reverse("evidence_admin:edition", args=[draft.pk])
     lead.post(url, {f"rating_{criterion.pk}": "developing", f"reasons_{criterion.pk}": "Waits have grown."})
     assert draft.judgements.get().rating == "developing"
-    assert "Last edition: Strength Waits are short." in officers.text(lead.get(url))
+    assert "Last edition: Strength Waits are short." in officers.words(lead.get(url))
     check = lead.get(reverse("governance_admin:edition-submit", args=[draft.pk])).text
     assert "100. Transport is safe" in check
     assert criterion.title not in check
@@ -84,6 +84,6 @@ def test_a_reworded_finding_is_matched_two_editions_later(cast, lead, priority):
     actions.save_finding(edition=third, finding=copy, title="Demand has doubled", by=BY)
     approval_rounds.adopt(cast, third)
 
-    page = officers.text(lead.post(reverse("evidence_admin:move"), follow=True))
+    page = officers.words(lead.post(reverse("evidence_admin:move"), follow=True))
     assert {each.cited for each in priority.citations.filter(is_removed=False)} == {copy, dropped}
     assert "“Buses are late”, which is not in jsna 2092" in page

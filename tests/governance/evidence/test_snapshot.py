@@ -11,11 +11,13 @@ from governance.bodies.actions.appointments import appoint
 from governance.data_protection.actions import erase
 from governance.decisions.actions import send_changes
 from governance.documents import approval_status, draft_diff, text_diff
+from governance.documents.selectors import get_document_overview
 from governance.evidence import actions, selectors, snapshot
 from governance.exceptions import ActionError
 from governance.exports import edition as edition_export
-from governance.models import Post, Withholding
+from governance.models import Condition, Post, Withholding
 from governance.redaction.actions import withhold
+from governance.reports import pack_pages
 from governance.states import Outcome
 from governance.text_corrections import actions as corrections
 from signpost.exports.outline import GENERATED
@@ -42,6 +44,11 @@ def test_the_public_page_shows_the_approved_judgements_once(client, sef):
     assert f'id="judgement-{sef.judgements.get().pk}"' in page
 
 
+def test_the_inspection_pack_has_the_judgements_once(sef):
+    outline = pack_pages.document(get_document_overview(sef.document))
+    assert str(outline.parts).count("Waits are short.") == 1
+
+
 def test_downloads_mark_the_judgements_so_that_an_import_does_not_repeat_them(sef):
     for outline in (edition_export.for_officer(sef), build_outline(sef.page.specific)):
         assert "Waits are short." in str(outline.parts).partition(GENERATED)[2]
@@ -54,7 +61,7 @@ def test_judgements_are_locked_until_a_condition_needs_a_change(cast, sef, crite
     with raises_code(ActionError, "judgements_locked"):
         judge(draft, criterion, "developing")
 
-    conditions = [making.condition(changes_text=True, suspensive=True)]
+    conditions = [making.condition(changes_text=True, discharging=Condition.Discharging.CHAIR)]
     decision = approval_rounds.decide(cast, draft, Outcome.APPROVED_WITH_CONDITIONS, conditions=conditions)
     judge(draft, criterion, "developing")
     sent = send_changes.send_for_sign_off(decision=decision, by=cast.lead)
