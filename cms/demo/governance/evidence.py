@@ -7,11 +7,11 @@ The other findings, the judgements and the choice of evidence for each priority 
 from django.utils import timezone
 
 from governance.documents.actions import editions
-from governance.documents.drafting.selectors import get_leads
 from governance.documents.next_edition import suggest_details
 from governance.evidence import actions
 from governance.ledger.actors import Command
-from governance.models import Edition, Indicator, InspectionCriterion, Judgement, NationalDocument, Priority
+from governance.models import Edition, Indicator, InspectionCriterion, Judgement, NationalDocument, Post, Priority
+from governance.permissions import holders
 
 BY = Command("demo")
 Rating = Judgement.Rating
@@ -73,14 +73,15 @@ def load() -> None:
 
 
 def _draft_next_sef(last: Edition) -> None:
-    period = suggest_details(last, timezone.localdate())["period"]
+    today = timezone.localdate()
+    period = suggest_details(last, today)["period"]
     draft = editions.begin_edition(
         document=last.document,
         title=f"SEND self-evaluation {period}",
         period=period,
         copy_current=True,
         provenance=Edition.Provenance.INVENTED,
-        by=get_leads(last)[0],
+        by=holders(post=Post.LEAD_OFFICER, body=last.document.overseen_by, on=today)[0],
     )
     for number, rating, reasons in NEW_JUDGEMENTS:
         criterion = InspectionCriterion.objects.get(number=number, is_removed=False)

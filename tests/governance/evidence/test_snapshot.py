@@ -67,10 +67,11 @@ def test_judgements_are_locked_until_a_condition_needs_a_change(cast, sef, crite
     sent = send_changes.send_for_sign_off(decision=decision, by=cast.lead)
 
     [change] = text_diff.between(submitted, sent).changed
-    assert (change.before, change.after) == ("Judgement: Strength", "Judgement: Developing")
+    assert (change.before, change.after) == ("How we rate ourselves: Strength", "How we rate ourselves: Developing")
     assert criterion.title in change.section
 
 
+@pytest.mark.usefixtures("clerk")
 def test_an_edit_after_approval_is_public_only_once_its_correction_is_accepted(client, cast, sef, criterion, priority):
     judge(sef, criterion, "developing", "Waits are <shorter>.", by=cast.lead)
     correction = corrections.send_correction(edition=sef, reason="A slip", by=cast.lead)
@@ -85,6 +86,7 @@ def test_an_edit_after_approval_is_public_only_once_its_correction_is_accepted(c
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("clerk")
 def test_whoever_edited_a_judgement_cannot_check_its_correction(cast, sef, criterion):
     second = making.person("Second lead", signs_in=True)
     appoint(person=second, body=cast.board, post=Post.LEAD_OFFICER, valid_from=making.LONG_AGO, by=BY)
