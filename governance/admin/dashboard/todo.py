@@ -85,4 +85,5 @@ def _lead_officer_sources(bodies: list[Body], on: date) -> list[TaskSource]:
         evidence.citation_tasks(bodies, on),
         rounds.review_tasks(bodies, on),
         rounds.open_round_tasks(bodies),
+        rounds.outturn_tasks(bodies, on),
     ]
