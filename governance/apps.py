@@ -19,6 +19,7 @@ class GovernanceConfig(AppConfig):
         from governance.ledger import erasure_triggers
         from governance.ledger.actors import register_sqlite_functions
         from governance.packs.signal_handlers import update_packs
+        from governance.plan.actions.strategy import copy_links
         from governance.rounds import signal_handlers as owner_links
         from governance.signals import edition_copied, priority_copied
         from signpost import reserved_urls
@@ -30,6 +31,7 @@ class GovernanceConfig(AppConfig):
         connection_created.connect(erasure_triggers.register_sqlite_functions)
         priority_copied.connect(copy_citations)
         edition_copied.connect(copy_evidence)
+        priority_copied.connect(copy_links)
         post_save.connect(update_packs, sender="governance.LedgerEntry")
         post_migrate.connect(_install_triggers, sender=self)
         # These need a deleted account's person, so they come before it is unlinked.

@@ -1,5 +1,6 @@
 """Adapters for governance records, plans and indicators."""
 
+from collections import Counter
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from datetime import date
@@ -13,9 +14,16 @@ from django.utils import timezone
 from governance.indicators import units
 from governance.indicators.dfe import Extract
 from governance.indicators.values import Unit, format_value, suppress
-from governance.models import BoardReport, Decision, Edition, Meeting
+from governance.models import BoardReport, Decision, Edition, Meeting, PlanYear
 from governance.models.decisions.decision import NOT_STATED
-from governance.plan.selectors import NO_UPDATE, STATUS_LABELS, ActionProgress, PriorityProgress
+from governance.plan.selectors import (
+    NO_UPDATE,
+    STATUS_LABELS,
+    ActionProgress,
+    PriorityProgress,
+    actions_in,
+    current_years,
+)
 from governance.reports.selectors import reports
 from governance.signals import record_changed
 from governance.states import HAS_MET
@@ -104,3 +112,10 @@ def format_figure(figure: float, unit: str, *, public: bool = True) -> str:
 
 def guess_unit(self: Extract) -> str:
     return units.guess_unit(self) or Unit.NUMBER
+
+
+def find_fullest_plan(years: list[PlanYear], day: date) -> PlanYear | None:
+    """Return the running plan with the most actions. Return the main plan if they tie or none is running."""
+    current = current_years(day, years=years)
+    sizes = Counter(actions_in(current).values_list("priority__year", flat=True))
+    return max(current, key=lambda year: sizes[year.pk], default=None)

@@ -1,6 +1,6 @@
 """Index the strategies and plans in force, their priorities, and open consultations, as the public reads them.
 
-The daily refresh picks up the dates on which an edition takes effect and a consultation opens or closes.
+The daily refresh picks up the dates on which an edition takes effect or ends, and a consultation opens or closes.
 """
 
 from collections.abc import Collection
@@ -77,7 +77,7 @@ def _build_strategy(document: Document, edition: Edition, pin: Pin | None) -> Se
         kind=STRATEGY,
         url=(edition if pin or prior else document).get_absolute_url(),
         title=document.title,
-        summary=document.summary,
+        summary=f"{document.summary} {edition.age_notice(timezone.localdate())}".strip(),
         other_names=pin.title if pin else edition.title,
         terms=document.get_kind_display(),
         body=f"{document.summary}\n{text}",
@@ -89,12 +89,9 @@ def build_priority_documents(pks: Collection[int] | None) -> list[SearchDocument
     """Return the priorities of the approved, public plans that are running, or else of the latest one."""
     today = timezone.localdate()
     with reader.unredacted(), reader.as_the_public(reader.Redactor()):
-        approved = plans.approved_years(today)
-        main = plans.current_year(today, years=approved)
-        current = [year for year in approved if year == main or year.starts_on <= today <= year.ends_on]
         return [
             _build_priority(year, progress)
-            for year in current
+            for year in plans.current_years(today)
             if not (year.edition.is_withheld or year.edition.document.is_withheld)
             for progress in plans.priorities_with_progress(year, today)
             if (pks is None or progress.priority.pk in pks) and not progress.priority.is_withheld
@@ -103,13 +100,14 @@ def build_priority_documents(pks: Collection[int] | None) -> list[SearchDocument
 
 def _build_priority(year: PlanYear, progress: plans.PriorityProgress) -> SearchDocument:
     priority = progress.priority
+    name = f"{year} (ended)" if year.edition.has_ended() else str(year)
     actions = (f"{each.action.title}\n{each.action.description}" for each in progress.actions)
     return SearchDocument(
         id=f"{PRIORITY}:{priority.pk}",
         kind=PRIORITY,
         url=priority.get_absolute_url(),
         title=priority.title,
-        summary=f"{year}, priority {priority.number}. {opening_sentences(priority.description)}".strip(),
+        summary=f"{name}, priority {priority.number}. {opening_sentences(priority.description)}".strip(),
         terms="Council plan priority",
         body="\n".join((priority.description, priority.origin, *actions)),
         reach="city",

@@ -269,6 +269,9 @@ _PLAN_AND_EVIDENCE = {
         inspectioncriterion="an inspection criterion",
         nationaldocument="a national document",
     ),
+    "document.strategy_linked": "changed the strategy that {what} delivers",
+    "document.main_plan_changed": "changed whether {what} is the main plan",
+    "priority.matched": "changed the section of the strategy matched to {what}",
     "planamendment.created": "amended the plan: {what}",
     "planaction.reassigned": "changed the owner of: {what}",
     "planaction.listings_linked": "changed the Local Offer listings linked to: {what}",
@@ -296,6 +299,7 @@ _PLAN_AND_EVIDENCE = {
     "indicator.reading_deleted": "deleted a reading of {what}",
     "findingindicator.created": "cited an indicator in a finding: {what}",
     "findingindicator.removed": "removed an indicator from a finding: {what}",
+    "judgement.criterion_kept": "kept the criterion’s earlier wording for: {what}",
     "citation.created": "added a link: {what}",
     "citation.removed": "removed a link: {what}",
 }

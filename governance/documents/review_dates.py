@@ -21,7 +21,7 @@ class Review:
 
     @property
     def is_overdue(self) -> bool:
-        return self.edition.review_due_on is not None and self.edition.review_due_on < self.on
+        return self.edition.is_review_overdue(self.on)
 
     @property
     def is_due(self) -> bool:

@@ -36,6 +36,11 @@ class Document(Ledgered):
     overseen_by = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="documents")
     review_months = models.PositiveSmallIntegerField("review cycle", null=True, blank=True, help_text="In months.")
     is_discarded = models.BooleanField("discarded", default=False)
+    # Only an action plan uses these two.
+    delivers = models.ForeignKey(
+        "self", verbose_name="strategy", null=True, blank=True, on_delete=models.PROTECT, related_name="+"
+    )
+    is_main_plan = models.BooleanField("main plan", default=False)
 
     DISCARDED = Q(is_discarded=True)
     objects = UndiscardedManager()  # type: ignore[misc]  # django-stubs forbids what Django allows
@@ -113,6 +118,38 @@ class Edition(Ledgered):
         """Return whether the edition's own end date is before `on`."""
         return self.period_ends is not None and self.period_ends < on
 
+    def has_ended(self, on: date | None = None) -> bool:
+        """Return whether it is a plan whose last day has passed. Other documents apply until they are replaced."""
+        if not self.document_id or not self.is_past_its_end(on or timezone.localdate()):
+            return False
+        return self.document.kind == Document.Kind.ACTION_PLAN
+
+    def is_review_overdue(self, on: date) -> bool:
+        due_on = self.review_due_on
+        return due_on is not None and due_on < on
+
+    def age_notice(self, on: date) -> str:
+        """Tell a reader that the current edition has ended or that its review is late. Return "" if neither is so."""
+        sentences = []
+        if self.period_ends and self.is_past_its_end(on):
+            last_day = format_date(self.period_ends)
+            if self.has_ended(on):
+                return f"This plan ended on {last_day}."
+            sentences.append(f"This was due to end on {last_day}. It applies until a new version is approved.")
+        if self.review_due_on and self.is_review_overdue(on):
+            sentences.append(f"Its review was due by {format_date(self.review_due_on)} and is late.")
+        return " ".join(sentences)
+
+    @property
+    def status_label(self) -> str:
+        """Today's status in a few words."""
+        if self.state == EditionState.IN_FORCE:
+            if self.has_ended():
+                return "Ended"
+            if self.is_review_overdue(timezone.localdate()):
+                return "In force, review overdue"
+        return self.get_state_display()
+
     @property
     def review_due_on(self) -> date | None:
         """The review date that was entered, or else one review cycle after the edition came into force.
@@ -154,6 +191,8 @@ class Edition(Ledgered):
                 return "No longer in force: it ended, and no edition took its place."
             case EditionState.ADOPTED if self.effective_on is None or self.effective_on > on:
                 return "Adopted, not in force yet."
+            case EditionState.IN_FORCE | EditionState.ADOPTED if self.has_ended(on):
+                return self.age_notice(on)
             case EditionState.IN_FORCE | EditionState.ADOPTED:
                 parts = ["In force"]
             case _:

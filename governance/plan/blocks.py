@@ -35,6 +35,7 @@ class PlanPriorityBlock(LiveBlock):
                 "title": str(priority),
                 "url": priority.get_absolute_url(),
                 "year": priority.year.label,
+                "has_ended": priority.year.edition.has_ended(),
                 "description": priority.description,
                 "status": str(progress.status),
                 "status_label": str(progress.status_label),

@@ -14,7 +14,7 @@ from governance.indicators.selectors import load_series
 from governance.indicators.series import Point, Series
 from governance.indicators.values import format_value, suppress
 from governance.models import Indicator, Measure, Outturn, PlanYear, Priority, ReportingRound, RoundFigures
-from governance.plan.selectors import revisions_of
+from governance.plan.selectors import approved_years, revisions_of
 from governance.plan.trajectory import Target, Trajectory, Verdict
 
 # Shown for context, from before the plan began.
@@ -33,6 +33,8 @@ class MeasureProgress:
     verdict: Verdict
     # Whether a revised edition changed the targets. The verdict then gives the first ones.
     is_revised: bool = False
+    # The targets that other running plans set for the same indicator. The verdict's reason ends with this.
+    other_targets: str = ""
 
     @property
     def title(self) -> str:
@@ -148,11 +150,41 @@ def describe_revision(measure: Measure, now: Trajectory, earlier: Iterable[Measu
     )
 
 
+def _list_shared_measures(year: PlanYear, measures: list[Measure], as_at: date) -> list[Measure]:
+    """Return the measures of the same indicators in the other public plans that are running."""
+    if year.ends_on < as_at:
+        return []
+    shared = (
+        Measure.objects.filter(indicator__in=[each.indicator_id for each in measures], is_removed=False)
+        .exclude(priority__year__edition__document=year.edition.document_id)
+        .select_related("priority__year")
+    )
+    running = [each for each in shared if each.priority.year.starts_on <= as_at <= each.priority.year.ends_on]
+    if not running:
+        return []
+    public = [each for each in approved_years(as_at) if not each.edition.is_withheld]
+    return [each for each in running if each.priority.year in public]
+
+
+def _describe_other_targets(measure: Measure, own: Trajectory, shared: list[Measure], *, public: bool) -> str:
+    """Explain why another plan may give the same figure a different verdict, or return "" if none measures it."""
+    sentences = []
+    for other in shared:
+        if other.indicator_id == measure.indicator_id:
+            year = other.priority.year
+            target = build_trajectory(other, year, own.unit, public=public).targets[-1]
+            sentences.append(f"“{year}” is judged against its own target of {target}.")
+    if not sentences:
+        return ""
+    return " ".join([f"This plan aims for {own.targets[-1]}.", *sentences])
+
+
 def _group(
-    year: PlanYear, measures: Iterable[Measure], all_series: dict[int, Series], as_at: date, public: bool
+    year: PlanYear, measures: list[Measure], all_series: dict[int, Series], as_at: date, public: bool
 ) -> ByPriority:
     grouped = defaultdict(list)
     earlier_measures = list_earlier_measures(year)
+    shared = _list_shared_measures(year, measures, as_at)
     for measure in measures:
         series = all_series[measure.indicator_id]
         if public and not (measure.indicator.is_public and series.indicator.is_public):
@@ -165,7 +197,9 @@ def _group(
         verdict = trajectory.judge(points[-1] if points else None, as_at)
         if revision := describe_revision(measure, trajectory, earlier_measures, public=public):
             verdict = replace(verdict, reason=f"{verdict.reason} {revision}")
+        if other_targets := _describe_other_targets(measure, trajectory, shared, public=public):
+            verdict = replace(verdict, reason=f"{verdict.reason} {other_targets}")
         grouped[measure.priority_id].append(
-            MeasureProgress(measure, series.indicator, trajectory, points, verdict, bool(revision))
+            MeasureProgress(measure, series.indicator, trajectory, points, verdict, bool(revision), other_targets)
         )
     return grouped

@@ -253,24 +253,23 @@ def revisions_of(year: PlanYear, as_at: date | None = None) -> list[PlanYear]:
 
 
 def current_year(as_at: date | None = None, *, years: list[PlanYear] | None = None) -> PlanYear | None:
-    """Return the main approved plan: the annual one that covers `as_at`, another that does, or else the latest.
+    """Return the main plan, which is the first of `current_years`."""
+    return next(iter(current_years(as_at, years=years)), None)
 
+
+def current_years(as_at: date | None = None, *, years: list[PlanYear] | None = None) -> list[PlanYear]:
+    """Return the approved plans that cover `as_at`: the one chosen as the main plan, the annual one, then the rest.
+
+    If there are none, return the last to end, or else the first to start.
     Pass the result of `approved_years` as `years` to avoid querying it twice.
     """
     years = approved_years(as_at) if years is None else years
     day = as_at or timezone.localdate()
-    running = [year for year in years if year.starts_on <= day <= year.ends_on]
-    return next(chain((year for year in running if year.is_annual), running, years), None)
-
-
-def find_fullest_plan(years: list[PlanYear], day: date) -> PlanYear | None:
-    """Return the running plan with the most actions. Return the main plan if they tie or none is running."""
-    main = current_year(day, years=years)
-    running = [year for year in years if year.starts_on <= day <= year.ends_on]
-    if len(running) < 2:
-        return main
-    sizes = Counter(actions_in(running).values_list("priority__year", flat=True))
-    return max(running, key=lambda year: (sizes[year.pk], year == main))
+    if running := [year for year in years if year.starts_on <= day <= year.ends_on]:
+        return sorted(running, key=lambda year: (not year.edition.document.is_main_plan, not year.is_annual))
+    if ended := [year for year in years if year.ends_on < day]:
+        return [max(ended, key=lambda year: (year.ends_on, year.edition.document.is_main_plan))]
+    return sorted(years, key=lambda year: year.starts_on)[:1]
 
 
 def plans_in_force() -> list[PlanYear]:

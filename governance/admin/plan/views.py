@@ -19,6 +19,7 @@ from governance.permissions import validate_partnership_officer
 from governance.plan import listings, measures, selectors
 from governance.plan.actions import progress as progress_actions
 from governance.plan.actions import revisions, years
+from governance.plan.actions.strategy import validate_link
 from governance.plan.permissions import validate_plan_amender, validate_plan_editor, validate_unlocked
 from governance.rounds import selectors as rounds
 
@@ -57,6 +58,7 @@ def year(request: HttpRequest, pk: int) -> HttpResponse:
         next_plan=selectors.find_next_plan(plan_year),
         next_plan_label=get_next_plan_label(plan_year),
         completed_earlier=selectors.completed_earlier(plan),
+        may_link=not get_blocking_errors(validate_link, by=by, year=plan_year),
         may_restart=not get_blocking_errors(years.validate_restart, by=by, year=plan_year),
         is_public=plan_year in selectors.approved_years(),
         **context,

@@ -18,6 +18,7 @@ from governance.admin.plan.corrections import CORRECTION_SCREENS
 from governance.admin.plan.measure_forms import MeasureForm
 from governance.admin.plan.navigation import crumbs_to, detail_url
 from governance.admin.plan.next_plan.views import next_plan
+from governance.admin.plan.strategy import STRATEGY_SCREEN
 from governance.documents.actions import editions
 from governance.models import Ambition, Measure, Milestone, Person, PlanAction, PlanYear, Priority
 from governance.plan import selectors
@@ -83,6 +84,7 @@ class YearViewSet(PlanViewSet):
             button="Save draft plan",
             success="Draft plan saved.",
         ),
+        STRATEGY_SCREEN,
         FormScreen(
             "revise",
             "<int:pk>/revise/",
@@ -106,7 +108,7 @@ class YearViewSet(PlanViewSet):
     ]
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[PlanYear]:
-        return PlanYear.objects.select_related("edition")
+        return PlanYear.objects.select_related("edition__document")
 
     def get_index_view_kwargs(self, **kwargs: Any) -> dict[str, Any]:
         return super().get_index_view_kwargs(verbose_name_plural="plans", **kwargs)
@@ -118,7 +120,7 @@ class YearViewSet(PlanViewSet):
         return row.label
 
     def status_column(self, row: PlanYear) -> str:
-        return row.edition.get_state_display()
+        return row.edition.status_label
 
     def get_row_url(self, row: PlanYear, by: Person | None) -> str:
         return detail_url(row)

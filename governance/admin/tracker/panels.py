@@ -45,7 +45,7 @@ def _render_plans(bodies: frozenset[int] | None, today: date) -> SafeString:
         years = plan_selectors.approved_years()
         main = plan_selectors.current_year(years=years)
         plans = {}
-        for year in years:
+        for year in sorted(years, key=lambda year: year != main):
             if year == main or year.ends_on >= today:
                 priorities = plan_selectors.priorities_with_progress(year)
                 plans[year] = [(each, len(plan_selectors.overdue_actions([each]))) for each in priorities]

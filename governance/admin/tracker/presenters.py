@@ -155,7 +155,7 @@ class _Tracker:
         return row
 
     def _build_edition_row(self, edition: Edition) -> Row:
-        row = Row(edition.document, edition.title, get_detail_url(edition), edition.get_state_display())
+        row = Row(edition.document, edition.title, get_detail_url(edition), edition.status_label)
         row.is_exempt = subject_of(edition) in self.exempt
         row.step = get_step(edition)
         if edition.state == EditionState.IN_FORCE:

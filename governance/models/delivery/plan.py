@@ -130,6 +130,8 @@ class Priority(Versioned):
     title = models.CharField(max_length=255)
     description = models.TextField(blank=True)
     origin = models.TextField("why it is a priority", blank=True)
+    # The `section_key` of the part of the strategy that it delivers. The boards do not approve this.
+    strategy_section = models.CharField(max_length=64, blank=True, editable=False)
     # The first version of the same priority in the previous plan.
     retained_from = models.ForeignKey("self", null=True, blank=True, on_delete=models.PROTECT, related_name="+")
     is_removed = models.BooleanField("removed", default=False)

@@ -460,7 +460,15 @@ _MEMBERS = (
 _DELIVERY = (
     _of_edition("PlanYear", "summary", "title", "revision_reason", is_copied=True),
     _of_plan("Ambition", "text", parent=("planyear", "year"), year="year"),
-    _of_plan("Priority", "title", "description", "origin", parent=("planyear", "year"), year="year"),
+    _of_plan(
+        "Priority",
+        "title",
+        "description",
+        "origin",
+        parent=("planyear", "year"),
+        year="year",
+        never_public={"strategy_section": "a hash"},
+    ),
     _of_plan(
         "PlanAction",
         "title",

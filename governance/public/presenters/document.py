@@ -41,6 +41,11 @@ class DocumentPage:
         return self.overview.document.kind == Document.Kind.STRATEGY
 
     @property
+    def age_notice(self) -> str:
+        current = self.overview.in_force
+        return current.age_notice(self.overview.on) if current else ""
+
+    @property
     def text(self) -> PublicText | None:
         """The text that the page describes."""
         return self.approved or self.draft

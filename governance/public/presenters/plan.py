@@ -55,11 +55,24 @@ class Overview:
 
     @cached_property
     def behind(self) -> list[ActionProgress]:
-        return [each for each in self.actions if each.is_overdue or each.status == Status.RED]
+        return [each for each in self.actions if each.is_overdue or each.is_past_first_due or each.status == Status.RED]
 
     @cached_property
     def overdue(self) -> list[ActionProgress]:
         return [each for each in self.actions if each.is_overdue]
+
+    @cached_property
+    def carried(self) -> list[ActionProgress]:
+        return [each for each in self.actions if each.action.is_carried]
+
+    @cached_property
+    def still_late(self) -> list[ActionProgress]:
+        return [each for each in self.actions if each.is_past_first_due]
+
+    @property
+    def has_status(self) -> bool:
+        """Whether any action has been reported on, in this plan or before it was carried over."""
+        return any(status != NO_UPDATE for status in self.counts)
 
     @cached_property
     def recently_updated(self) -> list[ActionProgress]:

@@ -8,6 +8,7 @@ from django.views.decorators.http import require_safe
 from governance.coproduction import selectors as coproduction_selectors
 from governance.documents import approval_status
 from governance.documents import selectors as document_selectors
+from governance.documents.extracts import find_extracts
 from governance.evidence import selectors as evidence_selectors
 from governance.exports import edition as edition_export
 from governance.files import storage
@@ -15,8 +16,8 @@ from governance.ledger import visibility
 from governance.models import Document, Edition, KeptFile, PinnedFile
 from governance.prior_approvals import selectors as prior_approvals
 from governance.public import open_consultations, route_steps
-from governance.public.extracts import find_extracts
 from governance.public.presenters import document as presenters
+from governance.public.presenters.delivery import list_edition_plans, load_delivery
 from governance.public.slugs import get_by_slug
 from governance.public.views.versions import load_versions
 from governance.redaction import report_files
@@ -48,6 +49,7 @@ def document(request: HttpRequest, document: str) -> HttpResponse:
     current = [overview.in_force, *(each for each, _ in entry.routes)]
     context = {
         "entry": entry,
+        "delivery": load_delivery(found.pk, overview.on) if overview.in_force else None,
         "extracts": find_extracts(entry.text.pin.html) if entry.text and entry.is_strategy else None,
         "consultations": open_consultations.list_for_document(found.pk),
         "coproduced": coproduced,
@@ -73,12 +75,13 @@ def edition(request: HttpRequest, document: str, edition: str) -> HttpResponse:
         "has_file": prior and prior_approvals.is_available(prior.file),
         "public": public,
         "route": route,
+        "plans": list_edition_plans(public),
         "text_versions": load_versions(found.pk, timezone.localdate()) if public.pin else [],
         "corrections": correction_selectors.list_corrections(public.pin),
         "formats": available_formats(),
         "has_coproduction": coproduction_selectors.has_public_record(public.edition),
         "findings": evidence_selectors.list_findings(public.edition) if kind == Document.Kind.JSNA else (),
-        "judgements": evidence_selectors.list_judgements(public.edition) if kind == Document.Kind.SEF else (),
+        "judgements": evidence_selectors.get_judgement_summary(public.edition) if kind == Document.Kind.SEF else None,
     }
     return render(request, "governance/documents/edition.html", context)
 

@@ -13,7 +13,9 @@ from governance.documents import approval_status, text_diff
 from governance.evidence.selectors import get_priority_evidence
 from governance.ledger import corrections
 from governance.models import Ambition, Decision, PlanYear, ReportingRound
+from governance.outturn.selectors import find_outturn
 from governance.plan import listings, measures, selectors
+from governance.plan.strategy import find_public_strategy
 from governance.public.cache import cache_as_public
 from governance.public.presenters.plan import SHORT_LABELS, Overview, Timeline, count_measures, group_origins
 from governance.rounds.selectors import get_open_round
@@ -23,7 +25,7 @@ from governance.rounds.selectors import get_open_round
 def current(request: HttpRequest) -> HttpResponse:
     today = timezone.localdate()
     years = _load_years(today)
-    plan_year = _load_fullest_plan(today)
+    plan_year = selectors.current_year(today, years=years)
     return _render_year(request, plan_year, years) if plan_year else render(request, "governance/plan/no_plan.html")
 
 
@@ -39,6 +41,7 @@ def priority(request: HttpRequest, year: str, number: int) -> HttpResponse:
     context = _load_priority_context(year, number, today)
     plan_year, progress = context["year"], selectors.priority_progress(context["priority"])
     context = context | {
+        **_build_plan_context(plan_year, today),
         "progress": progress,
         "overview": Overview(progress.actions, _load_rounds(plan_year)),
         "round_corrections": _load_round_corrections(plan_year),
@@ -58,16 +61,13 @@ _load_rounds = cache_as_public(selectors.closed_rounds)
 _load_open_round = cache_as_public(get_open_round)
 _load_revisions = cache_as_public(selectors.revisions_of)
 _load_measures = cache_as_public(measures.for_plan)
+_load_outturn = cache_as_public(find_outturn)
+_load_strategy = cache_as_public(find_public_strategy)
 
 
 @cache_as_public
 def _load_years(today: date) -> list[PlanYear]:
     return selectors.approved_years(today, years=_load_all_years())
-
-
-@cache_as_public
-def _load_fullest_plan(today: date) -> PlanYear | None:
-    return selectors.find_fullest_plan(_load_years(today), today)
 
 
 @cache_as_public
@@ -113,16 +113,30 @@ def _find_year(slug: str, years: list[PlanYear]) -> PlanYear:
     raise Http404
 
 
+def _build_plan_context(year: PlanYear, today: date) -> dict[str, Any]:
+    """Return the facts that a plan's page shares with its priorities' pages."""
+    return {
+        "year": year,
+        "has_started": year.starts_on <= today,
+        "has_ended": year.ends_on < today,
+        "main_plan": selectors.current_year(today, years=_load_years(today)),
+        "outturn": _load_outturn(year, today),
+        "strategy": _load_strategy(year.edition.document.delivers_id, today),
+    }
+
+
 def _render_year(request: HttpRequest, year: PlanYear, years: list[PlanYear]) -> HttpResponse:
     today = timezone.localdate()
     plan, rounds = _load_progress(year, today), _load_rounds(year)
-    running = [each for each in years if each.starts_on <= today <= each.ends_on]
+    others = [each for each in years if each != year]
+    running = [each for each in others if each.starts_on <= today <= each.ends_on]
+    previous = next((each for each in years if each.key == year.follows_id), None)
     by_priority = _load_measures(year, today)
     context = {
-        "year": year,
-        "has_ended": year.ends_on < today,
-        "running": running,
-        "other_years": [each for each in years if each != year and each not in running],
+        **_build_plan_context(year, today),
+        "previous_outturn": _load_outturn(previous, today) if previous else None,
+        "other_current": running,
+        "other_years": [each for each in others if each not in running],
         "overview": Overview([action for each in plan for action in each.actions], rounds),
         "round_corrections": _load_round_corrections(year),
         "open_round": _load_open_round(year),

@@ -101,17 +101,6 @@ def test_one_new_update_does_not_make_an_old_status_look_fresh(read, plan, secon
         assert note in read(plan.year)
 
 
-def test_our_plan_opens_the_running_plan_with_the_most_actions(client, cast, plan, initial_data):
-    longer = initial_data["longer"]
-    action = {"priority": longer.priorities.get(), "due_on": longer.ends_on, "reason": "Needed.", "by": cast.lead}
-
-    amendments.add_action(title="Job fair", **action)
-    assert f'href="{plan.year.get_absolute_url()}" aria-current' in client.get("/plan/").text
-
-    amendments.add_action(title="Job club", **action)
-    assert f'href="{longer.get_absolute_url()}" aria-current' in client.get("/plan/").text
-
-
 def test_a_card_has_the_first_public_measure_and_the_priority_has_each_chart(client, read, plan):
     page = read(plan.year)
 

@@ -6,8 +6,8 @@ from django.urls import resolve
 
 from cms.models import StrategyPage
 from governance.coproduction import actions as coproduction
+from governance.documents.extracts import find_extracts
 from governance.models import Post, Withholding
-from governance.public.extracts import find_extracts
 from governance.public.glossary import find_terms
 from governance.redaction.actions import withhold
 from tests.factories.governance import council_officer
