@@ -2,6 +2,7 @@
 
 import hashlib
 from copy import copy
+from dataclasses import dataclass
 from typing import Any
 
 from django import forms
@@ -14,6 +15,13 @@ OLD_WORDING_STAYS = (
     "If the old wording has been published, it stays public. "
     "To get a name removed, ask the monitoring officer to redact the record, and do not repeat the name here."
 )
+
+
+@dataclass(frozen=True, slots=True)
+class Fold:
+    title: str
+    fields: list[forms.BoundField]
+    is_open: bool
 
 
 class BaseActionForm(forms.Form):

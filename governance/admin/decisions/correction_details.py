@@ -1,6 +1,5 @@
 """The details that Correct folds away. They can be changed until a decision is confirmed."""
 
-from dataclasses import dataclass
 from typing import Any
 
 from django import forms
@@ -22,13 +21,6 @@ SECTIONS = {
     "Earlier decision": ("kind", "concerns"),
     "Alternatives and other details": ("alternatives", "minute_number", "effective_on", "amended", "shortfall_reason"),
 }
-
-
-@dataclass(frozen=True, slots=True)
-class Fold:
-    title: str
-    fields: list[forms.BoundField]
-    is_open: bool
 
 
 def build_fields(decision: Decision) -> dict[str, forms.Field]:

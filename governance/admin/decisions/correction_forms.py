@@ -8,7 +8,7 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from governance.admin.base_forms import BaseCorrectionForm
+from governance.admin.base_forms import BaseCorrectionForm, Fold
 from governance.admin.decisions import correction_details, resolution_wording
 from governance.admin.decisions.forms import QueriesMixin
 from governance.admin.external.forms import build_publication_field
@@ -99,7 +99,7 @@ class CorrectDecisionForm(QueriesMixin, BaseCorrectionForm):
         return [field for field in super().visible_fields() if field.name not in self.folded]
 
     @property
-    def folds(self) -> list[correction_details.Fold]:
+    def folds(self) -> list[Fold]:
         to_show = set(self.errors)
         if self.is_bound:
             to_show.update(self.changed_data)
@@ -110,7 +110,7 @@ class CorrectDecisionForm(QueriesMixin, BaseCorrectionForm):
         folds = []
         for title, names in correction_details.SECTIONS.items():
             if shown := [self[name] for name in names if name in self.folded]:
-                folds.append(correction_details.Fold(title, shown, is_open=not to_show.isdisjoint(names)))
+                folds.append(Fold(title, shown, is_open=not to_show.isdisjoint(names)))
         return folds
 
     @cached_property

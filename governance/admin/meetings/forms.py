@@ -8,16 +8,20 @@ from django.conf import settings
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from governance.admin.base import get_current_person
-from governance.admin.base_forms import ActionModelForm, BaseActionForm, BaseCorrectionForm, ReasonForm
+from governance.admin.base import get_blocking_errors, get_current_person
+from governance.admin.base_forms import ActionModelForm, BaseActionForm, BaseCorrectionForm, Fold, ReasonForm
 from governance.admin.fields import ClockInput, DayInput, MeetingChoiceField, set_queryset
 from governance.admin.meetings.correction_effects import find_effects
 from governance.exceptions import ActionError
+from governance.meetings.actions.schedule import validate_schedule
 from governance.meetings.details import carry_details
-from governance.models import Body, Meeting, Minutes, Submission
+from governance.models import Body, Meeting, Minutes, Person, Submission
 from governance.models.meeting_fields import DETAIL_FIELDS
 from governance.models.meetings import MET
 from governance.states import MeetingState
+from signpost.errors import ErrorDetail, error_codes
+
+_MAX_DATES = 12  # a year of monthly meetings
 
 
 def _add_detail_fields(form: forms.Form) -> None:
@@ -28,22 +32,68 @@ def _add_detail_fields(form: forms.Form) -> None:
 
 
 class MeetingForm(forms.Form):
-    """The date and details of a new meeting. Given a `submission`, the meeting is for that submission's board."""
+    """The dates of new meetings, and the details they share. A `submission` gets one meeting, of its own board."""
 
     body = forms.ModelChoiceField(Body.objects.none(), empty_label=None, label="Committee or board")
     day = forms.DateField(widget=DayInput(), label="Date")
     begins = forms.TimeField(widget=ClockInput(), label="Start time", initial=time(14, 0))
     in_the_past = forms.BooleanField(required=False, label="This meeting has already taken place")
 
-    def __init__(self, *args: Any, bodies: QuerySet[Body], submission: Submission | None = None, **kwargs: Any) -> None:
+    def __init__(
+        self,
+        *args: Any,
+        bodies: QuerySet[Body],
+        submission: Submission | None = None,
+        by: Person | None = None,
+        **kwargs: Any,
+    ) -> None:
         super().__init__(*args, **kwargs)
+        self.by = by
         _add_detail_fields(self)
         set_queryset(self, "body", bodies.filter(pk=submission.body_id) if submission else bodies)
+        self.more_days: list[str] = []
+        if submission is None:
+            self._add_more_days()
+
+    def _add_more_days(self) -> None:
+        for number in range(2, _MAX_DATES + 1):
+            name = f"day_{number}"
+            self.fields[name] = forms.DateField(widget=DayInput(), label=f"Date {number}", required=False)
+            self.more_days.append(name)
+
+    def visible_fields(self) -> list[forms.BoundField]:
+        return [field for field in super().visible_fields() if field.name not in self.more_days]
 
     @property
-    def starts_at(self) -> datetime:
-        moment = datetime.combine(self.cleaned_data["day"], self.cleaned_data["begins"])
-        return timezone.make_aware(moment)
+    def folds(self) -> list[Fold]:
+        if not self.more_days:
+            return []
+        fields = [self[name] for name in self.more_days]
+        is_used = any(field.value() for field in fields)
+        return [Fold("Add more dates with the same time and venue", fields, is_open=is_used)]
+
+    def clean(self) -> dict[str, Any]:
+        values = self.cleaned_data
+        if "body" not in values or "begins" not in values:
+            return values
+        self.start_times: list[datetime] = []
+        for name in ("day", *self.more_days):
+            if not values.get(name):
+                continue
+            starts_at = timezone.make_aware(datetime.combine(values[name], values["begins"]))
+            errors = self._validate_start(starts_at)
+            for message, code in zip(errors, error_codes(errors), strict=True):
+                self.add_error(name, forms.ValidationError(message, code=code))
+            self.start_times.append(starts_at)
+        return values
+
+    def _validate_start(self, starts_at: datetime) -> list[str]:
+        if starts_at in self.start_times:
+            return [ErrorDetail("You have already entered this date. Change it or clear it.", code="repeated_date")]
+        values = self.cleaned_data
+        return get_blocking_errors(
+            validate_schedule, body=values["body"], starts_at=starts_at, by=self.by, in_the_past=values["in_the_past"]
+        )
 
 
 class MeetingDateForm(BaseActionForm):

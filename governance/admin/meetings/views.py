@@ -1,5 +1,6 @@
 """Views for scheduling and running meetings."""
 
+from datetime import datetime
 from functools import partial
 from typing import Any
 
@@ -46,22 +47,24 @@ def meetings(request: HttpRequest) -> HttpResponse:
 
 @form_view
 def schedule(request: HttpRequest, by: Person | None) -> HttpResponse:
-    """Schedule a meeting. With `?submission=`, schedule it for that draft's board and add the draft to the agenda."""
+    """Schedule meetings. With `?submission=`, schedule one for that draft's board and add the draft to the agenda."""
     submission = _requested_submission(request)
     bodies = list_buttons.get_schedulable_bodies(by)
-    meeting_form = MeetingForm(request.POST or None, bodies=bodies, submission=submission, initial=request.GET.dict())
+    meeting_form = MeetingForm(
+        request.POST or None, bodies=bodies, submission=submission, by=by, initial=request.GET.dict()
+    )
     if submission:
         errors = get_blocking_errors(meeting_base.validate_clerk, body=submission.body, by=by)
     else:
         errors = [] if bodies else ["Only the clerk of a committee or board can schedule its meetings."]
     if by and meeting_form.is_valid():
         values = {name: meeting_form.cleaned_data[name] for name in ("body", "in_the_past", *DETAIL_FIELDS)}
-        create = partial(_schedule, submission, starts_at=meeting_form.starts_at, by=by, **values)
-        added = f" “{submission.passage.edition}” is on the agenda." if submission else ""
-        if created := run_action(
-            request, f"Meeting scheduled.{added}{dates.ambiguous_time_warning(meeting_form.starts_at)}", create
-        ):
-            return redirect("governance_admin:meeting", created.pk)
+        start_times = sorted(meeting_form.start_times)
+        create = partial(_schedule, submission, start_times, by=by, **values)
+        if created := run_action(request, _describe_scheduled(submission, start_times), create):
+            if len(created) > 1:
+                return redirect("governance_admin:meetings")
+            return redirect("governance_admin:meeting", created[0].pk)
     return render_admin(
         request,
         "meetings/schedule",
@@ -83,11 +86,22 @@ def _requested_submission(request: HttpRequest) -> Submission | None:
 
 
 @transaction.atomic
-def _schedule(submission: Submission | None, *, by: Person, **values: Any) -> Meeting:
-    created = schedule_actions.schedule_meeting(by=by, **values)
+def _schedule(
+    submission: Submission | None, start_times: list[datetime], *, by: Person, **values: Any
+) -> list[Meeting]:
+    created = [schedule_actions.schedule_meeting(starts_at=start, by=by, **values) for start in start_times]
     if submission:
-        agenda.list_item(meeting=created, submission=submission, by=by)
+        agenda.list_item(meeting=created[0], submission=submission, by=by)
     return created
+
+
+def _describe_scheduled(submission: Submission | None, start_times: list[datetime]) -> str:
+    message = "Meeting scheduled."
+    if len(start_times) > 1:
+        message = f"{len(start_times)} meetings scheduled."
+    if submission:
+        message += f" “{submission.passage.edition}” is on the agenda."
+    return message + "".join(map(dates.ambiguous_time_warning, start_times))
 
 
 @read_only_view

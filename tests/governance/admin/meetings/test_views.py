@@ -46,6 +46,46 @@ def test_a_clerk_schedules_a_meeting_and_puts_an_item_on_its_agenda(cast, clerk)
     assert meeting.agenda.get().title == "Any other business"
 
 
+def test_a_years_meetings_share_a_local_time_and_details(cast, clerk):
+    year = timezone.localdate().year + 1
+    days = {"day": f"{year}-01-15", "day_2": f"{year}-11-15", "day_12": f"{year}-06-15"}
+    shared = {"body": cast.board.pk, "begins": "18:00", "place": "Room 2", "access_arrangements": "Hearing loop"}
+
+    response = clerk.post(reverse("governance_admin:meeting-new"), shared | days, follow=True)
+
+    starts = [timezone.localtime(each.starts_at) for each in Meeting.objects.order_by("starts_at")]
+    assert [(start.month, start.hour) for start in starts] == [(1, 18), (6, 18), (11, 18)]
+    assert set(Meeting.objects.values_list("place", "access_arrangements")) == {("Room 2", "Hearing loop")}
+    assert "3 meetings scheduled" in officers.text(response)
+
+
+def test_each_bad_date_has_its_own_error_and_none_is_saved(cast, clerk):
+    url = reverse("governance_admin:meeting-new")
+    year = timezone.localdate().year + 1
+    shared = {"body": cast.board.pk, "begins": "18:00"}
+    clerk.post(url, shared | {"day": f"{year}-03-15"})
+    days = {
+        "day": f"{year}-01-15",
+        "day_2": f"{year}-01-15",
+        "day_3": f"{year}-02-31",
+        "day_4": f"{year}-03-15",
+        "day_5": "2020-01-15",
+    }
+
+    response = clerk.post(url, shared | days)
+
+    codes = {name: errors[0].code for name, errors in response.context["form"].errors.as_data().items()}
+    assert codes == {
+        "day_2": "repeated_date",
+        "day_3": "invalid",
+        "day_4": "duplicate_meeting",
+        "day_5": "date_in_past",
+    }
+    assert "<details open>" in response.text
+    assert all(f'name="{name}" value="{day}"' in response.text for name, day in days.items())
+    assert Meeting.objects.count() == 1
+
+
 def test_non_clerk_sees_error_instead_of_form(cast):
     response = officers.signed_in(cast.chair).get(reverse("governance_admin:meeting-new"))
 
