@@ -67,6 +67,8 @@ def _add_local_details(details: dict[str, Any], guide: GuidePage) -> None:
     _add_answers(guide)
     local = details[guide.slug]
     guide.reviewed_on = date.fromisoformat(local["reviewed_on"])
+    if "review_by" in local:
+        guide.review_by = date.fromisoformat(local["review_by"])
     guide.looked_after_by = local["owner"]
     guide.statutory += local.get("statutory", [])
     services = Service.objects.in_bulk(local["services"], field_name="slug")

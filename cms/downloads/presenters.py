@@ -14,6 +14,7 @@ from governance.documents.pages import GovernedPage
 from governance.exports.edition import get_marking
 from governance.plan import snapshot as plan_snapshot
 from governance.states import EditionState
+from localoffer.models import GuidePage
 from signpost.dates import format_date
 from signpost.exports.outline import CONTROL_ATTRIBUTE, GENERATED, Outline
 from signpost.exports.page_text import prepare_text
@@ -29,6 +30,8 @@ def build_outline(page: Page) -> Outline:
     parts = [f'<div class="summary">{linebreaks(summary, autoescape=True)}</div>', *map(_render_block, draft.body)]
     saved = page.latest_revision_created_at
     status = _describe_status(page) + (f" Last saved on {format_date(timezone.localdate(saved))}." if saved else "")
+    if isinstance(draft, GuidePage) and (warning := draft.review_warning):
+        status += f" {warning}"
     language = page.locale.language_code
     return Outline(
         draft.title,

@@ -1,6 +1,7 @@
 """Wagtail pages: the Local Offer landing page, the guide index and guides."""
 
 import re
+from datetime import timedelta
 from functools import lru_cache
 from html import unescape
 from typing import Any
@@ -19,8 +20,9 @@ from localoffer.models.fields import GuideBodyField, Lines
 from localoffer.models.services.listing import AGE, Service
 from localoffer.models.taxonomy import Term
 from search.crisis.rules.phrases import is_crisis_service
+from search.lib import dates
 from signpost.blocks.panels import WordImportPanel
-from signpost.caching.page_tree import CachedPrivacyMixin, private_pages_q
+from signpost.caching.page_tree import CachedPrivacyMixin, get_language_codes, private_pages_q
 from signpost.pages.approval import PageApprovalMixin
 from signpost.pages.indexing import SkippableIndexingMixin
 from signpost.reserved_urls import OrdinaryPageMixin
@@ -30,6 +32,8 @@ _END_OF_PARAGRAPH = re.compile(r"</(?:p|li|h\d|td|th|tr)>")
 _LINE_BREAK = re.compile(r"<br/?>\n?|\n?<[uo]l\b[^>]*>\n?")
 _GLOSSARY = '<h2 id="words-used-here">'
 _SOURCES_HEADING = "official sources"
+# Editors have this long after a guide's review date before families are warned.
+_REVIEW_GRACE = timedelta(days=90)
 # My list holds UUIDs. A guide's is this one plus its primary key, so it survives a change of slug.
 _LIST_ID_BASE = UUID("7c1f52e6-93ab-8d40-b5e7-61a400000000").int
 # A guide's names are public, unlike the other text that is checked for crisis phrases.
@@ -224,6 +228,18 @@ class GuidePage(CachedPrivacyMixin, PageApprovalMixin, SkippableIndexingMixin, P
         """Whether the guide is about danger or abuse, as the editor chose or else as its names suggest."""
         override: bool | None = self.is_about_danger
         return _is_crisis_service((self.title, *self.also_called)) if override is None else override
+
+    @property
+    def review_warning(self) -> str:
+        """A warning if the guide, or the English guide that it translates, is long past its review date."""
+        review_dates = [self.review_by]
+        if self.locale_id and get_language_codes()[self.locale_id] != settings.LANGUAGE_CODE:
+            english = GuidePage.objects.live().in_english().filter(translation_key=self.translation_key)
+            review_dates.extend(english.values_list("review_by", flat=True))
+        due = min(filter(None, review_dates), default=None)
+        if due is None or dates.today() - due <= _REVIEW_GRACE:
+            return ""
+        return f"This guide may be out of date. It was due for review in {due:%B %Y}."
 
     @property
     def html(self) -> str:

@@ -37,6 +37,10 @@ class SavedGuide:
         return f"{settings.SITE_URL}{self.href}"
 
     @property
+    def review_warning(self) -> str:
+        return self.guide.review_warning
+
+    @property
     def offline_html(self) -> Markup:
         """The guide's text, without its links or the IDs that would clash with another guide's."""
         html = "".join(block.render() for block in self.guide.body if block.block_type in _OFFLINE_BLOCKS)

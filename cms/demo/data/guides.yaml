@@ -69,7 +69,8 @@ complex-health-needs:
   owner: SEND team
 days-out-and-family-holidays:
   services: [penny-lantern-grants, relaxed-film-mornings]
-  reviewed_on: '@today-25'
+  reviewed_on: '@today-485'
+  review_by: '@today-120'
   owner: Children's disability team
 disability-discrimination-and-reasonable-adjustments:
   services: [straight-answers-free-independent-advice-about-send, wrenvoice-someone-to-speak-up-with-you]

@@ -317,6 +317,7 @@ def test_publishing_sets_the_review_date(shipped, time_machine, name, today, due
     get(name).page.latest_revision.publish()
 
     assert GuidePage.objects.get().review_by == due
+    assert not GuidePage.objects.get().review_warning
     assert not get(name).is_edited
 
 

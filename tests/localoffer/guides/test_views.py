@@ -1,9 +1,12 @@
 """Guide pages, the guide index and the Local Offer landing page."""
 
 import re
+from datetime import date, timedelta
 
 import pytest
+from wagtail.models import Locale
 
+from cms.downloads.presenters import build_outline
 from localoffer.imports.actions.run import import_services
 from localoffer.models import GuidePage
 from localoffer.search.query_string import QueryString, without_postcodes
@@ -31,6 +34,22 @@ def test_external_links_send_no_referrer(client):
 
 def test_guide_shows_review_date_and_owner(client):
     assert "Last reviewed on 1 October 2026 by Health team." in text(page(client, "/local-offer/guides/sleep/"))
+
+
+def test_a_guide_long_past_its_review_date_says_so_in_translations_and_downloads(client, settings):
+    warning = "This guide may be out of date. It was due for review in December 2026."
+    guide = GuidePage.objects.get(slug="sleep")
+    polish = guide.copy_for_translation(Locale.objects.get_or_create(language_code="pl")[0], copy_parents=True)
+    guide.review_by = date(2026, 12, 1)
+    guide.save_revision().publish()
+    settings.TODAY = guide.review_by + timedelta(days=90)
+    assert warning not in text(page(client, guide.address))
+
+    settings.TODAY += timedelta(days=1)
+
+    assert warning in text(page(client, guide.address).select_one("[lang=en] > .govuk-warning-text"))
+    assert polish.review_warning == warning
+    assert warning in build_outline(guide).standing
 
 
 def test_guide_lists_related_services(client):

@@ -47,6 +47,12 @@ def test_the_offline_copy_has_the_text_unless_it_is_about_danger(client, guide):
     assert page(client, MY_LIST).select(".govuk-exit-this-page")
 
 
+def test_the_offline_copy_warns_of_an_overdue_review(client, guide):
+    GuidePage.objects.update(review_by="2026-01-01")
+
+    assert "This guide may be out of date" in text(page(client, OFFLINE).select_one(".card"))
+
+
 def test_a_private_guide_is_not_named_and_cannot_be_added(client, guide):
     PageViewRestriction.objects.create(page=guide, restriction_type="login")
 
