@@ -28,6 +28,7 @@ from localoffer.models import (
     Term,
     Webhook,
 )
+from localoffer.models.services.availability import match_out_of_date
 from localoffer.models.services.listing import IS_PUBLISHED, IS_PUBLISHED_OR_HIDDEN, IS_REGISTER_ONLY, is_over
 from localoffer.permissions import has_active_permission
 from localoffer.reports.selectors import find_unpublished_years
@@ -143,6 +144,12 @@ LISTINGS = (
         "Never confirmed",
         "never confirmed",
         lambda today: IS_PUBLISHED & Q(checked_on__isnull=True) & ~IS_REGISTER_ONLY & ~is_over(today),
+    ),
+    TaskType(
+        "availability",
+        "Availability out of date",
+        "with availability that is out of date",
+        lambda today: IS_PUBLISHED & match_out_of_date(today) & ~is_over(today),
     ),
     TaskType(
         "unmapped",
@@ -298,7 +305,7 @@ def count_school_term_tasks(*, today: date) -> Iterator[tuple[int, str, str, str
     # The task starts on the day that the last known term comes within the notice period.
     if unknown := school_calendar().find_unknown_day(today, today + TERM_DATES_NOTICE + timedelta(days=1)):
         description = f"to add: term-time and holiday clubs have no dates from {format_date(unknown)}"
-        yield 1, "school year", description, "schoolterm:index"
+        yield 1, "school year", description, "schoolterm:add"
 
 
 def find_overdue_reports(*, today: date) -> Iterator[tuple[str, str, str]]:

@@ -11,6 +11,7 @@ from wagtail.admin.forms import WagtailAdminModelForm, WagtailAdminPageForm
 from localoffer.admin_base.concurrent_edits import ConcurrentEditForm
 from localoffer.models.reports import CoverageRow
 from localoffer.models.taxonomy import Term
+from search.lib import dates
 
 
 class TermTree(forms.CheckboxSelectMultiple):
@@ -119,6 +120,18 @@ class ListingForm(ConcurrentEditForm, TermsForm):
         self.initial["seen"]["terms"] = {name: self.initial[name] for name in self.vocabularies.values()}
         if self.instance._state.adding and "kind" in self.fields:
             clear_default_type(self)
+        if "waiting_as_of" in self.fields and self.instance.availability.is_out_of_date:
+            self.fields["waiting_as_of"].help_text = "Out of date. Check with the provider, then enter today’s date."
+
+    def save(self, commit: bool = True) -> Any:
+        has_new_availability = self._is_edited("waiting_open") or self._is_edited("waiting_weeks")
+        if has_new_availability and not self._is_edited("waiting_as_of"):
+            self.instance.waiting_as_of = dates.today()
+        return super().save(commit=commit)
+
+    def _is_edited(self, name: str) -> bool:
+        """Unlike `changed_data`, this ignores a concurrent edit that was merged in."""
+        return name in self.fields and getattr(self.instance, name) != self.initial.get(name)
 
     def clean(self) -> dict[str, Any]:
         cleaned = super().clean() or self.cleaned_data

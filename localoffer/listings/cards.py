@@ -49,6 +49,7 @@ from localoffer.models import (
     ServiceAtLocation,
     Tier,
 )
+from localoffer.models.services.availability import Availability, get_availability
 from localoffer.schedules.closures import describe_imminent_closures, serialize_closures
 from localoffer.schedules.day_runs import join_day_runs
 from localoffer.schedules.descriptions import describe_pattern, describe_season, future_start, is_upcoming, one_off_day
@@ -96,8 +97,8 @@ def build_card(service: Service, *, on: date) -> Mapping[str, str]:
         "when": format_times(get_schedules(service), on),
         "not_on": format_cancellations(service, on),
         "closures": serialize_closures(get_cancellations(service, on)),
-        "waiting": format_availability(service),
-        "must_wait": _classify_wait(service),
+        "waiting": format_availability(service, on),
+        "must_wait": _classify_wait(get_availability(service, on)),
         "booking": get_booking(service),
         "alert": service.alert,
         "referral": "Referral needed" if needs_referral(service) else "",
@@ -125,10 +126,10 @@ def build_card(service: Service, *, on: date) -> Mapping[str, str]:
     return {name: str(text) for name, text in fields.items() if text}
 
 
-def _classify_wait(service: Service) -> str:
-    if service.waiting_open is False:
+def _classify_wait(availability: Availability) -> str:
+    if availability.is_full:
         return FULL
-    return _WAITING_LIST if service.waiting_weeks else ""
+    return _WAITING_LIST if availability.weeks else ""
 
 
 def write_access(service: Service, venues: Collection[ServiceAtLocation], on: date) -> dict[str, str]:
@@ -240,12 +241,17 @@ def summarise_prices(service: Service, current: list[CostOption]) -> str:
     return text
 
 
-def format_availability(service: Service) -> str:
+def format_availability(service: Service, on: date | None = None) -> str:
     """Return a listing's wait. Advice that is open to anyone has no spaces to offer."""
+    availability = get_availability(service, on) if on else service.availability
     is_advice = service.kind == Kind.HELPLINE or (service.kind == Kind.SERVICE and service.tier == Tier.UNIVERSAL)
-    if is_advice and service.waiting_open and not service.waiting_weeks:
+    if is_advice and availability.is_open and not availability.weeks:
         return ""
-    return format_wait(service.waiting_open, service.waiting_weeks, service.waiting_as_of)
+    return describe_availability(availability)
+
+
+def describe_availability(availability: Availability) -> str:
+    return availability.warning or format_wait(availability.is_open, availability.weeks, availability.as_of)
 
 
 def format_wait(is_open: bool | None, weeks: int | None, as_of: date | None) -> str:

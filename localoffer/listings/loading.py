@@ -25,6 +25,7 @@ from localoffer.models import (
     ServiceAtLocation,
     Term,
 )
+from localoffer.models.services.availability import AVAILABILITY_COLUMNS
 from signpost.caching.lookups import cache_until_changed
 from signpost.transactions import batched
 
@@ -37,7 +38,7 @@ CONFIDENTIAL = subquery("confidential")
 WANTED_OR_CONFIDENTIAL = subquery("wanted_or_confidential")
 SUMMARY_FIELDS = (
     "slug", "name", "kind", "organization", "email", "fees", "carer", "minimum_age", "maximum_age", "maximum_age_with_plan",
-    "waiting_open", "waiting_weeks", "waiting_as_of", "flagged_on", "status", "description", "plan", "diagnosis", "referral",
+    *AVAILABILITY_COLUMNS, "flagged_on", "status", "description", "plan", "diagnosis", "referral",
     "alternate_name", "booking", "also_called", "is_about_danger", "is_place_to_go", "photo", "drawing",
 )  # fmt: skip
 PAGE_RELATIONS = ("terms", "schedules", "answers", "languages", "service_areas")

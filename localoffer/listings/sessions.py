@@ -11,8 +11,8 @@ from django.db.models import Q, QuerySet
 from localoffer.listings.cards import (
     FLAGGED_WARNING,
     SCHOOL_DATES,
+    describe_availability,
     format_contact,
-    format_wait,
     read_access,
     write_access,
 )
@@ -163,6 +163,7 @@ def present_slots(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[Listi
             continue
         service, mask, href = listings[slot.service_id]
         ages = describe_ages(service)
+        availability = service.availability
         cost = SessionPrices(service, slot.starts.date()).format(slot.details, slot.day_code)
         sessions.append(
             ListingSession(
@@ -173,7 +174,7 @@ def present_slots(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[Listi
                 place=mask(format_place(slot.venue, slot.locations, is_online=slot.is_online)),
                 ages=mask(slot.details.ages) or ages,
                 cost=mask(cost),
-                is_full=service.waiting_open is False,
+                is_full=availability.is_full,
                 miles=slot.miles,
                 is_public_holiday=calendar.is_public_holiday(slot.starts.date()),
                 doubt=FLAGGED_WARNING if service.flagged_on else "" if slot.is_certain else SCHOOL_DATES,
@@ -182,8 +183,8 @@ def present_slots(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[Listi
                 addresses=tuple(map(mask, filter(None, map(format_address, slot.locations)))),
                 venue_key=mask(slot.venue),
                 key=slot.key,
-                availability=format_wait(service.waiting_open, service.waiting_weeks, service.waiting_as_of),
-                has_waiting_list=bool(service.waiting_weeks),
+                availability=describe_availability(availability),
+                has_waiting_list=bool(availability.weeks),
                 suited_ages=slot.suited_ages,
                 is_general=slot.is_general,
                 is_for_all_ages=slot.age_fit == AgeFit.ALL_AGES and not slot.details.ages,

@@ -19,6 +19,7 @@ from localoffer.models.services.listing import AGE, Service
 from localoffer.models.services.parts import ServiceAtLocation
 from localoffer.models.services.time_checks import TimeChecked
 from localoffer.when.reader import parse_days
+from signpost.dates import AcademicYear
 
 # An Open Referral UK day code, such as "MO" or "2SA".
 DAY = re.compile(r"([+-]?\d{1,2})?(MO|TU|WE|TH|FR|SA|SU)", re.IGNORECASE)
@@ -351,6 +352,9 @@ TO_CONFIRM = "Check with your school"
 
 
 class SchoolTermQuerySet(models.QuerySet["SchoolTerm"]):
+    def in_year(self, year: AcademicYear) -> "SchoolTermQuerySet":
+        return self.filter(ends_on__range=(year.first, year.last))
+
     def to_confirm(self) -> "SchoolTermQuerySet":
         return self.filter(note=TO_CONFIRM)
 
@@ -379,6 +383,16 @@ class SchoolTerm(models.Model):
 
     def __str__(self) -> str:
         return f"{self.name} ({self.starts_on} to {self.ends_on})"
+
+    def clean(self) -> None:
+        if self.starts_on and self.ends_on and self.ends_on < self.starts_on:
+            error = ValidationError("The end date cannot be before the start date.", code="ends_before_start")
+            raise ValidationError({"ends_on": error})
+
+    @property
+    def school_year(self) -> AcademicYear:
+        """The year in which it ends, because an autumn term can start in August."""
+        return AcademicYear.containing(self.ends_on)
 
 
 class BankHoliday(models.Model):

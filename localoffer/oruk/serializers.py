@@ -79,7 +79,9 @@ class ServiceSerializer:
         changed = self.changes.get(service.pk)
         organization = self.organization_of(service)
         values = nest_by_api_path({field.name: getattr(service, field.name) for field in API_FIELDS})
-        waiting = format_waiting(service.waiting_open, service.waiting_weeks, service.waiting_as_of)
+        availability = service.availability
+        waiting = availability.warning or format_waiting(availability.is_open, availability.weeks, availability.as_of)
+        values["send"]["waiting"] |= {"open": availability.is_open, "weeks": availability.weeks}
         values["fees"] = get_fees(service)
         values["wait_time"] = append_generated_text(service.wait_time, waiting)
         values["send"] |= {

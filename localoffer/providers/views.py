@@ -17,6 +17,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from localoffer.exceptions import ActionError
+from localoffer.listings.cards import format_wait
 from localoffer.listings.link_checker import get_broken_links
 from localoffer.listings.presenters.listing import present_listing
 from localoffer.models import Flag, Patch, PatchRow, Provider, RowState, Service
@@ -294,6 +295,7 @@ def availability(request: HttpRequest, provider: Provider, slug: str) -> HttpRes
             return _redirect_after_update(service, action, sent)
     lead = _get_publication_notice(service, provider, quick_updates.AVAILABILITY_FIELDS)
     context = {"service": service, "lead": lead, "problem": error, "weeks": request.POST.get("weeks", "")}
+    context["last_answer"] = format_wait(service.waiting_open, service.waiting_weeks, service.waiting_as_of)
     return render(request, "localoffer/providers/places.html", context)
 
 

@@ -13,6 +13,7 @@ from django.db.models import QuerySet
 
 from localoffer.lib.combined_query import CombinedQuery, subquery
 from localoffer.models import Frequency, Kind, Location, Schedule, Service, ServiceAtLocation
+from localoffer.models.services.availability import AVAILABILITY_COLUMNS, get_availability
 from localoffer.schedules.details import DETAIL_FIELDS, NO_DETAILS, SessionDetails, get_details
 from localoffer.schedules.holiday_schemes import is_holiday_only
 from localoffer.schedules.occurrences import DAYS, SchoolCalendar, Timetable, planned_occurrences, weekdays
@@ -23,6 +24,7 @@ from localoffer.schedules.session_notes import (
 )
 from localoffer.schedules.yearly_limits import LIMIT_FIELDS
 from search.documents import DAYS as DAY_CODES
+from search.lib import dates
 from signpost.caching.lookups import cache_until_changed
 
 TIMETABLE_FIELDS = (
@@ -98,6 +100,7 @@ class Slot(NamedTuple):
 
 def load_slots(services: QuerySet[Service], first: date, last: date, calendar: SchoolCalendar) -> list[Slot]:
     """Return the sessions of `services` from `first` to `last` inclusive, with cancelled ones, in display order."""
+    today = dates.today()
     slots = []
     schedules = list(_iter_schedules(services))
     open_days: defaultdict[UUID, set[int]] = defaultdict(set)
@@ -120,6 +123,7 @@ def load_slots(services: QuerySet[Service], first: date, last: date, calendar: S
             recurrence = Recurrence.HOLIDAY_CLUB
         checksum = make_venue_checksum(locations)
         venue = _format_venue(locations[0]) if len(locations) == 1 else ""
+        must_wait = get_availability(listing, today).must_wait
         for session in sessions:
             is_certain = calendar.is_certain(schedule.season, session.starts.date())
             slots.append(
@@ -140,7 +144,7 @@ def load_slots(services: QuerySet[Service], first: date, last: date, calendar: S
                     note=note,
                     is_online=details.is_online,
                     details=details,
-                    must_wait=listing.waiting_open is False or bool(listing.waiting_weeks),
+                    must_wait=must_wait,
                 )
             )
     return sorted(slots, key=lambda slot: (slot.starts, slot.name, slot.venue, not slot.is_cancelled, slot.service_id))
@@ -245,7 +249,7 @@ def _get_query() -> CombinedQuery:
     schedules = Schedule.objects.filter(opens_at__isnull=False)
     parts: dict[str, QuerySet[Any, Any]] = {
         "services": Service.objects.filter(pk__in=wanted).values_list(
-            "id", "name", "reach", "kind", "waiting_open", "waiting_weeks"
+            "id", "name", "reach", "kind", *AVAILABILITY_COLUMNS
         ),
         "places": places.values_list("id", "service", "location"),
         "schedules": schedules.filter(service__in=wanted).values_list("id", "service", *TIMETABLE_FIELDS),

@@ -28,6 +28,7 @@ from localoffer.models import (
     ServiceAtLocation,
     Term,
 )
+from localoffer.models.services.availability import get_availability
 from localoffer.models.services.choices import NO_DIAGNOSIS, PLACE_TO_GO
 from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.privacy.masking import masked
@@ -250,9 +251,10 @@ def build_service_document(service: Service, calendar: SchoolCalendar, terms: Na
 def _get_availability_codes(service: Service, today: date) -> set[str]:
     """Return the `focus` codes for the reasons that a family could not attend now."""
     codes = set()
-    if service.waiting_open is False:
+    availability = get_availability(service, today)
+    if availability.is_full:
         codes.add(NO_SPACES)
-    if service.waiting_weeks:
+    if availability.weeks:
         codes.add(HAS_WAIT)
     if last_day(get_schedules(service), today + timedelta(days=1), is_event=service.kind == Kind.EVENT):
         codes.add(ENDING)

@@ -9,7 +9,7 @@ from django.urls import reverse
 from wagtail.images.models import AbstractImage
 
 from localoffer.listing_fields import BY_NAME, FIELDS
-from localoffer.listings.cards import format_availability, format_outside_area
+from localoffer.listings.cards import format_availability, format_outside_area, format_wait
 from localoffer.listings.freshness import Freshness, load_rules
 from localoffer.listings.pictures import choose_picture
 from localoffer.listings.presenters.confirmations import Confirmed, present_listing_confirmation
@@ -33,6 +33,7 @@ from localoffer.listings.presenters.text import normalise, paragraphs, split_int
 from localoffer.listings.presenters.wording import Wording, choose_wording, describe_ages, is_about_danger
 from localoffer.listings.questionnaire import SEN_REPORT_QUESTION
 from localoffer.models import Kind, LocationType, Service, ServiceAtLocation
+from localoffer.models.services.availability import get_availability
 from localoffer.privacy.masking import masked
 from localoffer.schedules.occurrences import SchoolCalendar, last_day
 from localoffer.schedules.timetable import Cancellation, get_cancellations, get_timetable
@@ -59,6 +60,8 @@ class Waiting:
     words: tuple[str, ...] = ()
     meanwhile: tuple[str, ...] = ()
     has_wait: bool | None = None
+    # An answer that is out of date, for whoever checks the listing.
+    old_answer: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -222,13 +225,7 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
         introduction=introduction,
         rest_of_description=rest_of_description,
         sections=_present_sections(service),
-        waiting=Waiting(
-            is_open=service.waiting_open,
-            has_wait=service.waiting_open is False or bool(service.waiting_weeks),
-            summary=format_availability(service),
-            words=paragraphs(service.wait_time),
-            meanwhile=paragraphs(service.waiting_meanwhile),
-        ),
+        waiting=_present_waiting(service, today),
         next_dates=sessions[:DATES_SHOWN_FIRST],
         more_dates=sessions[DATES_SHOWN_FIRST:MAX_DATES],
         term_dates_notice=present_term_dates_notice(service, today, calendar),
@@ -272,6 +269,21 @@ def get_related_search_links(service: Service) -> tuple[Link, ...]:
     ]
     return tuple(sorted(links, key=lambda link: "topic=" not in link.href)) or (
         Link("Everything in the Local Offer", search_url),
+    )
+
+
+def _present_waiting(service: Service, today: date) -> Waiting:
+    availability = get_availability(service, today)
+    old_answer = ""
+    if availability.is_out_of_date:
+        old_answer = format_wait(service.waiting_open, service.waiting_weeks, service.waiting_as_of)
+    return Waiting(
+        is_open=availability.is_open,
+        has_wait=availability.must_wait,
+        summary=format_availability(service, today),
+        words=paragraphs(service.wait_time),
+        meanwhile=paragraphs(service.waiting_meanwhile),
+        old_answer=old_answer,
     )
 
 

@@ -82,8 +82,9 @@ def get_booking(service: Service) -> str:
     """Return the `Booking` value to show, or "" if that is unknown or would not get a family in."""
     if not service.booking or service.is_closed or needs_referral(service):
         return ""
-    has_wait = service.waiting_open is False or bool(service.waiting_weeks)
-    if has_wait and service.booking == Booking.TURN_UP:
+    availability = service.availability
+    may_have_wait = availability.must_wait or bool(availability.warning)
+    if may_have_wait and service.booking == Booking.TURN_UP:
         return ""
     return service.booking
 

@@ -9,6 +9,7 @@ from localoffer.print_packs.selectors import erase_expired_addresses
 from localoffer.providers.actions.claims import erase_expired_claims, erase_former_providers
 from localoffer.providers.auth import delete_expired_links
 from localoffer.providers.photos import delete_unused_photos
+from localoffer.reviews.actions.availability import record_expired_availability
 from localoffer.reviews.actions.date_conflicts import flag_date_conflicts
 from localoffer.reviews.actions.hide import hide_overdue
 from localoffer.reviews.actions.request import send_review_requests
@@ -24,7 +25,8 @@ class Command(QuickStartCommand):
         "Ask providers to confirm their listings and hide overdue and expired ones. Erase commenters' contact details "
         "and print request addresses after 28 days, and old import data, sign-in links, claims and former providers' "
         "emails. Prepare scheduled imports for review, list crisis contacts that need confirming within a month, "
-        "flag imported dates that a listing's text contradicts, and refresh the search index. Run daily."
+        "flag imported dates that a listing's text contradicts, record expired availability, and refresh the search "
+        "index. Run daily."
     )
 
     def handle(self, *args: Any, **options: Any) -> None:
@@ -41,6 +43,7 @@ class Command(QuickStartCommand):
         self.stdout.write(f"{erase_former_providers(today=today)} former providers' emails erased")
         self.stdout.write(f"{delete_unused_photos()} unapproved photos deleted")
         self.stdout.write(f"{flag_date_conflicts()} listings flagged for their dates")
+        self.stdout.write(f"{record_expired_availability(today=today)} listings' availability expired")
         plans = plan_scheduled_imports(today=today)
         for plan in plans:
             self.stdout.write(f"{plan.source}: {plan.get_state_display()} {plan.error}".strip())

@@ -20,6 +20,7 @@ from localoffer.models.base import History, PreDeleteMixin, PreDeleteQuerySet, T
 from localoffer.models.fields import Lines, OldUrls, Ticks
 from localoffer.models.locations import Location, LocationType
 from localoffer.models.organisations import Organization
+from localoffer.models.services.availability import Availability, get_availability
 from localoffer.models.services.choices import (
     NO_DIAGNOSIS,
     PLACE_TO_GO,
@@ -40,6 +41,7 @@ from localoffer.models.services.choices import (
 )
 from localoffer.models.services.scenes import Scene
 from localoffer.models.taxonomy import Term
+from search.lib import dates
 from search.query import oldest_at
 
 AGE = [MinValueValidator(0), MaxValueValidator(150)]
@@ -495,6 +497,11 @@ class Service(PreDeleteMixin, Tracked, ClusterableModel):
     @property
     def is_closed(self) -> bool:
         return self.status == Status.TEMPORARILY_CLOSED
+
+    @property
+    def availability(self) -> Availability:
+        """Today's availability. Show this to the public, instead of the `waiting_` fields."""
+        return get_availability(self, dates.today())
 
     @property
     def reaches_anywhere(self) -> bool:

@@ -42,7 +42,7 @@ def test_admin_forms_use_the_field():
     editor = signed_in("Editor")
     term = {"name": "Test", "starts_on": "Monday 4 January", "ends_on": "12 Feb 2027"}
 
-    editor.post(reverse("schoolterm:add"), term)
+    editor.post(reverse("schoolterm:edit", args=[SchoolTerm.objects.first().pk]), term)
 
     assert SchoolTerm.objects.get(name="Test").starts_on == date(2027, 1, 4)
     field = editor.get(reverse("service:add")).context["form"].fields["waiting_as_of"]

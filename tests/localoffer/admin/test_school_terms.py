@@ -7,9 +7,11 @@ from bs4 import BeautifulSoup
 from django.test import Client
 from django.urls import reverse
 from icalendar import Calendar
+from wagtail.models import ModelLogEntry
 
+from localoffer.admin.school_year_form import suggest_year
 from localoffer.models import Schedule, SchoolTerm, Season
-from tests.localoffer.support.editors import dashboard_links, form_of
+from tests.localoffer.support.editors import dashboard_links, form_of, signed_in
 
 pytestmark = pytest.mark.usefixtures("council")
 SWIMMING = "/local-offer/services/saturday-swimming/"
@@ -45,7 +47,7 @@ def test_task_is_urgent_a_term_before_the_dates_run_out(editor: Client, settings
 
     settings.TODAY = date(2028, 8, 22)
 
-    assert dashboard_links(editor)[line] == reverse("schoolterm:index")
+    assert dashboard_links(editor)[line] == reverse("schoolterm:add")
     home = BeautifulSoup(editor.get(reverse("wagtailadmin_home")).content, "html.parser")
     assert "Urgent" in home.find(string=line).find_parent("ul").find_previous(["h2", "h3"]).text
 
@@ -71,3 +73,68 @@ def test_a_search_for_days_after_the_last_known_term_has_a_notice(client: Client
 
     assert NO_TERM_DATES in client.get(url, {"q": "swimming tomorrow"}).text
     assert NO_TERM_DATES not in client.get(url, {"q": "swimming today"}).text
+
+
+@pytest.mark.parametrize(
+    ("missing", "expected"),
+    [("Autumn term 2028", "2028/29"), ("2028", "2027/28"), ("Summer term 2027", "2026/27"), ("term", "2026/27")],
+)
+def test_the_next_missing_year_is_suggested(settings, missing: str, expected: str) -> None:
+    SchoolTerm.objects.filter(name__contains=missing).delete()
+
+    assert str(suggest_year(settings.TODAY)) == expected
+
+
+def test_one_form_corrects_and_extends_a_partly_entered_year(editor: Client) -> None:
+    url = reverse("schoolterm:add")
+    typed = {
+        "term-1-starts_on": "29 August 2028",
+        "term-3-starts_on": "4/1/2029",
+        "term-3-ends_on": "9/2/2029",
+        "term-4-starts_on": "19/2/2029",
+        "term-4-ends_on": "29/3/2029",
+    }
+
+    editor.post(url, form_of(editor, url) | typed)
+
+    assert list(SchoolTerm.objects.filter(ends_on__gte="2028-09-01").values_list("name", "starts_on")) == [
+        ("Autumn term 2028, first half", date(2028, 8, 29)),
+        ("Autumn term 2028, second half", date(2028, 10, 30)),
+        ("Spring term 2029, first half", date(2029, 1, 4)),
+        ("Spring term 2029, second half", date(2029, 2, 19)),
+    ]
+    assert ModelLogEntry.objects.filter(content_type__model="schoolterm").count() == 3
+
+
+@pytest.mark.parametrize(
+    ("start", "end", "field", "code"),
+    [
+        ("29/10/2029", "", "ends_on", "required"),
+        ("29/10/2029", "1/10/2029", "ends_on", "ends_before_start"),
+        ("29/10/2029", "19/12/2030", "ends_on", "wrong_year"),
+        ("29/10/2019", "19/12/2029", "starts_on", "wrong_year"),
+        ("19/10/2029", "19/12/2029", "starts_on", "overlap"),
+    ],
+)
+def test_a_bad_term_saves_nothing_and_keeps_the_answers(editor: Client, start, end, field, code) -> None:
+    url = f"{reverse('schoolterm:add')}?year=2029-30"
+    good = {"term-1-starts_on": "3/9/2029", "term-1-ends_on": "19/10/2029"}
+
+    response = editor.post(url, form_of(editor, url) | good | {"term-2-starts_on": start, "term-2-ends_on": end})
+
+    assert response.context["rows"][1].has_error(field, code)
+    assert 'value="3/9/2029"' in response.text
+    assert not SchoolTerm.objects.filter(starts_on__year=2029).exists()
+
+
+def test_a_term_in_a_full_year_can_be_split(editor: Client) -> None:
+    url = f"{reverse('schoolterm:add')}?year=2027-28"
+    extra = {"term-7-name": "July", "term-7-starts_on": "4/7/2028", "term-7-ends_on": "20/7/2028"}
+
+    editor.post(url, form_of(editor, url) | extra | {"term-6-ends_on": "30/6/2028"})
+
+    assert SchoolTerm.objects.get(ends_on="2028-07-20").name == "July"
+
+
+def test_a_moderator_cannot_enter_terms() -> None:
+    assert signed_in("Moderator").get(reverse("schoolterm:add")).url == reverse("wagtailadmin_home")

@@ -122,7 +122,8 @@ def test_listing_without_organisation_gets_a_placeholder(client):
 
 
 @pytest.mark.usefixtures("feed")
-def test_waiting_text_is_exported_and_stripped_on_import(client):
+def test_waiting_text_is_exported_and_stripped_on_import(client, settings):
+    settings.TODAY = date(2026, 11, 24)
     full = Service.objects.first()
     full.wait_time, full.waiting_open, full.waiting_weeks, full.waiting_as_of = "Ask Jo.", False, 12, date(2026, 11, 3)
     full.save()

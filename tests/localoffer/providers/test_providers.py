@@ -275,6 +275,18 @@ def test_price_label_does_not_repeat_the_payer() -> None:
     assert editable_fields.get_field("price-1").format(price) == "Child or young person, £3.20 a session"
 
 
+def test_a_provider_sees_and_renews_old_availability(signed_in: Client, swimming: Service) -> None:
+    Service.objects.update(waiting_open=True, waiting_weeks=None, waiting_as_of="2025-12-01")
+    url = url_for("provider-availability", swimming.slug)
+    assert "availability is out of date" in text(page(signed_in, url_for("provider-listing", swimming.slug)))
+    for address in (url, url_for("provider-confirm", swimming.slug)):
+        assert "Spaces available (Dec 2025). This is out of date." in text(page(signed_in, address))
+
+    send(signed_in, url, act="space", weeks="")
+
+    assert Service.objects.get(pk=swimming.pk).availability.is_open
+
+
 def test_availability_and_closure_need_no_review(signed_in: Client, client: Client, swimming: Service) -> None:
     url = url_for("provider-availability", swimming.slug)
     send(signed_in, url, act="space", weeks="")
