@@ -9,10 +9,8 @@ from wagtail.blocks import StreamValue
 from wagtail.models import Page
 
 from cms.blocks import SnapshotImageBlock
-from cms.models import ActionPlanPage
 from governance.documents.pages import GovernedPage
 from governance.exports.edition import get_marking
-from governance.plan import snapshot as plan_snapshot
 from governance.states import EditionState
 from localoffer.models import GuidePage
 from signpost.dates import format_date
@@ -36,7 +34,7 @@ def build_outline(page: Page) -> Outline:
     return Outline(
         draft.title,
         "",
-        (prepare_text("\n".join(parts) + _render_plan(draft)),),
+        (prepare_text("\n".join(parts) + _render_generated(draft)),),
         status,
         marking=get_marking(page.pk),
         language="en-GB" if language == settings.LANGUAGE_CODE else language,
@@ -46,12 +44,12 @@ def build_outline(page: Page) -> Outline:
 def build_marked_outline(draft: Page) -> Outline:
     """Return the body with every block marked, to find what each one becomes in Word."""
     parts = (_render_block(child) if _is_marked(child) else _mark(child, _render_block(child)) for child in draft.body)
-    return Outline(draft.title, "", (prepare_text("\n".join(parts) + _render_plan(draft)),), "Draft")
+    return Outline(draft.title, "", (prepare_text("\n".join(parts) + _render_generated(draft)),), "Draft")
 
 
-def _render_plan(draft: Page) -> str:
-    plan = plan_snapshot.plan_html(draft.pk) if isinstance(draft, ActionPlanPage) else ""
-    return plan and _wrap(GENERATED, plan)
+def _render_generated(draft: Page) -> str:
+    html = draft.generated_html() if isinstance(draft, GovernedPage) else ""
+    return html and _wrap(GENERATED, html)
 
 
 def _describe_status(page: Page) -> str:
