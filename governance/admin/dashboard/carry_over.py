@@ -15,10 +15,11 @@ from governance.states import EditionState
 
 def completed_original_tasks(bodies: list[Body], on: date) -> TaskSource:
     completed = ProgressUpdate.objects.filter(status=ProgressUpdate.Status.COMPLETE, is_removed=False)
+    keys = completed.annotate(key=Coalesce("action__original", "action")).values("key")
     years = PlanYear.objects.filter(
         edition__document__overseen_by__in=bodies,
         priorities__actions__is_removed=False,
-        priorities__actions__carried_from__in=completed.values(key=Coalesce("action__original", "action")),
+        priorities__actions__carried_from__in=keys,
     ).exclude(edition__state__in=(*selectors.ABANDONED, EditionState.SUPERSEDED))
 
     def build() -> Iterator[Task]:

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from governance.exceptions import ActionError, raise_if_errors
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.lib.due_dates import Due
@@ -19,9 +19,8 @@ def apply_choices(*, year: PlanYear, choices: Choices, by: Actor) -> PlanYear:
     """Make a draft hold the chosen items of the plan that it follows. Those it has already keep their wording."""
     with chain.write_transaction():
         year = PlanYear.objects.get(pk=year.pk)
-        raise_if_errors(validate_plan_editor(edition=year.edition, by=by))
-        if year.follows is None:
-            raise ActionError([ErrorDetail("This plan was not started from an earlier one.", code="no_previous_plan")])
+        raise_if_errors(validate_carry_over(year=year, by=by))
+        assert year.follows is not None
         copies = Copies(year)
         for group in selectors.priorities_with_progress(selectors.version_in_force(year.follows)):
             priority = copies.priorities.get(group.priority.key)
@@ -31,6 +30,12 @@ def apply_choices(*, year: PlanYear, choices: Choices, by: Actor) -> PlanYear:
             elif priority:
                 content.remove_item(item=priority, by=by)
         return year
+
+
+def validate_carry_over(*, year: PlanYear, by: Actor) -> list[str]:
+    if year.follows_id is None:
+        return [ErrorDetail("This plan was not started from an earlier one.", code="no_previous_plan")]
+    return validate_plan_editor(edition=year.edition, by=by)
 
 
 def carry_priority(*, source: Priority, year: PlanYear, by: Actor, **changes: Any) -> Priority:

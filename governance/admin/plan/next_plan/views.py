@@ -15,7 +15,7 @@ from governance.models import Person, PlanYear
 from governance.plan import selectors
 from governance.plan.actions import carry_over, revisions, years
 from governance.plan.carry_over import propose_plan
-from governance.plan.permissions import validate_plan_editor, validate_unlocked
+from governance.plan.permissions import validate_unlocked
 from governance.rounds import selectors as rounds
 
 
@@ -30,7 +30,7 @@ def next_plan(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
 
     if started:
         run = partial(carry_over.apply_choices, year=started, by=by)
-        errors = get_blocking_errors(validate_plan_editor, edition=started.edition, by=by)
+        errors = get_blocking_errors(carry_over.validate_carry_over, year=started, by=by)
         title = "Change what is carried over"
     else:
         run = partial(years.start_next_plan, previous=previous, by=by)
