@@ -259,11 +259,9 @@ def _check_adopted_pages() -> Iterator[str]:
     editions = Edition.objects.filter(page__isnull=False, state__in=approval_status.BEGUN).select_related("page")
     for edition in editions.order_by("pk"):
         pin = approval_status.adopted_pin(edition)
-        if (
-            pin
-            and edition.page
-            and not snapshot_format.matches(pin, edition.page.specific.as_submitted(pin).pinned_content())
-        ):
+        if pin is None or edition.page is None:
+            continue
+        if not snapshot_format.matches(pin, edition.page.specific.as_submitted(pin).pinned_content()):
             yield f"Page {edition.page_id} differs from the adopted version of {edition}. The public sees the adopted version."
 
 
