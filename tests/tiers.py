@@ -77,6 +77,7 @@ EVERYDAY = (
     "tests/governance/packs/test_pdf.py",
     "tests/governance/plan/test_carry_over.py",
     "tests/governance/plan/test_draft_plan.py",
+    "tests/governance/plan/test_strategy.py",
     "tests/governance/prior_approvals/",
     "tests/governance/public/test_decision_page.py",
     "tests/governance/public/test_embargo.py",

@@ -83,6 +83,7 @@ def document(shelf: DocumentOverview) -> Outline:
     parts: list[Part] = [*_versions(history), *paragraphs(sections.approvals(edition, shelf.on))]
     if edition.effective_on:
         parts.append(Paragraph(format_date(edition.effective_on), "In force from"))
+    parts += paragraphs(edition.age_notice(shelf.on))
     if shelf.text:
         parts += [
             *paragraphs(correction_selectors.describe_corrections(shelf.text)),

@@ -36,7 +36,9 @@ def evidence(report: BoardReport, as_at: date) -> Iterator[GeneratedParagraph]:
         if edition := document_selectors.get_document_overview(document, as_at).in_force:
             text = EVIDENCE[document.kind].format(edition.title.removeprefix("The "))
             if document.pk != report.document_id:  # the review section says this of the note's subject
-                text = sections.sentences(text, sections.approvals(edition, as_at), _review_cycle(document))
+                text = sections.sentences(
+                    text, sections.approvals(edition, as_at), _review_cycle(document), edition.age_notice(as_at)
+                )
             findings = [each.title for each in edition.findings.filter(is_removed=False, is_invented=False)]
             if len(findings) == 1:
                 text += f" Its key finding is: “{findings[0].rstrip('.')}.”"
@@ -64,6 +66,7 @@ def review(report: BoardReport, as_at: date) -> Iterator[GeneratedParagraph]:
                 else f"“{current.title}” is in force.",
                 sections.approvals(current, as_at),
                 overseen if is_under_review else _review_cycle(document),
+                current.age_notice(as_at),
             )
             yield GeneratedParagraph(
                 f"review-current-{document.pk}", f"Current {noun}", text, sections.links_to(current)

@@ -30,6 +30,7 @@ FACTS = (
     "places to go and things to do",
     "meaningful employment",
     "lifting the cloud of limitation”. It is under review",
+    "This was due to end on 31 December 2022.",
     "3,062 for Coventry in 2023/24",
     "held on 11 March 2025",
     "due by the end of June 2025",
