@@ -37,7 +37,7 @@ from cms.demo.governance import (
     scrutiny,
 )
 from cms.demo.governance import reports as board_reports
-from cms.demo.governance.plans import reform
+from cms.demo.governance.plans import reform, strategy
 from cms.demo.localoffer import (
     contacts,
     feedback,
@@ -160,6 +160,7 @@ def _load_governance() -> None:
         meetings.load(real_today)
         scrutiny.load(real_today)
         reform.load(real_today)
+        strategy.load()
         external.load(real_today)
         week.load(real_today)
         accounts.record_auditors_invitation()

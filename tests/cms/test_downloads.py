@@ -72,7 +72,7 @@ def test_an_administrator_uploads_and_removes_the_word_template(site_settings):
 
 @pytest.mark.slow
 def test_an_action_plan_sets_its_priorities_apart_from_its_text(demonstration):
-    page = ActionPlanPage.objects.live().get(slug__startswith="action-plan")
+    page = ActionPlanPage.objects.live().filter(slug__startswith="action-plan").latest("pk")
 
     for outline in (build_outline(page), edition_export.for_officer(page.edition)):
         file = Document(BytesIO(to_docx.render(outline, Letterhead(""))))

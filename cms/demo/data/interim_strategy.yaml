@@ -87,6 +87,6 @@ body:
     value: How you can check our progress
   - type: paragraph
     value: >-
-      <p>The SEND reform plan lists each action, who is responsible and when it is due. Every three months we publish
+      <p>Each year’s action plan lists what we will do, who is responsible and when it is due. We publish
       what is finished and what is behind, under “Our plan” on this website. Parent carers and young people sit on the
       board that checks it.</p>

@@ -36,7 +36,7 @@ from cms.demo.governance.texts import (
 )
 from cms.demo.images import image_block
 from cms.models import ActionPlanPage, StrategiesPage, StrategyPage
-from governance.approvals.actions import default_route, submit
+from governance.approvals.actions import adopt, default_route, submit
 from governance.bodies.actions import registers
 from governance.decisions.actions import confirm, record
 from governance.documents.actions import editions, implications
@@ -55,10 +55,13 @@ from governance.models import (
     Edition,
     Indicator,
     Person,
+    PlanYear,
     Route,
     Seat,
     Submission,
 )
+from governance.outturn.actions import publish_outturn
+from governance.plan.actions import years
 from governance.prior_approvals.actions import accept_document, add_document
 from governance.rules.types import NewCondition, Resolution
 from governance.states import Outcome
@@ -88,7 +91,7 @@ def load(today: date) -> None:
         by=COMMAND,
     )
     _load_historic_records(bodies, documents, people)
-    _load_approved_plan(documents, people, today)
+    _load_annual_plans(documents["action-plan"], people, today)
     _load_interim_strategy(documents["strategy"], people, today)
     _load_draft_strategy(bodies, documents, assumed, people, today)
 
@@ -116,7 +119,7 @@ def _create_documents(bodies: dict[str, Body]) -> dict[str, Document]:
         "action-plan": (
             "SEND and Alternative Provision action plan",
             Document.Kind.ACTION_PLAN,
-            "What will be done this school year, priority by priority.",
+            "Our actions for each school year, priority by priority.",
             12,
         ),
     }
@@ -207,24 +210,48 @@ def _add_earlier_document(
     return Edition.objects.get(prior_approvals=approval)
 
 
-def _load_approved_plan(documents: dict[str, Document], people: dict[str, Person], today: date) -> None:
-    """Load an invented action plan that both boards have approved."""
-    year = AcademicYear.containing(today)
+def _load_annual_plans(document: Document, people: dict[str, Person], today: date) -> None:
+    """Follow the briefing note's plan with invented ones for last year and this year."""
+    lead = people["lead"]
+    this_year = AcademicYear.containing(today)
+    previous = PlanYear.objects.get(edition__document=document)
+    if previous.start_year < this_year.before.begins:
+        first = date(this_year.before.begins, 6, 20)
+        with as_of(moment(first - timedelta(weeks=3))):
+            last = _start_annual_plan(previous, this_year.before, lead)
+            annual.draft_last_year(last, lead)
+        _change_year(previous, last, people, first)
+        annual.report_past_year(last, annual.LAST_ACTIONS)
+        previous = last
+
     first = today - timedelta(weeks=14)
     with as_of(moment(first - timedelta(weeks=3))):
-        edition = _create_draft(
-            documents["action-plan"],
-            ActionPlanPage,
-            ACTION_PLAN,
-            slug=year.slug,
-            title=f"SEND and AP action plan {year}",
-            period=str(year),
-            period_ends=year.last,
-            author=people["lead"],
-        )
-        annual.draft_current_year(edition, year.begins, today, people)
-    approve_edition(edition, people, first)
-    annual.report_current_year(edition, today)
+        current = _start_annual_plan(previous, this_year, lead)
+        annual.draft_current_year(current, today, people)
+    _change_year(previous, current, people, first)
+    annual.report_current_year(current.edition, today)
+
+
+def _start_annual_plan(previous: PlanYear, year: AcademicYear, lead: Person) -> PlanYear:
+    edition = _create_draft(
+        previous.edition.document,
+        ActionPlanPage,
+        ACTION_PLAN,
+        slug=year.slug,
+        title=f"SEND and AP action plan {year}",
+        period=str(year),
+        period_ends=year.last,
+        author=lead,
+    )
+    return years.create_year(edition=edition, start_year=year.begins, follows=previous, by=lead)
+
+
+def _change_year(old: PlanYear, new: PlanYear, people: dict[str, Person], first: date) -> None:
+    """Approve the new plan from its `first` meeting, and close the old one once the new one is in force."""
+    approve_edition(new.edition, people, first)
+    closed_on = max(new.starts_on, first + timedelta(weeks=4))
+    with as_of(moment(closed_on, hour=0)):
+        publish_outturn(year=old, by=people["lead"])
 
 
 def _load_interim_strategy(document: Document, people: dict[str, Person], today: date) -> None:
@@ -251,7 +278,7 @@ def _load_interim_strategy(document: Document, people: dict[str, Person], today:
 
 
 def approve_edition(edition: Edition, people: dict[str, Person], first: date, engagement_reason: str = "") -> None:
-    """Submit an edition three weeks before its `first` meeting, and have both boards approve it."""
+    """Submit an edition three weeks before its `first` meeting, have both boards approve it and put it in force."""
     with as_of(moment(first - timedelta(weeks=3))):
         route = Route.objects.get(name=PLAN_ROUTE)
         submit.submit_edition(edition=edition, route=route, engagement_reason=engagement_reason, by=people["lead"])
@@ -263,6 +290,10 @@ def approve_edition(edition: Edition, people: dict[str, Person], first: date, en
         _decide(
             item, people["clerk"], people[chair], wording=f"That the {edition.title} be approved.", late_member=True
         )
+    edition.refresh_from_db()
+    assert edition.effective_on is not None
+    with as_of(moment(edition.effective_on, hour=0)):
+        adopt.bring_due_into_force(by=COMMAND)
 
 
 def _illustrated_strategy() -> Text:

@@ -38,7 +38,8 @@ def load(today: date) -> None:
     monitoring, protection = (
         Person.objects.get(appointments__post=post) for post in (Post.MONITORING_OFFICER, Post.DATA_PROTECTION_OFFICER)
     )
-    first = board.meetings.filter(state=MeetingState.HELD).earliest("starts_at")
+    past_year = board.meetings.filter(starts_at__date__gte=today - timedelta(days=366))
+    first = past_year.filter(state=MeetingState.HELD).earliest("starts_at")
     _override_separation_of_duties(lead, monitoring)
     _erase_child_name(first, clerk, protection, monitoring)
     rectify.add_note(

@@ -104,12 +104,21 @@ DRAFT_STRATEGY = Text(
         ),
         _heading("What we want to change"),
         _priorities(
-            ("Notice early", "Needs are seen and met before school, and families know who to ask."),
-            ("A confident workforce", "Everyone who works with children knows the basics, and who to ask for more."),
-            ("Belong in mainstream", "Schools adapt first. A child moves only when that is best for the child."),
-            ("Enough good places", "Special school places in the city, paid for in a way that lasts."),
-            ("A city that includes", "Clubs, pools, cinemas and parks where everyone can take part."),
-            ("A good adult life", "Work, friends, a home and health: planned from Year 9 on."),
+            (
+                "Help before children start school",
+                "Needs are seen and met before school, and families know who to ask.",
+            ),
+            (
+                "Staff who understand your child",
+                "Everyone who works with children knows the basics, and who to ask for more.",
+            ),
+            (
+                "Local schools that include everyone",
+                "Schools adapt first. A child moves only when that is best for the child.",
+            ),
+            ("Specialist places close to home", "Special school places in the city, paid for in a way that lasts."),
+            ("More places to go and things to do", "Clubs, pools, cinemas and parks where everyone can take part."),
+            ("A good start to adult life", "Work, friends, a home and health: planned from Year 9 on."),
         ),
         _heading("Money"),
         _paragraph(

@@ -31,18 +31,18 @@ def auditor(live_demonstration, open_shared_page):
 SCREENS = (
     "editions/",
     "editions/new/",
-    "editions/7/",
+    "editions/8/",
     "documents/new/",
     "meetings/",
     "meetings/new/",
-    "meetings/7/",
-    "meetings/7/?step=attendance",
-    "meetings/7/?step=decisions",
-    "meetings/8/",
-    "meetings/8/?item=20",
-    "meetings/7/print/minutes/",
-    "actions/meeting/7/minutes/",
-    "actions/meeting/8/cancel/",
+    "meetings/9/",
+    "meetings/9/?step=attendance",
+    "meetings/9/?step=decisions",
+    "meetings/10/",
+    "meetings/10/?item=26",
+    "meetings/9/print/minutes/",
+    "actions/meeting/9/minutes/",
+    "actions/meeting/10/cancel/",
     "imports/decisions/",
     "ledger/",
     "registers/",
@@ -62,7 +62,7 @@ def test_admin_view_is_accessible(clerk, screen):
     checks.assert_no_horizontal_scroll(clerk, width=360)
 
 
-@pytest.mark.parametrize("screen", ["", "help/guides/clerks-and-chairs.md", "coproduction/editions/7/"])
+@pytest.mark.parametrize("screen", ["", "help/guides/clerks-and-chairs.md", "coproduction/editions/8/"])
 def test_home_help_and_the_coproduction_record_are_accessible_on_a_phone(clerk, screen):
     visit(clerk, f"/admin/{screen}")
 

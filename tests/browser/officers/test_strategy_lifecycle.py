@@ -61,7 +61,6 @@ def test_a_strategy_goes_from_workshop_to_delivery(live_demonstration, officer, 
     update_progress(officer("owner", "phone"))
     review_progress(lead)
     resident.goto("/plan/")
-    click_link(resident, "Our plan for")
     expect(resident.get_by_text(PROGRESS)).to_be_visible()
 
     write_briefing_note(lead)

@@ -33,6 +33,7 @@ from localoffer.listings.questionnaire import SCHOOL_QUESTIONS
 from localoffer.models import Booking, Schedule, Service
 from localoffer.places_to_go.selectors import get_places
 from search.lib.dates import today
+from signpost.dates import AcademicYear
 from tests.governance.support import officers
 
 
@@ -168,7 +169,20 @@ def test_a_three_year_plan_is_in_its_fifth_round_beside_the_annual_plan(demonstr
     assert answers.filter(author__organisation="NHS", author__user=None).exists()
     assert {each.kind for each in PlanAmendment.objects.all()} == set(PlanAmendment.Kind)
     assert year.get_absolute_url() in client.get("/plan/").text
-    assert "8 of 29 actions complete 13 on track" in officers.words(client.get("/plan/"))
+    assert "8 of 29 actions complete 13 on track" in officers.words(client.get(year.get_absolute_url()))
+
+
+def test_each_promise_leads_to_this_years_plan_which_follows_a_closed_year(demonstration, client):
+    this_year = AcademicYear.containing(timezone.localdate())
+    strategy = client.get("/strategies/strategy/").text
+    plan = officers.words(client.get("/plan/"))
+
+    for number in range(1, 7):
+        assert f'href="/plan/{this_year.slug}/{number}/"' in strategy
+    assert plan.count(f"Retained from {this_year.before}") == 6
+    assert f"Carried over from {this_year.before}, first due 31 July 2025" in plan
+    assert f"What we delivered in {this_year.before}" in plan
+    assert "They are invented" in client.get(f"/plan/{this_year.before.slug}/outturn/").text
 
 
 def test_each_officer_has_a_few_recent_tasks(demonstration):

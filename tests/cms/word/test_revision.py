@@ -74,7 +74,7 @@ def test_download_comes_back_with_only_its_edit(page, client, upload, confirm):
 
 
 def test_live_data_is_recognised_after_libreoffice_removes_its_boxes(demonstration):
-    plan = ActionPlanPage.objects.live().get(slug__startswith="action-plan")
+    plan = ActionPlanPage.objects.live().filter(slug__startswith="action-plan").latest("pk")
     plan.body.append(("indicator_chart", {"indicator": str(Indicator.objects.get(slug="ehc-plans").pk)}))
     word = docx.Document(BytesIO(to_docx.render(build_marked_outline(plan), Letterhead(""))))
     assert "Priority 1:" in word.element.xpath("string()")

@@ -1,1 +1,1 @@
-"""The demo's action plans: two annual ones, and a three-year plan with reporting rounds."""
+"""The demo's action plans: the annual ones, and a three-year plan with reporting rounds."""

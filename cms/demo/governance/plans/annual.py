@@ -1,16 +1,17 @@
-"""Demo action plans for 2024/25 and the current year.
+"""Demo action plans for 2024/25, last year and the current year. Each carries work over from the one before.
 
 The priorities, their origins, the ambitions and the subjects of the 2024/25 actions come from the briefing note of
-13 March 2025 (paragraphs 1.2 and 4.1 to 4.6). Dates, targets, progress and the whole of the current year are invented.
+13 March 2025 (paragraphs 1.2 and 4.1 to 4.6). Dates, targets, progress and the whole of the later years are invented.
 """
 
 from dataclasses import dataclass
 from datetime import date, timedelta
+from typing import Any
 
 from governance.ledger.actors import Actor, Command
 from governance.models import Edition, Indicator, Measure, Person, PlanAction, PlanYear, Priority, ProgressUpdate
 from governance.plan import selectors
-from governance.plan.actions import content, progress, years
+from governance.plan.actions import carry_over, content, progress, years
 from localoffer.models import Service
 from signpost.dates import months_after
 
@@ -18,8 +19,11 @@ BY = Command("demo")
 Status = ProgressUpdate.Status
 
 CURRENT_SUMMARY = (
-    "This school year’s main actions for children and young people with SEND. The SEND reform plan has our longer-term "
+    "The year’s main actions for children and young people with SEND. The SEND reform plan has our longer-term "
     "work. Both are invented for the demonstration."
+)
+LAST_SUMMARY = (
+    "The year’s main actions for children and young people with SEND. They are invented for the demonstration."
 )
 DEMAND = "This priority responds to growing demand and to the effect of the pandemic on children’s development."
 PRIORITIES = (
@@ -71,6 +75,8 @@ class DemoAction:
     first_update: str
     status: str
     latest_update: str
+    # Whether it continues its priority's action in the previous plan.
+    is_carried: bool = False
 
 
 ACTIONS_2024 = (
@@ -123,6 +129,58 @@ ACTIONS_2024 = (
         "Three more employers now host interns.",
     ),
 )
+LAST_ACTIONS = (
+    DemoAction(
+        1,
+        "Try the speech and language offer in 20 nurseries",
+        "Choose the nurseries",
+        "Twenty nurseries have agreed to take part.",
+        Status.COMPLETE,
+        "All 20 nurseries now run weekly talking groups.",
+    ),
+    DemoAction(
+        2,
+        "Train teaching assistants in every primary school",
+        "Book the courses",
+        "Half of primary schools have booked.",
+        Status.COMPLETE,
+        "Every primary school sent at least one teaching assistant.",
+    ),
+    DemoAction(
+        3,
+        "Open the third enhanced resource centre",
+        "Finish the building work",
+        "The building is ready and we are recruiting staff.",
+        Status.COMPLETE,
+        "The centre opened after Easter.",
+        is_carried=True,
+    ),
+    DemoAction(
+        4,
+        "Agree a joint commissioning plan for specialist places",
+        "Compare what each partner spends",
+        "The council and the NHS have shared their figures.",
+        Status.RED,
+        "We have not agreed how to share the cost. This work continues next year.",
+        is_carried=True,
+    ),
+    DemoAction(
+        5,
+        "Print a guide to holiday clubs",
+        "Ask families what it should include",
+        "Families have told us what they need to know about a club.",
+        Status.AMBER,
+        "The details changed too often to print. We will list the clubs online instead.",
+    ),
+    DemoAction(
+        6,
+        "Give every supported intern a trained job coach",
+        "Recruit the job coaches",
+        "Four job coaches have started their training.",
+        Status.COMPLETE,
+        "Every intern now has a job coach.",
+    ),
+)
 CURRENT_ACTIONS = (
     DemoAction(
         1,
@@ -155,6 +213,7 @@ CURRENT_ACTIONS = (
         "The council and the NHS have started work on the forecast.",
         Status.RED,
         "Funding has not been agreed. The Partnership Board will consider options at its next meeting.",
+        is_carried=True,
     ),
     DemoAction(
         5,
@@ -201,15 +260,29 @@ def load_2024(edition: Edition) -> None:
     for number, slug, figures, _ in MEASURES:
         _add_measure(priorities[number], slug, figures, BY)
     for source in ACTIONS_2024:
-        action = _add_action(source, priorities[source.priority], date(2025, 7, 31), date(2025, 1, 31), None, BY)
-        _report(action, Status.GREEN, source.first_update, date(2025, 1, 24), BY, completes_milestone=True)
-        _report(action, source.status, source.latest_update, date(2025, 7, 18), BY)
+        _add_past_action(source, priorities[source.priority], BY)
+    report_past_year(year, ACTIONS_2024)
 
 
-def draft_current_year(edition: Edition, start_year: int, today: date, people: dict[str, Person]) -> None:
+def draft_last_year(year: PlanYear, lead: Person) -> None:
+    years.edit_year(year=year, summary=LAST_SUMMARY, update_interval_days=90, by=lead)
+    priorities = _add_priorities(year, lead)
+    add_main_measures(year, priorities, lead)
+    for source in LAST_ACTIONS:
+        _add_past_action(source, priorities[source.priority], lead)
+
+
+def report_past_year(year: PlanYear, sources: tuple[DemoAction, ...]) -> None:
+    """Report on each action in January and July."""
+    ends_in = year.ends_on.year
+    for source, action in zip(sources, selectors.actions_in([year]), strict=True):
+        _report(action, Status.GREEN, source.first_update, date(ends_in, 1, 24), BY, completes_milestone=True)
+        _report(action, source.status, source.latest_update, date(ends_in, 7, 18), BY)
+
+
+def draft_current_year(year: PlanYear, today: date, people: dict[str, Person]) -> None:
     """Fill in the current year's draft, before it is submitted."""
     lead = people["lead"]
-    year = years.create_year(edition=edition, start_year=start_year, by=lead)
     years.edit_year(year=year, summary=CURRENT_SUMMARY, update_interval_days=42, by=lead)
     priorities = _add_priorities(year, lead)
     add_main_measures(year, priorities, lead)
@@ -224,7 +297,7 @@ def draft_current_year(edition: Edition, start_year: int, today: date, people: d
 
 
 def report_current_year(edition: Edition, today: date) -> None:
-    """Add progress to the approved plan. The demo's action owner is left with one update due."""
+    """Add progress to the approved plan. The demo's action owner has an update due, except early in the year."""
     actions = selectors.actions().filter(priority__year__edition=edition).select_related("owner")
     for source, action in zip(CURRENT_ACTIONS, actions, strict=True):
         by = action.owner or BY
@@ -248,6 +321,9 @@ def add_ambitions(year: PlanYear, by: Actor) -> None:
 
 def _add_priorities(year: PlanYear, by: Actor) -> dict[int, Priority]:
     add_ambitions(year, by)
+    if year.follows:
+        earlier = selectors.priorities(year.follows)
+        return {each.number: carry_over.carry_priority(source=each, year=year, by=by) for each in earlier}
     return {
         number: content.add_priority(year=year, number=number, title=title, origin=origin, by=by)
         for number, (title, origin) in enumerate(PRIORITIES, start=1)
@@ -255,11 +331,13 @@ def _add_priorities(year: PlanYear, by: Actor) -> dict[int, Priority]:
 
 
 def add_main_measures(year: PlanYear, priorities: dict[int, Priority], by: Actor) -> None:
-    """Start each measure at its last reading before the plan, and give it a target for each year."""
+    """Start each measure at its last reading before the plan, or else its first, and give it a target for each year."""
     year_ends = [months_after(year.starts_on, months) - timedelta(days=1) for months in (12, 24, 36)]
     for priority, (slug, change) in zip(priorities.values(), MAIN_MEASURES, strict=True):
         indicator = Indicator.objects.get(slug=slug)
-        baseline = float(indicator.readings.filter(published_on__lt=year.starts_on).latest("period_start").value or 0)
+        readings = indicator.readings.order_by("period_start")
+        reading = readings.filter(published_on__lt=year.starts_on).last() or readings[0]
+        baseline = float(reading.value or 0)
         *interim, (_, target) = (
             (day, round(baseline + change * count)) for count, day in enumerate(year_ends, 1) if day <= year.ends_on
         )
@@ -286,12 +364,20 @@ def _add_measure(priority: Priority, slug: str, figures: tuple[float, float], by
     )
 
 
+def _add_past_action(source: DemoAction, priority: Priority, by: Actor) -> None:
+    ends_in = priority.year.ends_on.year
+    _add_action(source, priority, date(ends_in, 7, 31), date(ends_in, 1, 31), None, by)
+
+
 def _add_action(
     source: DemoAction, priority: Priority, due_on: date, milestone_due_on: date, owner: Person | None, by: Actor
 ) -> PlanAction:
-    action = content.add_action(
-        priority=priority, title=source.title, owner=owner, owner_title=POSTS[priority.number - 1], due_on=due_on, by=by
-    )
+    values: dict[str, Any] = {"title": source.title, "owner": owner, "due_on": due_on}
+    if source.is_carried and priority.retained_from:
+        (earlier,) = selectors.priority_progress(priority.retained_from).actions
+        action = carry_over.carry_action(source=earlier, priority=priority, by=by, **values)
+    else:
+        action = content.add_action(priority=priority, owner_title=POSTS[priority.number - 1], by=by, **values)
     content.add_milestone(action=action, title=source.milestone, due_on=milestone_due_on, by=by)
     if names := LISTINGS.get(priority.number):
         ids = [str(Service.objects.get(name__startswith=name).pk) for name in names]
@@ -303,4 +389,5 @@ def _report(
     action: PlanAction, status: str, text: str, dated: date, by: Actor, *, completes_milestone: bool = False
 ) -> None:
     completed = list(action.milestones.all()) if completes_milestone else None
+    dated = max(dated, action.priority.year.starts_on)
     progress.add_update(action=action, status=status, text=text, dated=dated, completed_milestones=completed, by=by)
