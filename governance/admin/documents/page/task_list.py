@@ -117,10 +117,10 @@ def _judgements(facts: SharedFacts) -> DraftTask:
     missing = list_unjudged_criteria(facts.edition)
     if not missing:
         return DraftTask(title, Status.SAVED, "Every criterion has a judgement. Check that each is up to date.", url)
+    if not facts.edition.judgements.filter(is_removed=False).exists():
+        return DraftTask(title, Status.NOT_STARTED, "No criterion has been judged yet.", url, "Record judgements")
     names = "; ".join(f"{criterion.number}. {criterion.title}" for criterion in missing)
-    is_started = facts.edition.judgements.filter(is_removed=False).exists()
-    status = Status.IN_PROGRESS if is_started else Status.NOT_STARTED
-    return DraftTask(title, status, f"Not judged: {names}.", url, "Record judgements")
+    return DraftTask(title, Status.IN_PROGRESS, f"Not judged: {names}.", url, "Record judgements")
 
 
 def _findings(facts: SharedFacts) -> DraftTask:
