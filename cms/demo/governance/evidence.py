@@ -54,6 +54,7 @@ def load() -> None:
         by=BY,
     )
     cited: list[tuple[actions.Evidence, tuple[int, ...]]] = [(census, (4,))]
+    numbers: tuple[int, ...]
     for title, slugs, numbers in INVENTED_FINDINGS:
         indicators = Indicator.objects.filter(slug__in=slugs)
         finding = actions.save_finding(edition=jsna, title=title, indicators=indicators, is_invented=True, by=BY)

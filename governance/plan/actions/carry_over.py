@@ -58,7 +58,7 @@ def carry_action(*, source: selectors.ActionProgress, priority: Priority, by: Ac
         action = PlanAction(priority=priority, carried_from_id=old.key, **values | changes)
         is_repeat = source.is_complete or source.is_completed_earlier
         if not is_repeat:
-            first = old.original or old
+            first = PlanAction.objects.get(pk=old.key) if old.original_id else old
             action.first_due_on = old.first_due_on or first.due_on
             action.first_due_period = old.first_due_period if old.is_carried else first.due_period
         content.add_item(item=action, by=by)

@@ -66,7 +66,6 @@ def import_tracker(council):
     page = council.sign_in("lead")
     menu(page, "Delivery > Action plan")
     select(page, "Start a new year")
-    fill(page, {"Start with an empty plan": True})
     save(page, "Save draft plan")
     select(page, "Import actions")
     fill(page, {"CSV or Excel file": path})
