@@ -19,6 +19,7 @@ from tests.browser.first_year.chapters import (
     inspection,
     local_offer,
     move,
+    next_year,
     plan,
     scrutiny,
     strategy,
@@ -64,6 +65,7 @@ def test_first_year(new_council):
             inspection,
             move,
             external_board,
+            next_year,
         ):
             chapter.rehearse(council)
         backup.rehearse(council, new_council("restored"))

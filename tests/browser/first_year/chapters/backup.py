@@ -1,4 +1,4 @@
-"""29 February 2028: back up the site, restore it elsewhere and compare the two."""
+"""5 September 2028: back up the site, restore it elsewhere and compare the two."""
 
 from urllib.parse import urljoin, urlsplit
 
@@ -18,8 +18,8 @@ STORED_FILES = ("media/**/*", "pinned/**/*", "checkpoints/*.txt", "*_key")
 
 
 def rehearse(council, restored):
-    council.move_to("2028-02-29 10:00")
-    restored.set_clock("2028-02-29 10:00")
+    council.move_to("2028-09-05 10:00")
+    restored.set_clock("2028-09-05 10:00")
     pages = read_public_site(council)
     council.wait_for_worker()
     council.site.run("backup", "year.zip")
