@@ -89,7 +89,7 @@ def last_ended_plans(as_at: date) -> list[PlanYear]:
     for year in sorted(ended, key=lambda year: year.ends_on, reverse=True):
         if not any(_is_same_series(later, year) for later in latest):
             latest.append(year)
-    return latest
+    return [year for year in latest if not year.is_empty]
 
 
 def find_ended_plan(year: PlanYear, as_at: date) -> PlanYear | None:

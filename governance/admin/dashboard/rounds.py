@@ -64,7 +64,7 @@ def outturn_tasks(bodies: list[Body], on: date) -> TaskSource:
 
     def build() -> Iterator[Task]:
         for year in approved_years(on):
-            if year in years and not find_outturn(year):
+            if year in years and not year.is_empty and not find_outturn(year):
                 url = reverse("rounds_admin:outturn", args=[year.pk])
                 since = year.ends_on + timedelta(days=1)
                 yield Task(since, "Publish the outturn", "Preview outturn", year.edition, url, context=str(year))

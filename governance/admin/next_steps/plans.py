@@ -22,6 +22,8 @@ def find_step(edition: Edition, today: date) -> EditionStep | None:
     has_ended = year.ends_on < today
     detail = f"This plan {'ended' if has_ended else 'ends'} on {format_date(year.ends_on)}."
     if today < months_after(year.ends_on + timedelta(days=1), -_MONTHS_AHEAD):
+        if year.is_annual and not (edition.review_due_on or edition.under_review_since):
+            return EditionStep(title="No action is needed", detail=detail)
         return None
     if following := selectors.find_next_plan(year):
         links = [link("View the next plan", detail_url(following))]

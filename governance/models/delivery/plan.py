@@ -79,6 +79,11 @@ class PlanYear(Versioned):
         return reverse("governance:plan_year", args=[self.slug])
 
     @property
+    def is_empty(self) -> bool:
+        """Whether it has no priorities, as when a plan that was already in force is only an uploaded file."""
+        return not self.priorities.filter(is_removed=False).exists()
+
+    @property
     def is_annual(self) -> bool:
         return self.first_day is None
 

@@ -8,10 +8,12 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance.admin.dashboard.todo import get_tasks
+from governance.admin.next_steps.plans import find_step
 from governance.approvals.actions import adopt
 from governance.audit import integrity
 from governance.exceptions import ActionError
 from governance.indicators.actions import save_indicator
+from governance.ledger import chain
 from governance.models import BoardReport, Outturn, Post, SubmittedUpdate
 from governance.outturn.actions import publish_outturn
 from governance.plan import selectors
@@ -94,6 +96,24 @@ def test_the_task_lasts_for_the_year_after_the_plan(cast, plan):
     days = ("2024-08-31", "2024-09-01", "2025-08-31", "2025-09-01")
 
     assert [len(list_task_urls(cast, day)) for day in days] == [0, 1, 1, 0]
+
+
+def test_a_plan_with_no_priorities_needs_no_outturn(cast, plan, next_plan):
+    adopt.bring_due_into_force(by=BY)
+    plan.priority.is_removed = True
+    with chain.write_transaction():
+        chain.save_with_entry(plan.priority, action="priority.removed", by=BY)
+
+    assert list_task_urls(cast, "2024-09-10") == []
+    assert "outturn" not in write(cast)
+
+
+def test_an_annual_plan_needs_no_review_date(cast, next_plan):
+    adopt.bring_due_into_force(by=BY)
+    next_plan.edition.refresh_from_db()
+    next_plan.edition.review_due_on = None
+
+    assert find_step(next_plan.edition, timezone.localdate()).title == "No action is needed"
 
 
 def test_only_the_lead_can_publish_and_only_for_a_public_plan_that_has_ended(cast, plan):
