@@ -17,7 +17,7 @@ from governance.coproduction import selectors as coproduction_selectors
 from governance.decisions import follow_up
 from governance.documents import implications, text_diff
 from governance.documents.text_diff import Difference
-from governance.exports import formatting
+from governance.exports import dropped_actions, formatting
 from governance.files import snapshot_html
 from governance.meetings import papers
 from governance.meetings.draft_papers import selectors as draft_papers
@@ -140,6 +140,7 @@ def _build(report: _Report) -> Outline:
         "Earlier decisions": [*_earlier_decisions(report)],
         f"Changes since the {body} last considered it": [*_changes(report.difference)],
         "Changes since the stage before": [*_changes_since_stage_before(report)],
+        "Actions not carried over": [*dropped_actions.describe(report.pin)],
         "Consultation and co-production": [*_coproduction(report)] or [Paragraph("None has been recorded.")],
         "Implications": [*_implications(report.statements)] or [Paragraph("None have been recorded.")],
         "Appendices": [*_appendices(report)],

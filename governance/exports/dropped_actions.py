@@ -1,0 +1,40 @@
+"""The part of a plan's cover report that lists the unfinished work which it leaves behind."""
+
+import json
+from collections.abc import Iterator
+
+from django.utils import timezone
+
+from governance.models import Pin, PlanYear
+from governance.plan import selectors
+from signpost.exports.outline import Bullets, Paragraph, Part
+
+
+def describe(pin: Pin) -> Iterator[Part]:
+    """Compare the snapshot with the previous plan, as the public could read that on the snapshot's day."""
+    year = PlanYear.objects.filter(edition=pin.edition_id, original=None).first()
+    if year is None or year.follows is None:
+        return
+    day = timezone.localdate(pin.pinned_at)
+    versions = selectors.revisions_of(year.follows, day)
+    kept = _read_kept_keys(pin)
+    if not versions or kept is None:
+        return
+    lines = [
+        f"{each.action.reference} {each.action.title} (due: {each.due_text}; status: {each.status_label})"
+        for priority in selectors.priorities_with_progress(versions[-1], day)
+        for each in priority.actions
+        if each.is_unfinished and each.action.key not in kept
+    ]
+    if lines:
+        yield Paragraph(f"This plan leaves out the following unfinished work from {versions[-1].short_name}:")
+        yield Bullets(tuple(lines))
+
+
+def _read_kept_keys(pin: Pin) -> set[int] | None:
+    """Return the keys of the actions that were carried over, or None if the snapshot is redacted or erased."""
+    try:
+        priorities = json.loads(pin.content)["plan"]["priorities"]
+    except (ValueError, KeyError):
+        return None
+    return {action.get("carried_from_id") for priority in priorities for action in priority["actions"]}
