@@ -46,7 +46,7 @@ def draft_outturn(year: PlanYear, as_at: date) -> Outturn:
         chosen_on = timezone.localdate(created.history_date)
     for progress in list_promised_actions(outturn):
         key = progress.action.key
-        if progress.is_complete or progress.is_completed_earlier:
+        if progress.is_complete:
             outcome = Outcome.COMPLETED
         elif key in continued:
             outcome = Outcome.CARRIED
@@ -88,8 +88,10 @@ def list_promised_actions(outturn: Outturn) -> list[ActionProgress]:
 
 
 def _was_dropped(progress: ActionProgress, year: PlanYear, chosen_on: date | None) -> bool:
-    """Return whether somebody decided to stop it. `chosen_on` is when the next plan's actions were chosen."""
+    """Return whether it was stopped or not needed. `chosen_on` is when the next plan's actions were chosen."""
     if progress.is_withdrawn or progress.action.priority.year_id != year.pk:
+        return True
+    if progress.is_completed_earlier:  # it counts towards the plan that completed it
         return True
     if chosen_on is None:
         return False

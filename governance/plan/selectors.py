@@ -121,7 +121,10 @@ class ActionProgress:
         if self.updates or self.earlier_update is None:
             return ""
         status = STATUS_LABELS[self.earlier_update.status]
-        return f"Last reported as “{status}” on {format_date(self.earlier_update.dated)}, in an earlier plan"
+        note = f"Last reported as “{status}” on {format_date(self.earlier_update.dated)}, in an earlier plan"
+        if self.status != self.reported_status:
+            note += ". It is shown as at risk because it is late"
+        return note
 
     @property
     def is_completed_earlier(self) -> bool:

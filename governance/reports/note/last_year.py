@@ -19,9 +19,12 @@ Outcome = Outturn.Outcome
 def describe(year: PlanYear, as_at: date) -> Iterator[GeneratedParagraph]:
     results = outturn.load_as_at(year, as_at)
     links = {"outturn": sections.url_of(results.outturn)} if results.published_on else {}
-    yield GeneratedParagraph("local-outturn", "Outturn of the last plan", outturn.summarise(results), links)
+    summary = outturn.summarise(results)
+    if results.actions:
+        summary += " The appendix says what happened to each action."
+    yield GeneratedParagraph("local-outturn", "Outturn of the last plan", summary, links)
     if late := list(_describe_late_actions(year, as_at)):
-        lead = f"{len(late)} of its actions {pluralize(late, 'is,are')} still late:"
+        lead = f"Of its actions, {len(late)} {pluralize(late, 'is,are')} still late:"
         yield GeneratedParagraph("local-late", "Actions that are still late", sections.bulleted(lead, late))
     elif results.by_outcome.keys() & {Outcome.CARRIED, Outcome.UNFINISHED}:
         yield GeneratedParagraph("local-late", "Actions that are still late", "None of its actions is still late.")

@@ -12,10 +12,13 @@ from governance.admin.next_steps.plans import find_step
 from governance.approvals.actions import adopt
 from governance.audit import integrity
 from governance.exceptions import ActionError
+from governance.exports import cover_report
 from governance.indicators.actions import save_indicator
 from governance.ledger import chain
 from governance.models import BoardReport, Outturn, Post, SubmittedUpdate
+from governance.models.redaction.reader import as_the_public
 from governance.outturn.actions import publish_outturn
+from governance.outturn.selectors import draft_outturn
 from governance.plan import selectors
 from governance.plan.actions import amendments, content, progress
 from governance.plan.actions.revisions import start_revision
@@ -111,9 +114,33 @@ def test_a_plan_with_no_priorities_needs_no_outturn(cast, plan, next_plan):
 def test_an_annual_plan_needs_no_review_date(cast, next_plan):
     adopt.bring_due_into_force(by=BY)
     next_plan.edition.refresh_from_db()
-    next_plan.edition.review_due_on = None
 
     assert find_step(next_plan.edition, timezone.localdate()).title == "No action is needed"
+
+
+def test_the_boards_are_told_which_unfinished_actions_are_dropped(next_plan, plan):
+    with as_the_public():
+        text = as_text(cover_report.for_submission(next_plan.edition.passages.get().submissions.first()))
+
+    assert "unfinished work from 2023/24:\n- 1.3 Print a leaflet" in text
+    assert plan.late.title not in text
+    assert plan.action.title not in text
+
+
+def test_a_completed_original_is_named_before_submission(lead, plan):
+    progress.add_update(action=plan.late, status="complete", text="It opened.", by=BY)
+
+    page = read(lead, f"/admin/governance/editions/{plan.following.edition_id}/submit/")
+
+    assert "Completed since being carried over: 1.1." in page
+
+
+def test_a_completion_counts_in_one_year(plan, next_plan):
+    progress.add_update(action=plan.late, status="complete", text="It opened.", by=BY)
+    day = date(2025, 9, 1)
+
+    assert draft_outturn(plan.year, day).outcomes[str(plan.late.pk)] == Outturn.Outcome.COMPLETED
+    assert draft_outturn(next_plan, day).outcomes[str(plan.copy.pk)] == Outturn.Outcome.DROPPED
 
 
 def test_only_the_lead_can_publish_and_only_for_a_public_plan_that_has_ended(cast, plan):

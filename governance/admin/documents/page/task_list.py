@@ -15,6 +15,7 @@ from governance.consultations.permissions import validate_shareable
 from governance.evidence.selectors import list_unjudged_criteria
 from governance.meetings.draft_papers.selectors import current_appendices
 from governance.models import Document
+from governance.plan.selectors import completed_earlier, priorities_with_progress
 from signpost.dates import format_date
 from signpost.errors import error_codes
 
@@ -65,6 +66,8 @@ def list_tasks(facts: SharedFacts) -> list[DraftTask]:
         for_lead.insert(0, _judgements(facts))
     elif facts.edition.document.kind == Document.Kind.JSNA:
         for_lead.insert(0, _findings(facts))
+    elif facts.edition.document.kind == Document.Kind.ACTION_PLAN:
+        for_lead = [*_completed_actions(facts), *for_lead]
     if not facts.is_lead:
         for_lead = [replace(task, url="") for task in for_lead]
     return [_text(facts), *for_lead]
@@ -109,6 +112,18 @@ def _text(facts: SharedFacts) -> DraftTask:
         return DraftTask(title, Status.NEEDS_CHANGES, hint, url, "Edit text")
     saved_on = timezone.localdate(edition.page.latest_revision_created_at)
     return DraftTask(title, Status.SAVED, f"Last saved on {format_date(saved_on)}.", url)
+
+
+def _completed_actions(facts: SharedFacts) -> list[DraftTask]:
+    year = getattr(facts.edition, "plan_year", None)
+    if year is None or year.follows_id is None:
+        return []
+    completed = completed_earlier(priorities_with_progress(year))
+    if not completed:
+        return []
+    references = ", ".join(each.action.reference for each in completed)
+    hint = f"Completed since being carried over: {references}."
+    return [DraftTask("Actions", Status.TO_CONFIRM, hint, reverse("plan_admin:year", args=[year.pk]))]
 
 
 def _judgements(facts: SharedFacts) -> DraftTask:

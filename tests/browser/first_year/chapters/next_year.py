@@ -84,6 +84,6 @@ def write_note(council):
     fill(page, {"Health inequalities impact": "None."})
     save(page, "Save report")
     note = read_file(council.download(control(page, "Download as Word")))
-    for expected in (TOTALS, HELPLINE, INTERNSHIPS, "2 of its actions are still late", SETBACK):
+    for expected in (TOTALS, HELPLINE, INTERNSHIPS, "2 are still late", SETBACK):
         assert expected in note
     assert CHILD not in note
