@@ -176,7 +176,7 @@ def refer_back(council):
     meetings.add_item(council, meeting, "Apologies for absence")
     drafts.check_step(council, TITLE, "Publish the papers", "clerk")
     pack = meetings.send_pack(council, meeting, "bev")
-    assert "York SEND Local Offer" in pack
+    assert "City of York Council" in pack
     assert WHILE_WAITING in pack
     assert "Waits will fall most in poorer wards." in pack
     drafts.check_step(council, TITLE, "Hold the meeting", is_task=False)
