@@ -69,13 +69,16 @@ def get_record(edition: Edition, *, as_at: date | None = None) -> CoproductionRe
 
     With `as_at`, it has only the engagements held, themes answered and reason given by that date.
     """
-    engagements = edition.engagements.filter(is_removed=False).select_related("group")
     themes, gaps = get_themes(edition), edition.engagement_gaps.all()
     if as_at:
-        engagements = engagements.filter(held_on__lte=as_at)
         themes = themes.filter(responded_on__lte=as_at)
         gaps = gaps.filter(recorded_on__lte=as_at)
-    return CoproductionRecord(edition, list(engagements), list(themes), _drop_if_empty(gaps.last()))
+    return CoproductionRecord(edition, list_engagements(edition, as_at), list(themes), _drop_if_empty(gaps.last()))
+
+
+def list_engagements(edition: Edition, as_at: date | None = None) -> list[Engagement]:
+    held = edition.engagements.filter(is_removed=False, held_on__lte=as_at or date.max)
+    return list(held.select_related("group"))
 
 
 def _drop_if_empty(gap: EngagementGap | None) -> EngagementGap | None:

@@ -32,6 +32,7 @@ from governance.models import (
 )
 from governance.models.documents import Edition
 from governance.states import EditionState
+from signpost.caching.lookups import cache_until_changed
 from signpost.dates import months_after
 from signpost.errors import ErrorDetail
 
@@ -157,8 +158,13 @@ def due_for_disposal(on: date | None = None) -> list[DueForDisposal]:
 
 def removed_attendance(meeting: Meeting) -> str:
     """Return a notice if any of the meeting's attendance was disposed of, or ""."""
+    return _describe_removed_attendance(meeting.pk)
+
+
+@cache_until_changed
+def _describe_removed_attendance(meeting_id: int) -> str:
     erased = LedgerEntry.objects.filter(subject__in=Erasure.objects.values("subject"), action="attendance.erased")
-    last = erased.filter(payload__canonical__contains=f'"meeting_id":{meeting.pk},').order_by("-seq").first()
+    last = erased.filter(payload__canonical__contains=f'"meeting_id":{meeting_id},').order_by("-seq").first()
     if last is None:
         return ""
     day = date_format(timezone.localtime(datetime.fromisoformat(last.at)), "j F Y")

@@ -131,9 +131,9 @@ def before_meeting(meeting: Meeting, edition: Edition) -> list[Line]:
     if published_at is None or meeting.starts_at > timezone.now():
         return for_papers(edition, meeting.body)
     history = Implication.history.filter(edition=edition.pk, history_date__lte=max(published_at, meeting.starts_at))
-    statements = {version.id: version.instance for version in history.order_by("history_id")}
+    statements = {version.id: version for version in history.select_related("kind").order_by("history_id")}
     return _without_repeats(
-        Line(version.kind, redacted(version, Redactor())) for _, version in sorted(statements.items())
+        Line(version.kind, redacted(version.instance, Redactor())) for _, version in sorted(statements.items())
     )
 
 

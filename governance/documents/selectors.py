@@ -12,6 +12,7 @@ from governance.ledger import chain, visibility
 from governance.models import CLOSED, Decision, Document, Edition, Pin, Submission
 from governance.models.decisions.decision import DecisionQuerySet
 from governance.states import EditionState, Outcome
+from signpost.caching.lookups import cache_until_changed
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,9 +92,14 @@ def get_referrals(edition: Edition) -> DecisionQuerySet:
     return Decision.objects.still_valid().filter(submission__passage=passage, outcome=Outcome.REFERRED_BACK)
 
 
+@cache_until_changed
+def _load_private_edition_ids() -> frozenset[int]:
+    return frozenset(visibility.private_editions().values_list("pk", flat=True))
+
+
 def get_document_overview(document: Document, on: date | None = None) -> DocumentOverview:
     on = on or timezone.localdate()
-    private = set(visibility.private_editions().filter(document=document).values_list("pk", flat=True))
+    private = _load_private_edition_ids()
     visible = [edition for edition in document.editions.all() if edition.pk not in private]
     editions = sorted(visible, key=lambda edition: edition.pk, reverse=True)
     for edition in editions:

@@ -178,7 +178,7 @@ def _papers(meeting: Meeting) -> Iterator[Part]:
 
 def submitted_text(paper: Paper, pin: Pin) -> Iterator[Part]:
     """Yield the cover report and then the draft, to go under the paper's heading."""
-    if report := cover_report.for_paper(paper):
-        yield from _demote_headings(verification.strip_line(report))
+    if report := cover_report.for_paper(paper, with_checkpoint=False):
+        yield from _demote_headings(report.parts)
         yield Heading(f"The draft: {paper.title}")
     yield PinnedText(snapshot_html.with_embedded_images(pin))

@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
+from datetime import date
 
 from django.template.defaultfilters import pluralize
 
@@ -10,6 +11,7 @@ from governance.models import Appointment, Attendance, Interest, Meeting, Member
 from governance.models.redaction.columns import ERASED
 from governance.rules import attendance as attendance_rules
 from governance.rules import exempt_information, quorum
+from signpost.caching.lookups import cache_until_changed
 from signpost.dates import format_time
 from signpost.exports.outline import Bullets, Heading, Paragraph, Part, Table
 
@@ -137,7 +139,12 @@ def _format_row(member: str, presence: str) -> str:
 
 def _roles(meeting: Meeting) -> dict[int, str]:
     """Return the chairs and vice-chairs on the day of the meeting, chairs first, keyed by person ID."""
-    appointments = Appointment.objects.on(attendance_rules.day_of(meeting)).filter(body=meeting.body_id, post__in=ROLES)
+    return _load_roles(meeting.body_id, attendance_rules.day_of(meeting))
+
+
+@cache_until_changed
+def _load_roles(body_id: int, day: date) -> dict[int, str]:
+    appointments = Appointment.objects.on(day).filter(body=body_id, post__in=ROLES)
     roles: dict[int, str] = {}
     for person, post in appointments.order_by("post", "pk").values_list("person", "post"):
         roles.setdefault(person, ROLES[post])

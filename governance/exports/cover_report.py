@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
 
-from django.db.models import Q
+from django.db.models import Prefetch, Q
 from django.template.defaultfilters import pluralize
 from django.utils import timezone
 from django.utils.text import capfirst
@@ -98,7 +98,7 @@ def for_submission(submission: Submission) -> Outline:
     return _build(report)
 
 
-def for_paper(paper: Paper) -> Outline | None:
+def for_paper(paper: Paper, *, with_checkpoint: bool = True) -> Outline | None:
     """Return the report for an agenda pack, or None unless the paper is a submitted draft that may be printed."""
     item = paper.agenda_item
     if paper.pin is None or item.submission is None or papers.is_taken_down(paper):
@@ -121,14 +121,14 @@ def for_paper(paper: Paper) -> Outline | None:
         supporting=draft_papers.for_paper(paper, item.submission),
         presented_by=item.presented_by,
     )
-    return _build(report)
+    return _build(report, with_checkpoint=with_checkpoint)
 
 
 def get_attachment_name(file: KeptFile | PinnedFile) -> str:
     return "Withheld" if report_files.is_withheld(file) else file.name
 
 
-def _build(report: _Report) -> Outline:
+def _build(report: _Report, *, with_checkpoint: bool = True) -> Outline:
     body = report.submission.body.name_on(report.meeting_on or report.as_at)
     overseer = report.edition.document.overseen_by.name_on(report.as_at)
     day = format_weekday_date(report.meeting_on) if report.meeting_on else "To be confirmed"
@@ -145,15 +145,16 @@ def _build(report: _Report) -> Outline:
         "Implications": [*_implications(report.statements)] or [Paragraph("None have been recorded.")],
         "Appendices": [*_appendices(report)],
     }
-    parts = (
+    parts: tuple[Part, ...] = (
         Paragraph(body, "To"),
         Paragraph(day, "Date"),
         Paragraph(report.presented_by or f"Lead officer, {overseer}", "From"),
         *paragraphs(note.contact, label="Contact officer"),
         *paragraphs(report.supporting.note_change, label="Note"),
         *formatting.number_sections(sections),
-        formatting.fingerprint(report.pin),
     )
+    if with_checkpoint:
+        parts = (*parts, formatting.fingerprint(report.pin))
     marking = formatting.NOT_FOR_PUBLICATION if report.ground else ""
     return Outline("Cover report", report.title, parts, report.ground, marking=marking)
 
@@ -196,7 +197,7 @@ def _earlier_decisions(report: _Report) -> Iterator[Part]:
         .with_later_status()
         .filter(kind__in=(Decision.Kind.RESOLUTION, Decision.Kind.CORRECTION))
         .select_related("body", "agenda_item")
-        .prefetch_related("conditions__discharge")
+        .prefetch_related(Prefetch("conditions", Condition.objects.select_related("discharge")))
     )
     for decision in sorted(decisions, key=lambda each: each.original.pk):
         yield from _decision(decision, report.as_at)
@@ -288,13 +289,12 @@ def _consultations(edition: Edition, as_at: date) -> Iterator[Part]:
 
 
 def _engagement(edition: Edition, as_at: date) -> Iterator[Part]:
-    record = coproduction_selectors.get_record(edition, as_at=as_at)
-    if record.engagements:
-        yield formatting.tabulate_engagements(record.engagements)
-    if record.answered_themes:
+    if engagements := coproduction_selectors.list_engagements(edition, as_at):
+        yield formatting.tabulate_engagements(engagements)
+    themes = edition.feedback_themes.filter(is_removed=False, responded_on__lte=as_at).exclude(response_type="")
+    if themes:
         rows = tuple(
-            (each.you_said or each.title, f"{each.get_response_type_display()}: {each.response}")
-            for each in record.answered_themes
+            (each.you_said or each.title, f"{each.get_response_type_display()}: {each.response}") for each in themes
         )
         yield Table("Feedback and responses", ("What people said", "Response"), rows)
 

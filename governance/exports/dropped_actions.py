@@ -12,13 +12,15 @@ from signpost.exports.outline import Bullets, Paragraph, Part
 
 def describe(pin: Pin) -> Iterator[Part]:
     """Compare the snapshot with the previous plan, as the public could read that on the snapshot's day."""
-    year = PlanYear.objects.filter(edition=pin.edition_id, original=None).first()
+    kept = _read_kept_keys(pin)
+    if kept is None:
+        return
+    year = PlanYear.objects.filter(edition=pin.edition_id, original=None).select_related("follows").first()
     if year is None or year.follows is None:
         return
     day = timezone.localdate(pin.pinned_at)
     versions = selectors.revisions_of(year.follows, day)
-    kept = _read_kept_keys(pin)
-    if not versions or kept is None:
+    if not versions:
         return
     lines = [
         f"{each.action.reference} {each.action.title} (due: {each.due_text}; status: {each.status_label})"
@@ -32,7 +34,7 @@ def describe(pin: Pin) -> Iterator[Part]:
 
 
 def _read_kept_keys(pin: Pin) -> set[int] | None:
-    """Return the keys of the actions that were carried over, or None if the snapshot is redacted or erased."""
+    """Return the keys of the actions that were carried over, or None if the snapshot has no readable plan."""
     try:
         priorities = json.loads(pin.content)["plan"]["priorities"]
     except (ValueError, KeyError):

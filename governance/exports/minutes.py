@@ -39,7 +39,7 @@ def minutes(meeting: Meeting, *, with_checkpoint: bool = True) -> Outline:
 
     Generated minutes are also used while the clerk's text predates an item being made private.
     """
-    written = meeting.minutes.order_by("-version").for_the_public().first()
+    written = meeting.minutes.select_related("confirmed_at_meeting__body").order_by("-version").for_the_public().first()
     usable = None if written and minutes_actions.describe_newly_private(written) else written
     parts = (
         *_heading(meeting),
@@ -55,10 +55,13 @@ def minutes(meeting: Meeting, *, with_checkpoint: bool = True) -> Outline:
 
 def list_for_pack(meeting: Meeting, *, is_exempt: bool = False) -> Iterator[tuple[AgendaItem, Outline]]:
     """Yield each public, or each exempt, item that puts published minutes before the meeting, with their public text."""
-    items = meeting.agenda.filter(minutes_of__isnull=False).select_related("minutes_of__body")
+    published = Minutes.objects.filter(is_unpublished=False).values("meeting")
+    items = meeting.agenda.filter(minutes_of__in=published).select_related("minutes_of__body")
     for item in items.order_by("number"):
-        if exempt_information.is_private(item) != is_exempt or not previous_minutes.are_published(item.minutes_of):
+        if exempt_information.is_private(item) != is_exempt:
             continue
+        body = item.minutes_of.body
+        body.loaded_terms = list(body.terms.all())
         outline = minutes(item.minutes_of, with_checkpoint=False)
         title = capfirst(previous_minutes.format_title(item.minutes_of))
         yield item, Outline(title, "", (Paragraph(outline.standing, "Status"), *outline.parts))

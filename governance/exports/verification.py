@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from governance.emails import absolute_url
 from governance.ledger import checkpoints
-from signpost.exports.outline import Outline, Paragraph, Part
+from signpost.exports.outline import Paragraph
 from signpost.exports.rich_text import LinkedText
 
 _LABEL = "Audit trail"
@@ -15,27 +15,18 @@ _LINK_TEXT = "Check that the record has not been rewritten"
 _UNAVAILABLE = "No check is available for this copy."
 
 
-class _Line(Paragraph):
-    """A paragraph that `strip_line()` can tell from the others."""
-
-
 def build_line(*, fingerprint: str = "") -> Paragraph:
     """Return the line for the ledger as it is now. `fingerprint` identifies the snapshot that the paper is about."""
     try:
         size, root = checkpoints.get_current_root()
     except checkpoints.InconsistentLedgerError:
-        return _Line(_UNAVAILABLE, _LABEL)
+        return Paragraph(_UNAVAILABLE, _LABEL)
     query = {"ledger": settings.CHECKPOINT_ORIGIN}
     if fingerprint:
         query["version"] = fingerprint
     path = reverse("governance:checkpoint", args=[size, root.hex()])
     url = absolute_url(f"{path}?{urlencode(query)}")
-    return _Line(LinkedText([(_LINK_TEXT, url)]), _LABEL)
-
-
-def strip_line(outline: Outline) -> tuple[Part, ...]:
-    """Return a paper's parts for a pack, which has one line for all its papers."""
-    return tuple(part for part in outline.parts if not isinstance(part, _Line))
+    return Paragraph(LinkedText([(_LINK_TEXT, url)]), _LABEL)
 
 
 def is_line(text: str) -> bool:

@@ -211,6 +211,8 @@ class _TreeCache:
         with self._lock:
             if not self._matches_chain():
                 self._tree = Tree()
+            if len(self._tree) >= size:
+                return self._tree
             missing = LedgerEntry.objects.filter(seq__gt=len(self._tree), seq__lte=size).order_by("seq")
             for seq, entry_hash in missing.values_list("seq", "hash").iterator(chunk_size=2000):
                 if seq != len(self._tree) + 1:

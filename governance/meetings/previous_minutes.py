@@ -40,6 +40,8 @@ def get_versions(item: AgendaItem) -> QuerySet[Minutes]:
 
 def get_approved(item: AgendaItem) -> Minutes | None:
     """Return the version that the item's own meeting approved, if it has."""
+    if item.minutes_of_id is None:
+        return None
     return get_versions(item).filter(confirmed_at_meeting=item.meeting_id).last()
 
 

@@ -147,9 +147,8 @@ def _sections(paper: Paper, status: str) -> Iterator[Section]:
         yield _with_file(section, paper, paper.file)
     elif paper.pin:
         # A section of its own, so that a change to it cannot move the draft's published page numbers.
-        if report := cover_report.for_paper(paper):
-            parts = verification.strip_line(report)
-            yield Section(f"{section.key}-cover", f"{reference}, cover report", paper.title, status, parts=parts)
+        if report := cover_report.for_paper(paper, with_checkpoint=False):
+            yield Section(f"{section.key}-cover", f"{reference}, cover report", paper.title, status, parts=report.parts)
         text = PinnedText(snapshot_html.with_embedded_images(paper.pin))
         yield replace(section, parts=(text,))
         for number, file in enumerate(list_files(paper), start=1):
