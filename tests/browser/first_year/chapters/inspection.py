@@ -9,7 +9,7 @@ from zipfile import ZipFile
 
 from tests.answers import file_text
 from tests.browser.first_year.chapters.plan import CHILD, PLAN, PUBLIC_URL, REPORT, open_plan
-from tests.browser.first_year.steps import control, fill, menu, read, save, select
+from tests.browser.first_year.steps import control, fill, menu, read, read_file, save, select
 
 SURNAME = CHILD.split()[-1]
 NOTICE = "Withheld on 21 February 2028: personal data."
@@ -22,7 +22,7 @@ def rehearse(council):
     check_officers_downloads(council)
     folder = make_pack(council)
     read_pack(council, folder)
-    verify_pack(folder, public)
+    verify_pack(folder, download_minutes(council, public))
 
 
 def read_public_site(council, *urls):
@@ -94,14 +94,20 @@ def read_pack(council, folder):
         assert expected in text
 
 
-def verify_pack(folder, public):
+def download_minutes(council, urls):
+    url = next(url for url in urls if url.endswith("minutes.pdf"))
+    path = council.files / "kept-minutes.pdf"
+    path.write_bytes(council.visitor().request.get(url).body())
+    return read_file(path)
+
+
+def verify_pack(folder, minutes):
     def verify(*arguments):
         # An inspector's Python has no packages installed.
         command = [sys.executable, "-I", "-S", "verify.py", *arguments]
         return subprocess.run(command, cwd=folder, capture_output=True, check=False).returncode
 
     assert verify("ledger.jsonl") == 0
-    minutes = next(text for url, text in public.items() if url.endswith("minutes.pdf"))
     checkpoint = re.search(r"\S+/decisions/check/\S+", minutes)[0]
     assert verify("ledger.jsonl", "--checkpoint", checkpoint) == 0, checkpoint
     ledger = (folder / "ledger.jsonl").read_bytes()
