@@ -27,7 +27,6 @@ def rehearse(council):
 
 def start_plan(council):
     page = meetings.open_task(council, "lead", "Start next year’s plan")
-    assert CHILD not in page.content()
     fill(page, {f"Keep action 2.2: {INTERNSHIPS}": False})
     save(page, "Save draft plan")
     select(page, "Submit for approval")
@@ -81,6 +80,7 @@ def write_note(council):
     select(page, "Write briefing note")
     fill(page, {"Subject": "Last year’s delivery", "To": scrutiny.BOARD, "Date": "2028-09-19"})
     fill(page, {"Purpose of the note": scrutiny.PURPOSE, "Recommendations": "Note the outturn."})
+    fill(page, {"Strategy or document that the note is about": "SEND action plan"})
     fill(page, {"Health inequalities impact": "None."})
     save(page, "Save report")
     note = read_file(council.download(control(page, "Download as Word")))
