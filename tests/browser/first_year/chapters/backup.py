@@ -1,6 +1,6 @@
 """5 September 2028: back up the site, restore it elsewhere and compare the two."""
 
-from urllib.parse import urljoin, urlsplit
+from urllib.parse import unquote, urljoin, urlsplit
 
 from bs4 import BeautifulSoup
 
@@ -76,5 +76,5 @@ def read_public_site(council):
             file = council.files / f"public{path.replace('/', '-')}"
             file.write_bytes(response.body())
             found[path] = read_file(file)
-        found[path] = found[path].replace(urlsplit(council.site.url).netloc, "")
+        found[path] = unquote(found[path]).replace(urlsplit(council.site.url).netloc, "")
     return found
