@@ -33,14 +33,15 @@ def agenda(meeting: Meeting) -> Outline:
 
 def pack(meeting: Meeting) -> Outline:
     """Return the outline of the agenda followed by each public paper: a submitted text, or a link to a file."""
+    printed = papers.printed_papers(meeting)
     return Outline(
         "Agenda pack",
         formatting.format_meeting(meeting),
         (
             *details(meeting),
-            *business(meeting, has_cover_reports=True),
+            *_business(meeting, printed, has_cover_reports=True),
             *_minutes(meeting),
-            *_papers(meeting),
+            *_papers(meeting, printed),
             verification.build_line(),
         ),
         describe_status(meeting, meeting.papers_published_at),
@@ -81,6 +82,10 @@ def _contact(body: Body) -> Iterator[Part]:
 
 def business(meeting: Meeting, *, has_cover_reports: bool = False) -> Iterator[Part]:
     """Yield the items. A pack gives each draft's implications in its cover report instead."""
+    yield from _business(meeting, papers.printed_papers(meeting), has_cover_reports=has_cover_reports)
+
+
+def _business(meeting: Meeting, current_papers: list[Paper], *, has_cover_reports: bool) -> Iterator[Part]:
     if outstanding := work_programme.brought_forward(meeting):
         corrected_actions = corrections.get_public_corrections(outstanding)
         yield Heading("Matters arising")
@@ -92,7 +97,6 @@ def business(meeting: Meeting, *, has_cover_reports: bool = False) -> Iterator[P
                 for each in outstanding
             ),
         )
-    current_papers = papers.printed_papers(meeting)
     related = "submission__passage__edition__document", "work_item__decision", "minutes_of"
     agenda = meeting.agenda.order_by("number").select_related(*related).for_the_public()
     corrected = corrections.get_public_corrections(item for item in agenda if item.recommendation)
@@ -163,8 +167,8 @@ def _demote_headings(parts: Iterable[Part]) -> Iterator[Part]:
         yield replace(part, level=3) if isinstance(part, Heading) else part
 
 
-def _papers(meeting: Meeting) -> Iterator[Part]:
-    for paper in papers.printed_papers(meeting):
+def _papers(meeting: Meeting, printed: list[Paper]) -> Iterator[Part]:
+    for paper in printed:
         if exempt_information.is_private_paper(paper):
             continue
         yield Heading(formatting.format_paper(paper))

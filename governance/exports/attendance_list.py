@@ -37,10 +37,9 @@ def list_members(meeting: Meeting) -> Iterator[Part]:
             yield Paragraph(_join_names(members, roles), label)
 
 
-def describe_apologies(meeting: Meeting) -> str:
+def describe_apologies(meeting: Meeting, rows: Iterable[Attendance]) -> str:
     """Return a sentence that names the members who sent apologies, or "" if none did."""
-    rows = meeting.attendance.filter(state=Attendance.State.APOLOGIES).select_related("membership__person")
-    members = [each.membership for each in rows.order_by("membership__seat", "pk")]
+    members = [each.membership for each in rows if each.state == Attendance.State.APOLOGIES]
     if not members:
         return ""
     return f"Apologies for absence were received from {_join_names(members, _roles(meeting))}."

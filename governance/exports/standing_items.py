@@ -22,7 +22,10 @@ class StandingItems:
         self.notes = notes
         self.public_items = [item for item in items if not exempt_information.is_private(item)]
         self.has_private_items = len(self.public_items) < len(items)
-        self.is_recorded = meeting.attendance.exists() and not retention.removed_attendance(meeting)
+        self.attendance = list(
+            meeting.attendance.select_related("membership__person").order_by("membership__seat", "pk")
+        )
+        self.is_recorded = bool(self.attendance) and not retention.removed_attendance(meeting)
         self.apologies_item = self._find_item(_APOLOGIES)
         self.declarations_item = self._find_item(_DECLARATIONS)
 
@@ -43,7 +46,7 @@ class StandingItems:
         return None
 
     def _minute_apologies(self) -> list[Part]:
-        sentence = attendance_list.describe_apologies(self.meeting)
+        sentence = attendance_list.describe_apologies(self.meeting, self.attendance)
         if sentence and self.apologies_item:
             return [Paragraph(sentence)]
         if not sentence and self._can_say_none(self.apologies_item, _APOLOGIES):
