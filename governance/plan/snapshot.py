@@ -40,7 +40,7 @@ def plan_html(page_id: int | None) -> SafeString:
 def validate_plan(page_id: int | None) -> list[str]:
     """Check that the edition's plan, if it has one, is ready to submit."""
     year = PlanYear.objects.filter(edition__page=page_id).first() if page_id else None
-    if year and not year.priorities.filter(is_removed=False).exists():
+    if year and year.is_empty:
         return [
             ErrorDetail("The plan has no priorities. Add them under Delivery, then Action plan.", code="no_priorities")
         ]
