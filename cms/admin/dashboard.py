@@ -51,10 +51,8 @@ def move_page_reviews_up(request: HttpRequest, panels: list[Component]) -> None:
 
 
 def remove_author_panels(request: HttpRequest, panels: list[Component]) -> None:
-    """Save the queries for Wagtail's lists of a user's own pages, if the user can at most add news."""
-    granted = policy_registry.get_by_type(Page).get_cached_permissions_for_user(request.user)
-    can_edit_pages = any(each.permission.codename == "change_page" for each in granted)
-    if not (request.user.is_superuser or can_edit_pages):
+    """Save the queries for Wagtail's lists of a user's own pages, if the user cannot edit any."""
+    if not policy_registry.get_by_type(Page).user_has_any_permission(request.user, {"add", "change"}):
         panels[:] = [panel for panel in panels if not isinstance(panel, _AUTHOR_PANELS)]
 
 
