@@ -128,6 +128,7 @@ def test_image_upload_shows_preview(live_demonstration, admin):
     admin.locator("input[type=file]").set_input_files({"name": "a.png", "mimeType": "image/png", "buffer": PICTURE})
 
     admin.get_by_role("button", name="Update").wait_for()
+    expect(admin.locator("#upload-list .thumb :is(canvas, img)")).to_be_visible()
 
 
 def test_two_factor_setup_is_accessible(live_demonstration, admin):

@@ -327,6 +327,8 @@ def test_the_vice_chair_confirms_in_the_chairs_place(send_board, item, wellbeing
 
     confirm.confirm_decision(decision=record(send_board, item), by=wellbeing.chair)
 
+    assert Decision.objects.get().confirmation.confirmed_by == wellbeing.chair
+
 
 @pytest.mark.parametrize("post", ["lead", "clerk"])
 def test_nobody_else_confirms(send_board, item, post):

@@ -4,6 +4,7 @@ import pytest
 from django.core.checks import run_checks
 from django.core.management import CommandError, call_command
 from django.db import DatabaseError, IntegrityError, connection, transaction
+from django.utils import timezone
 from wagtail.models import Revision
 
 from governance.audit import integrity
@@ -147,14 +148,20 @@ class TestPinnedRevisions:
             sql(f"INSERT OR REPLACE INTO wagtailcore_revision ({listed}) SELECT {listed} FROM wagtailcore_revision")
 
     def test_go_live_time_can_change(self, submission):
-        Revision.objects.filter(pk=submission.pin.revision_id).update(approved_go_live_at=None)
-        submission.pin.revision.save()
+        revision = submission.pin.revision
+        revision.approved_go_live_at = timezone.now()
+
+        revision.save()
+
+        assert Revision.objects.get(pk=revision.pk).approved_go_live_at == revision.approved_go_live_at
 
     def test_other_revisions_can_change(self, send_board):
         revision = making.draft(send_board, slug="2030").page.latest_revision
+        stored = Revision.objects.filter(pk=revision.pk)
 
-        Revision.objects.filter(pk=revision.pk).update(object_str="Another")
+        assert stored.update(object_str="Another") == 1
         revision.delete()
+        assert not stored.exists()
 
 
 class TestInstallation:

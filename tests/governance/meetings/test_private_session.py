@@ -170,7 +170,9 @@ def test_minutes_allow_public_text_that_matches_private_text(committee):
     item = make_private(committee, item, public_title=f"{item.title} (exempt)")
     making.record(committee, item, wording="The contract was let.", public_wording="The contract was let")
 
-    minutes_actions.write_minutes(meeting=item.meeting, text=generate_draft(item.meeting), by=committee.clerk)
+    minutes = minutes_actions.write_minutes(meeting=item.meeting, text=generate_draft(item.meeting), by=committee.clerk)
+
+    assert "The contract was let" in minutes.text
 
 
 def test_minutes_allow_wording_shared_with_a_public_item(committee):

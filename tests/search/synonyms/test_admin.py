@@ -75,7 +75,10 @@ def test_invalid_group_is_rejected(client, term, same, told):
 
 @pytest.mark.usefixtures("published")
 def test_default_groups_are_valid():
-    for group in SynonymGroup.objects.all():
+    groups = SynonymGroup.objects.all()
+
+    assert groups
+    for group in groups:
         group.full_clean()
 
 

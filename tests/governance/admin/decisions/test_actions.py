@@ -56,12 +56,18 @@ def test_a_decision_is_published(send_board, clerk):
     assert DecisionNotice.objects.get().decision == decision
 
 
-def test_a_link_is_sent(clerk, send_board):
+def test_a_link_is_sent(mailoutbox):
     linked = making.board("Link Board", confirming=Terms.Confirming.LINK)
     client = signed_in(linked.clerk, "Governance officer")
     decision = making.record(linked, making.item(linked))
+    mailoutbox.clear()
 
     submit_action(client, "decision", decision, "send-link", person=linked.chair.pk)
+
+    link = decision.confirmation_links.get(expires_at__gt=timezone.now())
+    [email] = mailoutbox
+    assert email.to == [linked.chair.user.email]
+    assert reverse("governance:decision-confirm", args=[link.pk]) in email.body
 
 
 def test_decision_is_confirmed_from_signed_sheet(send_board):
