@@ -16,11 +16,12 @@ from localoffer.models import GuidePage
 from signpost.dates import format_date
 from signpost.exports.outline import CONTROL_ATTRIBUTE, GENERATED, Outline
 from signpost.exports.page_text import prepare_text
+from signpost.pages.base import get_summary
 
 
 def build_outline(page: Page) -> Outline:
     draft = page.get_latest_revision_as_object()
-    summary = getattr(draft, draft.summary_field)
+    summary = get_summary(draft)
     parts = [f'<div class="summary">{linebreaks(summary, autoescape=True)}</div>', *map(_render_block, draft.body)]
     saved = page.latest_revision_created_at
     status = _describe_status(page) + (f" Last saved on {format_date(timezone.localdate(saved))}." if saved else "")

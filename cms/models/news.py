@@ -15,7 +15,7 @@ from search.documents import NEWS, OLD_NEWS
 from search.lib import dates
 from signpost.blocks import ContentField
 from signpost.blocks.choosers import ImageChooser
-from signpost.caching.page_tree import private_pages_q
+from signpost.caching.page_tree import get_page_tree, private_pages_q
 from signpost.pages.base import BasePage
 
 # After this, an item leaves the home page, and search puts it last.
@@ -39,7 +39,9 @@ class NewsIndexPage(BasePage):
         verbose_name = "news list"
 
     def get_sitemap_urls(self, request: HttpRequest | None = None) -> list[dict[str, Any]]:
-        return super().get_sitemap_urls(request) if NewsPage.objects.published().exists() else []
+        if not get_page_tree().get_public(NewsPage):
+            return []
+        return super().get_sitemap_urls(request)
 
 
 class NewsQuerySet(PageQuerySet):

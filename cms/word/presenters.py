@@ -18,6 +18,7 @@ from signpost.blocks.media import EASY_READ_RENDITION
 from signpost.comparison.changes import Comparison
 from signpost.comparison.engine import compare_html
 from signpost.exports.direction import add_directions
+from signpost.pages.base import get_summary
 
 
 def summarise(blocks: list[RawBlock]) -> str:
@@ -51,7 +52,7 @@ def _get_picture_url(picture: str | int | None) -> str:
 
 def compare(draft: CurrentDraft, blocks: list[RawBlock], *, summary: str) -> Comparison:
     page = draft.page
-    before = _render_text(page, getattr(page, page.summary_field), draft.blocks.values())
+    before = _render_text(page, get_summary(page), draft.blocks.values())
     return compare_html(before, _render_text(page, summary, blocks))
 
 

@@ -51,7 +51,8 @@ def match_pages(db: sqlite3.Connection, columns: Columns, request: SearchRequest
         pages &= ~_of_kind(columns, TRANSLATION)  # These come from `match_translations`.
     if request.intent == Intent.ADVICE and request.is_a_story and not request.with_decisions:
         pages &= ~_of_kind(columns, STRATEGY, TOPIC)
-    if (full & _directory(columns)).any():
+    has_directory_match = (full & _directory(columns)).any()
+    if has_directory_match:
         pages &= ~_of_kind(columns, OLD_NEWS)
     if not pages.any():
         return pages
@@ -63,7 +64,7 @@ def match_pages(db: sqlite3.Connection, columns: Columns, request: SearchRequest
             pages &= ~_of_kind(columns, STRATEGY)
     if (pages & named).any():
         return pages & named
-    if not request.words or (full & _directory(columns)).any():
+    if not request.words or has_directory_match:
         pages &= _of_kind(columns, STRATEGY, CONSULTATION) if request.with_decisions else columns.nobody
     return pages if word_count == 1 else pages & (matcher.with_some(naming=True) | matcher.saying_it)
 
