@@ -32,7 +32,7 @@ def load() -> None:
     )
     _add(
         suggest_title(meeting),
-        "The board talked about expenses for parent representatives, and its yearly survey. Nothing changes for your child’s support.",
+        "Read what the board discussed and decided. Nothing changes for your child’s support.",
         days_ago=(timezone.now() - meeting.starts_at).days,
         picture="meeting",
         meeting=meeting,
