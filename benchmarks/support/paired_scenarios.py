@@ -1,4 +1,4 @@
-"""What the paired benchmark asks of each process. This must also work with an earlier release's code."""
+"""The requests and edits of the paired benchmark. They must also work with an earlier release's code."""
 
 from contextlib import suppress
 

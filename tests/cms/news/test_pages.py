@@ -1,4 +1,4 @@
-"""What families see of the news."""
+"""The public news pages."""
 
 from datetime import timedelta
 from xml.etree import ElementTree

@@ -1,4 +1,4 @@
-"""What a visit adds to the daily totals, and what it never does."""
+"""A visit adds to the daily totals, and stores nothing else."""
 
 import csv
 import logging
