@@ -1634,12 +1634,12 @@ INSERT INTO "django_migrations" VALUES (399, 'cms', '0027_news', CURRENT_TIMESTA
 INSERT INTO "django_migrations" VALUES (400, 'cms', '0028_counts_usage', CURRENT_TIMESTAMP);
 INSERT INTO "django_migrations" VALUES (401, 'localoffer', '0069_daily_totals', CURRENT_TIMESTAMP);
 INSERT INTO "django_migrations" VALUES (402, 'cms', '0018_squashed_0022_release_4', CURRENT_TIMESTAMP);
-INSERT INTO "django_migrations" VALUES (403, 'localoffer', '0039_squashed_0044_release_3', CURRENT_TIMESTAMP);
-INSERT INTO "django_migrations" VALUES (404, 'localoffer', '0001_squashed_0038_release_2', CURRENT_TIMESTAMP);
-INSERT INTO "django_migrations" VALUES (405, 'localoffer', '0049_squashed_0053_release_4', CURRENT_TIMESTAMP);
-INSERT INTO "django_migrations" VALUES (406, 'governance', '0035_squashed_0044_release_3', CURRENT_TIMESTAMP);
-INSERT INTO "django_migrations" VALUES (407, 'governance', '0001_squashed_0034_release_2', CURRENT_TIMESTAMP);
-INSERT INTO "django_migrations" VALUES (408, 'governance', '0046_squashed_0052_release_4', CURRENT_TIMESTAMP);
+INSERT INTO "django_migrations" VALUES (403, 'localoffer', '0049_squashed_0053_release_4', CURRENT_TIMESTAMP);
+INSERT INTO "django_migrations" VALUES (404, 'localoffer', '0039_squashed_0044_release_3', CURRENT_TIMESTAMP);
+INSERT INTO "django_migrations" VALUES (405, 'localoffer', '0001_squashed_0038_release_2', CURRENT_TIMESTAMP);
+INSERT INTO "django_migrations" VALUES (406, 'governance', '0001_squashed_0034_release_2', CURRENT_TIMESTAMP);
+INSERT INTO "django_migrations" VALUES (407, 'governance', '0046_squashed_0052_release_4', CURRENT_TIMESTAMP);
+INSERT INTO "django_migrations" VALUES (408, 'governance', '0035_squashed_0044_release_3', CURRENT_TIMESTAMP);
 INSERT INTO "django_content_type" VALUES (1, 'wagtailcore', 'page');
 INSERT INTO "django_content_type" VALUES (2, 'wagtailimages', 'image');
 INSERT INTO "django_content_type" VALUES (3, 'wagtailadmin', 'admin');
