@@ -6,4 +6,5 @@ from django.conf import settings
 
 
 def get_local_dir() -> Path:
-    return Path(settings.LOCAL_DIR or settings.DATA_DIR)
+    # A script with its own settings may have only DATA_DIR.
+    return Path(getattr(settings, "LOCAL_DIR", None) or settings.DATA_DIR)
