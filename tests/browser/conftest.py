@@ -36,7 +36,8 @@ from waitress.server import create_server
 
 from tests.conftest import fresh_copy
 
-pytest.register_assert_rewrite("tests.browser.support.checks")  # for detailed assertion messages
+# For detailed assertion messages.
+pytest.register_assert_rewrite("tests.browser.support.checks", "tests.browser.first_year.chapters")
 
 # The headless shell draws no window, which halves the browser's time.
 CHROMIUM = ("chromium-headless-shell", "chromium", "chromium-browser")

@@ -1,5 +1,6 @@
 """5 September 2028: back up the site, restore it elsewhere and compare the two."""
 
+import re
 from urllib.parse import unquote, urljoin, urlsplit
 
 from bs4 import BeautifulSoup
@@ -15,6 +16,8 @@ NEW_COLUMNS = {
     "wagtailcore_groupcollectionpermission": "id",
 }
 STORED_FILES = ("media/**/*", "pinned/**/*", "checkpoints/*.txt", "*_key")
+# Agenda packs are not backed up, and a rebuilt one has the ledger's latest checkpoint.
+CHECKPOINT = re.compile(r"(?<=/decisions/check/)\d+/\w+")
 
 
 def rehearse(council, restored):
@@ -76,5 +79,7 @@ def read_public_site(council):
             file = council.files / f"public{path.replace('/', '-')}"
             file.write_bytes(response.body())
             found[path] = read_file(file)
+        if path.endswith("/pack.pdf"):
+            found[path] = CHECKPOINT.sub("", found[path])
         found[path] = unquote(found[path]).replace(urlsplit(council.site.url).netloc, "")
     return found
