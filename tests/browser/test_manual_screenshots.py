@@ -272,7 +272,7 @@ def prepare_decision(clerk: Page) -> None:
     select(clerk, "Save attendance")
     select(clerk, "Record decision for item 1")
     fill(clerk, {"Outcome": "Approved"})
-    expect(clerk.locator("[data-heading]")).to_contain_text("approved:")
+    expect(clerk.locator("[data-heading]")).to_contain_text(f"{STRATEGY}: approved by")
     clerk.get_by_label("Reason for late").fill("The papers went out by email.")
 
 
