@@ -19,31 +19,22 @@ markdown_extensions:
 nav:
   - index.md
   - tutorial.md
-  - Guides:
-      - guides/pages.md
-      - guides/word.md
-      - guides/old-website.md
-      - guides/listings.md
-      - guides/check-times.md
-      - guides/check-access.md
-      - guides/places-to-go.md
-      - guides/statutory-duties.md
-      - guides/usage.md
-      - guides/providers-and-moderators.md
-      - guides/tracker.md
+  - Your role:
+      - guides/editors.md
+      - guides/moderators.md
       - guides/lead-officers.md
-      - guides/delivery.md
-      - guides/reporting-rounds.md
-      - guides/indicators.md
-      - guides/board-reports.md
-      - guides/clerks-and-chairs.md
-      - guides/agenda-packs.md
+      - guides/clerks.md
+      - guides/members.md
       - guides/information-governance.md
+      - explanation/audit-trail.md
+      - operations/setup.md
+  - Occasional jobs:
+      - guides/imports.md
+      - guides/delivery.md
+      - guides/procedures.md
   - Operations:
-      - operations/move.md
       - operations/deploy.md
       - operations/containers.md
-      - operations/setup.md
       - operations/sign-in.md
       - operations/email.md
       - operations/running.md
@@ -52,35 +43,24 @@ nav:
       - operations/upgrade.md
   - troubleshooting.md
   - Reference:
-      - reference/page-rules.md
-      - reference/word-rules.md
-      - reference/hidden-content.md
-      - reference/listing-rules.md
-      - reference/moderation-rules.md
-      - reference/statutory-rules.md
-      - reference/approval-rules.md
-      - reference/meeting-rules.md
-      - reference/delivery-rules.md
+      - reference/menus.md
+      - reference/roles.md
+      - reference/local-offer-rules.md
+      - reference/governance-rules.md
       - reference/information-rules.md
+      - reference/import-formats.md
+      - reference/limits.md
       - reference/settings.md
       - reference/commands.md
-      - reference/roles.md
-      - reference/menus.md
-      - reference/limits.md
-      - reference/states.md
       - reference/apis.md
-      - reference/python-api.md
-      - reference/import-formats.md
-      - reference/times.md
       - reference/ledger.md
-      - reference/performance.md
-      - reference/renamed.md
-  - Explanation:
+      - glossary.md
+  - Developers:
+      - contributing.md
       - explanation/architecture.md
-      - explanation/audit-trail.md
-      - explanation/search.md
-      - explanation/languages.md
       - explanation/decisions.md
-  - contributing.md
-  - upgrading-dependencies.md
-  - glossary.md
+      - explanation/search.md
+      - reference/python-api.md
+      - reference/states.md
+      - reference/performance.md
+      - upgrading-dependencies.md

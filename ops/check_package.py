@@ -147,7 +147,7 @@ def check_pages(site: Site, session: requests.Session, password: str) -> None:
     credentials = {"login": ADMINISTRATOR, "password": password, "csrfmiddlewaretoken": token}
     session.post(form.url, credentials, timeout=TIMEOUT, allow_redirects=False)
     site.get(session, find(r'src="(/static/wagtailadmin/[^"]+)"', site.get(session, "/admin/").text))
-    site.get(session, "/admin/help/guides/pages.md")
+    site.get(session, "/admin/help/guides/editors.md")
 
 
 def main() -> None:

@@ -1,4 +1,4 @@
-# Sentences that earlier releases published, and their corrections. docs/reference/page-rules.md gives the sources.
+# Sentences that earlier releases published, and their corrections. docs/reference/local-offer-rules.md gives the sources.
 # `slug` is the page or crisis contact that held the sentence, or a starter file's key, which follows a renamed page.
 # `release` made the correction, and is 4 if left out. `new` must not contain `old`, or it would be corrected again.
 - slug: help-now

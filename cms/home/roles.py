@@ -40,19 +40,19 @@ _PUBLIC_MEETINGS = Shortcut("View meetings", "governance:meetings")
 # Someone with several roles gets the guide of the first.
 GUIDES = {
     "Lead officer": "guides/lead-officers.md",
-    "Scrutiny officer": "guides/clerks-and-chairs.md#scrutiny",
-    "Governance officer": "guides/clerks-and-chairs.md",
-    "Editor": "guides/pages.md",
-    "Moderator": "guides/providers-and-moderators.md#answer-a-claim",
-    "Chair": "guides/clerks-and-chairs.md#confirm-a-decision",
-    "Cabinet Member": "guides/clerks-and-chairs.md#confirm-a-decision",
+    "Scrutiny officer": "guides/clerks.md#scrutiny",
+    "Governance officer": "guides/clerks.md",
+    "Editor": "guides/editors.md",
+    "Moderator": "guides/moderators.md",
+    "Chair": "guides/members.md",
+    "Cabinet Member": "guides/members.md",
     "Monitoring officer": "guides/information-governance.md",
     "Data protection officer": "guides/information-governance.md",
     "Auditor": "explanation/audit-trail.md",
     "Administrator": "operations/setup.md",
-    "Responder": "guides/clerks-and-chairs.md#scrutiny",
-    "Board member": "guides/agenda-packs.md",
-    "Action owner": "guides/reporting-rounds.md#update-an-action-while-signed-in",
+    "Responder": "guides/members.md#respond-to-scrutiny",
+    "Board member": "guides/members.md#read-your-papers",
+    "Action owner": "guides/members.md#update-an-action-while-signed-in",
 }
 SHORTCUTS = {
     "Lead officer": (

@@ -4,9 +4,11 @@ import re
 
 import pytest
 
+from cms.home import roles
 from tests.databases import ROOT
 
 GUIDES = sorted(path.name for path in (ROOT / "docs" / "guides").glob("*.md"))
+WORDS_PER_MINUTE = 150
 IMAGE_WITH_ALT_TEXT = re.compile(r"!\[[^\]]+\]\(\S*images/([\w-]+\.png)\)")
 
 
@@ -26,6 +28,14 @@ def test_a_guide_has_numbered_steps_and_a_screenshot(name):
     assert "\n1. " in text
     assert "\n2. " in text
     assert IMAGE_WITH_ALT_TEXT.search(text)
+
+
+@pytest.mark.parametrize("name", sorted({url.partition("#")[0] for url in roles.GUIDES.values()}))
+def test_a_roles_guide_is_on_the_index_and_takes_under_ten_minutes_to_read(name):
+    words = (ROOT / "docs" / name).read_text().split()
+
+    assert f"]({name})" in (ROOT / "docs" / "index.md").read_text()
+    assert len(words) < 10 * WORDS_PER_MINUTE
 
 
 def test_every_image_is_made_by_the_script_and_shown_with_alt_text():

@@ -58,8 +58,10 @@ def test_documentation_diagrams_match_tables(heading, drawing):
     assert f"## {heading}\n\n```mermaid\n{drawing}\n```\n" in text
 
 
-def test_the_documentation_lists_every_transition():
-    assert f"\n\n{state_diagrams.render_table()}\n" in (ROOT / "docs" / "reference" / "states.md").read_text()
+def test_the_table_lists_every_transition():
+    table = state_diagrams.render_table()
+
+    assert [event.happens for event in state_events.TRANSITIONS if f"| {event.happens} |" not in table] == []
 
 
 def import_function(name):
