@@ -56,13 +56,14 @@ def test_a_decision_is_published(send_board, clerk):
     assert DecisionNotice.objects.get().decision == decision
 
 
-def test_a_link_is_sent(mailoutbox):
+def test_a_link_is_sent(mailoutbox, django_capture_on_commit_callbacks):
     linked = making.board("Link Board", confirming=Terms.Confirming.LINK)
     client = signed_in(linked.clerk, "Governance officer")
     decision = making.record(linked, making.item(linked))
     mailoutbox.clear()
 
-    submit_action(client, "decision", decision, "send-link", person=linked.chair.pk)
+    with django_capture_on_commit_callbacks(execute=True):
+        submit_action(client, "decision", decision, "send-link", person=linked.chair.pk)
 
     link = decision.confirmation_links.get(expires_at__gt=timezone.now())
     [email] = mailoutbox
