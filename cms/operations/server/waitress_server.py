@@ -5,7 +5,7 @@ import socket
 import threading
 from wsgiref.types import WSGIApplication
 
-import waitress  # type: ignore[import-untyped]
+import waitress
 
 from cms.operations.server.supervisor import Supervisor
 

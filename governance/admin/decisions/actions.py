@@ -37,7 +37,7 @@ def _between_meetings_kwargs(data: dict[str, Any], by: Person) -> dict[str, Any]
     mandate_fields = ("basis", "decided_by", "authorised_by", "clause")
     mandate = Mandate(**{name: data.pop(name) for name in mandate_fields})
     privacy = Privacy(**{name: data.pop(name) for name in ("access", "exempt_paragraph", "closed_reason")})
-    about = {name: data.pop(name) for name in ("submission", "title") if name in data}
+    about: dict[str, Any] = {name: data.pop(name) for name in ("submission", "title") if name in data}
     formal = Formalities(**{name: data.pop(name) for name in FormalitiesForm.base_fields if name in data})
     votes = Votes(**{name: data.pop(name) for name in WRITTEN_VOTE_FIELDS if name in data})
     resolution = Resolution(formalities=formal, votes=votes, **data)
