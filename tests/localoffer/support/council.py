@@ -141,7 +141,7 @@ def page(client: Client, address: str = SEARCH, status: int = 200, **parameters:
     """GET and parse a page."""
     response = client.get(address, parameters, follow=status == 200)
     assert response.status_code == status
-    return BeautifulSoup(response.content.decode(), "html.parser")
+    return BeautifulSoup(response.content.decode(), "lxml")
 
 
 def titles(soup: BeautifulSoup) -> list[str]:
