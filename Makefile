@@ -53,7 +53,7 @@ bytecode:
 setup: $(VENV)/installed ## Install into .venv
 
 run: ## Install, set up, load the demo data once and serve it on PORT (8000)
-	@echo "The first run installs Signpost and loads the demo, which takes a few minutes."
+	@echo "The first run installs Signpost and loads the demo. Later runs are quicker."
 	@$(MAKE) --silent -j2 setup bytecode
 	@echo "Setting up the site."
 	@$(BIN)/python manage.py demo --set-up --verbosity 2 --skip-checks
