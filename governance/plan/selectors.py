@@ -397,6 +397,12 @@ def priorities_with_latest_progress(year: PlanYear) -> list[PriorityProgress]:
     return _by_priority(priorities(year), None, latest_only=True)
 
 
+def latest_progress_in(years: Iterable[PlanYear], as_at: date) -> list[ActionProgress]:
+    """Return the actions of several plans together, each with its owner and only its latest update."""
+    found = _with_progress(actions_in(years).select_related("owner"), as_at, latest_only=True)
+    return [progress for progress in found if progress.action.in_snapshot or progress.amendments]
+
+
 def progress_of_actions(year: PlanYear, keys: Collection[int]) -> list[ActionProgress]:
     """Return the plan's actions that have these keys and are counted, in its order."""
     chosen = actions().filter(Q(pk__in=keys) | Q(original__in=keys))

@@ -118,7 +118,9 @@ def _iter_preparation(progress: Progress, step: MeetingStep) -> Iterator[Meeting
         else:
             yield replace(first_issue, title="Prepare the agenda", button="Add agenda item", is_inline=True)
     elif progress.has_papers_to_publish:
-        yield _publish(meeting, step, "Publish the supplementary papers")
+        notice = papers.notice(meeting, at=timezone.now())
+        supplement = replace(step, due_on=notice.due_on, detail=notice.sentence if notice.is_late else "")
+        yield _publish(meeting, supplement, "Publish the supplementary papers")
     if progress.lines and papers.list_withheld(meeting):
         yield replace(step, title="Replace a withheld paper", button="Replace paper", is_inline=True)
 

@@ -1,7 +1,7 @@
 """The tracker as an Excel workbook."""
 
-from collections.abc import Sequence
-
+from governance.admin.tracker.late import LateItem
+from governance.admin.tracker.overview import Entry, Overview
 from governance.admin.tracker.presenters import Row
 from signpost.dates import format_date
 from signpost.exports import to_xlsx
@@ -13,27 +13,39 @@ _COLUMNS = {
     "Next meeting": 36,
     "Days late": 12,
     "Next review": 20,
-    "Editions": 10,
+    "Versions": 10,
 }
+_LATE_COLUMNS = {"Type": 22, "What is late": 60, "Who has it": 36, "Days late": 12, "Document": 36, "Note": 40}
 _LATE_FILL = "F6B9B3"
 
 
-def build_workbook(rows: Sequence[Row], subtitle: str) -> bytes:
-    cells = [_list_cells(row) for row in rows]
-    sheet = to_xlsx.Worksheet("Tracker", _COLUMNS, cells, if_empty="There are no strategies or plans.")
-    return to_xlsx.to_xlsx("Strategies and plans", subtitle, [sheet])
+def build_workbook(overview: Overview, subtitle: str) -> bytes:
+    cells = [_list_cells(entry) for entry in overview.entries]
+    late_cells = [_list_late_cells(item, entry.row.title) for entry in overview.entries for item in entry.items]
+    late_cells += [_list_late_cells(item, "") for item in overview.others]
+    sheets = [
+        to_xlsx.Worksheet("Tracker", _COLUMNS, cells, if_empty="There are no strategies or plans."),
+        to_xlsx.Worksheet("Late", _LATE_COLUMNS, late_cells, if_empty="Nothing is late."),
+    ]
+    return to_xlsx.to_xlsx("Strategies and plans", subtitle, sheets)
 
 
-def _list_cells(row: Row) -> to_xlsx.Row:
+def _list_cells(entry: Entry) -> to_xlsx.Row:
+    row = entry.row
     return [
         f"{row.title} (exempt)" if row.is_exempt else row.title,
         _describe_stage(row),
-        _describe_wait(row),
+        _describe_wait(entry),
         _describe_meeting(row),
-        to_xlsx.Cell(row.days_late, fill=_LATE_FILL if row.days_late else ""),
+        to_xlsx.Cell(entry.days_late, fill=_LATE_FILL if entry.days_late else ""),
         row.review_date or "None",
         row.edition_count,
     ]
+
+
+def _list_late_cells(item: LateItem, document: str) -> to_xlsx.Row:
+    what = f"{item.what} (exempt)" if item.is_exempt else item.what
+    return [item.kind.value, what, item.who, item.days, document, item.note]
 
 
 def _describe_stage(row: Row) -> str:
@@ -43,10 +55,10 @@ def _describe_stage(row: Row) -> str:
     return f"{row.stage}\n{row.position}: {route}"
 
 
-def _describe_wait(row: Row) -> str:
-    lines = [row.step.waits_for, row.names, row.step_text]
-    if row.lateness and row.late_actions:
-        lines.append(row.lateness.text)
+def _describe_wait(entry: Entry) -> str:
+    lines = [entry.row.step.waits_for, entry.row.names, entry.step_text]
+    if entry.listed or entry.folded:
+        lines.append(f"{len(entry.items)} late: see the Late sheet")
     return "\n".join(filter(None, lines)) or "Nobody"
 
 

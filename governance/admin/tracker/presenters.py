@@ -12,13 +12,9 @@ from governance.admin.tracker.routes import NextMeeting, Progress, get_progress
 from governance.documents.review_dates import Review
 from governance.ledger.serializers import subject_of
 from governance.models import Document, Edition, Person, PriorApproval
-from governance.models.redaction.reader import unredacted
-from governance.plan import selectors as plan_selectors
-from governance.plan.lateness import Lateness, count_late_in_plan
 from governance.public import route_steps
 from governance.redaction.permissions import redactor_for, rights_of
 from governance.states import EditionState
-from signpost.caching.lookups import cache_until_changed
 
 # Of a document's editions that are equally late, its row shows the first in this order.
 _TRACKED_STATES = (EditionState.IN_GOVERNANCE, EditionState.DRAFTING, EditionState.ADOPTED, EditionState.IN_FORCE)
@@ -39,8 +35,6 @@ class Row:
     # The names of the people whose task the step is.
     names: str = ""
     days_late: int = 0
-    # The count for a plan in force.
-    lateness: Lateness | None = None
     # How long a step with no due date has been waiting.
     days_waiting: int = 0
     meeting: NextMeeting | None = None
@@ -65,17 +59,6 @@ class Row:
         return ""
 
     @property
-    def late_actions(self) -> int:
-        return self.lateness.count if self.lateness else 0
-
-    @property
-    def step_text(self) -> str:
-        """The step's title. "No action is needed" would contradict a late action."""
-        if self.late_actions and not self.step.waits_for:
-            return ""
-        return self.step.title
-
-    @property
     def review_date(self) -> date | None:
         return self.review.edition.review_due_on if self.review else None
 
@@ -86,27 +69,13 @@ def list_rows(user: Any, today: date) -> list[Row]:
     documents = Document.objects.prefetch_related("editions", "prior_approvals").select_related("overseen_by")
     rows = [tracker.build_row(document) for document in documents if tracker.can_see(document)]
     people = Person.objects.in_bulk({pk for row in rows for pk in row.step.people})
-    lateness = _count_late_actions(today)
     for row in rows:
         row.names = ", ".join(sorted(people[pk].name for pk in row.step.people))
-        row.lateness = lateness.get(row.document.pk)
     return sorted(rows, key=_get_urgency)
 
 
-@cache_until_changed
-def _count_late_actions(today: date) -> dict[int, Lateness]:
-    """Count the late actions of the plans in force, by document ID."""
-    counts = {}
-    with unredacted():
-        for year in plan_selectors.approved_years():
-            if year.edition.state == EditionState.IN_FORCE:
-                priorities = plan_selectors.priorities_with_latest_progress(year)
-                counts[year.edition.document_id] = count_late_in_plan(priorities)
-    return counts
-
-
-def _get_urgency(row: Row) -> tuple[int, int, bool, date, int, date, str]:
-    """Sort by days late, late actions, the next date of work in hand, the longest wait and then review date."""
+def _get_urgency(row: Row) -> tuple[int, bool, date, int, date, str]:
+    """Sort by days late, the next date of work in hand, the longest wait and then review date."""
     dates = [row.step.due_on or date.max]
     if row.meeting and row.meeting.is_booked:
         dates.append(row.meeting.day or date.max)
@@ -114,7 +83,6 @@ def _get_urgency(row: Row) -> tuple[int, int, bool, date, int, date, str]:
     review_date = row.review_date or date.max
     return (
         -row.days_late,
-        -row.late_actions,
         is_idle,
         min(dates),
         -row.days_waiting,
@@ -182,4 +150,4 @@ def _build_empty_row(document: Document) -> Row:
     for approval in document.prior_approvals.all():
         if approval.state in PriorApproval.OPEN:
             return Row(document, approval.title, get_detail_url(approval), approval.get_state_display())
-    return Row(document, document.title, get_detail_url(document), "No current edition")
+    return Row(document, document.title, get_detail_url(document), "No current version")

@@ -10,7 +10,8 @@ from django.utils import timezone
 from django.utils.http import content_disposition_header
 
 from governance.admin.base import get_blocking_errors, get_current_person, read_only_view, render_admin
-from governance.admin.tracker import export, presenters
+from governance.admin.tracker import export
+from governance.admin.tracker.overview import Overview, build_overview
 from governance.documents.drafting.actions import list_adoptable_pages, validate_start
 from governance.models import Body
 from governance.prior_approvals.permissions import validate_any_lead
@@ -29,18 +30,15 @@ class BoardForm(forms.Form):
 
 @read_only_view
 def tracker(request: HttpRequest) -> HttpResponse:
-    """Show one row for each document. `?board=` filters them, and `?export=xlsx` downloads them."""
+    """Show one row for each document, and all that is late. `?board=` filters, and `?export=xlsx` downloads."""
     today = timezone.localdate()
     form = BoardForm(request.GET)
     board = form.cleaned_data["board"] if form.is_valid() else None
-    rows = presenters.list_rows(request.user, today)
-    if board:
-        rows = [row for row in rows if board.pk in row.boards]
-
-    subtitle = _build_subtitle(rows, board, today)
+    overview = build_overview(request.user, today, board)
+    subtitle = _build_subtitle(overview, board, today)
     if request.GET.get("export") == "xlsx" and form.is_valid():
         disposition = content_disposition_header(True, f"strategies-and-plans-{today}.xlsx")
-        workbook = export.build_workbook(rows, subtitle)
+        workbook = export.build_workbook(overview, subtitle)
         return HttpResponse(workbook, content_type=MEDIA_TYPE, headers={"Content-Disposition": disposition})
 
     can_start = not validate_start(user=request.user)
@@ -50,20 +48,20 @@ def tracker(request: HttpRequest) -> HttpResponse:
         "Strategies and plans",
         form=form,
         board=board,
-        rows=rows,
+        overview=overview,
+        rows=[entry.row for entry in overview.entries],
         subtitle=subtitle,
-        late_count=sum(1 for row in rows if row.days_late or row.late_actions),
         can_start=can_start,
         can_add=not get_blocking_errors(validate_any_lead, by=get_current_person(request)),
         adoptable_pages=list_adoptable_pages(request.user) if can_start else [],
     )
 
 
-def _build_subtitle(rows: list[presenters.Row], board: Body | None, today: date) -> str:
+def _build_subtitle(overview: Overview, board: Body | None, today: date) -> str:
     """Return the line under the title of a printed or exported copy."""
-    subtitle = f"{board or 'All boards'}, {format_date(today)}"
-    if any(row.is_exempt for row in rows):
-        return f"{subtitle}. Not for publication: includes exempt items."
+    subtitle = f"{board or 'All boards'}, {format_date(today)}. {overview.count_text}."
+    if overview.has_exempt:
+        return f"{subtitle} Not for publication: includes exempt items."
     return subtitle
 
 

@@ -125,7 +125,7 @@ def test_late_work_comes_first_and_is_marked_in_words(cast, edition):
 
     assert days >= 5
     assert [row.title for row in response.context["rows"]] == ["Strategy 2026", "A plan with no draft"]
-    assert "2 documents, 1 late" in officers.words(response)
+    assert "1 thing is late" in officers.words(response)
     assert f"{days} days" in officers.words(response)
 
 
@@ -258,17 +258,19 @@ def test_a_chair_sees_each_priority_s_status_on_the_home_page(cast):
 def test_a_plan_with_an_overdue_action_is_late(cast, chair):
     action = plans.draft_plan(cast).action
     approval_rounds.adopt(cast, action.priority.year.edition)
-    assert "none late" in officers.words(chair.get(URL))
+    assert "Nothing is late" in officers.words(chair.get(URL))
 
     with as_of(timezone.now() + (action.due_on - timezone.localdate()) + timedelta(days=2)):
         later = officers.signed_in(cast.chair)
         shown = officers.words(later.get(URL))
         sheet = get_sheet(later)
 
-    assert "1 late" in shown
-    assert "1 action is late" in shown
+    assert "2 things are late" in shown  # the plan has ended, so the next one is late too
+    assert f"Plan action: {action.reference} {action.title}" in shown
+    assert "2 days late" in shown
     assert "No action is needed" not in shown
-    assert "1 action is late" in sheet[-1][2]
+    assert "2 things are late" in sheet[1][0]
+    assert sheet[-1][4] == 2
 
 
 def test_the_delivery_menu_does_not_repeat_wagtails_reports_label():
