@@ -21,7 +21,7 @@ from signpost.dates import format_date
 from signpost.mail import send_notification
 
 _SIGN_IN = "This is about a document that you lead. Its details are not sent by email. Sign in to read it and see what happens next:"
-_MAKE_CHANGES = "The text must change before it can go forward. Make the changes and send them for sign-off:"
+_MAKE_CHANGES = "The text must change before it can go forward. Make the changes and send them for checking:"
 
 
 @unredacted()
@@ -87,7 +87,7 @@ def notify_decision_confirmed(decision: Decision, *, state_before: str = "") -> 
         if edition.state == EditionState.IN_FORCE:
             subject = f"Now in force. {subject}"
         elif state_before == EditionState.IN_FORCE:
-            paragraphs.append("The edition is no longer in force.")
+            paragraphs.append("The document is no longer in force.")
     resolution = _get_resolution(decision)
     paragraphs.append(_list_open_conditions(resolution))
     path = ""

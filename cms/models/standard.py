@@ -133,7 +133,7 @@ class StandardPage(BasePage):
             [FieldPanel("topic", widget=forms.Select), FieldPanel("is_listed"), FieldPanel("is_advice")],
             heading="How families find this page",
         ),
-        MultiFieldPanel([FieldPanel("shows_contacts"), FieldPanel("is_about_danger")], heading="Above the body"),
+        MultiFieldPanel([FieldPanel("shows_contacts"), FieldPanel("is_about_danger")], heading="Above the main text"),
         MultiFieldPanel(
             [FieldPanel("version_of"), FieldPanel("is_easy_read")],
             heading="Translation or easy read version of a strategy or plan",

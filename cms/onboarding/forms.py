@@ -171,7 +171,7 @@ class BoardsForm(forms.Form):
         for key in OTHER_BODIES:
             name = data.get(f"{key}_name", "")
             if name and names.count(name.casefold()) > 1:
-                self.add_error(f"{key}_name", forms.ValidationError("Give each body its own name.", code="same_name"))
+                self.add_error(f"{key}_name", forms.ValidationError("Give each board its own name.", code="same_name"))
             elif not name and data.get(f"{key}_members"):
                 message = "Fill this in, or remove the people below."
                 self.add_error(f"{key}_name", forms.ValidationError(message, code="required"))

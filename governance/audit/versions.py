@@ -151,7 +151,7 @@ def _get_text(decision: Decision) -> Pin:
 def _describe_stage(decision: Decision) -> str:
     stage = capfirst(decision.resolved)
     if decision.original.kind == Decision.Kind.DISCHARGE:
-        stage = "Condition signed off"
+        stage = "Condition met"
     if not decision.is_settled:
         return f"{stage} (not confirmed yet)"
     if decision.taken_back:

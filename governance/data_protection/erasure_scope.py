@@ -425,9 +425,7 @@ def _person_blockers(person: Person) -> Iterator[str]:
     if MeetingAction.objects.filter(owner=person, state=MeetingAction.State.OPEN).exists():
         yield ErrorDetail("This person has an open action from a meeting.", code="has_open_action")
     if decision_selectors.open_conditions().filter(Q(owner=person) | Q(discharger=person)).exists():
-        yield ErrorDetail(
-            "This person owns, or must sign off, a condition that is still open.", code="has_open_condition"
-        )
+        yield ErrorDetail("This person owns, or must check, a condition that is still open.", code="has_open_condition")
 
 
 def _edition_blockers(edition: Edition) -> list[str]:

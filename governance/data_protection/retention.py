@@ -86,10 +86,10 @@ CLASSES = (
     RecordClass(
         "members", "Memberships that have ended", 72, lambda: Membership.objects.exclude(valid_to=None), "valid_to"
     ),
-    RecordClass("links", "Sign-off links", 12, lambda: ConfirmationLink.objects.all(), "expires_at"),
+    RecordClass("links", "Confirmation links", 12, lambda: ConfirmationLink.objects.all(), "expires_at"),
     RecordClass(
         "withdrawn-editions",
-        "Withdrawn editions",
+        "Withdrawn drafts",
         24,
         # An edition that a body decided on is retained with the decision.
         lambda: (

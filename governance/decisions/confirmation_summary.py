@@ -110,10 +110,10 @@ def _describe_condition(condition: Condition) -> str:
     )
     change = "It needs a change to the text." if condition.changes_text else "It needs no change to the text."
     about_text = f"{change} {effect}" if condition.decision.pin_id else effect
-    label = "To be signed off by"
+    label = "To be checked by"
     if condition.state == ConditionState.MET:
-        label = "Signed off by"
-        about_text = "It has been met, and will not be signed off again."
+        label = "Checked by"
+        about_text = "It has been met, and will not be checked again."
     return f"{condition.text.rstrip('.')}. Owner: {owner}{due}. {label}: {discharger}. {about_text}"
 
 
@@ -159,7 +159,7 @@ def _describe_rescission(decision: Decision) -> str:
         case EditionState.LAPSED:
             return (
                 f"“{edition.title}” will lapse as soon as you confirm this. It will no longer be in force, and no "
-                "earlier edition will take its place."
+                "earlier version will take its place."
             )
         case EditionState.DRAFTING:
             return f"“{edition.title}” will return to draft as soon as you confirm this."

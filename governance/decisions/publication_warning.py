@@ -43,7 +43,7 @@ def _find_approval(decision: Decision) -> Decision | None:
 def _describe_timing(decision: Decision, approval: Decision, passage: Passage) -> str:
     unmet = approval.conditions.filter(suspensive=True).exclude(state=ConditionState.MET)
     if unmet.exclude(discharge=decision).exists():
-        return "once its conditions have been signed off"
+        return "once its conditions have been met"
     accepted = approval_status.acceptances(passage)
     day = adopt.calculate_effective_date(passage, [*accepted.values(), approval])
     if day is None:

@@ -50,4 +50,4 @@ def describe_unchanged(discharge: Decision | None) -> str:
         return ""
     is_private = exempt_information.is_private_decision(original)
     reason = "The reason is not public." if is_private else f"Reason given: {original.unchanged_reason}"
-    return f"The condition asked for a change to the text, but was signed off without one. {reason}"
+    return f"The condition asked for a change to the text, but was accepted as met without one. {reason}"

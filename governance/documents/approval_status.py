@@ -322,17 +322,17 @@ def validate_publish(revision: Revision, on: date | None = None) -> list[str]:
     """Check that a governed page's revision is the adopted version and is in force."""
     edition = Edition.objects.filter(page_id=revision.object_id).first()
     if edition is None:
-        return [ErrorDetail("This page is not linked to an edition.", code="page_has_no_edition")]
+        return [ErrorDetail("This page is not linked to a strategy or plan.", code="page_has_no_edition")]
     pin = adopted_pin(edition)
     if pin is None:
         return [
             ErrorDetail(
-                "This edition has not been approved at every stage of its approval route.", code="no_adopted_version"
+                "This draft has not been approved at every stage of its approval route.", code="no_adopted_version"
             )
         ]
     reasons: list[str] = []
     if not has_begun(edition, on):
-        reasons.append(ErrorDetail("This edition has not come into force yet.", code="not_yet_in_force"))
+        reasons.append(ErrorDetail("This document has not come into force yet.", code="not_yet_in_force"))
     if not snapshot_format.matches(pin, revision.as_object().as_submitted(pin).pinned_content()):
         reasons.append(ErrorDetail("This is not the version that was adopted.", code="not_adopted_version"))
     return reasons

@@ -100,7 +100,7 @@ class SettledLock(BaseLock):
 
     def get_description(self, user: Any) -> str:
         return (
-            "Start a new edition to change the text" if self.for_user(user) else "Only governance officers can edit it"
+            "Start a new version to change the text" if self.for_user(user) else "Only governance officers can edit it"
         )
 
 
@@ -294,7 +294,7 @@ class GovernedPage(Page):
     def unpublish(self, *args: Any, **kwargs: Any) -> None:
         """Raise PermissionDenied if the page has an edition, which only a decision can withdraw or replace."""
         if Edition.objects.filter(page_id=self.pk).exists():
-            raise PermissionDenied("An edition cannot be unpublished. Withdraw or replace it instead.")
+            raise PermissionDenied("A strategy or plan cannot be unpublished. Withdraw or replace it instead.")
         super().unpublish(*args, **kwargs)
 
     def get_lock(self) -> BaseLock | None:

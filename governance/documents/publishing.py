@@ -32,7 +32,7 @@ def publish_adopted(workflow_state: Any, user: Any = None) -> None:
     edition = Edition.objects.filter(page_id=page.pk).first()
     if edition is None or approval_status.adopted_pin(edition) is None:
         raise PermissionDenied(
-            "This edition cannot be published until it has been approved at every stage of its approval route."
+            "This draft cannot be published until it has been approved at every stage of its approval route."
         )
     publish_edition(edition)
 

@@ -79,7 +79,7 @@ def save_finding(
         if not title.strip():
             errors.append(ErrorDetail("Enter the finding.", code="title_required"))
         elif others.filter(title=title).exists():
-            errors.append(ErrorDetail("This edition already has that finding.", code="duplicate_finding"))
+            errors.append(ErrorDetail("This needs assessment already has that finding.", code="duplicate_finding"))
         raise_if_errors(errors)
         row = edition.findings.get(pk=finding.pk) if finding else Finding(edition=edition, is_invented=is_invented)
         row.title, row.detail = title, detail
@@ -98,11 +98,13 @@ def validate_judgements(*, edition: Edition, by: Actor) -> list[str]:
     if errors := validate_edition(edition=edition, kind=Document.Kind.SEF, by=by):
         return errors
     if edition.page and approval_status.is_locked_for_approval(edition.page):
-        message = "The judgements are locked while this edition is awaiting approval."
+        message = "The judgements are locked while this draft is awaiting approval."
         return [ErrorDetail(message, code="judgements_locked")]
     is_live = edition.state in (EditionState.DRAFTING, EditionState.IN_GOVERNANCE, *CORRECTABLE)
     if not is_live and not snapshot.is_summary(edition):
-        return [ErrorDetail("This edition has ended, so its judgements cannot be changed.", code="edition_ended")]
+        return [
+            ErrorDetail("This self-evaluation has ended, so its judgements cannot be changed.", code="edition_ended")
+        ]
     return []
 
 
@@ -296,7 +298,7 @@ def validate_removal(*, item: Evidence | InspectionCriterion, by: Actor) -> list
 def _validate_not_approved(judgement: Judgement) -> list[str]:
     pin = approval_status.adopted_pin(judgement.edition)
     if pin and judgement in (snapshot.read_snapshot(pin) or ()):
-        message = f"The boards approved judgement {judgement.criterion.number}, so only a new edition can leave it out."
+        message = f"The boards approved judgement {judgement.criterion.number}, so only a new version can leave it out."
         return [ErrorDetail(message, code="judgement_approved")]
     return []
 

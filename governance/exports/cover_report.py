@@ -260,7 +260,7 @@ def _condition(condition: Condition, as_at: date) -> str:
         met_on = condition.discharge.decided_on
         if met_on and met_on <= as_at:
             return f"{name} (met on {format_date(met_on)}): {condition.text}"
-    return f"{name} (not signed off): {formatting.format_condition(condition)}"
+    return f"{name} (not met): {formatting.format_condition(condition)}"
 
 
 def _changes(difference: Difference | None) -> Iterator[Part]:

@@ -54,9 +54,9 @@ def describe_position(year: PlanYear) -> str:
     """Return a subtitle with the plan's period, today's date and a warning if the edition is not in force."""
     subtitle = f"{_period(year)}. Position at {format_date(timezone.localdate())}."
     if not approval_status.has_begun(year.edition):
-        subtitle += " Draft: this edition is not in force."
+        subtitle += " Draft: this plan is not in force."
     elif selectors.version_in_force(year) != year:
-        subtitle += " A revised edition has replaced this one."
+        subtitle += " A revised plan has replaced this one."
     return subtitle
 
 
@@ -129,7 +129,7 @@ def _changes(year: PlanYear, plan: Plan) -> Worksheet:
     ]
     rows += [(day, reference, title, "Wording corrected", "") for day, reference, title in _list_corrections(plan)]
     rows += [
-        (each.edition.effective_on, "", "Whole plan", "Revised edition came into force", each.revision_reason)
+        (each.edition.effective_on, "", "Whole plan", "Revised plan came into force", each.revision_reason)
         for each in selectors.revisions_of(year)
         if each.original_id and each.pk <= year.pk and each.edition.effective_on
     ]

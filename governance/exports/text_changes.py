@@ -22,4 +22,4 @@ def build_outline(decision: Decision, version: Pin) -> Outline:
     )
     if difference:
         parts.extend(tabulate_changes(difference.sections))
-    return Outline("Changes for sign-off", version.title, tuple(parts))
+    return Outline("Changes to check", version.title, tuple(parts))

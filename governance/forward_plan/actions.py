@@ -56,7 +56,7 @@ def validate_plan_entry(*, body: Body, by: Person, planned: PlannedDecision | No
     if not resolutions.is_executive(body, timezone.localdate()):
         errors.append(
             ErrorDetail(
-                f"The forward plan is for executive decisions, and the {body} is not an executive body.",
+                f"The forward plan is for executive decisions, and the {body} does not take them.",
                 code="not_executive",
             )
         )

@@ -119,7 +119,7 @@ class Body(Ledgered):
         max_length=10,
         choices=OfficialRecord,
         default=OfficialRecord.HERE,
-        help_text="If another team keeps the record, the body needs no members, quorum or chair in Signpost.",
+        help_text="If another team keeps the record, the board needs no members, quorum or chair in Signpost.",
     )
     official_record_url = models.URLField("official record URL", blank=True)
     # The committee's number (CId) in Modern.gov, when its official record is there.
@@ -144,7 +144,8 @@ class Body(Ledgered):
 
     class Meta:
         ordering = ["name"]
-        verbose_name_plural = "bodies"
+        verbose_name = "committee or board"
+        verbose_name_plural = "committees and boards"
 
     def __str__(self) -> str:
         return self.name
@@ -198,8 +199,8 @@ class Terms(Dated):
         *("confirming", "publishing", "papers_days", "call_in_members"),
     )
 
-    body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="terms")
-    legal_kind = models.CharField("type of body", max_length=20, choices=LegalKind)
+    body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="terms", verbose_name="committee or board")
+    legal_kind = models.CharField("type of board or committee", max_length=20, choices=LegalKind)
     quorum = models.CharField(max_length=15, choices=Quorum, default=Quorum.NOT_RECORDED)
     # For example, at least 7 members including 1 councillor. See governance/rules/quorum.py for the format.
     quorum_rule = models.JSONField(default=dict, blank=True)
@@ -211,11 +212,12 @@ class Terms(Dated):
         on_delete=models.PROTECT,
         related_name="+",
         help_text="The terms of reference themselves, when they are held here.",
+        verbose_name="document version",
     )
     deciding = models.CharField("decision method", max_length=15, choices=Deciding, default=Deciding.NOT_RECORDED)
     casting_vote = models.BooleanField(default=False, help_text="The chair has a casting vote if there is a tie.")
     substitutes = models.BooleanField(default=False, help_text="A member may send a substitute.")
-    confirming = models.CharField("sign-off method", max_length=10, choices=Confirming, default=Confirming.CHAIR)
+    confirming = models.CharField("confirmation method", max_length=10, choices=Confirming, default=Confirming.CHAIR)
     # The default is for upgraded sites and scripts. Forms and onboarding choose `CONFIRMED`.
     publishing = models.CharField(
         "decisions become public", max_length=10, choices=Publishing, default=Publishing.RECORDED
@@ -282,6 +284,7 @@ class Appointment(Dated):
         on_delete=models.PROTECT,
         related_name="appointments",
         help_text="Empty for the monitoring officer and the data protection officer, who act for the whole council.",
+        verbose_name="committee or board",
     )
     post = models.CharField(max_length=30, choices=Post)
 
@@ -328,7 +331,9 @@ class Membership(Dated):
         SEAT = "seat", "Seat"
 
     person = models.ForeignKey(Person, on_delete=models.PROTECT, related_name="memberships")
-    body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="memberships")
+    body = models.ForeignKey(
+        Body, on_delete=models.PROTECT, related_name="memberships", verbose_name="committee or board"
+    )
     seat = models.CharField(max_length=20, choices=Seat)
     post_title = models.CharField(
         "job title", max_length=200, blank=True, help_text="For example “Director of Education”."

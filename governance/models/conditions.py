@@ -17,7 +17,7 @@ class Condition(Ledgered):
     """A requirement attached to an approval. A suspensive condition blocks the edition until it is met."""
 
     class Discharging(models.TextChoices):
-        BODY = "body", "The body"
+        BODY = "body", "The board"
         CHAIR = "chair", "The chair"
         OFFICER = "officer", "A named officer"
 
@@ -30,12 +30,12 @@ class Condition(Ledgered):
     )
     due_on = models.DateField("due date", null=True, blank=True)
     suspensive = models.BooleanField(
-        "must be met first", default=False, help_text="The edition cannot proceed until this condition is met."
+        "must be met first", default=False, help_text="The draft cannot proceed until this condition is met."
     )
     changes_text = models.BooleanField("needs a change to the text", default=False)
     # The version that the lead officer sent for sign-off. It is cleared if the condition is found not to be met.
     sent_version = models.ForeignKey(
-        Pin, null=True, blank=True, on_delete=models.PROTECT, related_name="+", verbose_name="version sent for sign-off"
+        Pin, null=True, blank=True, on_delete=models.PROTECT, related_name="+", verbose_name="version sent for checking"
     )
     discharging = models.CharField("discharged by", max_length=10, choices=Discharging, default=Discharging.BODY)
     discharger = models.ForeignKey(Person, null=True, blank=True, on_delete=models.PROTECT, related_name="+")
@@ -59,7 +59,7 @@ class Condition(Ledgered):
     def standing(self) -> str:
         """The status for display, including whether a discharge is awaiting sign-off."""
         if self.state == ConditionState.OPEN and self.discharge_id:
-            return "Open, awaiting sign-off"
+            return "Open, awaiting confirmation"
         return self.get_state_display()
 
     @property

@@ -115,7 +115,7 @@ class LegalHold(Ledgered):
 class Rectification(AppendOnly):
     """A public note that corrects a decision or a meeting's record without changing it."""
 
-    body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="+")
+    body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="+", verbose_name="committee or board")
     decision = models.ForeignKey(
         Decision, null=True, blank=True, on_delete=models.PROTECT, related_name="rectifications"
     )

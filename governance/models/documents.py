@@ -75,7 +75,7 @@ class Edition(Ledgered):
     )
     predecessor = models.ForeignKey("self", null=True, blank=True, on_delete=models.PROTECT, related_name="successors")
     period = models.CharField(
-        max_length=100, blank=True, help_text="The period that the edition covers, for example “2019 to 2022”."
+        max_length=100, blank=True, help_text="The period that the document covers, for example “2019 to 2022”."
     )
     period_ends = models.DateField("end date", null=True, blank=True)
     effective_on = models.DateField("in force from", null=True, blank=True, help_text="Leave blank if not known.")
@@ -91,6 +91,7 @@ class Edition(Ledgered):
     history = History()
 
     class Meta:
+        verbose_name = "document version"
         ordering = ["document", "pk"]
         constraints = [
             models.UniqueConstraint(fields=["document", "slug"], name="edition_address_once"),
@@ -187,11 +188,11 @@ class Edition(Ledgered):
         """Describe the status, such as “In force, its end date passed in 2022, under review since 3 March 2025.”"""
         match self.state:
             case EditionState.SUPERSEDED if self.was_overtaken:
-                return "It never came into force: a newer edition was in force before its day."
+                return "It never came into force: a newer version was in force before its day."
             case EditionState.SUPERSEDED:
-                return "No longer in force: a later edition took its place."
+                return "No longer in force: a later version took its place."
             case EditionState.LAPSED:
-                return "No longer in force: it ended, and no edition took its place."
+                return "No longer in force: it ended, and nothing took its place."
             case EditionState.ADOPTED if self.effective_on is None or self.effective_on > on:
                 return "Adopted, not in force yet."
             case EditionState.IN_FORCE | EditionState.ADOPTED if self.has_ended(on):
@@ -230,7 +231,12 @@ class PriorApproval(Ledgered):
 
     document = models.ForeignKey(Document, on_delete=models.PROTECT, related_name="prior_approvals")
     edition = models.ForeignKey(
-        Edition, null=True, blank=True, on_delete=models.PROTECT, related_name="prior_approvals"
+        Edition,
+        null=True,
+        blank=True,
+        on_delete=models.PROTECT,
+        related_name="prior_approvals",
+        verbose_name="document version",
     )
     file = models.ForeignKey(KeptFile, on_delete=models.PROTECT, related_name="prior_approvals")
     title = models.CharField(max_length=200)
@@ -317,13 +323,13 @@ class RouteStage(Ledgered):
         WORKSHOP = "workshop", "to agree shared priorities (workshop)"
 
     class Amending(models.TextChoices):
-        CONCUR = "concur", "Earlier bodies must agree the amendment"
+        CONCUR = "concur", "Earlier boards must agree the amendment"
         ALONE = "alone", "The amendment needs no further agreement"
         NO = "no", "It cannot amend, and must refer the draft back"
 
     route = models.ForeignKey(Route, on_delete=models.PROTECT, related_name="stages")
     number = models.PositiveSmallIntegerField("stage number")
-    body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="+")
+    body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="+", verbose_name="committee or board")
     purpose = models.CharField(max_length=10, choices=Purpose, default=Purpose.DECIDE)
     accepts = models.JSONField("outcomes needed to proceed", default=list)
     notice_days = models.PositiveSmallIntegerField(
@@ -335,7 +341,7 @@ class RouteStage(Ledgered):
         help_text="For the last stage only. Counted from the date of the decision.",
     )
     amending = models.CharField(
-        "if this body amends the text", max_length=10, choices=Amending, default=Amending.CONCUR
+        "if this board amends the text", max_length=10, choices=Amending, default=Amending.CONCUR
     )
     taken_off_on = models.DateField("date removed", null=True, blank=True)
 
@@ -366,9 +372,11 @@ class Passage(Ledgered):
         FIRST = "first", "First submission"
         MATERIAL = "material", "Material change: returns to the first stage"
         MINOR = "minor", "Minor change: resumes at the stage that referred it back"
-        AGAIN = "again", "No change: goes only to bodies that have not accepted it"
+        AGAIN = "again", "No change: goes only to boards that have not accepted it"
 
-    edition = models.ForeignKey(Edition, on_delete=models.PROTECT, related_name="passages")
+    edition = models.ForeignKey(
+        Edition, on_delete=models.PROTECT, related_name="passages", verbose_name="document version"
+    )
     number = models.PositiveSmallIntegerField(default=1)
     # A copy of the route when the round started: a list of {"number", "body", "body_name", "purpose", "accepts",
     # "notice_days", "effective_after_days", "amending"}.

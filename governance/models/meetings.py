@@ -28,7 +28,7 @@ _NUMBERED_TITLE = re.compile(r"Item (?P<number>[^\s:]{1,20}): (?P<title>.+)")
 
 
 class Meeting(Ledgered):
-    body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="meetings")
+    body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="meetings", verbose_name="committee or board")
     starts_at = models.DateTimeField()
     date_stated = models.CharField(
         "approximate date",
@@ -44,7 +44,7 @@ class Meeting(Ledgered):
         "link to join online",
         max_length=1000,
         blank=True,
-        help_text="Sent to members with the agenda. It is published too if the body must meet in public by law "
+        help_text="Sent to members with the agenda. It is published too if the board must meet in public by law "
         "and no item is private.",
     )
     state = models.CharField("status", max_length=15, choices=MeetingState, default=MeetingState.SCHEDULED)
@@ -231,6 +231,7 @@ class AgendaItem(Ledgered):
         on_delete=models.PROTECT,
         related_name="discussed",
         help_text="What it is about.",
+        verbose_name="document version",
     )
     # The condition that the body is asked to sign off.
     condition = models.ForeignKey(

@@ -13,7 +13,7 @@ from signpost.dates import format_date_time
 class Pin(AppendOnly):
     """A snapshot of an edition's text."""
 
-    edition = models.ForeignKey(Edition, on_delete=models.PROTECT, related_name="pins")
+    edition = models.ForeignKey(Edition, on_delete=models.PROTECT, related_name="pins", verbose_name="document version")
     revision = models.ForeignKey("wagtailcore.Revision", null=True, on_delete=models.PROTECT, related_name="+")
     schema = models.PositiveSmallIntegerField()
     title = models.CharField(max_length=255)

@@ -21,7 +21,7 @@ class Basis(models.TextChoices):
     WRITTEN_PROCEDURE = "written_procedure", "Written procedure"
     INDIVIDUAL_EXECUTIVE = "individual_executive", "Individual executive member"
     IMPORTED = "imported", "Imported from an earlier record"
-    EXTERNAL = "external", "Taken from the body’s own record"
+    EXTERNAL = "external", "Taken from the board’s own record"
 
 
 class Access(models.TextChoices):
@@ -46,7 +46,9 @@ class Submission(Ledgered):
         Passage, on_delete=models.PROTECT, related_name="submissions", verbose_name="submission for approval"
     )
     stage = models.PositiveSmallIntegerField()
-    body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="submissions")
+    body = models.ForeignKey(
+        Body, on_delete=models.PROTECT, related_name="submissions", verbose_name="committee or board"
+    )
     pin = models.ForeignKey(
         Pin, null=True, on_delete=models.PROTECT, related_name="submissions", verbose_name="submitted version"
     )
@@ -89,7 +91,9 @@ class Submission(Ledgered):
 class CoverNote(Ledgered):
     """The lead officer's text for a draft's cover reports. Each edit is a new row, so earlier reports keep theirs."""
 
-    edition = models.ForeignKey(Edition, on_delete=models.PROTECT, related_name="cover_notes")
+    edition = models.ForeignKey(
+        Edition, on_delete=models.PROTECT, related_name="cover_notes", verbose_name="document version"
+    )
     background = models.TextField(blank=True)
     contact = models.CharField("contact officer", max_length=255, blank=True)
     saved_at = models.DateTimeField()
@@ -106,7 +110,9 @@ class CoverNote(Ledgered):
 class Appendix(Ledgered):
     """A file that supports a draft but is not part of its text. On an agenda, it is the paper with the same `file`."""
 
-    edition = models.ForeignKey(Edition, on_delete=models.PROTECT, related_name="appendices")
+    edition = models.ForeignKey(
+        Edition, on_delete=models.PROTECT, related_name="appendices", verbose_name="document version"
+    )
     title = models.CharField(max_length=255)
     file = models.ForeignKey(KeptFile, on_delete=models.PROTECT, related_name="appendices")
     access = models.CharField(max_length=20, choices=Access, default=Access.OPEN)

@@ -22,7 +22,9 @@ class WorkItem(Ledgered):
         LISTED = "listed", "On an agenda"
         DROPPED = "dropped", "Dropped"
 
-    body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="work_programme")
+    body = models.ForeignKey(
+        Body, on_delete=models.PROTECT, related_name="work_programme", verbose_name="committee or board"
+    )
     title = models.CharField(max_length=255)
     purpose = models.CharField(max_length=10, choices=AgendaItem.Purpose, default=AgendaItem.Purpose.DISCUSS)
     wanted_by = models.DateField("target date", null=True, blank=True)
@@ -75,7 +77,7 @@ class MeetingAction(Ledgered):
         PARTLY_ACCEPTED = "partly_accepted", "Partly accepted"
         REJECTED = "rejected", "Rejected"
 
-    body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="actions")
+    body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="actions", verbose_name="committee or board")
     agenda_item = models.ForeignKey(AgendaItem, null=True, blank=True, on_delete=models.PROTECT, related_name="actions")
     text = models.TextField()
     owner = models.ForeignKey(Person, null=True, blank=True, on_delete=models.PROTECT, related_name="actions")
@@ -125,7 +127,9 @@ class PlannedDecision(Ledgered):
         TAKEN = "taken", "Taken"
         WITHDRAWN = "withdrawn", "Withdrawn"
 
-    body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="planned_decisions")
+    body = models.ForeignKey(
+        Body, on_delete=models.PROTECT, related_name="planned_decisions", verbose_name="committee or board"
+    )
     title = models.CharField(max_length=255)
     about = models.TextField("description", blank=True)
     is_key = models.BooleanField("key decision", default=False)
@@ -171,7 +175,13 @@ class ImplicationType(Ledgered):
     """A kind of implication that papers to a body must set out, such as equality or finance."""
 
     body = models.ForeignKey(
-        Body, null=True, blank=True, on_delete=models.PROTECT, related_name="implication_types", help_text="Empty: all."
+        Body,
+        null=True,
+        blank=True,
+        on_delete=models.PROTECT,
+        related_name="implication_types",
+        help_text="Empty: all.",
+        verbose_name="committee or board",
     )
     # Blank applies to every type of document.
     document_kind = models.CharField(max_length=20, choices=Document.Kind, blank=True)
@@ -192,7 +202,9 @@ class ImplicationType(Ledgered):
 class Implication(Ledgered):
     """An edition's equality, financial or legal implications, and the post that signed them off."""
 
-    edition = models.ForeignKey(Edition, on_delete=models.PROTECT, related_name="implications")
+    edition = models.ForeignKey(
+        Edition, on_delete=models.PROTECT, related_name="implications", verbose_name="document version"
+    )
     kind = models.ForeignKey(ImplicationType, on_delete=models.PROTECT, related_name="implications")
     text = models.TextField(blank=True)
     none_needed_because = models.TextField("reason not applicable", blank=True)

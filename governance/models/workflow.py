@@ -12,7 +12,7 @@ from governance.models.bodies import Body
 class BoardStageTask(Task):
     """One body's stage. A workflow holds each task only once, so `turn` distinguishes repeat visits to a body."""
 
-    body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="+")
+    body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="+", verbose_name="committee or board")
     turn = models.PositiveSmallIntegerField(default=1)
 
     class Meta:
@@ -21,7 +21,7 @@ class BoardStageTask(Task):
 
     @classmethod
     def get_description(cls) -> str:
-        return "Created automatically when an edition is submitted. The clerk records the decision on the meeting page."
+        return "Created automatically when a draft is submitted. The clerk records the decision on the meeting page."
 
     def locked_for_user(self, obj: Any, user: Any) -> bool:
         return True
@@ -38,5 +38,5 @@ class BoardStageTask(Task):
     def deactivate(self, user: Any = None) -> None:
         """Raise PermissionDenied while a page is at this stage, because Wagtail would skip the board."""
         if self.task_states.filter(status=TaskState.STATUS_IN_PROGRESS).exists():
-            raise PermissionDenied("You cannot disable this stage while an edition is awaiting this board’s decision.")
+            raise PermissionDenied("You cannot disable this stage while a draft is awaiting this board’s decision.")
         super().deactivate(user=user)

@@ -36,7 +36,7 @@ def validate_plan_amender(*, year: PlanYear, by: Actor) -> list[str]:
     if year.edition.state not in approval_status.BEGUN:
         return [ErrorDetail("This plan has not been approved yet.", code="plan_not_approved")]
     if selectors.version_in_force(year) != year:
-        return [ErrorDetail("Another edition of this plan is in force. Change that one.", code="plan_not_in_force")]
+        return [ErrorDetail("Another version of this plan is in force. Change that one.", code="plan_not_in_force")]
     return []
 
 
@@ -57,14 +57,14 @@ def validate_unlocked(edition: Edition) -> list[str]:
         case EditionState.WITHDRAWN | EditionState.REJECTED:
             return [
                 ErrorDetail(
-                    f"This plan was {edition.state}. It can only be changed in a new edition.",
+                    f"This plan was {edition.state}. It can only be changed in a new version.",
                     code="plan_abandoned",
                 )
             ]
     return [
         ErrorDetail(
             "This plan has been approved. Actions can be added, rescheduled or withdrawn, with a reason. "
-            "To fix a typo in an action, open it and select Correct. Any other change needs a revised edition.",
+            "To fix a typo in an action, open it and select Correct. Any other change needs a revised plan.",
             code="plan_approved",
         )
     ]

@@ -135,7 +135,7 @@ def withdraw_document(*, approval: PriorApproval, reason: str, by: Person) -> Pr
 def validate_withdraw(*, approval: PriorApproval, by: Person) -> list[str]:
     errors = validate_document_lead(approval.document, by) + _validate_state(approval, *PriorApproval.CURRENT)
     if approval.is_accepted and approval.edition and approval.edition.state != EditionState.IN_FORCE:
-        message = "This edition is no longer in force. You can correct it, or ask the monitoring officer to redact it."
+        message = "This document is no longer in force. You can correct it, or ask the monitoring officer to redact it."
         errors.append(ErrorDetail(message, code="not_in_force"))
     return errors
 

@@ -24,7 +24,7 @@ def validate_document(document: Document) -> list[str]:
     if selectors.get_eligible_documents().contains(document):
         return []
     message = (
-        f"“{document}” already has an edition that is approved or was submitted here. "
+        f"“{document}” already has a version that is approved or was submitted here. "
         "Start a draft and take it to the boards instead."
     )
     return [ErrorDetail(message, code="already_governed")]

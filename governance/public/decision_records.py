@@ -228,7 +228,7 @@ def _later_events(decision: Decision, reading: PublicAccess | None) -> list[str]
         verb = "came" if edition.effective_on <= timezone.localdate() else "comes"
         events.append(f"It {verb} into force on {format_date(edition.effective_on)}.")
     if edition.state == EditionState.SUPERSEDED:
-        events.append("A later edition has taken its place.")
+        events.append("A later version has taken its place.")
     return events
 
 

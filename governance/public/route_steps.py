@@ -240,4 +240,4 @@ def _superseded_steps(edition: Edition, public: document_selectors.PublicEdition
     if public is None:
         return ()
     url = public.in_force.get_absolute_url() if public.in_force else ""
-    return (Step("Replaced by a later edition", "done", public.until, href=url),)
+    return (Step("Replaced by a later version", "done", public.until, href=url),)

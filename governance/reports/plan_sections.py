@@ -19,7 +19,7 @@ def approval(versions: Sequence[PlanYear], as_at: date) -> Iterator[Part]:
         decided = sections.approvals(edition, as_at, is_frozen=True)
         if year.original_id:
             reason = year.revision_reason and f"Reason for the revision: {year.revision_reason}"
-            name, text = "revised edition", [f"A revised edition came into force{since}.", decided, reason]
+            name, text = "revised plan", [f"A revised plan came into force{since}.", decided, reason]
         else:
             period = f"The action plan runs from {format_date(year.starts_on)} to {format_date(year.ends_on)}."
             name, text = "action plan", [period, decided, since and f"It came into force{since}."]

@@ -239,7 +239,7 @@ _EXPLANATIONS = {
     Eligibility.COUNTS: "Counts towards the quorum and may vote.",
     Eligibility.LEFT_FOR_IT: "Declared an interest and left for this item.",
     Eligibility.BARRED: "Has a disclosable pecuniary interest and no dispensation, so takes no part.",
-    Eligibility.ONLINE: "Attended online. Only members in the room count for this body.",
+    Eligibility.ONLINE: "Attended online. Only members in the room count for this board.",
     Eligibility.MEMBER_IS_THERE: "Does not count, because the member they substitute for was present.",
 }
 

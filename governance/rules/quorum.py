@@ -199,7 +199,7 @@ def _explain_exclusions(assessed: Sequence[tuple[Presence, Eligibility]], counte
     sentences = []
     if online := people(Eligibility.ONLINE):
         sentences.append(
-            f"{_members(online).capitalize()} attended online. Only members in the room count for this body."
+            f"{_members(online).capitalize()} attended online. Only members in the room count for this board."
         )
     if left := people(Eligibility.LEFT_FOR_IT):
         sentences.append(f"{_members(left).capitalize()} {_LEFT}")

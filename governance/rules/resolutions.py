@@ -152,9 +152,9 @@ def _validate_condition(condition: NewCondition, decided_on: date) -> list[str]:
     elif condition.due_on > decided_on + MAX_TIME_AHEAD:
         errors.append("the due date is more than 10 years ahead. Check the year.")
     if condition.discharging == Condition.Discharging.OFFICER and condition.discharger is None:
-        errors.append("choose the officer who will sign it off.")
+        errors.append("choose the officer who will check it.")
     if condition.discharger and condition.discharger == condition.owner:
-        errors.append("the owner cannot also sign it off. Choose another officer.")
+        errors.append("the owner cannot also check it. Choose another officer.")
     return errors
 
 
@@ -170,7 +170,8 @@ def validate_formalities(body: Body, resolution: Resolution) -> list[str]:
         return (
             [
                 ErrorDetail(
-                    f"Only an executive body can take a key decision, and the {body} is not one.", code="not_executive"
+                    f"Only the council’s executive can take a key decision, and the {body} is not part of it.",
+                    code="not_executive",
                 )
             ]
             if is_key
@@ -293,7 +294,7 @@ def validate_kind(resolution: Resolution, *, body: Body) -> list[str]:
             ErrorDetail("Record the new decision as a separate resolution or correction.", code="needs_own_resolution")
         )
     if not resolution.reasons.strip():
-        errors.append(ErrorDetail(f"Enter why the body {verb} it.", code="reason_required"))
+        errors.append(ErrorDetail(f"Enter why the board {verb} it.", code="reason_required"))
     if kind == Decision.Kind.CORRECTION:
         errors += _validate_original_quorum(resolution.outcome, concerns)
         errors += validate_postponement(concerns, resolution.effective_on)
@@ -367,7 +368,7 @@ def validate_postponement(concerns: Decision, effective_on: date | None) -> list
     return [
         ErrorDetail(
             f"{edition} is already in force, so it cannot start on {format_date(effective_on)}. Leave "
-            "the date blank, or ask the body to rescind its decision.",
+            "the date blank, or ask the board to rescind its decision.",
             code="already_in_force",
         )
     ]

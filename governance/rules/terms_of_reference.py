@@ -51,7 +51,7 @@ BY_KIND: dict[LegalKind, Powers] = {
         casting_vote=True,
     ),
     LegalKind.SCRUTINY: Powers(
-        "Voting members who are in the room. It makes recommendations to other bodies.",
+        "Voting members who are in the room. It makes recommendations to other boards and committees.",
         in_the_room_only=True,
         notice_by_law=True,
         public_access=True,
@@ -76,7 +76,7 @@ BY_KIND: dict[LegalKind, Powers] = {
 }
 
 # A body with no recorded terms has the same requirements as a partnership.
-UNKNOWN = Powers("Its members. The type of body is not recorded.")
+UNKNOWN = Powers("Its members. The type of board or committee is not recorded.")
 
 
 def in_force(body: Body, on: date) -> Terms | None:

@@ -88,7 +88,7 @@ def validate_vote_fields(
     if votes.by_consensus and was_voted_on(votes):
         errors.append(ErrorDetail("Record either a consensus or a vote, not both.", code="consensus_and_votes"))
     elif was_voted_on(votes) and decides == Terms.Deciding.CONSENSUS:
-        errors.append(ErrorDetail("This body decides by consensus. Leave the votes blank.", code="consensus_only"))
+        errors.append(ErrorDetail("This board decides by consensus. Leave the votes blank.", code="consensus_only"))
     if was_voted_on(votes) and (votes.votes_for is None or votes.votes_against is None):
         errors.append(
             ErrorDetail(
@@ -96,7 +96,7 @@ def validate_vote_fields(
             )
         )
     if was_voted_on(votes) and not terms_of_reference.powers_of(terms_in_force).votes:
-        errors.append(ErrorDetail("This body does not vote. Leave the votes blank.", code="no_voting"))
+        errors.append(ErrorDetail("This board does not vote. Leave the votes blank.", code="no_voting"))
     errors += _validate_result(votes, outcome, terms_in_force)
     if votes.mover and votes.seconder and votes.mover.person_id == votes.seconder.person_id:
         errors.append(ErrorDetail("The seconder must be different from the mover.", code="seconder_is_mover"))

@@ -20,7 +20,7 @@ _NOT_APPROVED = ErrorDetail(
     "Only an approved text that is in force, or waiting to come into force, can be corrected.", code="not_correctable"
 )
 _NOT_HELD = ErrorDetail(
-    "Signpost does not hold the text of this edition. Correct it where it is published.", code="text_not_held"
+    "Signpost does not hold the text of this document. Correct it where it is published.", code="text_not_held"
 )
 _NOT_EDITED = ErrorDetail("You have not changed anything. Edit the text first.", code="nothing_changed")
 _NO_CHECKER = ErrorDetail(

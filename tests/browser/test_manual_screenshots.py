@@ -250,7 +250,7 @@ def test_tutorial(sign_in: SignIn, save: Save) -> None:
 
 def prepare_submission(lead: Page) -> None:
     open_entry(lead, "Governance > Strategies and plans", "Start a draft")
-    fill(lead, {"Strategy or plan": "New edition of SEND and Alternative Provision strategy", "Title": STRATEGY})
+    fill(lead, {"Strategy or plan": "New version of SEND and Alternative Provision strategy", "Title": STRATEGY})
     lead.get_by_label("Period").fill("2030 to 2033")
     select(lead, "Create draft")
     lead.locator("#id_summary").fill("Every child is heard, and gets help early.")

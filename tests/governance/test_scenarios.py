@@ -199,7 +199,7 @@ def test_scenario_09_superseded_edition_stays_public(send_board, wellbeing):
     assert (old.state, new.state) == (EditionState.SUPERSEDED, EditionState.IN_FORCE)
     public = document_selectors.public_edition(old)
     assert (public.is_in_force, public.in_force) == (False, new)
-    assert public.standing == "No longer in force: a later edition took its place."
+    assert public.standing == "No longer in force: a later version took its place."
     assert Edition.objects.filter(document=old.document, state=EditionState.IN_FORCE).count() == 1
 
 

@@ -100,7 +100,7 @@ def _discharge_condition(clerk: Person, chair: Person, today: date) -> None:
     condition = Condition.objects.get(number=1)
     met = conditions.discharge_condition(
         condition=condition,
-        wording="That the finance sign-off has been given, and the condition is met.",
+        wording="That finance has signed off the costs, and the condition is met.",
         decided_on=weekday(today - timedelta(weeks=4)),
         decided_by=chair,
         evidence="Letter of the Head of Finance",

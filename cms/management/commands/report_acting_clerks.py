@@ -7,7 +7,7 @@ from signpost.cli.base import QuickStartCommand
 
 
 class Command(QuickStartCommand):
-    help = "Tell the monitoring officer if a partnership's clerk has gained another body's exempt items."
+    help = "Tell the monitoring officer if a partnership's clerk has gained another board's exempt items."
 
     def handle(self, *args: Any, **options: Any) -> None:
         self.stdout.write(f"Changes of access reported: {report_acting_clerks()}")

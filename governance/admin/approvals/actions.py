@@ -87,7 +87,7 @@ EDITION = {
         form=ReasonForm,
     ),
     "withdraw": GovernanceAction(
-        "Withdraw edition",
+        "Withdraw draft",
         "Withdrawn: {about}.",
         submit.withdraw_edition,
         "edition",

@@ -135,7 +135,7 @@ class SubmitPrivatelyForm(DraftAttachmentsMixin, ImplicationReviewMixin, _Commen
 
 
 class WithdrawForm(ReasonForm):
-    intro = "Withdrawal is permanent. The edition’s history is kept."
+    intro = "Withdrawal is permanent. The draft’s history is kept."
 
 
 class ResubmitForm(DraftAttachmentsMixin, ImplicationReviewMixin, _CommentWarningsForm, ReasonForm):

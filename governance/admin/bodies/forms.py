@@ -41,7 +41,7 @@ def _publishing_field(*, required: bool) -> forms.ChoiceField:
 class TermsForm(forms.Form):
     """A body's terms of reference for a period, including its type and quorum."""
 
-    legal_kind = forms.ChoiceField(choices=LegalKind, widget=LegalKindSelect, label="Type of body")
+    legal_kind = forms.ChoiceField(choices=LegalKind, widget=LegalKindSelect, label="Type of board or committee")
     valid_from = forms.DateField(widget=DayInput(), label="Start date")
     valid_to = forms.DateField(
         required=False, widget=DayInput(), label="End date", help_text="Leave blank if there is no end date."
@@ -66,7 +66,9 @@ class TermsForm(forms.Form):
         help_text="By law, this always applies to a council committee.",
     )
     substitutes = forms.BooleanField(required=False, label="Substitutes allowed")
-    confirming = forms.ChoiceField(choices=Terms.Confirming, initial=Terms.Confirming.CHAIR, label="Sign-off method")
+    confirming = forms.ChoiceField(
+        choices=Terms.Confirming, initial=Terms.Confirming.CHAIR, label="Confirmation method"
+    )
     publishing = _publishing_field(required=False)
     papers_days = forms.IntegerField(
         min_value=0,
@@ -152,7 +154,7 @@ class TermsForm(forms.Form):
 class AmendTermsForm(TermsForm, BaseActionForm):
     """Correct terms of reference that were entered wrongly."""
 
-    intro = "The correction applies to the whole period of these terms. If the body has agreed a change, add new terms of reference instead."
+    intro = "The correction applies to the whole period of these terms. If the board has agreed a change, add new terms of reference instead."
 
     def __init__(self, *args: Any, about: Terms, **kwargs: Any) -> None:
         super().__init__(*args, before=about, body=about.body, about=about, **kwargs)

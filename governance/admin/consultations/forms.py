@@ -87,7 +87,7 @@ class CancelForm(ReasonForm):
 class ResultsForm(PrefilledForm):
     intro = (
         "The results page shows this summary, the counts for each group, the approved comments, "
-        "and each tagged theme that has a response."
+        "and the answers linked to them."
     )
     results = forms.CharField(
         label="Summary of results", widget=textarea(8), help_text="Say what people told you and what happens next."
@@ -128,7 +128,12 @@ class ModerationForm(BaseActionForm):
         required=False,
         choices=[("", "Not applicable"), *ConsultationComment.RejectionReason.choices],
     )
-    themes = _ThemesField(FeedbackTheme.objects.none(), required=False, widget=forms.CheckboxSelectMultiple)
+    themes = _ThemesField(
+        FeedbackTheme.objects.none(),
+        required=False,
+        label="Answers to this comment",
+        widget=forms.CheckboxSelectMultiple,
+    )
 
     def configure(self, about: ConsultationComment) -> None:
         themes = about.consultation.edition.feedback_themes.filter(is_removed=False)

@@ -100,7 +100,7 @@ class ThemeForm(ActionModelForm):
     class Meta(ActionModelForm.Meta):
         model = FeedbackTheme
         fields = ["title", "you_said"]
-        labels = {"title": "Theme"}
+        labels = {"title": "Subject"}
         help_texts = {"title": "For example, “Waiting for a diagnosis”."}
 
     def configure(self, about: FeedbackTheme) -> None:

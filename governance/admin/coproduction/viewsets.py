@@ -184,7 +184,7 @@ class ThemeViewSet(RecordPartViewSet):
             "themes/<int:pk>/respond/",
             forms.ResponseForm,
             _respond,
-            title="Respond to theme: {row}",
+            title="Answer comment: {row}",
             success="Response saved.",
         ),
         FormScreen(

@@ -25,7 +25,7 @@ from signpost.dates import format_date
 
 class SubjectAccessForm(forms.Form):
     name = forms.CharField(min_length=3, max_length=200, help_text="A person’s name, or a phrase from the request.")
-    body = forms.ModelChoiceField(Body.objects.all(), required=False, empty_label="All")
+    body = forms.ModelChoiceField(Body.objects.all(), required=False, label="Committee or board", empty_label="All")
     since = forms.DateField(required=False, widget=DayInput(), label="Recorded from")
     until = forms.DateField(required=False, widget=DayInput(), label="Recorded to")
 
@@ -118,7 +118,7 @@ class ApproveErasureForm(BaseActionForm):
             each for each in others if isinstance(each, Edition | Pin) and erasure_scope.still_needed_errors(each)
         ]:
             seen.help_text = format_html(
-                "{} These editions are still in use and will permanently lose their title or other text: {}. To avoid "
+                "{} These drafts or documents are still in use and will permanently lose their title or other text: {}. To avoid "
                 "this, refuse the request and leave the text redacted, or ask for only another field to be erased.",
                 seen.help_text,
                 "; ".join(f"“{each}”" for each in needed),

@@ -108,7 +108,7 @@ DECISION = {
         is_listed=lambda decision: not effective_dates.validate_can_be_called_in(decision),
     ),
     "send-link": GovernanceAction(
-        "Send sign-off link to chair",
+        "Send confirmation link to chair",
         "Link sent to the chair.",
         confirm.send_link,
         "decision",
@@ -170,7 +170,7 @@ ITEM = {
         form=LockVersionForm,
     ),
     "override": GovernanceAction(
-        "Request permission for one person to hold two roles",
+        "Request a separation of duties exception",
         "Permission requested: {about}.",
         duty_overrides.propose_override,
         "agenda_item",
@@ -178,7 +178,7 @@ ITEM = {
         form=OverrideForm,
     ),
     "approve-override": GovernanceAction(
-        "Give permission for one person to hold two roles",
+        "Approve a separation of duties exception",
         "Permission given: {about}.",
         duty_overrides.agree_override,
         "agenda_item",

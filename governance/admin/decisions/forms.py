@@ -67,8 +67,8 @@ class MakePublicForm(HiddenContentMixin, ReasonForm):
         if edition and (titles := private_session.titles_made_public_with(edition)):
             self.intro = (
                 f"This will publish “{edition}” and the private items and decisions about it: "
-                f"{'; '.join(f'“{title}”' for title in titles)}. If one of these was recorded against the wrong edition, "
-                "mark it as entered in error first. It will then stay private and no longer restrict this edition."
+                f"{'; '.join(f'“{title}”' for title in titles)}. If one of these was recorded against the wrong draft, "
+                "mark it as entered in error first. It will then stay private and no longer restrict this one."
             )
         if edition:
             self.ask_about_hidden_content(check_private_edition(edition))
@@ -229,7 +229,7 @@ class BetweenMeetingsForm(BaseActionForm):
     submission = WaitingEditionField(
         Submission.objects.none(),
         required=False,
-        label="Edition",
+        label="Draft",
         empty_label="None",
         help_text="The decision applies to the version that was submitted.",
     )
@@ -249,7 +249,7 @@ class BetweenMeetingsForm(BaseActionForm):
     reasons = forms.CharField(required=False, widget=textarea(3))
     alternatives = forms.CharField(required=False, widget=textarea(2), label="Alternatives considered")
     shortfall_reason = build_reason_field(
-        "Reason for missing implications", when="Only needed if the edition lacks a required implication."
+        "Reason for missing implications", when="Only needed if the draft lacks a required implication."
     )
     decided_by = forms.ModelChoiceField(
         selectable_people(), required=False, help_text="Leave blank for a written procedure."

@@ -10,7 +10,7 @@ DECISIONS = Register(
     Decision,
     {
         "title": "Decision",
-        "body_name": "Body",
+        "body_name": "Committee or board",
         "get_outcome_display": "Outcome",
         "get_basis_display": "Basis",
         "decided_on": "Decided",
@@ -24,8 +24,8 @@ DECISIONS = Register(
 
 OVERRIDES = Register(
     "overrides",
-    "Two-role permissions",
-    "Permissions for one person to hold two roles. The public see job titles, not names. To request one, open the agenda item.",
+    "Separation of duties exceptions",
+    "Each exception lets one person hold two roles in a decision. The public see job titles, not names. To request one, open the agenda item.",
     Override,
     {
         "agenda_item.title": "Item",

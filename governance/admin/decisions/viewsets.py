@@ -79,4 +79,4 @@ class DecisionAdmin(GovernanceModelAdmin):
             return "From their record"
         if decision.basis == Basis.IMPORTED:
             return "Imported"
-        return "Confirmed" if decision.is_settled else "Awaiting sign-off"
+        return "Confirmed" if decision.is_settled else "Awaiting confirmation"

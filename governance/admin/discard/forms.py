@@ -28,7 +28,7 @@ class DiscardDraftForm(DiscardForm):
         if document.editions.count() == 1:
             self.fields["with_document"] = forms.BooleanField(
                 label=f"Also remove “{document}” from Strategies and plans",
-                help_text="It has no other edition.",
+                help_text="It has no other version.",
                 required=False,
                 # A draft that was created together with its document has the same title.
                 initial=document.title == about.title,

@@ -27,7 +27,7 @@ def build_review_cycle_field() -> forms.IntegerField:
 
 class _DocumentChoiceField(forms.ModelChoiceField):
     def label_from_instance(self, obj: Any) -> str:
-        return f"New edition of {obj}"
+        return f"New version of {obj}"
 
 
 def _build_suggestions(documents: Iterable[Document]) -> dict[str, dict[str, str]]:
@@ -55,7 +55,7 @@ class StartDraftForm(forms.Form):
     copy_current = forms.BooleanField(
         required=False,
         initial=True,
-        label="Start from the current edition",
+        label="Start from the current version",
         help_text="Copies its approved text, and any key findings or judgements, into the new draft.",
     )
     period_ends = forms.DateField(required=False, widget=DayInput(), label="End date")
@@ -133,7 +133,7 @@ class ReviewForm(BaseActionForm):
 
 
 class EndReviewForm(BaseActionForm):
-    intro = "If changes are needed, start a new edition instead. The review ends when that edition takes effect."
+    intro = "If changes are needed, start a new version instead. The review ends when that version takes effect."
     reason = forms.CharField(widget=textarea(3), label="Review findings")
     review_by = forms.DateField(widget=DayInput(), label="Next review date")
 

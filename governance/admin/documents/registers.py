@@ -19,7 +19,7 @@ REVIEW_DATES = Register(
     "Strategies and plans in force, in order of review date.",
     Edition,
     {
-        "title": "Edition",
+        "title": "Document",
         "document.title": "Document",
         "standing": "Status",
         "document.overseen_by": "Overseen by",

@@ -90,7 +90,7 @@ def _save(form: StartDraftForm, user: Any) -> Document | Edition:
 
 def _open(request: HttpRequest, created: Document | Edition) -> HttpResponse:
     if isinstance(created, Document):
-        messages.success(request, "Saved. You can now start its first edition.")
+        messages.success(request, "Saved. You can now start its first draft.")
         return redirect(reverse("governance_admin:edition-new", query={"document": created.pk}))
     messages.success(request, "Draft created.")
     if can_view_governance(request.user):  # The other edition may be exempt.

@@ -74,7 +74,7 @@ def get_parallel_warnings(edition: Edition) -> list[str]:
     if edition.state != EditionState.DRAFTING:
         return []
     return [
-        f"Another edition, “{other}”, is already awaiting approval. Check that you need both before you submit this one."
+        f"Another draft, “{other}”, is already awaiting approval. Check that you need both before you submit this one."
         for other in approval_selectors.others_awaiting_approval(edition)
     ]
 

@@ -41,7 +41,7 @@ class CriterionForm(ActionModelForm):
         fields = ["number", "title"]
         widgets = {"title": textarea(2)}
         help_texts = {
-            "title": "Editions that have been submitted keep the old wording. If the meaning changes, add a new criterion."
+            "title": "Self-evaluations that have been submitted keep the old wording. If the meaning changes, add a new criterion."
         }
 
     def clean_number(self) -> int:
@@ -92,7 +92,7 @@ class EvidenceField(forms.ModelMultipleChoiceField):
 
 
 class CitationsForm(BaseActionForm):
-    intro = "Evidence from a draft appears on the public page once that edition is in force."
+    intro = "Evidence from a draft appears on the public page once it is approved and in force."
 
     finding = EvidenceField(Finding.objects.none(), required=False, label="JSNA findings")
     judgement = EvidenceField(Judgement.objects.none(), required=False, label="Self-evaluation judgements")

@@ -10,7 +10,7 @@ FORWARD_PLAN = Register(
     PlannedDecision,
     {
         "title": "Decision",
-        "body_name": "Body",
+        "body_name": "Committee or board",
         "is_key": "Key decision",
         "decide_from": "From",
         "decide_to": "To",

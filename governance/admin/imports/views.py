@@ -40,7 +40,7 @@ class MeetingImportView(GovernanceImportView):
     def validate(self) -> list[str]:
         if self.get_bodies():
             return []
-        return ["You must be the clerk of a body whose official record is held in another system."]
+        return ["You must be the clerk of a board or committee whose official record is held in another system."]
 
     def get_form(self, *data: Any) -> forms.Form:
         form = MeetingUploadForm(*data)

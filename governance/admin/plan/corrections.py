@@ -15,7 +15,7 @@ from governance.states import EditionState
 class CorrectItemForm(BaseCorrectionForm, ActionModelForm):
     intro = (
         "Correct a typo or a similar slip. The public plan and reports will show the new wording and the date of the "
-        "correction. The approved edition keeps its wording."
+        "correction. The version that the boards approved keeps its wording."
     )
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
@@ -29,9 +29,7 @@ class CorrectItemForm(BaseCorrectionForm, ActionModelForm):
         super().configure(about)
         revised = selectors.pending_revision(content.year_of(about))
         if revised and revised.edition.state != EditionState.DRAFTING:
-            self.intro += (
-                " A revised edition has been submitted. If it has the typo too, correct it once it is in force."
-            )
+            self.intro += " A revised plan has been submitted. If it has the typo too, correct it once it is in force."
 
 
 def _build_screen(model: type[amendments.Correctable], noun: str, title: str) -> FormScreen:

@@ -146,7 +146,7 @@ class RemoveItemForm(BaseActionForm):
         children: dict[type, str] = {Priority: ", with its actions and measures", PlanAction: ", with its milestones"}
         self.intro = f"“{about}” will be removed from the plan{children.get(type(about), '')}."
         if isinstance(about, Priority) and about.original_id:
-            self.intro += " Its progress will stay in the earlier edition and in the reports on closed rounds."
+            self.intro += " Its progress will stay in the earlier version and in the reports on closed rounds."
 
 
 class RemoveUpdateForm(BaseActionForm):

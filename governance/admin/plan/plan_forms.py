@@ -12,7 +12,7 @@ from governance.plan.actions import years
 from governance.plan.selectors import ABANDONED
 from signpost.dates import AcademicYear
 
-DRAFT_INTRO = "This creates a draft edition. The public sees the plan once the boards have approved it."
+DRAFT_INTRO = "This creates a draft. The public sees the plan once the boards have approved it."
 
 
 def _ask_for_board(form: BaseActionForm) -> None:
@@ -36,7 +36,7 @@ class StartYearForm(BaseActionForm):
     document = forms.ModelChoiceField(
         Document.objects.none(),
         empty_label="Select a document",
-        help_text="The document that holds the SEND action plan. Each later year is an edition of it.",
+        help_text="The document that holds the SEND action plan. Each later year is a new version of it.",
     )
     start_year = forms.TypedChoiceField(label="Academic year", coerce=int)
 
@@ -119,7 +119,7 @@ class YearForm(ActionModelForm):
 
 class RevisionForm(BaseActionForm):
     intro = (
-        "A revised edition can change priorities, targets and wording, and goes to the boards for approval. "
+        "A revised plan can change priorities, targets and wording, and goes to the boards for approval. "
         "The current plan stays in force until then, and all progress is kept."
     )
 
@@ -127,9 +127,9 @@ class RevisionForm(BaseActionForm):
         label="What is changing, and why",
         max_length=2000,
         widget=textarea(3),
-        help_text="Shown to the boards, and published with the revised edition.",
+        help_text="Shown to the boards, and published with the revised plan.",
     )
 
 
 class RestartForm(BaseActionForm):
-    intro = "The plan’s priorities, actions and measures will move to a new draft edition."
+    intro = "The plan’s priorities, actions and measures will move to a new draft."

@@ -15,7 +15,7 @@ from governance.plan.strategy import find_public_strategy, list_strategies
 class StrategyForm(OptimisticLockForm):
     intro = (
         "These links take families from the strategy to its progress. They need no approval, and carry into "
-        "revised editions and next year’s plan."
+        "revised versions and next year’s plan."
     )
 
     is_main = forms.BooleanField(label="Make this the main plan", required=False)

@@ -105,7 +105,7 @@ class AddForm(_DetailsForm):
         required=False,
         label="Strategy or plan",
         empty_label="One that is not listed",
-        help_text="If you have already started its next edition, select it. It keeps its type and board.",
+        help_text="If you have already started its next version, select it. It keeps its type and board.",
     )
     kind = forms.ChoiceField(choices=[("", "Select a type"), *_KINDS], label="Type")
     overseen_by = forms.ModelChoiceField(Body.objects.none(), label="Responsible board")
@@ -149,7 +149,7 @@ class AddForm(_DetailsForm):
 class CorrectForm(_DetailsForm, BaseCorrectionForm):
     intro = (
         "Correct a mistake in what was entered. A second officer will check it before anything public changes. "
-        "To change what the document says, start a new edition."
+        "To change what the document says, start a new version."
     )
 
     def configure(self, about: PriorApproval) -> None:

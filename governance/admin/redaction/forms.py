@@ -63,7 +63,7 @@ class WithholdForm(BaseActionForm):
         if submission := getattr(about, "submission", None):
             edition = submission.passage.edition
             self.intro = (
-                f"This will not redact the title of the edition: “{edition.title}”. To hide the title, "
+                f"This will not redact the title of the document: “{edition.title}”. To hide the title, "
                 f"redact edition:{edition.pk} too."
             )
 

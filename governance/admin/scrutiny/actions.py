@@ -6,8 +6,8 @@ from governance.scrutiny.actions import recommendations
 
 ITEM = {
     "recommend": GovernanceAction(
-        "Make recommendation to executive",
-        "Recommended to an executive: {about}.",
+        "Make scrutiny recommendation",
+        "Scrutiny recommendation recorded: {about}.",
         recommendations.recommend,
         "agenda_item",
         recommendations.validate_recommendation,

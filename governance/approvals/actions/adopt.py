@@ -54,7 +54,7 @@ def validate_adoption(*, passage: Passage) -> list[str]:
     accepted = approval_status.acceptances(passage)
     missing = [stage for stage in approval_routes.stages(passage) if stage.number not in accepted]
     errors.extend(
-        ErrorDetail(f"The {stage.body_name} has not approved this edition.", code="stage_not_approved")
+        ErrorDetail(f"The {stage.body_name} has not approved this draft.", code="stage_not_approved")
         for stage in missing
     )
     if not accepted or (not missing and approval_status.accepted_text(passage, accepted) is None):

@@ -254,13 +254,13 @@ def _validate_not_on_agenda(edition: Edition) -> list[str]:
     )
     return [
         ErrorDetail(
-            f"This edition is on an agenda of the {submission.body}. Ask its clerk to remove the item before the "
+            f"This draft is on an agenda of the {submission.body}. Ask its clerk to remove the item before the "
             "agenda is published.",
             code="on_draft_agenda",
         )
         if submission.state == SubmissionState.SCHEDULED
         else ErrorDetail(
-            f"This edition is being considered by the {submission.body}. Ask for it to be referred back.",
+            f"This draft is being considered by the {submission.body}. Ask for it to be referred back.",
             code="under_consideration",
         )
         for submission in submissions

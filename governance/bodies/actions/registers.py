@@ -184,7 +184,7 @@ def _validate_account_link(person: Person, by: Person) -> list[str]:
     lacking = [body for body in related_bodies(person) if base.validate_register_access(by=by, body=body)]
     return [
         ErrorDetail(
-            f"This person holds a post or seat at the {body}. Only someone who is clerk of all their bodies "
+            f"This person holds a post or seat at the {body}. Only someone who is clerk of all their boards "
             "can link the account.",
             code="account_for_other_body",
         )

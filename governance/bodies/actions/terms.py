@@ -95,7 +95,7 @@ def amend_terms(*, mistaken: Terms, agreed: Mapping[str, Any], by: Person) -> Te
         raise_if_errors(_late_call_in_errors(in_time - _timely_call_ins(row.body)))
         if starts != _get_external_starts(row.body):
             message = (
-                "An edition was adopted under this call-in period. To change it, end these terms and add new ones."
+                "A document was adopted under this call-in period. To change it, end these terms and add new ones."
             )
             raise_if_errors([ErrorDetail(message, code="terms_in_use")])
         return row
@@ -114,7 +114,7 @@ def change_publishing(*, terms: Terms, publishing: Terms.Publishing, by: Person)
 def validate_publishing_change(*, terms: Terms, by: Person) -> list[str]:
     errors = validate_register_access(by=by, body=terms.body)
     if terms.body.is_recorded_elsewhere:
-        message = "Another team keeps this body’s record, so its decisions are public as soon as you enter them."
+        message = "Another team keeps this board’s record, so its decisions are public as soon as you enter them."
         errors.append(ErrorDetail(message, code="recorded_elsewhere"))
     if terms.valid_to and terms.valid_to < timezone.localdate():
         errors.append(ErrorDetail("These terms of reference have ended. Change the current ones.", code="terms_ended"))
@@ -176,14 +176,14 @@ def validate_terms(agreed: Terms) -> list[str]:
     if agreed.casting_vote and not powers.votes:
         errors.append(
             ErrorDetail(
-                f"This type of body ({kind}) does not vote, so it cannot have a casting vote.",
+                f"This type of board or committee ({kind}) does not vote, so it cannot have a casting vote.",
                 code="casting_vote_not_applicable",
             )
         )
     if agreed.call_in_days and not powers.call_in:
         errors.append(
             ErrorDetail(
-                f"Only executive decisions can be called in, and this body’s type is {kind}. Leave the call-in "
+                f"Only executive decisions can be called in, and the type of this board or committee is {kind}. Leave the call-in "
                 "period blank.",
                 code="call_in_not_applicable",
             )
@@ -195,8 +195,7 @@ def validate_terms(agreed: Terms) -> list[str]:
     if agreed.edition and agreed.edition.document.kind != Document.Kind.TERMS:
         errors.append(
             ErrorDetail(
-                f"“{agreed.edition}” is not a terms of reference document. Choose an edition of the terms of "
-                "reference.",
+                f"“{agreed.edition}” is not a terms of reference document. Choose a version of the terms of reference.",
                 code="not_terms_of_reference",
             )
         )

@@ -128,7 +128,7 @@ def tag_comment(*, comment: ConsultationComment, themes: Collection[FeedbackThem
         comment = _lock(comment)
         raise_if_errors(validate_moderate(comment=comment, by=by))
         if any(theme.edition_id != comment.consultation.edition_id or theme.is_removed for theme in themes):
-            raise_if_errors([ErrorDetail("Select themes that belong to this draft.", code="theme_of_other_edition")])
+            raise_if_errors([ErrorDetail("Select answers that belong to this draft.", code="theme_of_other_edition")])
         if set(themes) != set(comment.themes.all()):
             comment.themes.set(themes)
             _save(comment, "tagged", by)

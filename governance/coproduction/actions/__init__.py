@@ -169,7 +169,7 @@ def write_theme(
     """Validate and save a new or freshly loaded theme, inside the caller's transaction."""
     errors = validate_lead_officer(edition=row.edition, by=by)
     if not title.strip() or not you_said.strip():
-        errors.append(ErrorDetail("Enter the theme and what people said.", code="theme_required"))
+        errors.append(ErrorDetail("Enter the subject and what people said.", code="theme_required"))
     if any(engagement.edition_id != row.edition_id for engagement in engagements):
         errors.append(
             ErrorDetail("Select only engagements that were logged for this draft.", code="engagement_of_other_edition")

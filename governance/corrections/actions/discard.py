@@ -116,7 +116,12 @@ def discard_document(*, document: Document, reason: str, by: Person) -> Document
 def validate_document(*, document: Document, by: Person) -> list[str]:
     errors = _validate_lead(document, by)
     if document.editions.exists():
-        return [*errors, ErrorDetail("A document that has editions cannot be discarded.", code="document_has_editions")]
+        return [
+            *errors,
+            ErrorDetail(
+                "A document that has a draft or an approved version cannot be discarded.", code="document_has_editions"
+            ),
+        ]
     planned = PlannedDecision.objects.filter(document=document)
     planned = planned.exclude(state=PlannedDecision.State.WITHDRAWN, noticed_at=None)
     uses = [

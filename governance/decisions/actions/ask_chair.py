@@ -192,7 +192,7 @@ def _deliver_link(link: ConfirmationLink, code: str, by: Actor, news: str = "") 
     except OSError as error:  # includes SMTPException
         mail_errors.record_failure(error)
         status = mail_errors.describe(error)
-        logger.warning("A sign-off link could not be sent (%s).", status)
+        logger.warning("A confirmation link could not be sent (%s).", status)
         with chain.write_transaction():
             link.expires_at = timezone.now()
             chain.save_with_entry(link, action="link.ended", by=by)

@@ -228,7 +228,7 @@ def _validate_version_seen(condition: Condition, version: Pin, item: AgendaItem 
         return []
     return [
         ErrorDetail(
-            "The lead officer has sent a newer version. Check that whoever signs off has seen it, then select it.",
+            "The lead officer has sent a newer version. Make sure that whoever checks the changes has seen it, then select it.",
             code="newer_version_sent",
         )
     ]
@@ -241,7 +241,7 @@ def validate_changed_text(condition: Condition, version: Pin | None, unchanged_r
         errors.append(
             ErrorDetail(
                 "This condition needs a change to the text, and none has been sent. Wait for the lead officer’s changes, "
-                "or enter the reason for signing off unchanged text.",
+                "or enter the reason for accepting unchanged text.",
                 code="unchanged_reason_required",
             )
         )
@@ -276,20 +276,20 @@ def validate_discharger(
         case Condition.Discharging.BODY:
             return [
                 ErrorDetail(
-                    f"Only the {body} can sign off this condition. Add it to the agenda for one of its meetings.",
+                    f"Only the {body} can decide whether this condition is met. Add it to the agenda for one of its meetings.",
                     code="discharge_reserved_to_body",
                 )
             ]
         case Condition.Discharging.CHAIR if not (decided_by and mandates.is_chair(decided_by, body, day)):
             return [
                 ErrorDetail(
-                    f"This condition must be signed off by the chair of the {body}.", code="discharge_reserved_to_chair"
+                    f"This condition must be checked by the chair of the {body}.", code="discharge_reserved_to_chair"
                 )
             ]
         case Condition.Discharging.OFFICER if decided_by != condition.discharger:
             return [
                 ErrorDetail(
-                    f"This condition must be signed off by {condition.discharger}.",
+                    f"This condition must be checked by {condition.discharger}.",
                     code="discharge_reserved_to_officer",
                 )
             ]

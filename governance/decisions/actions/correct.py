@@ -84,7 +84,7 @@ def validate_correct_decision(*, decision: Decision, by: Person) -> list[str]:
     if decision.basis == Basis.IMPORTED:
         return [ErrorDetail("An imported decision is corrected against its source.", code="imported_decision")]
     if decision.original.is_text_correction:
-        return [ErrorDetail("Correct the text from the edition’s page.", code="concerns_other_decision")]
+        return [ErrorDetail("Correct the text from the document’s page.", code="concerns_other_decision")]
     if decision.is_settled:
         errors = _validate_not_redacted(decision) + _validate_recorder(decision, by)
         return errors + _validate_still_correctable(decision)

@@ -37,7 +37,7 @@ from governance.states import ON_AN_AGENDA, MeetingState
 from signpost.errors import ErrorDetail
 from signpost.mail import combine_notifications
 
-MOVED = "The body’s own record gives a different date or item."
+MOVED = "The board’s own record gives a different date or item."
 
 
 @combine_notifications()
@@ -122,7 +122,7 @@ def validate_independent(by: Person, pin: Pin | None) -> list[str]:
 
 def validate_sign_off_date(version: Pin | None, day: date | None) -> list[str]:
     if version and day and day < timezone.localdate(version.pinned_at):
-        message = "The changes were sent after that date. Enter the date on which they were signed off."
+        message = "The changes were sent after that date. Enter the date on which they were checked."
         return [ErrorDetail(message, code="decided_before_submission")]
     return []
 

@@ -131,7 +131,7 @@ def _build_order_filters(decision: Decision) -> tuple[Q, Q]:
 def _describe_order(position: str, other: Decision) -> str:
     return (
         f"The date cannot be {position} the related decision of the {other.body_name} on {other.date_text}. "
-        "If that date is wrong too, correct it first or ask that body’s clerk to."
+        "If that date is wrong too, correct it first or ask that board’s clerk to."
     )
 
 

@@ -118,7 +118,7 @@ def validate_decision(
     errors += exempt_information.validate_for_recording(item, resolution.public_wording if resolution else None)
     errors += _validate_not_recorded(item, by=by, replaces=replaces)
     if submission and submission.pk != item.submission_id:
-        errors.append(ErrorDetail("That edition is not the subject of this item.", code="edition_not_for_item"))
+        errors.append(ErrorDetail("That draft is not the subject of this item.", code="edition_not_for_item"))
     text = decision_base.snapshot_decided_on(item.submission, resolution)
     errors += separation_of_duties.validate_duty(by, duty=Override.Duty.RECORD, pin=text, item=item)
     errors += _validate_submission_state(item.submission, replaces) + _validate_item_privacy(item)
@@ -129,7 +129,7 @@ def validate_decision(
     if item.submission and resolution.kind != Decision.Kind.RESOLUTION:
         errors.append(
             ErrorDetail(
-                "This item is for a decision on an edition. Record this under a separate agenda item.",
+                "This item is for a decision on a draft. Record this under a separate agenda item.",
                 code="separate_item_required",
             )
         )
@@ -220,8 +220,8 @@ def _validate_no_new_suspension(resolution: Resolution) -> list[str]:
     met = list(original.conditions.filter(state=ConditionState.MET))
     return [
         ErrorDetail(
-            f"Condition {number}: the edition has since ended or been resubmitted, so it cannot wait for this. If "
-            "the condition was met, keep its original wording. Otherwise, record that the edition does not "
+            f"Condition {number}: the document has since ended or been resubmitted, so it cannot wait for this. If "
+            "the condition was met, keep its original wording. Otherwise, record that the document does not "
             "wait for it, or ask the committee or board to rescind the decision.",
             code="condition_cannot_suspend",
         )
@@ -245,7 +245,7 @@ def _validate_condition_stays_met(resolution: Resolution) -> list[str]:
         return []
     return [
         ErrorDetail(
-            f"The edition moved on when condition {condition.number} was met, so the condition cannot be "
+            f"The draft moved on when condition {condition.number} was met, so the condition cannot be "
             f"reopened. Ask the committee or board to rescind the decision that set it: {condition.decision}.",
             code="condition_cannot_reopen",
         )

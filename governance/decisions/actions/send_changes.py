@@ -43,12 +43,12 @@ def validate_send(*, decision: Decision, by: Person) -> list[str]:
     if any(condition.discharge_id for condition in conditions):
         return [
             ErrorDetail(
-                "The clerk has recorded a sign-off. The text cannot change while that is awaiting confirmation.",
+                "The clerk has recorded whether the condition is met. The text cannot change while that is awaiting confirmation.",
                 code="discharge_pending",
             )
         ]
     if not text_changes.has_unsent_changes(decision):
-        return [ErrorDetail("This version has been sent for sign-off.", code="already_sent")]
+        return [ErrorDetail("This version has been sent for checking.", code="already_sent")]
     return amend.validate_amendment_under(decision=decision, by=by)
 
 
@@ -63,7 +63,7 @@ def validate_plan_unchanged(version: Pin | None) -> list[str]:
     return [
         ErrorDetail(
             "The plan’s priorities or actions have been edited since this version. Ask the lead officer to send the "
-            "edits for sign-off, or to undo them.",
+            "edits for checking, or to undo them.",
             code="plan_edited",
         )
     ]

@@ -45,4 +45,4 @@ def _build_title(condition: Condition) -> str:
     name = get_safe_name(decision)
     if not name or exempt_information.is_private_decision(decision):
         name = f"decision {decision.pk}"
-    return f"Sign-off of condition {condition.number}: {name}"[:255]
+    return f"Check of condition {condition.number}: {name}"[:255]

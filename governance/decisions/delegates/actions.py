@@ -58,7 +58,7 @@ def review_changes(*, condition: Condition, version: Pin, is_met: bool, by: Pers
 def validate_review(*, condition: Condition, by: Person) -> list[str]:
     is_waiting = condition.discharge_id is None and condition in text_changes.list_open(condition.decision)
     if not is_waiting or text_changes.get_sent_version(condition) is None:
-        return [ErrorDetail("No changes are waiting for sign-off under this condition.", code="no_changes_sent")]
+        return [ErrorDetail("No changes are waiting to be checked under this condition.", code="no_changes_sent")]
     errors = conditions.validate_discharger(condition, None, by, timezone.localdate())
     return errors or selectors.validate_can_act(by, condition)
 

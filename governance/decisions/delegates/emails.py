@@ -28,10 +28,10 @@ def notify_changes_sent(decision: Decision, conditions: Iterable[Condition]) -> 
                 steps.setdefault(person, "Ask the clerk for the changes, and tell them whether the condition is met.")
             else:
                 url = absolute_url(selectors.get_url(condition))
-                steps[person] = f"You sign this off. Read the changes, then accept or return them:\n{url}"
+                steps[person] = f"Check the changes, then accept or return them:\n{url}"
         for person, step in steps.items():
             paragraphs.setdefault(person, []).extend([heading, step])
-    subject = f"Changes are ready for sign-off: {name or decision.body_name}"
+    subject = f"Changes are ready to check: {name or decision.body_name}"
     document = f"“{name}”" if name else "a document"
     intro = f"The lead officer has sent a new version of {document} for the {decision.body_name}."
     for person, own in paragraphs.items():
@@ -43,7 +43,7 @@ def _describe_clerk_step(condition: Condition) -> str:
     if condition_items.needs_meeting(condition):
         if condition_items.find_item(condition):
             return "This is already on an agenda. Check that the board has the latest changes:"
-        return "The board signs this off at a meeting. Select “Add to agenda”:"
+        return "The board checks this at a meeting. Select “Add to agenda”:"
     if selectors.needs_clerk(condition):
-        return "Send the changes to whoever signs them off, and record their decision:"
-    return "We have asked the person who signs this off. If they give you their answer instead, record it here:"
+        return "Send the changes to whoever checks them, and record their decision:"
+    return "We have asked the person who checks this. If they give you their answer instead, record it here:"

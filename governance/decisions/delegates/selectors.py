@@ -34,7 +34,7 @@ def needs_clerk(condition: Condition) -> bool:
 
 def validate_can_act(person: Person, condition: Condition) -> list[str]:
     if condition.is_external:
-        message = "Another team keeps this body’s record, so the clerk enters the answer."
+        message = "Another team keeps this board’s record, so the clerk enters the answer."
         return [ErrorDetail(message, code="signed_off_elsewhere")]
     return _validate_independent(person, condition) or _validate_can_read(person, condition)
 

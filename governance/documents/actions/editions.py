@@ -92,7 +92,7 @@ def validate_amend_document(*, document: Document, by: Person, overseen_by: Body
         reasons.append(
             ErrorDetail(
                 f"This document contains exempt or confidential text, which everyone at the {overseen_by} would "
-                "then be able to read. Create a new document for that body instead.",
+                "then be able to read. Create a new document for that board instead.",
                 code="document_has_exempt_text",
             )
         )
@@ -141,15 +141,17 @@ def validate_create_edition(
     reasons: list[str] = []
     if document.editions.filter(slug=slug).exists():
         reasons.append(
-            ErrorDetail(f"{document} already has an edition with the web address “{slug}”.", code="edition_slug_taken")
+            ErrorDetail(f"{document} already has a version with the web address “{slug}”.", code="edition_slug_taken")
         )
     if page and Edition.objects.filter(page_id=page.pk).exists():
         reasons.append(
-            ErrorDetail("That page belongs to another edition. Each edition needs its own page.", code="page_in_use")
+            ErrorDetail(
+                "That page belongs to another draft or document. Each version needs its own page.", code="page_in_use"
+            )
         )
     if predecessor and predecessor.document_id != document.pk:
         reasons.append(
-            ErrorDetail("The previous edition must belong to the same document.", code="predecessor_of_other_document")
+            ErrorDetail("The previous version must belong to the same document.", code="predecessor_of_other_document")
         )
     return reasons
 
@@ -242,7 +244,7 @@ def validate_begin_edition(*, by: Person, document: Document | None = None, peri
             if is_lead_officer
             else [
                 ErrorDetail(
-                    "Only a lead officer can create an edition. You do not currently hold that appointment.",
+                    "Only a lead officer can start a draft. You do not currently hold that appointment.",
                     code="not_lead_officer",
                 )
             ]
@@ -312,8 +314,8 @@ def validate_amend_edition(*, edition: Edition, by: Person, title: str | None = 
     if title is not None and title != edition.title and edition.passages.exists():
         reasons.append(
             ErrorDetail(
-                "The title cannot be changed because this edition has been submitted for approval. You can give "
-                "the next edition a different title.",
+                "The title cannot be changed because this version has been submitted for approval. You can give "
+                "the next version a different title.",
                 code="title_locked",
             )
         )
@@ -390,6 +392,8 @@ def validate_place_on_page(*, edition: Edition, page: Page) -> list[str]:
         )
     if Edition.objects.filter(page_id=page.pk).exclude(pk=edition.pk).exists():
         reasons.append(
-            ErrorDetail("That page belongs to another edition. Each edition needs its own page.", code="page_in_use")
+            ErrorDetail(
+                "That page belongs to another draft or document. Each version needs its own page.", code="page_in_use"
+            )
         )
     return reasons

@@ -119,7 +119,7 @@ def validate_record_implication(*, edition: Edition, by: Person) -> list[str]:
     if edition.state not in EDITABLE_STATES:
         reasons.append(
             ErrorDetail(
-                "The implications can no longer be changed because the edition’s status is "
+                "The implications can no longer be changed because the document’s status is "
                 f"“{edition.get_state_display()}”.",
                 code="implications_locked",
             )

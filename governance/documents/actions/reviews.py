@@ -52,7 +52,7 @@ def validate_end_review(
     """Check that the review can end with no changes. A review that finds changes ends with the next edition."""
     errors = validate_set_review(edition=edition, by=by, review_by=review_by)
     if edition.under_review_since is None:
-        errors.append(ErrorDetail("This edition is not under review.", code="not_under_review"))
+        errors.append(ErrorDetail("This document is not under review.", code="not_under_review"))
     if reason is not None and not reason.strip():
         errors.append(
             ErrorDetail("Enter the findings of the review and why no change is needed.", code="reason_required")
@@ -81,7 +81,7 @@ def validate_set_review(*, edition: Edition, by: Person, review_by: date | None 
     if edition.state not in (EditionState.ADOPTED, EditionState.IN_FORCE):
         errors.append(
             ErrorDetail(
-                f"Only an edition in force can be reviewed. The status of {edition} is "
+                f"Only a document in force can be reviewed. The status of {edition} is "
                 f"“{edition.get_state_display()}”.",
                 code="edition_not_in_force",
             )
@@ -96,7 +96,7 @@ def validate_begin_review(*, edition: Edition, by: Person) -> list[str]:
     if edition.under_review_since:
         errors.append(
             ErrorDetail(
-                f"This edition has been under review since {format_date(edition.under_review_since)}.",
+                f"This document has been under review since {format_date(edition.under_review_since)}.",
                 code="already_under_review",
             )
         )

@@ -160,7 +160,7 @@ def parse_row(values: dict[str, str]) -> Row:
     if body is None:
         reasons.append(
             ErrorDetail(
-                f"body: “{values['body']}” was not found. Add the body first, or check its name.",
+                f"body: “{values['body']}” was not found. Add the board or committee first, or check its name.",
                 code="body_unknown",
             )
         )

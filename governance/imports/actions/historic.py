@@ -70,17 +70,17 @@ def validate_import_edition(*, document: Document, slug: str, state: EditionStat
     reasons: list[str] = [] if source.strip() else [ErrorDetail("Enter the source document.", code="source_required")]
     if document.editions.filter(slug=slug).exists():
         reasons.append(
-            ErrorDetail(f"{document} already has an edition with the web address “{slug}”.", code="slug_taken")
+            ErrorDetail(f"{document} already has a version with the web address “{slug}”.", code="slug_taken")
         )
     if state not in IMPORTABLE_STATES:
         reasons.append(
             ErrorDetail(
-                "An edition cannot be imported as adopted. Record the decisions that adopt it.",
+                "A document cannot be imported as adopted. Record the decisions that adopt it.",
                 code="cannot_import_adopted",
             )
         )
     if state == EditionState.IN_FORCE and document.editions.filter(state=EditionState.IN_FORCE).exists():
-        reasons.append(ErrorDetail(f"Another edition of {document} is in force.", code="another_in_force"))
+        reasons.append(ErrorDetail(f"Another version of {document} is in force.", code="another_in_force"))
     return reasons
 
 
@@ -277,7 +277,7 @@ def _validate_before_record(body: Body, day: date | None, replaces: Decision | N
     if replaces and replaces.decided_on == day:
         return []
     advice = (
-        "Record the decision at its meeting. If another team keeps the minutes, change the body’s “Official record”."
+        "Record the decision at its meeting. If another team keeps the minutes, change the board’s “Official record”."
     )
     errors = record_start.validate_before_body_record(body, day)
     return [ErrorDetail(f"{error} {advice}", code=error.code) for error in errors]

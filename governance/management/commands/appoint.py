@@ -15,12 +15,13 @@ from signpost.cli.base import QuickStartCommand
 
 
 class Command(QuickStartCommand):
-    help = "Appoint a user to a post from today, creating the person and body if needed, or end the appointment."
+    help = "Appoint a user to a post from today, creating the person and board if needed, or end the appointment."
 
     def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument("email")
         parser.add_argument(
-            "--body", help="The body's name. Omit it for the monitoring officer and data protection officer."
+            "--body",
+            help="The name of the board or committee. Omit it for the monitoring officer and data protection officer.",
         )
         parser.add_argument("--post", default=Post.CLERK, choices=Post.values)
         parser.add_argument("--end", action="store_true", help="End the appointment today.")
@@ -57,7 +58,7 @@ class Command(QuickStartCommand):
         today = timezone.localdate()
         board = registers.find_body(body) if body else None
         if body and board is None:
-            raise CommandError(f"There is no body called “{body}”.", returncode=2)
+            raise CommandError(f"There is no board or committee called “{body}”.", returncode=2)
         appointment = Appointment.objects.on(today).filter(body=board, person__user=user, post=post).first()
         if appointment is None:
             raise CommandError(f"{user} is not {post.label.lower()} of the {body or 'council'} today.", returncode=2)

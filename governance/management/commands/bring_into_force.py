@@ -9,7 +9,7 @@ from signpost.cli.base import QuickStartCommand
 
 
 class Command(QuickStartCommand):
-    help = "Bring adopted editions into force on their effective date, and start reviews that are due."
+    help = "Bring adopted documents into force on their effective date, and start reviews that are due."
 
     def handle(self, *args: Any, **options: Any) -> None:
         by = Actor("bring_into_force")

@@ -31,7 +31,7 @@ class Command(QuickStartCommand):
     def handle(self, *args: Any, place: str, body: str, dry_run: bool, **options: Any) -> None:
         board = registers.find_body(body)
         if board is None:
-            raise CommandError(f"There is no body called “{body}”.", returncode=2)
+            raise CommandError(f"There is no board or committee called “{body}”.", returncode=2)
         try:
             result = import_meeting(
                 published=moderngov.read(_read_source(place)),

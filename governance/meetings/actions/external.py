@@ -39,7 +39,7 @@ from signpost.errors import ErrorDetail
 
 # A date further from today than this is assumed to have a mistyped year.
 MAX_DISTANCE = timedelta(days=2 * 365)
-NOT_WAITING = ErrorDetail("This draft is not waiting for a body that keeps its own record.", code="not_waiting")
+NOT_WAITING = ErrorDetail("This draft is not waiting for a board that keeps its own record.", code="not_waiting")
 
 
 def send_to_board(*, edition: Edition, meeting_on: date, by: Person) -> AgendaItem:

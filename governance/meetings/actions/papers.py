@@ -161,7 +161,7 @@ def validate_correction(*, paper: Paper, by: Person, file: KeptFile | None = Non
     if paper.pin_id:
         errors.append(
             ErrorDetail(
-                "This paper is the version submitted for decision. To change it, withdraw the edition and resubmit it.",
+                "This paper is the version submitted for decision. To change it, withdraw the draft and resubmit it.",
                 code="paper_is_submitted_version",
             )
         )

@@ -54,7 +54,7 @@ def remove_appendix(*, appendix: Appendix, by: Person) -> Appendix:
 def validate_editing(*, edition: Edition, by: Person) -> list[str]:
     errors = permissions.validate_document_lead(edition.document, by)
     if edition.state not in EDITABLE_STATES:
-        message = f"The papers cannot be changed because the edition’s status is “{edition.get_state_display()}”."
+        message = f"The papers cannot be changed because the document’s status is “{edition.get_state_display()}”."
         errors.append(ErrorDetail(message, code="papers_locked"))
     return errors
 

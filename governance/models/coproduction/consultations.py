@@ -37,7 +37,9 @@ class Consultation(Ledgered):
         RESULTS = "results", "Results published"
         CANCELLED = "cancelled", "Cancelled"
 
-    edition = models.ForeignKey(Edition, on_delete=models.PROTECT, related_name="consultations")
+    edition = models.ForeignKey(
+        Edition, on_delete=models.PROTECT, related_name="consultations", verbose_name="document version"
+    )
     pin = models.OneToOneField(Pin, on_delete=models.PROTECT, related_name="consultation")
     title = models.CharField(max_length=200)
     introduction = models.TextField()
@@ -186,7 +188,9 @@ class ConsultationComment(models.Model):
     rejection_reason = models.CharField(max_length=20, choices=RejectionReason, blank=True)
     # For a public comment, whose status is its moderation. A circulated one is closed by the status DEALT_WITH.
     is_closed = models.BooleanField("closed without an answer", default=False)
-    themes = models.ManyToManyField("governance.FeedbackTheme", blank=True, related_name="comments")
+    themes = models.ManyToManyField(
+        "governance.FeedbackTheme", blank=True, related_name="comments", verbose_name="answers"
+    )
 
     objects = ConsultationCommentQuerySet.as_manager()
 

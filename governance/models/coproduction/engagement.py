@@ -41,7 +41,9 @@ class Engagement(Ledgered):
         WRITTEN = "written", "Written responses"
         OTHER = "other", "Other"
 
-    edition = models.ForeignKey(Edition, on_delete=models.PROTECT, related_name="engagements")
+    edition = models.ForeignKey(
+        Edition, on_delete=models.PROTECT, related_name="engagements", verbose_name="document version"
+    )
     group = models.ForeignKey(StakeholderGroup, on_delete=models.PROTECT, related_name="engagements")
     method = models.CharField(max_length=20, choices=Method)
     held_on = models.DateField("date")
@@ -91,7 +93,9 @@ class FeedbackTheme(Ledgered):
         WILL = "will", "We will"
         WILL_NOT = "will_not", "We will not, because"
 
-    edition = models.ForeignKey(Edition, on_delete=models.PROTECT, related_name="feedback_themes")
+    edition = models.ForeignKey(
+        Edition, on_delete=models.PROTECT, related_name="feedback_themes", verbose_name="document version"
+    )
     title = models.CharField(max_length=200)
     you_said = models.TextField()
     response_type = models.CharField(max_length=10, choices=ResponseType, blank=True)
@@ -112,6 +116,8 @@ class FeedbackTheme(Ledgered):
     history = History()
 
     class Meta:
+        verbose_name = "comment and answer"
+        verbose_name_plural = "comments and answers"
         ordering = ["pk"]
 
     def __str__(self) -> str:
@@ -132,13 +138,16 @@ class FeedbackTheme(Ledgered):
 class ThemeSource(Ledgered):
     """An engagement at which a theme was raised."""
 
-    theme = models.ForeignKey(FeedbackTheme, on_delete=models.PROTECT, related_name="sources")
+    theme = models.ForeignKey(
+        FeedbackTheme, on_delete=models.PROTECT, related_name="sources", verbose_name="comment and answer"
+    )
     engagement = models.ForeignKey(Engagement, on_delete=models.PROTECT, related_name="theme_sources")
     is_removed = models.BooleanField("removed", default=False)
 
     history = History()
 
     class Meta:
+        verbose_name = "comment source"
         ordering = ["pk"]
         constraints = [models.UniqueConstraint(fields=["theme", "engagement"], name="unique_theme_source")]
 
@@ -149,7 +158,9 @@ class ThemeSource(Ledgered):
 class EngagementGap(Ledgered):
     """The lead officer's reason for sending a draft to a board before every group had been engaged."""
 
-    edition = models.ForeignKey(Edition, on_delete=models.PROTECT, related_name="engagement_gaps")
+    edition = models.ForeignKey(
+        Edition, on_delete=models.PROTECT, related_name="engagement_gaps", verbose_name="document version"
+    )
     # Names are copied, so that renaming a group does not change what the board was told.
     group_names = models.JSONField()
     reason = models.TextField()

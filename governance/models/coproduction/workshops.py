@@ -21,9 +21,13 @@ class Workshop(Ledgered):
         COMPLETED = "completed", "Completed"
         CANCELLED = "cancelled", "Cancelled"
 
-    edition = models.ForeignKey(Edition, on_delete=models.PROTECT, related_name="workshops")
+    edition = models.ForeignKey(
+        Edition, on_delete=models.PROTECT, related_name="workshops", verbose_name="document version"
+    )
     route = models.ForeignKey(Route, on_delete=models.PROTECT, related_name="+")
-    body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="workshops")
+    body = models.ForeignKey(
+        Body, on_delete=models.PROTECT, related_name="workshops", verbose_name="committee or board"
+    )
     state = models.CharField(max_length=10, choices=State, default=State.PLANNED)
     held_on = models.DateField("date")
     venue = models.CharField(max_length=200, blank=True)

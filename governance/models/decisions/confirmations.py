@@ -18,7 +18,7 @@ class Confirmation(AppendOnly):
     confirmed_at = models.DateTimeField()
     confirmed_by = models.ForeignKey(Person, on_delete=models.PROTECT, related_name="+")
     manner = models.CharField(
-        "sign-off method", max_length=10, choices=Terms.Confirming, default=Terms.Confirming.CHAIR
+        "confirmation method", max_length=10, choices=Terms.Confirming, default=Terms.Confirming.CHAIR
     )
     sheet = models.ForeignKey(KeptFile, null=True, on_delete=models.PROTECT, related_name="+")
     # The hash of the sheet that was checked.

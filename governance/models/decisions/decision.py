@@ -297,7 +297,9 @@ class Decision(AppendOnly):
             """Name the procedure and the post holder's part in it. A general exception needs no one's agreement."""
             return f"{self.label}, {'notified to' if self == self.GENERAL_EXCEPTION else 'agreed by'} {post}"
 
-    body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="decisions")
+    body = models.ForeignKey(
+        Body, on_delete=models.PROTECT, related_name="decisions", verbose_name="committee or board"
+    )
     agenda_item = models.ForeignKey(
         AgendaItem, null=True, on_delete=models.PROTECT, related_name="decisions", help_text="Empty when imported."
     )
@@ -359,7 +361,7 @@ class Decision(AppendOnly):
     shortfalls = CorrectedJSONField(default=list, blank=True)
     shortfall_reason = models.TextField(blank=True)
     # Why a condition that needed a change to the text was signed off without one.
-    unchanged_reason = models.TextField("reason for signing off unchanged text", blank=True)
+    unchanged_reason = models.TextField("reason for accepting unchanged text", blank=True)
     recorded_at = models.DateTimeField()
     recorded_by = models.ForeignKey(Person, null=True, on_delete=models.PROTECT, related_name="+")
     replaces = models.OneToOneField("self", null=True, on_delete=models.PROTECT, related_name="replaced_by")

@@ -28,7 +28,7 @@ class Override(AppendOnly):
     at = models.DateTimeField()
 
     class Meta:
-        verbose_name = "two-role permission"
+        verbose_name = "separation of duties exception"
         ordering = ["-at"]
         constraints = [
             models.UniqueConstraint(fields=["agenda_item", "person", "duty"], name="override_once"),
@@ -51,7 +51,7 @@ class OverrideProposal(AppendOnly):
     expires_at = models.DateTimeField()
 
     class Meta:
-        verbose_name = "two-role permission request"
+        verbose_name = "separation of duties exception request"
         ordering = ["-asked_at"]
 
     def __str__(self) -> str:

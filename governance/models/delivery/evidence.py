@@ -13,7 +13,9 @@ from signpost.database.history import History
 class Finding(Ledgered):
     """A key finding of one edition of a Joint Strategic Needs Assessment (JSNA)."""
 
-    edition = models.ForeignKey(Edition, on_delete=models.PROTECT, related_name="findings")
+    edition = models.ForeignKey(
+        Edition, on_delete=models.PROTECT, related_name="findings", verbose_name="document version"
+    )
     title = models.CharField("finding", max_length=255)
     detail = models.TextField(blank=True)
     copied_from = models.ForeignKey("self", null=True, blank=True, on_delete=models.PROTECT, related_name="+")
@@ -74,7 +76,9 @@ class Judgement(Ledgered):
         DEVELOPING = "developing", "Developing"
         IMPROVE = "improve", "Area for improvement"
 
-    edition = models.ForeignKey(Edition, on_delete=models.PROTECT, related_name="judgements")
+    edition = models.ForeignKey(
+        Edition, on_delete=models.PROTECT, related_name="judgements", verbose_name="document version"
+    )
     criterion = models.ForeignKey(InspectionCriterion, on_delete=models.PROTECT, related_name="judgements")
     # The criterion as it was judged. Set when the criterion is edited after the edition has been submitted.
     criterion_number = models.PositiveSmallIntegerField(null=True, blank=True)

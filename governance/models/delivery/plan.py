@@ -45,7 +45,9 @@ class PlanYear(Versioned):
     A document has one edition in force, so a plan with its own dates has its own document, and takes that one's slug.
     """
 
-    edition = models.OneToOneField(Edition, on_delete=models.PROTECT, related_name="plan_year")
+    edition = models.OneToOneField(
+        Edition, on_delete=models.PROTECT, related_name="plan_year", verbose_name="document version"
+    )
     start_year = models.PositiveSmallIntegerField()
     # An annual plan leaves these three empty.
     title = models.CharField(max_length=200, blank=True)

@@ -18,7 +18,7 @@ class BoardReport(Ledgered):
         HIGHLIGHT = "highlight", "Highlight report"
 
     kind = models.CharField(max_length=20, choices=Kind)
-    body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="reports")
+    body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="reports", verbose_name="committee or board")
     title = models.CharField(max_length=200)
     as_at = models.DateField()
     # The subject of a briefing note. Without one, it covers every strategy.

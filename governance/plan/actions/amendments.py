@@ -27,7 +27,7 @@ CORRECTABLE_FIELDS: dict[type[Correctable], tuple[str, ...]] = {
     Milestone: ("title",),
 }
 MEANING_NOT_CONFIRMED = ErrorDetail(
-    "Confirm that the meaning is unchanged. A change of meaning needs a revised edition.", code="meaning_not_confirmed"
+    "Confirm that the meaning is unchanged. A change of meaning needs a revised plan.", code="meaning_not_confirmed"
 )
 
 

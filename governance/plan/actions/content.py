@@ -138,7 +138,7 @@ def validate_change(*, item: PlanItem, by: Actor) -> list[str]:
         return [ErrorDetail("This has been removed from the plan.", code="item_removed")]
     errors = validate_plan_editor(edition=edition, by=by)
     if not errors and any(isinstance(each, PlanAction) and not each.in_snapshot for each in (item, parent)):
-        message = "This action was added or withdrawn by an amendment, so it is not part of this revised edition."
+        message = "This action was added or withdrawn by an amendment, so it is not part of this revised plan."
         return [ErrorDetail(message, code="not_in_edition")]
     return errors
 

@@ -56,7 +56,7 @@ def validate_revision(*, year: PlanYear, by: Actor) -> list[str]:
     if year.edition.state != EditionState.IN_FORCE:
         return [ErrorDetail("Only a plan that is in force can be revised.", code="plan_not_in_force")]
     if selectors.pending_revision(year):
-        return [ErrorDetail("A revised edition of this plan has already been started.", code="revision_exists")]
+        return [ErrorDetail("A revised version of this plan has already been started.", code="revision_exists")]
     return []
 
 

@@ -191,7 +191,7 @@ def restart_plan(*, year: PlanYear, by: Person) -> PlanYear:
 
 def validate_restart(*, year: PlanYear, by: Actor) -> list[str]:
     if year.edition.state not in ABANDONED or year.versions().last() != year:
-        return [ErrorDetail("This plan already has a current edition.", code="plan_not_abandoned")]
+        return [ErrorDetail("This plan already has a current version.", code="plan_not_abandoned")]
     return validate_plan_lead(edition=year.edition, by=by)
 
 
@@ -220,7 +220,7 @@ def edit_year(
             year.start_year = AcademicYear.containing(year.starts_on).begins
         is_redefined = year.title != old_title or (year.starts_on, year.ends_on) != old_dates
         if is_redefined and year.edition.prior_approvals.exists():
-            message = "A second officer must check a new title or dates. Correct the document from its edition’s page."
+            message = "A second officer must check a new title or dates. Correct them from the document’s page."
             raise_if_errors([ErrorDetail(message, code="needs_second_officer")])
         chain.save_with_entry(year, action="planyear.changed", by=by)
         if year.title != old_title:

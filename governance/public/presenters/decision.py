@@ -217,7 +217,7 @@ def _describe_outcome(decision: Decision, condition_count: int) -> str:
         case Decision.Kind.RESCISSION, _:
             return "rescinded" if is_granted else "not rescinded"
         case Decision.Kind.DISCHARGE, _:
-            return "condition signed off" if is_granted else "condition not signed off"
+            return "condition met" if is_granted else "condition not met"
         case _, 0:
             return VERBS[Outcome(decision.outcome)]
     verb = "agreed in principle" if decision.outcome == Outcome.AGREED_IN_PRINCIPLE else "approved"

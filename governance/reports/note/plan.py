@@ -31,7 +31,7 @@ def _introduce(year: PlanYear, priorities: Sequence[Priority], as_at: date) -> G
     number = apnumber(len(priorities)) if priorities else "no"
     text = sections.sentences(
         f"The {name} has {number} priorit{pluralize(priorities, 'y,ies')}{_basis(year)}.",
-        sections.approvals(year.edition, as_at, "This revised edition" if year.original_id else "It"),
+        sections.approvals(year.edition, as_at, "This revised plan" if year.original_id else "It"),
     )
     rows = tuple((str(priority.number), sections.priority_title(priority)) for priority in priorities)
     table = Table(f"Priorities for {year.label}", ("Number", "Priority"), rows)

@@ -82,7 +82,7 @@ def validate_details(
     if to and _legal_kind(to, met_on) not in RESPONDING_KINDS:
         errors.append(
             ErrorDetail(
-                f"Signpost tracks formal recommendations to executive bodies only. Add an action for the {to} instead.",
+                f"Signpost tracks formal recommendations to the council’s executive only. Add an action for the {to} instead.",
                 code="not_executive",
             )
         )
@@ -140,7 +140,7 @@ def validate_response(
     if action.asked_of is None:
         return [
             ErrorDetail(
-                "This action is not a recommendation to an executive, so it has no formal response. "
+                "This action is not a scrutiny recommendation, so it has no formal response. "
                 "Update its progress instead.",
                 code="not_a_recommendation",
             )

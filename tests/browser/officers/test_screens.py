@@ -83,9 +83,9 @@ def test_call_in_fields_appear_only_when_the_body_is_executive(clerk):
     visit(clerk, "/admin/governance/bodies/1/terms/")
     fields = clerk.locator("[name^=call_in_]:visible")
 
-    clerk.get_by_label("Type of body").select_option("partnership")
+    clerk.get_by_label("Type of board or committee").select_option("partnership")
     expect(fields).to_have_count(0)
-    clerk.get_by_label("Type of body").select_option("executive")
+    clerk.get_by_label("Type of board or committee").select_option("executive")
     expect(fields).to_have_count(3)
 
 

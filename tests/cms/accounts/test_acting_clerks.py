@@ -1,4 +1,4 @@
-"""The monitoring officer is told when a partnership's clerk gains another body's exempt items."""
+"""The monitoring officer is told when a partnership's clerk gains another board's exempt items."""
 
 from contextlib import contextmanager
 from datetime import timedelta

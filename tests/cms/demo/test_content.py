@@ -42,7 +42,7 @@ def test_clerk_can_import_a_meeting(demonstration, client):
 
     text = officers.text(client.get(reverse("governance_admin:import-meeting")))
 
-    assert "You must be the clerk of a body whose official record" not in text
+    assert "You must be the clerk of a board or committee whose official record" not in text
     assert "Schools Forum" in text
     assert Body.objects.get(official_record=Body.OfficialRecord.ELSEWHERE).slug == "schools-forum"
     assert client.get("/bodies/schools-forum/").status_code == 200

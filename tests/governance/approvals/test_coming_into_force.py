@@ -93,7 +93,7 @@ def test_backdated_edition_keeps_its_date_and_supersedes_nothing(send_board, cli
     newer.refresh_from_db()
     assert (older.state, newer.state) == (EditionState.SUPERSEDED, EditionState.IN_FORCE)
     assert older.effective_on == timezone.localdate() - timedelta(days=300)
-    assert older.standing == "No longer in force: a later edition took its place."
+    assert older.standing == "No longer in force: a later version took its place."
     assert "Every child was heard." in client.get(older.get_absolute_url()).content.decode()
     with_older = document_selectors.get_document_overview(older.document, timezone.localdate() - timedelta(days=100))
     assert with_older.in_force == older

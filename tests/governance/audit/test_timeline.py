@@ -60,7 +60,7 @@ def test_every_entry_of_an_approval_round_has_a_complete_sentence(edition):
 def test_edition_timeline_runs_from_creation_to_coming_into_force(edition):
     sentences = [line.sentence for line in timeline.of_edition(edition) if line.seq]
 
-    assert sentences[0] == "SEND Board Lead officer created the edition Strategy 2026."
+    assert sentences[0] == "SEND Board Lead officer created Strategy 2026."
     assert sentences[-1] == "Health and Wellbeing Board Chair brought Strategy 2026 into force."
 
 

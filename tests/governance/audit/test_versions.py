@@ -91,7 +91,7 @@ def test_each_stage_says_who_and_what_changed(edition, send_board, wellbeing):
         ("Workshop", False),
         ("Submitted to the SEND Board", True),
         ("Approved with conditions", False),
-        ("Condition signed off", True),
+        ("Condition met", True),
         ("Approved", False),
         ("Corrected", True),
     ]
@@ -116,7 +116,7 @@ def test_an_auditor_compares_any_two_versions(edition):
 def test_the_public_sees_neither_the_workshops_text_nor_names(client, edition, send_board):
     pages = public_pages.crawl(client)
 
-    assert "Condition signed off" in pages[edition.get_absolute_url()]
+    assert "Condition met" in pages[edition.get_absolute_url()]
     assert "<ins>local</ins>" in pages[f"{edition.get_absolute_url()}compare/"]
     assert public_pages.urls_containing(pages, "1,000,000") == []
     assert public_pages.urls_containing(pages, send_board.lead.name) == []

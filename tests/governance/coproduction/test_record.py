@@ -60,9 +60,7 @@ def test_editing_a_theme_replaces_its_sources_and_is_audited(cast, edition, enga
     )
 
     assert selectors.get_themes(edition).get().raised_by == ["Health"]
-    assert "Rowan Lead edited the feedback theme Waits." in [
-        each.sentence for each in timeline.of_coproduction(edition)
-    ]
+    assert "Rowan Lead edited the comment Waits." in [each.sentence for each in timeline.of_coproduction(edition)]
 
 
 def test_a_theme_cannot_cite_another_drafts_engagement(cast, engage):

@@ -474,7 +474,7 @@ class TestConfirmationSummary:
         parts = [
             "Approved with conditions",
             "That the finance officer agrees to the costs. Owner: Director of Education, by "
-            f"{format_date(today + timedelta(days=30))}. To be signed off by: The body, at a later meeting. "
+            f"{format_date(today + timedelta(days=30))}. To be checked by: The board, at a later meeting. "
             "The document cannot proceed until it is met.",
             f"Effective date {format_date(today + timedelta(days=3))}",
             "Delegated authority Chair’s action between meetings, until revoked",

@@ -231,7 +231,7 @@ class TestRescission:
         public = document_selectors.public_edition(edition)
         assert edition.state == EditionState.LAPSED
         assert (public.pin, public.is_in_force) == (pin, False)
-        assert public.standing == "No longer in force: it ended, and no edition took its place."
+        assert public.standing == "No longer in force: it ended, and nothing took its place."
         assert document_selectors.get_document_overview(edition.document).in_force is None
         assert integrity.verify().is_whole
 

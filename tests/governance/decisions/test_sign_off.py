@@ -86,7 +86,7 @@ def list_tasks(person):
 
 def test_decisions_recorded_one_at_a_time_share_an_email_a_task_and_a_page(case):
     first, second, third = case.record(case.items)
-    expected = "Send a sign-off link to the chair" if case.uses_link else "Confirm 3 decisions"
+    expected = "Send a confirmation link to the chair" if case.uses_link else "Confirm 3 decisions"
     assert list_tasks(case.board.clerk) + list_tasks(case.board.chair) == [expected]
     case.ask(second)
 

@@ -147,13 +147,13 @@ def test_review_date_cannot_be_in_the_past(in_force, send_board):
         ({"period_ends": date(2025, 3, 13)}, "In force."),
         (
             {"state": EditionState.SUPERSEDED, "effective_on": date(2022, 1, 1)},
-            "No longer in force: a later edition took its place.",
+            "No longer in force: a later version took its place.",
         ),
         (
             {"state": EditionState.SUPERSEDED},
-            "It never came into force: a newer edition was in force before its day.",
+            "It never came into force: a newer version was in force before its day.",
         ),
-        ({"state": EditionState.LAPSED}, "No longer in force: it ended, and no edition took its place."),
+        ({"state": EditionState.LAPSED}, "No longer in force: it ended, and nothing took its place."),
         ({"state": EditionState.ADOPTED}, "Adopted, not in force yet."),
         ({"state": EditionState.DRAFTING}, "Drafting."),
     ],

@@ -38,7 +38,7 @@ def test_a_new_sef_starts_from_the_approved_judgements_and_names_missing_ones(le
     url = reverse("evidence_admin:edition", args=[draft.pk])
     lead.post(url, {f"rating_{criterion.pk}": "developing", f"reasons_{criterion.pk}": "Waits have grown."})
     assert draft.judgements.get().rating == "developing"
-    assert "Last edition: Strength Waits are short." in officers.words(lead.get(url))
+    assert "Previous version: Strength Waits are short." in officers.words(lead.get(url))
     check = lead.get(reverse("governance_admin:edition-submit", args=[draft.pk])).text
     assert "100. Transport is safe" in check
     assert criterion.title not in check

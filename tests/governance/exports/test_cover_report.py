@@ -92,7 +92,7 @@ def test_a_corrected_decision_is_listed_once_with_its_conditions(cast, edition):
     text = download(cast)
 
     assert f"{wrong.date_text}: Approved with conditions. Corrected on" in text
-    assert "Condition 1 (not signed off): That the finance officer agrees" in text
+    assert "Condition 1 (not met): That the finance officer agrees" in text
     assert "Referred back" not in text
 
 

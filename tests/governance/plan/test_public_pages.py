@@ -188,8 +188,8 @@ def test_a_revised_plan_keeps_its_history_and_links_to_each_edition(client, read
 
     html = client.get(first.get_absolute_url()).text
     assert "Inspectors asked for more." in html
-    assert f'href="{first.edition.get_absolute_url()}">Earlier edition' in html
-    assert f'href="{revised.edition.get_absolute_url()}">Current edition' in html
+    assert f'href="{first.edition.get_absolute_url()}">Earlier version' in html
+    assert f'href="{revised.edition.get_absolute_url()}">Current version' in html
     assert "An action At risk At risk" in read(revised.priorities.get())
 
 

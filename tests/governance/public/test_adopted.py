@@ -53,14 +53,14 @@ def test_a_superseded_edition_leads_to_the_one_in_force(client, cast, adopted):
 @pytest.mark.slow
 def test_old_approval_links_to_replacement_edition(client, cast, adopted):
     approval = Decision.objects.get(body__slug="send-board")
-    assert "Replaced by a later edition" not in text_at(client, approval.get_absolute_url())
+    assert "Replaced by a later version" not in text_at(client, approval.get_absolute_url())
 
     with making.clock(timezone.now() + timedelta(days=400)):
         newer = adopt(cast, draft(cast, "Every child is heard twice.", slug="2030"))
         newer.refresh_from_db()
         text = text_at(client, approval.get_absolute_url())
 
-    assert '/strategies/send-strategy/2030/">Replaced by a later edition</a>' in text
+    assert '/strategies/send-strategy/2030/">Replaced by a later version</a>' in text
     assert f"Completed: {format_date(newer.effective_on)}" in text
 
 

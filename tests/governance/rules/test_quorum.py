@@ -110,7 +110,7 @@ def test_members_online_count_at_a_partnership_and_not_at_a_council_committee(in
     )
 
     assert result.met is met
-    sentence = "One member attended online. Only members in the room count for this body."
+    sentence = "One member attended online. Only members in the room count for this board."
     assert (sentence in result.sentences) is in_the_room_only
 
 

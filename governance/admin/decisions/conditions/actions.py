@@ -58,7 +58,7 @@ CONDITION = {
         success_url_name="wagtailadmin_home",
     ),
     "discharge": GovernanceAction(
-        "Record sign-off",
+        "Record whether met",
         "Recorded: {about}.",
         _record_sign_off,
         "condition",

@@ -132,16 +132,16 @@ class DischargeForm(BaseActionForm):
         required=False,
         widget=textarea(2),
         label="Evidence",
-        help_text="How the condition was met or, if it was not, what is still needed. This is published with the sign-off, so leave out private information.",
+        help_text="How the condition was met or, if it was not, what is still needed. This is published, so leave out private information.",
     )
     evidence_file = DocumentField(required=False, label="Evidence file")
     unchanged_reason = forms.CharField(
         required=False,
         widget=textarea(2),
-        label="Reason for signing off unchanged text",
+        label="Reason for accepting unchanged text",
         help_text="Needed if the condition is met without a change. This is published.",
     )
-    decided_by = forms.ModelChoiceField(Person.objects.none(), label="Signed off by")
+    decided_by = forms.ModelChoiceField(Person.objects.none(), label="Checked by")
     agenda_item = AgendaItemField(AgendaItem.objects.none(), label="Agenda item")
     decided_on = forms.DateField(widget=DayInput(), label="Date of decision")
     amended = forms.ModelChoiceField(
@@ -181,7 +181,7 @@ class DischargeForm(BaseActionForm):
             del self.fields["decided_by"]
             if not self.initial.get("agenda_item"):
                 self.fields["agenda_item"].help_text = format_html(
-                    'The board signs this off at a meeting. If it has no item yet, <a href="{}">add it to an agenda</a>.',
+                    'The board checks this at a meeting. If it has no item yet, <a href="{}">add it to an agenda</a>.',
                     get_listing_url(about),
                 )
             return
@@ -189,7 +189,7 @@ class DischargeForm(BaseActionForm):
         is_chair = about.discharging == Condition.Discharging.CHAIR
         set_queryset(self, "decided_by", chairs if is_chair else Person.objects.filter(pk__in=[about.discharger_id]))
         self.fields["decided_by"].required = self.fields["agenda_item"].required = False
-        self.fields["agenda_item"].label = "Or the agenda item at which the board signed it off"
+        self.fields["agenda_item"].label = "Or the agenda item at which the board checked it"
 
     def _configure_items(self, about: Condition) -> None:
         """Prefill the item that the clerk came from, or else the one that is listed for the condition."""
@@ -213,7 +213,7 @@ class DischargeForm(BaseActionForm):
         self.initial["amended"] = self.sent
         if versions.count() > 1:
             cast(forms.ModelChoiceField, self.fields["amended"]).empty_label = None
-            self.fields["amended"].label = "Version signed off"
+            self.fields["amended"].label = "Version checked"
             self.fields["amended"].help_text = "Keep the latest, unless it was sent after the decision."
         else:
             self.fields["amended"].widget = forms.HiddenInput()
@@ -252,7 +252,7 @@ class DischargeForm(BaseActionForm):
         if self.sent and version is None:
             self.data = {name: self.data[name] for name in self.data} | {"amended": self.sent.pk}
             message = (
-                "The lead officer sent a version after you opened this page. Check that whoever signs off has seen it, "
+                "The lead officer sent a version after you opened this page. Make sure that whoever checks the changes has seen it, "
                 "then save again."
             )
             self.add_error(None, forms.ValidationError(message, code="newer_version_sent"))

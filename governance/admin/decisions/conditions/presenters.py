@@ -32,7 +32,7 @@ def get_next_step(condition: Condition, by: Person | None) -> NextStep:
     if condition.discharge:
         return _get_confirmation_step(condition, condition.discharge, by)
     if needs_changes(condition):
-        refusal = f"Last time it was not signed off: {condition.evidence.rstrip('.')}. " if condition.evidence else ""
+        refusal = f"Last time it was not met: {condition.evidence.rstrip('.')}. " if condition.evidence else ""
         return NextStep(condition, f"{refusal}It is waiting for the lead officer’s changes.")
     if condition.changes_text and not get_blocking_errors(delegate_actions.validate_review, condition=condition, by=by):
         return NextStep(
@@ -43,7 +43,7 @@ def get_next_step(condition: Condition, by: Person | None) -> NextStep:
     status = f"It is waiting for {describe_signer(condition)} to say whether it is met."
     if get_blocking_errors(conditions.validate_discharge, condition=condition, by=by):
         return NextStep(condition, status)
-    return NextStep(condition, status, "Record sign-off", get_discharge_url(condition))
+    return NextStep(condition, status, "Record whether met", get_discharge_url(condition))
 
 
 def _get_meeting_step(condition: Condition, by: Person | None) -> NextStep:

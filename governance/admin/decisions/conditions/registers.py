@@ -13,7 +13,7 @@ CONDITIONS = Register(
     {
         "text": "Condition",
         "decision.title": "Decision",
-        "decision.body_name": "Body",
+        "decision.body_name": "Committee or board",
         "owner_title": "Owner’s job title",
         "owner": "Owner",
         "due_on": "Due",

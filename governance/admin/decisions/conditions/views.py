@@ -31,7 +31,7 @@ def changes(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     form = SendChangesForm(request.POST if is_post else None, about=decision)
     if by and form.is_valid():
         send = partial(send_changes.send_for_sign_off, decision=decision, by=by, **form.cleaned_data)
-        if run_action(request, "Sent for sign-off.", send):
+        if run_action(request, "Sent for checking.", send):
             return redirect("governance_admin:decision-changes", pk)
     may_edit = (
         by is not None
@@ -44,7 +44,7 @@ def changes(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     return render_admin(
         request,
         "decisions/changes",
-        "Make the changes" if has_draft else "Changes for sign-off",
+        "Make the changes" if has_draft else "Changes to check",
         (str(edition), edition_url),
         status=HTTPStatus.UNPROCESSABLE_ENTITY if is_post else HTTPStatus.OK,
         decision=decision,

@@ -12,7 +12,7 @@ ACTION_LOG = Register(
     MeetingAction,
     {
         "text": "Action",
-        "body.name": "Body",
+        "body.name": "Committee or board",
         "owner_title": "Owner’s job title",
         "owner": "Owner",
         "due_on": "Due",

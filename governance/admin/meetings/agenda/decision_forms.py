@@ -254,23 +254,23 @@ class ConditionForm(forms.Form):
         choices=[("", "Choose"), ("yes", "Yes"), ("no", "No")],
         required=False,
         label="Does it need a change to the text?",
-        help_text="If it does, the edition waits until the lead officer’s changes are signed off.",
+        help_text="If it does, the draft waits until the lead officer’s changes are checked.",
     )
     owner_title = forms.CharField(
         required=False, max_length=200, label="Responsible post", help_text="Job title or role. This is published."
     )
     owner = forms.ModelChoiceField(selectable_people(), required=False, label="Owner", empty_label="Not specified")
     due_on = forms.DateField(required=False, widget=DayInput(), label="Due date")
-    suspensive = forms.BooleanField(required=False, label="Must be met before the edition can proceed")
+    suspensive = forms.BooleanField(required=False, label="Must be met before the draft can proceed")
     discharging = forms.ChoiceField(
         choices=Condition.Discharging,
         required=False,
         initial=Condition.Discharging.BODY,
-        label="To be signed off by",
-        help_text="The body needs another meeting to do this. The chair or an officer can do it between meetings.",
+        label="To be checked by",
+        help_text="The board needs another meeting to do this. The chair or an officer can do it between meetings.",
     )
     discharger = forms.ModelChoiceField(
-        selectable_people(), required=False, label="Officer who signs off", empty_label="Not specified"
+        selectable_people(), required=False, label="Officer who checks it", empty_label="Not specified"
     )
 
     def __init__(self, *args: Any, has_text: bool = True, **kwargs: Any) -> None:
@@ -285,10 +285,10 @@ class ConditionForm(forms.Form):
     def ask_if_still_met(self, met: Condition) -> None:
         self.met = met
         self.fields["still_met"] = forms.ChoiceField(
-            choices=[("", "Choose"), ("yes", "Yes, the meaning is the same"), ("no", "No, it needs a new sign-off")],
+            choices=[("", "Choose"), ("yes", "Yes, the meaning is the same"), ("no", "No, it must be checked again")],
             required=False,
             label="If you have reworded it, is it still met?",
-            help_text="If it needs a new sign-off, an edition that waited for it waits again, even one in force.",
+            help_text="If it must be checked again, a document that waited for it waits again, even one in force.",
         )
         self.order_fields(["text", "still_met"])
 
@@ -301,7 +301,7 @@ class ConditionForm(forms.Form):
             message = "Select whether the reworded condition is still met."
             self.add_error("still_met", forms.ValidationError(message, code="required"))
         elif met.says(text) and met.decision.is_settled:
-            message = "You have not reworded this condition. If it was not met, correct its sign-off instead."
+            message = "You have not reworded this condition. If it was not met, correct the decision that says it was."
             self.add_error("still_met", forms.ValidationError(message, code="not_reworded"))
 
     def clean(self) -> dict[str, Any]:

@@ -30,19 +30,19 @@ class AgendaItemForm(forms.Form):
     submission = SubmissionChoiceField(
         Submission.objects.none(),
         required=False,
-        label="Edition for decision",
+        label="Draft for decision",
         empty_label="None (other business)",
     )
-    title = forms.CharField(max_length=255, required=False, help_text="Leave blank to use the edition’s own title.")
+    title = forms.CharField(max_length=255, required=False, help_text="Leave blank to use the draft’s own title.")
     recommendation = forms.CharField(
         required=False,
         widget=textarea(3),
-        help_text="This prefills the resolution. Leave blank to use the lead officer’s recommendation for an edition.",
+        help_text="This prefills the resolution. Leave blank to use the lead officer’s recommendation for a draft.",
     )
     purpose = forms.ChoiceField(
-        choices=[("", "Automatic"), *AgendaItem.Purpose.choices],
+        choices=[("", "Work it out from the title"), *AgendaItem.Purpose.choices],
         required=False,
-        help_text="Automatic makes apologies, declarations of interest and minutes standing items, which go first. "
+        help_text="Unless you choose, apologies, declarations of interest and minutes are standing items, which go first. "
         "A report to a scrutiny board is “To discuss”. Anything else is “To decide”.",
     )
     presented_by = forms.CharField(max_length=200, required=False, help_text="Job title.")

@@ -12,7 +12,7 @@ WORK_PROGRAMME = Register(
     WorkItem,
     {
         "title": "Item",
-        "body_name": "Body",
+        "body_name": "Committee or board",
         "get_purpose_display": "Purpose",
         "wanted_by": "Target date",
         "meeting": "Meeting",

@@ -10,7 +10,7 @@ CALL_INS = Register(
     CallIn,
     {
         "decision.title": "Decision",
-        "decision.body_name": "Body",
+        "decision.body_name": "Committee or board",
         "received_at": "Received",
         "get_state_display": "Status",
         "heard_at": "Heard at",

@@ -62,7 +62,7 @@ def _first_unapproved_stage(passage: Passage, pin: Pin) -> approval_routes.Stage
     for stage in approval_routes.stages(passage):
         if stage.number not in accepted or not approval_status.covers(accepted[stage.number], pin, stage=stage.number):
             return stage
-    raise LookupError(f"Every body on the route of {passage} has accepted this text.")
+    raise LookupError(f"Every board on the route of {passage} has accepted this text.")
 
 
 def end_round(*, passage: Passage, state: EditionState, by: Actor) -> None:

@@ -57,7 +57,7 @@ def endorse(council):
     page = open_board(council, "SEND Partnership Board")
     select(page, "Record a decision between meetings")
     edition = page.locator("[name=submission] option", has_text=TITLE).inner_text()
-    fill(page, {"Edition": edition, "Basis": "Chair’s action between meetings", "Outcome": "Endorsed"})
+    fill(page, {"Draft": edition, "Basis": "Chair’s action between meetings", "Outcome": "Endorsed"})
     fill(page, {"Wording of decision": "That the strategy be endorsed.", "Date of decision": "2028-02-21"})
     fill(page, {"Decided by": page.locator("[name=decided_by] option", has_text="O’Rourke").inner_text()})
     fill(page, {"Or constitution reference": "Terms of reference, paragraph 9"})

@@ -61,7 +61,7 @@ def recommend(council):
     menu(page, "Governance > Scrutiny")
     select(page, f"Record recommendation on {TITLE}")
     fill(page, {"To": CABINET_MEMBER, "Recommendation": RECOMMENDATION, "Received on": "2028-02-15"})
-    save(page, "Make recommendation to executive")
+    save(page, "Make scrutiny recommendation")
 
 
 def respond(council):

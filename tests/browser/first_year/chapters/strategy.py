@@ -53,7 +53,7 @@ def import_draft(council):
     council.move_to("2027-03-08 10:00")
     page = council.sign_in("editor")
     select(page, "Start a draft")
-    fill(page, {"Strategy or plan": f"New edition of {TITLE}", "Title": TITLE, "Period": "2027 to 2030"})
+    fill(page, {"Strategy or plan": f"New version of {TITLE}", "Title": TITLE, "Period": "2027 to 2030"})
     save(page, "Import from Word")
     fill(page, {"Word file": strategy_file.write(council.files)})
     save(page, "Preview import")
@@ -222,7 +222,7 @@ def describe_condition(text, due_on):
         "Responsible post": "Head of SEND",
         "Owner": "Imogen Thackray",
         "Due date": due_on,
-        "To be signed off by": "The chair",
+        "To be checked by": "The chair",
     }
 
 
@@ -239,9 +239,9 @@ def make_changes(council, when, *additions):
     page = meetings.open_task(council, "lead", TITLE, "Change the text")
     select(page, "Upload revised Word file")
     upload_revision(council, page, WHILE_WAITING, TRAVEL, *additions)
-    save(page, "Save and continue to sign-off")
+    save(page, "Save and continue to send changes")
     fill(page, {"Confirm: the changes do not affect it": True})
-    save(page, "Send for sign-off")
+    save(page, "Send for checking")
 
 
 def sign_off_changes(council, chair, addition):

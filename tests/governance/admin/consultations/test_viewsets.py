@@ -34,7 +34,7 @@ def test_lead_creates_moderates_tags_and_publishes_in_the_admin(lead, cast, edit
     assert [row.pending for row in lead.get("/admin/consultations/").context["object_list"] if row.received] == [1]
     assert comment.text in lead.get(f"/admin/consultations/comments/{comment.pk}/").text
     moderation = {"status": "approved", "public_text": "More clubs.", "themes": [theme.pk]}
-    assert "Themes: Clubs" in lead.post(f"/admin/consultations/comments/{comment.pk}/", moderation, follow=True).text
+    assert "Answers: Clubs" in lead.post(f"/admin/consultations/comments/{comment.pk}/", moderation, follow=True).text
     assert ConsultationComment.objects.approved().get().public_text == "More clubs."
 
     days_later(10)

@@ -55,7 +55,7 @@ def test_the_lead_officer_keeps_the_record_from_the_admin(lead, edition):
     lead.post(admin_url("engagement-edit", source.pk), engagement | {"number_reached": 13})
     lead.post(admin_url("theme-add", edition.pk), {"title": "Waits", "you_said": "Long.", "engagements": source.pk})
     theme = edition.feedback_themes.get()
-    assert "This theme has no answer yet." in lead.get(admin_url("record", edition.pk), follow=True).text
+    assert "This comment has no answer yet." in lead.get(admin_url("record", edition.pk), follow=True).text
 
     answer = {"response_type": "did", "response": "Added a target.", "section": "What we will do"}
     shown = officers.words(lead.post(admin_url("theme-respond", theme.pk), answer, follow=True))

@@ -268,7 +268,7 @@ def test_condition_task_ends_when_recorded_as_met(send_board, item):
     making.record_discharge(send_board, approved)
 
     approved.refresh_from_db()
-    assert approved.standing == "Open, awaiting sign-off"
+    assert approved.standing == "Open, awaiting confirmation"
     assert asked not in task_summaries(send_board.clerk)
 
 

@@ -96,7 +96,7 @@ def test_approver_is_warned_that_edition_would_lose_title(send_board, protection
     shown = officers.text(client_for(monitoring).get(action_url("erasure", request.pk, "approve")))
 
     assert (
-        f"These editions are still in use and will permanently lose their title or other text: “{edition.title}”"
+        f"These drafts or documents are still in use and will permanently lose their title or other text: “{edition.title}”"
         in shown
     )
 

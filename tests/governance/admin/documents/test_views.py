@@ -72,7 +72,7 @@ def test_duplicate_period_is_rejected_and_input_preserved(lead, edition):
 
     response = lead.post(reverse("governance_admin:edition-new"), sent)
 
-    assert "already has an edition with the web address “2026”" in officers.text(response)
+    assert "already has a version with the web address “2026”" in officers.text(response)
     assert "Another strategy" in officers.text(response)
     assert Edition.objects.count() == 1
 
@@ -161,7 +161,7 @@ def test_an_adopted_edition_shows_its_decisions_and_its_history(cast, edition):
     shown = officers.text(auditor.get(page(edition)))
     timeline_url = reverse("governance_admin:edition-timeline", args=[edition.pk])
 
-    assert "This edition is in force." in shown
+    assert "This document is in force." in shown
     assert timeline_url in shown
     shown = officers.text(auditor.get(timeline_url))
     assert "Rowan Chair confirmed a decision: Health and Wellbeing Board: approved, Strategy 2026." in shown

@@ -365,7 +365,7 @@ def test_terms_leave_out_meeting_procedure(case):
     add_url = reverse("governance_admin:terms-new", args=[case.body.pk])
     for url in (add_url, reverse("governance_admin:record", args=["terms", terms.pk])):
         page = officers.text(clerk.get(url)).lower()
-        assert [words for words in ("quorum", "notice period", "sign-off method") if words in page] == []
+        assert [words for words in ("quorum", "notice period", "confirmation method") if words in page] == []
 
     submit_action(
         clerk,

@@ -34,7 +34,7 @@ def test_withhold_form_warns_that_edition_title_remains(decision, monitoring):
 
     page = officers.text(monitoring.get(reverse("governance_admin:act", args=["decision", decision.pk, "withhold"])))
 
-    assert f"This will not redact the title of the edition: “{edition.title}”" in page
+    assert f"This will not redact the title of the document: “{edition.title}”" in page
     assert f"redact edition:{edition.pk} too" in page
 
 

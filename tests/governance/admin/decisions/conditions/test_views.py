@@ -89,7 +89,7 @@ def test_each_officer_gets_the_next_task_and_the_amended_text_goes_forward(
     url = tasks(cast.lead)["Make the changes"]
     editor = lead.get(reverse("wagtailadmin_pages:edit", args=[edition.page_id])).text
     assert "cannot edit" not in editor
-    assert "Save and continue to sign-off" in editor
+    assert "Save and continue to send changes" in editor
 
     write(cast, edition, f"<p>{CHANGED}</p>")
     with django_capture_on_commit_callbacks(execute=True):
@@ -123,7 +123,7 @@ def test_a_version_sent_while_the_form_is_open_is_not_signed_off_unseen(cast, cl
         send_changes.send_for_sign_off(decision=decision, by=cast.lead)
     data = sign_off_data(cast, clerk, sign_off_url(decision), unchanged_reason="It is clear as it is.")
     write(cast, edition, f"<p>{CHANGED}</p>")
-    assert ("Send for sign-off" if was_sent_before else "Make the changes") in tasks(cast.lead)
+    assert ("Send for checking" if was_sent_before else "Make the changes") in tasks(cast.lead)
     send_changes.send_for_sign_off(decision=decision, by=cast.lead)
 
     response = clerk.post(sign_off_url(decision), data)
@@ -217,7 +217,7 @@ def test_saving_the_editor_without_typing_is_not_a_change(cast, edition):
 
 def test_an_older_condition_defaults_to_the_version_that_the_lead_locked(cast, clerk, edition):
     decision = approve(cast, edition, changes_text=False, suspensive=True)
-    assert tasks(cast.clerk)["Record sign-off"] == sign_off_url(decision)
+    assert tasks(cast.clerk)["Record whether met"] == sign_off_url(decision)
     write(cast, edition, f"<p>{CHANGED}</p>")
     amended = amend.amend_under(decision=decision, by=cast.lead)
 

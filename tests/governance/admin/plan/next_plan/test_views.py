@@ -142,7 +142,7 @@ def test_the_plan_says_that_an_original_was_completed_later(cast, lead, old, is_
 def test_a_withdrawn_draft_continues_with_its_links(cast, lead, old):
     year = years.start_next_plan(previous=old.year, by=cast.lead)
     withdraw_edition(edition=year.edition, reason="Not ready.", by=cast.lead)
-    assert "Continue in a new edition" in lead.get(get_url(old.year), follow=True).text
+    assert "Continue in a new draft" in lead.get(get_url(old.year), follow=True).text
 
     years.restart_plan(year=year, by=cast.lead)
     save(lead, old.year)
