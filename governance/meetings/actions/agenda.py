@@ -82,7 +82,7 @@ def list_item(
             )
         )
         if purpose is None:
-            purpose = AgendaItem.Purpose.DECIDE if submission else _default_purpose(meeting, title)
+            purpose = AgendaItem.Purpose.DECIDE if submission else get_default_purpose(meeting, title)
         item = AgendaItem(
             meeting=meeting,
             number=number or (meeting.agenda.aggregate(last=Max("number"))["last"] or 0) + 1,
@@ -212,7 +212,7 @@ def _renumber(items: Iterable[AgendaItem], step: int, *, by: Person) -> None:
         chain.save_with_entry(item, action="item.renumbered", by=by)
 
 
-def _default_purpose(meeting: Meeting, title: str) -> AgendaItem.Purpose:
+def get_default_purpose(meeting: Meeting, title: str) -> AgendaItem.Purpose:
     if agenda_rules.is_standing_title(title):
         return AgendaItem.Purpose.STANDING
     terms = terms_of_reference.in_force(meeting.body, timezone.localdate(meeting.starts_at))

@@ -16,6 +16,7 @@ from governance.admin.fields import (
     textarea,
 )
 from governance.meetings.actions import private_session
+from governance.meetings.actions.agenda import get_default_purpose
 from governance.models import Access, AgendaItem, Meeting, Submission
 from governance.rules import exempt_information
 from governance.states import Outcome
@@ -40,10 +41,7 @@ class AgendaItemForm(forms.Form):
         help_text="This prefills the resolution. Leave blank to use the lead officer’s recommendation for a draft.",
     )
     purpose = forms.ChoiceField(
-        choices=[("", "Work it out from the title"), *AgendaItem.Purpose.choices],
-        required=False,
-        help_text="Unless you choose, apologies, declarations of interest and minutes are standing items, which go first. "
-        "A report to a scrutiny board is “To discuss”. Anything else is “To decide”.",
+        required=False, help_text="Apologies, declarations of interest and minutes are standing items, which go first."
     )
     presented_by = forms.CharField(max_length=200, required=False, help_text="Job title.")
     urgent_reason = forms.CharField(
@@ -63,6 +61,8 @@ class AgendaItemForm(forms.Form):
     def __init__(self, *args: Any, waiting: QuerySet[Submission], meeting: Meeting, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         set_queryset(self, "submission", waiting)
+        usual = f"{get_default_purpose(meeting, title='').label}, unless it is a standing item"
+        set_choices(self, "purpose", [("", usual), *AgendaItem.Purpose.choices])
         lawful = exempt_information.available_grounds(meeting.body, timezone.localdate(meeting.starts_at))
         set_choices(self, "access", [(each.value, each.label) for each in (Access.OPEN, *lawful)])
 
