@@ -2,14 +2,10 @@
 
 from signpost.home.tasks import Group
 
-_NEW_LISTINGS = "claims:index?state=waiting&is_new=true"
-_CLAIMS = "claims:index?state=waiting&is_new=false"
-
 LABELS = {
     "comment:unread": (Group.URGENT, "Read safeguarding referrals", "Read comments"),
     "comment:flagged": (Group.URGENT, "Read comments that may be a concern", "Read comments"),
-    f"{_NEW_LISTINGS}&ordering=due_on": (Group.URGENT, "Answer overdue new clubs and services", "Review listings"),
-    f"{_CLAIMS}&ordering=due_on": (Group.URGENT, "Answer overdue claims", "Review claims"),
+    "changes:index?to_do=overdue": (Group.URGENT, "Send providers overdue answers", "Moderate changes"),
     "comment:overdue": (Group.URGENT, "Send overdue responses", "Write responses"),
     "comment:waiting": (Group.DUE_SOON, "Respond to families", "Write responses"),
     "comment:promised": (Group.DUE_SOON, "Report back on promised actions", "Record changes"),
@@ -20,10 +16,8 @@ LABELS = {
     "crisis-contacts:overdue": (Group.DUE_SOON, "Check the helpline numbers", "Check contacts"),
     "local-numbers": (Group.URGENT, "Add the council’s urgent numbers", "Add numbers"),
     "safeguarding-mailbox": (Group.URGENT, "Add the safeguarding mailbox", "Add mailbox"),
-    "changes:index?to_do=waiting": (Group.DUE_SOON, "Review changes to listings", "Review changes"),
+    "changes:index?to_do=waiting": (Group.DUE_SOON, "Moderate providers’ changes", "Moderate changes"),
     "changes:index?to_do=seen": (Group.HOUSEKEEPING, "Check changes that are already live", "Check changes"),
-    _NEW_LISTINGS: (Group.DUE_SOON, "Approve new clubs and services", "Review listings"),
-    _CLAIMS: (Group.DUE_SOON, "Answer providers’ claims", "Review claims"),
     "moved-page": (Group.DUE_SOON, "Check a page that has moved", "Edit page"),
     "role": (Group.DUE_SOON, "Choose who is responsible", "Assign role"),
     "calls": (Group.HOUSEKEEPING, "Contact providers", "View providers"),
@@ -56,8 +50,7 @@ LABELS = {
 # The tasks that count work whose date has passed. The weekly email lists them as late.
 OVERDUE = frozenset(
     {
-        f"{_NEW_LISTINGS}&ordering=due_on",
-        f"{_CLAIMS}&ordering=due_on",
+        "changes:index?to_do=overdue",
         "comment:overdue",
         "comment:promised",
         "crisis-contacts:overdue",

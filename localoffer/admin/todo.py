@@ -261,27 +261,15 @@ def count_call_tasks() -> Iterator[tuple[str, int]]:
 
 
 def count_provider_tasks(*, today: date) -> Iterator[tuple[str, str, str, int]]:
-    """Yield (noun, description, URL name and query, count) for change requests and claims."""
-    for noun, description, target, queryset in (
-        ("change request", "to review", "changes:index?to_do=waiting", Patch.objects.waiting()),
-        (
-            "change request",
-            "published automatically, to check",
-            "changes:index?to_do=seen",
-            Patch.objects.needing_check(),
-        ),
+    """Yield (noun, description, URL name and query, count) for change requests, new listings and claims."""
+    claims = Claim.objects.waiting()
+    for description, code, count in (
+        ("to review", "waiting", Patch.objects.waiting().count() + claims.count()),
+        ("overdue for an answer", "overdue", claims.filter(due_on__lt=today).count()),
+        ("published automatically, to check", "seen", Patch.objects.needing_check().count()),
     ):
-        if count := queryset.count():
-            yield noun, description, target, count
-    waiting = list(Claim.objects.waiting().values_list("is_new", "due_on"))
-    for is_new, noun in ((True, "new listing"), (False, "listing claim")):
-        target = f"claims:index?state=waiting&is_new={str(is_new).lower()}"
-        due_dates = [due_on for new, due_on in waiting if new == is_new]
-        overdue = sum(1 for due_on in due_dates if due_on and due_on < today)
-        if overdue:
-            yield noun, "overdue for an answer", f"{target}&ordering=due_on", overdue
-        if in_time := len(due_dates) - overdue:
-            yield noun, "to review", target, in_time
+        if count:
+            yield "change", description, f"changes:index?to_do={code}", count
 
 
 def find_unassigned_roles() -> Iterator[str]:

@@ -183,7 +183,7 @@ def test_tracker(sign_in: SignIn, save: Save) -> None:
 
 def test_moderators(sign_in: SignIn, save: Save) -> None:
     moderator = sign_in("moderator")
-    open_entry(moderator, "Local Offer > Providers > Change requests", "Quiet swim")
+    open_entry(moderator, "Local Offer > Providers > Changes to moderate", "Quiet swim")
     save("change-request.png", crop(moderator.locator(".import-row h2").last, control(moderator, "Save decisions")))
 
 

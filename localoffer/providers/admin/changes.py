@@ -14,20 +14,18 @@ from django.utils.functional import cached_property
 from django.views.generic import TemplateView, View
 from django.views.generic.detail import SingleObjectMixin
 from wagtail.admin import messages
-from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.panels import FieldPanel, ObjectList
-from wagtail.admin.ui.tables import BooleanColumn, Column
-from wagtail.admin.views import generic
+from wagtail.admin.ui.tables import BooleanColumn
 from wagtail.admin.viewsets.model import ModelViewSet
 from wagtail.admin.widgets import AdminAutoHeightTextInput
 
-from localoffer.admin_base.tables import DayColumn
-from localoffer.admin_base.views import BaseAdminView, ToDoFilter, WorkListViewSet, WorkTitleColumn
+from localoffer.admin_base.views import BaseAdminView, WorkListViewSet
 from localoffer.exceptions import ActionError
 from localoffer.models import ChangeRule, Patch, PatchRow, RowState, Status
 from localoffer.providers import editable_fields
 from localoffer.providers.actions import changes
 from localoffer.providers.admin.links import url_for_listing
+from localoffer.providers.admin.queue import QUEUE_TITLE, QueueFilterSet, QueueView
 from localoffer.providers.editable_fields import Change
 from localoffer.providers.forms.change import FieldForm
 from localoffer.providers.preview import preview_page
@@ -35,36 +33,6 @@ from signpost.text.word_diff import Piece, diff_words
 
 ACCEPT, AMEND, REJECT, LATER = RowState.TAKEN.value, RowState.AMENDED.value, RowState.REFUSED.value, ""
 DECISION_CHOICES = [(ACCEPT, "Accept"), (AMEND, "Accept with edits"), (REJECT, "Reject"), (LATER, "Decide later")]
-
-
-class ChangeFilter(ToDoFilter):
-    """Filter to requests awaiting review, or published automatically and not yet checked."""
-
-    def __init__(self) -> None:
-        super().__init__([("waiting", "Awaiting review"), ("seen", "Published automatically, not yet checked")])
-
-    def filter(self, qs: QuerySet, value: str) -> QuerySet:
-        if not value:
-            return qs
-        patches = Patch.objects.waiting() if value == "waiting" else Patch.objects.needing_check()
-        return qs.filter(pk__in=patches.order_by().values("pk")).order_by("harm", "sent_at", "pk")
-
-
-class ChangeFilterSet(WagtailFilterSet):
-    to_do = ChangeFilter()
-
-    class Meta:
-        model = Patch
-        fields: list[str] = []
-
-
-class ChangeIndexView(generic.IndexView):
-    """The change request queue. Unsent drafts are excluded."""
-
-    page_title = "Change requests"
-
-    def get_base_queryset(self) -> QuerySet:
-        return Patch.objects.sent().in_queue_order().select_related("service", "provider").prefetch_related("rows")
 
 
 class RowForm(forms.Form):
@@ -121,7 +89,7 @@ class ChangeRequestMixin(BaseAdminView, SingleObjectMixin):
         return "Change request"
 
     def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
-        return [(reverse(self.index_url_name), "Change requests")]
+        return [(reverse(self.index_url_name), QUEUE_TITLE)]
 
 
 class ChangeView(ChangeRequestMixin, TemplateView):
@@ -304,21 +272,11 @@ class ChangeViewSet(WorkListViewSet):
     model = Patch
     name = "changes"
     icon = "edit"
-    menu_label = "Change requests"
-    index_view_class = ChangeIndexView
+    menu_label = QUEUE_TITLE
+    index_view_class = QueueView
     form_fields = ["role"]
     linked_url_names = ("index", "detail", "preview", "seen")
-    filterset_class = ChangeFilterSet
-
-    @cached_property
-    def list_display(self) -> list[Column]:
-        return [
-            WorkTitleColumn("service", label="Listing", url_name=self.get_url_name("detail")),
-            Column("what", label="Fields", accessor=_format_fields),
-            Column("state", label="Status", accessor=_format_status),
-            Column("sender", label="From", classname="on-wide-screens"),
-            DayColumn("sent_at", label="Sent", sort_key="sent_at"),
-        ]
+    filterset_class = QueueFilterSet
 
     def get_urlpatterns(self) -> list[URLPattern]:
         return [
@@ -328,18 +286,6 @@ class ChangeViewSet(WorkListViewSet):
             path("<int:pk>/preview/", self.screen(ChangePreviewView), name="preview"),
             path("<int:pk>/mark-checked/", self.screen(MarkCheckedView), name="seen"),
         ]
-
-
-def _format_fields(patch: Patch) -> str:
-    return ", ".join(dict.fromkeys(row.label for row in patch.rows.all()))
-
-
-def _format_status(patch: Patch) -> str:
-    pending = sum(row.state == RowState.WAITING for row in patch.rows.all())
-    if pending:
-        return f"{pending} to review"
-    at_once = any(row.state == RowState.AT_ONCE for row in patch.rows.all())
-    return "Published automatically, not yet checked" if at_once and not patch.seen_at else "Reviewed"
 
 
 class ChangeRuleViewSet(ModelViewSet):

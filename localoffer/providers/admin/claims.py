@@ -9,36 +9,19 @@ from django.db.models import QuerySet
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.urls import URLPattern, path, reverse
-from django.utils.functional import cached_property
 from django.views.generic import DetailView, FormView
 from django.views.generic.detail import SingleObjectMixin
 from wagtail.admin import messages
-from wagtail.admin.filters import WagtailFilterSet
-from wagtail.admin.ui.tables import BooleanColumn, Column
-from wagtail.admin.views import generic
 
-from localoffer.admin_base.tables import DayColumn
-from localoffer.admin_base.views import BaseAdminView, WorkListViewSet, WorkTitleColumn
+from localoffer.admin_base.views import BaseAdminView, WorkListViewSet
 from localoffer.exceptions import ActionError
 from localoffer.models import Claim, ClaimState, Service
 from localoffer.providers import editable_fields
 from localoffer.providers.actions import claims
 from localoffer.providers.admin.claim_forms import AcceptForm, AcceptNewForm, RejectForm
 from localoffer.providers.admin.links import list_edit_links, url_for_listing
+from localoffer.providers.admin.queue import QUEUE_TITLE, redirect_claims
 from localoffer.providers.forms.claim import DETAIL_LABELS
-
-
-class ClaimFilterSet(WagtailFilterSet):
-    class Meta:
-        model = Claim
-        fields = ["state", "is_new"]
-
-
-class ClaimIndexView(generic.IndexView):
-    page_title = "New listings and claims"
-
-    def get_base_queryset(self) -> QuerySet:
-        return Claim.objects.in_queue_order()
 
 
 class ClaimMixin(BaseAdminView, SingleObjectMixin):
@@ -47,7 +30,7 @@ class ClaimMixin(BaseAdminView, SingleObjectMixin):
     model = Claim
     header_icon = "key"
     permission_required = "change"
-    index_url_name = ""
+    index_url_name = "changes:index"
     detail_url_name = ""
     act_url_name = ""
 
@@ -61,7 +44,7 @@ class ClaimMixin(BaseAdminView, SingleObjectMixin):
         return "New listing" if self.object.is_new else "Existing listing"
 
     def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
-        return [(reverse(self.index_url_name), "New listings and claims")]
+        return [(reverse(self.index_url_name), QUEUE_TITLE)]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         owner = self.object.service.organization if self.object.service else self.object.organization
@@ -154,31 +137,19 @@ class ClaimActionView(ClaimMixin, FormView):
 
 
 class ClaimViewSet(WorkListViewSet):
-    """Claims come from providers, and cannot be added in the admin."""
+    """Claims come from providers, and are listed with their change requests."""
 
     model = Claim
     name = "claims"
     icon = "key"
     menu_label = "New listings and claims"
-    index_view_class = ClaimIndexView
     form_fields = ["role"]
-    filterset_class = ClaimFilterSet
-
-    @cached_property
-    def list_display(self) -> list[Column]:
-        return [
-            WorkTitleColumn("name", label="Listing", url_name=self.get_url_name("detail")),
-            BooleanColumn("is_new", label="New listing"),
-            Column("get_state_display", label="Status"),
-            Column("email", label="From", classname="on-wide-screens"),
-            DayColumn("received_on", label="Received", sort_key="received_on", classname="on-wide-screens"),
-            DayColumn("due_on", label="Answer due", sort_key="due_on"),
-        ]
+    linked_url_names = ("detail", "act")
 
     def get_urlpatterns(self) -> list[URLPattern]:
         return [
-            path("", self.index_view, name="index"),
-            path("results/", self.index_results_view, name="index_results"),
+            path("", redirect_claims, name="index"),
+            path("results/", redirect_claims, name="index_results"),
             path("<int:pk>/", self.screen(ClaimView), name="detail"),
             path("<int:pk>/<slug:act>/", self.screen(ClaimActionView), name="act"),
         ]

@@ -70,7 +70,7 @@ def test_close_listing_by_keyboard(editor: Page) -> None:
 def test_moderate_individual_fields_by_keyboard(officer: Callable[..., Page]) -> None:
     moderator = officer("moderator")
     moderator.goto("/admin/changes/?to_do=waiting")
-    open_by_tab(moderator.locator("table.listing tbody .title a").first)
+    open_by_tab(moderator.locator("table.listing tbody tr", has_text="Change request").locator("a").first)
     moderator.wait_for_url(re.compile(r"/admin/changes/\d+/$"))
     description = moderator.get_by_role("region", name="Description")
     price = moderator.get_by_role("region", name=re.compile("^Price"))

@@ -53,7 +53,7 @@ def test_a_new_club_reaches_its_topic_page(
     follow(page.get_by_role("button", name="Send for approval"))
 
     moderator = officer("moderator")
-    moderator.goto("/admin/claims/")
+    moderator.goto("/admin/changes/")
     follow(moderator.get_by_role("link", name="Knot club"))
     checks.assert_accessible(moderator)
     follow(moderator.get_by_role("button", name="Accept and publish"))

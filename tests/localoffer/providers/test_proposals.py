@@ -118,8 +118,8 @@ def test_an_editor_finds_a_new_club_and_can_correct_it_after_approval(moderator_
     fill_pages(ABOUT, WHERE, JOINING, TERMS)
     url = reverse("claims:detail", args=[Claim.objects.get().pk])
     home = moderator_client.get("/admin/")
-    assert "Approve new clubs and services" in home.text
-    assert "Knot club" in moderator_client.get(select(home, "a[href*=is_new]")[0]["href"]).text
+    assert "Moderate providers’ changes" in home.text
+    assert "Knot club" in moderator_client.get(select(home, ".home-tasks a[href*=changes]")[0]["href"]).text
 
     groups = home.wsgi_request.user.groups
     groups.add(Group.objects.get(name="Editor"))
@@ -173,11 +173,11 @@ def test_the_receipt_promises_the_date_that_moderators_are_held_to(
 
     to_staff, receipt = mail.outbox
     assert receipt.to == [SENDER["email"]]
-    for content in (receipt.body, to_staff.body, moderator_client.get(reverse("claims:index")).text):
+    for content in (receipt.body, to_staff.body, moderator_client.get(reverse("changes:index")).text):
         assert "27 November 2026" in content
     for days, is_overdue in ((3, False), (4, True)):
         settings.TODAY = TODAY + timedelta(days=days)
-        assert ("ordering=due_on" in moderator_client.get("/admin/").text) == is_overdue
+        assert ("changes/?to_do=overdue" in moderator_client.get("/admin/").text) == is_overdue
 
 
 def test_a_stranger_cannot_send_their_text_or_many_receipts(django_capture_on_commit_callbacks: Any) -> None:
