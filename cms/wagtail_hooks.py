@@ -15,7 +15,7 @@ from wagtail.permissions import register_permission_policy
 from cms.accounts import audit
 from cms.accounts import home_task as accounts_task
 from cms.accounts.bulk_actions import BULK_ACTIONS
-from cms.admin import dashboard, index_pages, menu, page_approval, workflow_reports
+from cms.admin import dashboard, index_pages, menu, page_approval, page_tasks, workflow_reports
 from cms.alerts.admin import AlertBannerViewSet
 from cms.compat import admin_api
 from cms.downloads import admin as download_admin
@@ -81,6 +81,7 @@ hooks.register("register_page_header_buttons", document_versions.page_buttons)
 hooks.register("register_admin_urls", download_admin.admin_urls)
 hooks.register("register_page_header_buttons", download_admin.header_buttons)
 hooks.register("register_admin_urls", news_admin.admin_urls)
+hooks.register("construct_page_action_menu", news_admin.put_publish_first)
 hooks.register("after_publish_page", news_admin.warn_of_hidden_links)
 hooks.register(MEETING_LINKS_HOOK, news_admin.get_meeting_links)
 hooks.register("register_admin_urls", poster_admin.admin_urls)
@@ -106,13 +107,14 @@ hooks.register("register_reports_menu_item", links_admin.menu_item)
 hooks.register(tasks.TASKS_HOOK, links_task.get_tasks, order=1)
 hooks.register(tasks.TASKS_HOOK, accounts_task.get_tasks)
 hooks.register("construct_homepage_panels", header.add_header)
-hooks.register("construct_homepage_panels", dashboard.move_page_reviews_up)
+hooks.register("construct_homepage_panels", dashboard.remove_workflow_panels)
 hooks.register("construct_homepage_panels", dashboard.remove_author_panels)
 hooks.register("register_admin_urls", manual.admin_urls)
 hooks.register(PAGE_URLS_HOOK, get_external_urls)
 hooks.register("register_admin_urls", missing_admin.admin_urls)
 hooks.register("register_reports_menu_item", missing_admin.menu_item)
 hooks.register("register_admin_viewset", page_approval.OrdinaryPageViewSet)
+hooks.register(tasks.TASKS_HOOK, page_tasks.get_tasks)
 hooks.register("before_edit_page", page_approval.show_review_screen)
 hooks.register("after_create_page", page_approval.warn_if_no_approver)
 hooks.register("after_edit_page", page_approval.warn_if_no_approver)

@@ -56,7 +56,6 @@ from governance.admin.reports import viewsets as reports
 from governance.admin.scrutiny import actions as scrutiny_actions
 from governance.admin.scrutiny import viewsets as scrutiny
 from governance.admin.scrutiny.call_in import actions as call_in_actions
-from governance.admin.tracker.panels import add_tracker_panels
 from governance.consultations.actions.comments import RELEASE_LOG_ACTION
 from governance.data_protection.actions.erase_comments import ERASE_LOG_ACTION
 from governance.documents import attachments, permissions
@@ -100,7 +99,6 @@ hooks.register(TASKS_HOOK, dashboard_views.get_tasks)
 hooks.register("construct_homepage_panels", dashboard_views.add_warnings_panel)
 hooks.register("construct_homepage_panels", home_panel.add_next_meeting_panel)
 hooks.register("construct_homepage_panels", dashboard_views.add_scorecard_panel)
-hooks.register("construct_homepage_panels", add_tracker_panels)
 hooks.register("construct_homepage_panels", replace_recent_edits_panel)
 hooks.register("construct_homepage_panels", add_own_drafts_panel)
 hooks.register(TASKS_HOOK, get_returned_tasks)

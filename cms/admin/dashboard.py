@@ -18,9 +18,9 @@ from cms.models.operations import has_launched
 from search.crisis import checks as crisis_checks
 from search.lib import dates
 from search.models import CrisisContact
-from signpost.home.tasks import TasksPanel
 
-_AUTHOR_PANELS = (LockedPagesPanel, RecentEditsPanel, UserObjectsInWorkflowModerationPanel)
+_AUTHOR_PANELS = (LockedPagesPanel, RecentEditsPanel)
+_WORKFLOW_PANELS = (UserObjectsInWorkflowModerationPanel, WorkflowObjectsToModeratePanel)
 
 
 class CrisisContactsWarning(Component):
@@ -43,11 +43,9 @@ def add_crisis_contacts_warning(request: HttpRequest, panels: list[Component]) -
         panels.append(CrisisContactsWarning(problems))
 
 
-def move_page_reviews_up(request: HttpRequest, panels: list[Component]) -> None:
-    """Put Wagtail's list of the pages that await the user's review directly below their other tasks."""
-    for panel in panels:
-        if isinstance(panel, WorkflowObjectsToModeratePanel):
-            panel.order = TasksPanel.order + 1
+def remove_workflow_panels(request: HttpRequest, panels: list[Component]) -> None:
+    """Remove Wagtail's lists of pages in a workflow. Those that need the user are among their tasks."""
+    panels[:] = [panel for panel in panels if not isinstance(panel, _WORKFLOW_PANELS)]
 
 
 def remove_author_panels(request: HttpRequest, panels: list[Component]) -> None:

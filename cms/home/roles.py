@@ -31,6 +31,8 @@ class Shortcut:
 
 
 _MEETINGS = Shortcut("View meetings", "governance_admin:meetings")
+_TRACKER = Shortcut("Open the tracker", "governance_admin:editions")
+_LISTINGS = Shortcut("Find a listing", "service:index")
 _DECISIONS = Shortcut("View decisions", "governance_decisions_modeladmin_index")
 _PLAN = Shortcut("View action plan", "plan_admin:index")
 _AUDIT_TRAIL = Shortcut("View audit trail", "governance_admin:ledger")
@@ -57,8 +59,10 @@ GUIDES = {
 SHORTCUTS = {
     "Lead officer": (
         Shortcut("Start a draft", "governance_admin:edition-new", post=Post.LEAD_OFFICER),
+        _TRACKER,
         _PLAN,
         Shortcut("Collect progress updates", "rounds_admin:index"),
+        Shortcut("Prepare a board report", "governance_reports:index"),
     ),
     "Scrutiny officer": (
         Shortcut("Manage scrutiny", "scrutiny_admin:index"),
@@ -68,20 +72,22 @@ SHORTCUTS = {
     "Governance officer": (
         Shortcut("Schedule a meeting", "governance_admin:meeting-new", post=Post.CLERK),
         _MEETINGS,
+        _TRACKER,
         Shortcut("Manage board members", "governance_bodies_modeladmin_index"),
     ),
     "Editor": (
-        Shortcut("Start a draft", "drafts:start"),
         Shortcut("Add a listing", "service:add"),
-        Shortcut("Add news", "add-news"),
+        _LISTINGS,
         Shortcut("Edit a guide", "guides:index"),
+        Shortcut("Add news", "add-news"),
+        Shortcut("Start a draft", "drafts:start"),
     ),
     "Moderator": (
         Shortcut("Answer comments", "comment:index"),
         Shortcut("Moderate changes", "changes:index"),
-        Shortcut("Find a listing", "service:index"),
+        _LISTINGS,
     ),
-    "Chair": (_MEETINGS, _DECISIONS, _PLAN),
+    "Chair": (_MEETINGS, _TRACKER, _DECISIONS, _PLAN),
     "Cabinet Member": (_DECISIONS, Shortcut("View scrutiny", "scrutiny_admin:index"), _PLAN),
     "Monitoring officer": (Shortcut("View redactions", "governance_admin:register-withheld"), _DECISIONS, _AUDIT_TRAIL),
     "Data protection officer": (

@@ -8,6 +8,7 @@ from django.urls import URLPattern, path, reverse
 from django.utils.text import slugify
 from django.views.decorators.http import require_safe
 from wagtail.admin import messages
+from wagtail.admin.action_menu import ActionMenuItem
 from wagtail.admin.views.pages.create import CreateView
 from wagtail.models import Page, Site
 
@@ -50,6 +51,13 @@ def admin_urls() -> list[URLPattern]:
         path("news/add/", view, name="add-news"),
         path("news/add/meeting/<int:meeting_id>/", view, name="add-meeting-news"),
     ]
+
+
+def put_publish_first(menu_items: list[ActionMenuItem], request: HttpRequest, context: dict[str, Any]) -> None:
+    """Make Publish the main button for a news item. Wagtail offers it only to someone who may publish."""
+    is_new_item = context["view"] == "create" and context["parent_page"].specific_class is NewsIndexPage
+    if is_new_item or isinstance(context.get("page"), NewsPage):
+        menu_items.sort(key=lambda item: item.name != "action-publish")
 
 
 def warn_of_hidden_links(request: HttpRequest, page: Page) -> None:

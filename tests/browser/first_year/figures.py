@@ -12,7 +12,6 @@ PLAN_COUNTS = ("actions", "complete", "late", "carried")
 # The figures that each place must give, so that new wording cannot quietly take it out of the comparison.
 REQUIRED = {
     "public plan": PLAN_COUNTS,
-    "home page": PLAN_COUNTS,
     "tracker": ("late",),
     "highlight report": (*PLAN_COUNTS, "scorecard"),
     "briefing note": ("scorecard",),
@@ -63,7 +62,6 @@ def _read_places(council):
         assert places["outturn"]["outturn's actions"]
 
     page = council.sign_in("lead")
-    places["home page"] = _read_home_page(_parse(page.content()), label)
     menu(page, "Governance > Strategies and plans")
     tracker = _text(_parse(page.content()))
     places["tracker"] = _find_sentences(tracker) | {"late": _count(LATE, tracker)}
@@ -104,17 +102,6 @@ def _read_public_plan(main):
         "complete": _count(r"We have completed (\d+)", position),
         "late": _find_number(LATE, position),
         "carried": _count(r"We carried over (\d+)", _text(main)),
-    }
-
-
-def _read_home_page(main, label):
-    panel = next(panel for panel in main.select(".home-panel") if f"Priorities for {label}" in _text(panel))
-    text = _text(panel)
-    return _find_sentences(text) | {
-        "actions": _count(r"\d+ of (\d+) actions? complete", text),
-        "complete": _count(r"(\d+) of \d+ actions? complete", text),
-        "late": _find_number(LATE, text),
-        "carried": _count(r", (\d+) carried over", text),
     }
 
 

@@ -77,6 +77,24 @@ def test_only_someone_else_approves_and_they_cannot_change_the_text(page, author
     assert (page.live, page.title) == (True, "News")
 
 
+def read_tasks(client):
+    home = BeautifulSoup(client.get("/admin/").text, "lxml")
+    assert "Awaiting your review" not in home.text
+    assert "in a workflow" not in home.text
+    return " ".join(tasks.text for tasks in home.select(".home-tasks"))
+
+
+def test_a_submitted_page_is_a_task_for_whoever_must_act_next(page, author, reviewer):
+    writer = editor("writer")
+    edit(writer, page, "save")
+    edit(author, page, "submit")
+    assert ["Approve a page" in read_tasks(client) for client in (reviewer, author, writer)] == [True, False, False]
+
+    review(reviewer, page, "reject")
+    assert "Approve a page" not in read_tasks(reviewer)
+    assert ["reviewer’s changes" in read_tasks(client) for client in (reviewer, author)] == [False, True]
+
+
 def test_writer_cannot_approve_a_page_that_someone_else_submitted(page, author, reviewer):
     editor("third")
     edit(author, page, "save")

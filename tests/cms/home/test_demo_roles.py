@@ -5,6 +5,7 @@ from bs4 import BeautifulSoup
 from django.contrib.auth import get_user_model
 
 from cms.demo.accounts import ACCOUNTS
+from cms.home.roles import SHORTCUTS
 from tests.admin_titles import repeats_title
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("demonstration")]
@@ -15,7 +16,7 @@ def test_every_task_and_button_opens_without_a_refusal(client):
     for account in ACCOUNTS:
         client.force_login(get_user_model().objects.get(email=account.email))
         home = BeautifulSoup(client.get("/admin/").text, "lxml")
-        assert len(home.select(".home-shortcuts a")) == (4 if account.group == "Editor" else 3), account.email
+        assert len(home.select(".home-shortcuts a")) == len(SHORTCUTS[account.group]), account.email
         for url in {link["href"] for link in home.select(".home-shortcuts a, .home-tasks a")}:
             if problem := find_problem(client.get(url, follow=True)):
                 problems.append((account.email, url, problem))

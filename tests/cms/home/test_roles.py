@@ -68,15 +68,21 @@ def test_a_released_help_url_still_opens_its_section(db, client, old_url):
     assert not anchor or f'id="{anchor}"' in response.text
 
 
+def test_an_editors_buttons_lead_with_listings_guides_and_news(db):
+    labels = [shortcut.label for shortcut in roles.get_shortcuts(create_user("Editor"))]
+
+    assert labels == ["Add a listing", "Find a listing", "Edit a guide", "Add news", "Start a draft"]
+
+
 def test_buttons_come_from_each_role_and_skip_a_job_that_needs_a_post(db):
     shortcuts = roles.get_shortcuts(create_user("Editor", "Governance officer"))
 
     assert [each.label for each in shortcuts] == [
-        "Start a draft",
-        "View meetings",
         "Add a listing",
-        "Manage board members",
-        "Add news",
+        "View meetings",
+        "Find a listing",
+        "Open the tracker",
+        "Edit a guide",
     ]
 
 

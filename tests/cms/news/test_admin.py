@@ -46,6 +46,22 @@ def test_an_editor_publishes_from_the_home_page_on_one_screen(client):
     assert links == ["/latest-news/summer-clubs-1/", "/latest-news/summer-clubs/"]
 
 
+@pytest.mark.parametrize("needs_approval", [False, True])
+def test_publish_is_the_main_button_for_news_alone(needs_approval):
+    editor = signed_in("Editor")
+    if needs_approval:
+        turn_on_approval()
+    item = add_news("Summer clubs")
+    edit_urls = [reverse("wagtailadmin_pages:edit", args=[edited.pk]) for edited in (item, item.get_parent())]
+
+    buttons = [
+        page(editor, url).select_one("footer [type=submit] em").text for url in (reverse("add-news"), *edit_urls)
+    ]
+
+    expected = "Save draft" if needs_approval else "Publish"
+    assert buttons == [expected, expected, "Save draft"]
+
+
 @pytest.mark.parametrize("is_live", [True, False])
 def test_an_editor_is_warned_of_a_link_that_families_cannot_see(is_live):
     editor = signed_in("Editor")

@@ -118,7 +118,6 @@ def test_a_green_priority_says_that_its_measure_is_not_on_course(cast, plan, app
         as_text(pack_pages.summary(today)),
         as_text(highlight.build(BoardReport(body=cast.board, title="Progress", as_at=today), today)),
         PlanPriorityBlock().snapshot_value({"priority": plan.priority.key})["status_label"],
-        strip_tags(client.get("/admin/").text),
         strip_tags(client.get(reverse("plan_admin:year", args=[approved.pk])).text),
     ]
     for text in texts:

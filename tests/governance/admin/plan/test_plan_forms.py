@@ -5,7 +5,7 @@ from django.urls import reverse
 
 from governance.documents import approval_status
 from governance.plan import selectors
-from tests.governance.support import approval_rounds, officers, plans
+from tests.governance.support import approval_rounds, plans
 from tests.governance.support.plans import start_three_year_plan
 
 
@@ -37,5 +37,3 @@ def test_a_longer_plan_runs_beside_the_annual_one(cast, client, lead):
     assert selectors.current_year() == annual
     assert all(text in pin.html for text in (f"Due {term}", "The NHS trust"))
     assert "Open a hub" in client.get("/plan/send-reform-plan/1/").text
-    tracker = officers.text(lead.get("/admin/"))
-    assert all(text in tracker for text in ("Priority 1: Inclusion", "Priority 1: Adulthood"))

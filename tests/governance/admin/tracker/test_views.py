@@ -1,4 +1,4 @@
-"""The tracker, a document's page, and the home page's link and priorities."""
+"""The tracker, a document's page, and the home page's link."""
 
 from datetime import timedelta
 from io import BytesIO
@@ -19,7 +19,6 @@ from governance.bodies.actions import registers
 from governance.documents.actions import editions, reviews
 from governance.meetings.actions import agenda, schedule
 from governance.models import Access, Body, Post, Withholding
-from governance.plan.actions import progress
 from governance.redaction.actions import withhold
 from governance.rules.types import Privacy
 from governance.states import Outcome
@@ -235,24 +234,9 @@ def test_an_empty_tracker_says_what_to_do(cast, chair):
 def test_the_home_page_and_the_short_url_lead_to_the_tracker(edition, chair):
     home = chair.get("/admin/").text
 
-    assert f'<a href="{URL}">Open the tracker</a>' in home
+    assert f'href="{URL}">Open the tracker</a>' in home
     assert edition.title not in home
     assert chair.get("/admin/tracker/?board=1").url == f"{URL}?board=1"
-
-
-@pytest.mark.slow
-def test_a_chair_sees_each_priority_s_status_on_the_home_page(cast):
-    action = plans.draft_plan(cast).action
-    approval_rounds.adopt(cast, action.priority.year.edition)
-    progress.add_update(action=action, status="amber", text="A trainer left.", by=cast.lead)
-    chair, url = officers.signed_in(cast.chair), reverse("wagtailadmin_home")
-
-    shown = officers.words(chair.get(url))
-    assert "Priority 1: Adulthood Amber: at risk" in shown
-    assert "Adulthood" not in officers.of_role("Editor").get(url).text
-
-    progress.add_update(action=action, status="green", text="A trainer joined.", by=cast.lead)
-    assert "Priority 1: Adulthood Green: on track 0 of 1 action complete" in officers.words(chair.get(url))
 
 
 def test_a_plan_with_an_overdue_action_is_late(cast, chair):
