@@ -35,7 +35,7 @@ def _missing_role_tasks(user: User) -> Iterator[TaskRow]:
             title = f"Give {problem.person} the {problem.role} role"
             context = f"They have been appointed, but {account.email} cannot open the screens for the post"
             url = reverse("wagtailusers_users:edit", args=[account.pk])
-            yield TaskRow(Group.URGENT, title, context, "Edit roles", url)
+            yield TaskRow(Group.URGENT, title, context, "Edit roles", url, kind="Give post holders their roles")
 
 
 def _leavers_task(user: User, today: date) -> Iterator[TaskRow]:

@@ -1,5 +1,6 @@
 """Write the weekly email. It may be read outside the council, so it names only what is known to be safe."""
 
+from collections import Counter
 from dataclasses import dataclass
 from datetime import date
 
@@ -29,11 +30,9 @@ from governance.models import (
 )
 from signpost.dates import format_date
 from signpost.exports.letterhead import get_letterhead
-from signpost.home.tasks import Group, TaskRow
+from signpost.home.tasks import Group, TaskLine, TaskRow, group_tasks
 
-_LATE = "Late"
-
-# The lines of each task, by heading.
+# The text of each kind of task, by heading.
 Sections = dict[str, list["TaskText"]]
 
 
@@ -44,23 +43,22 @@ class TaskText:
 
 
 def build_subject(tasks: list[TaskRow], today: date) -> str:
-    late = sum(task.is_late(today) for task in tasks)
-    others = len(tasks) - late
-    if not late:
-        return f"Your SEND tasks: {others} to do"
-    subject = f"Your SEND tasks: {late} late"
-    if others:
-        subject += f", {others} other{pluralize(others)} to do"
-    return subject
+    counts = Counter(task.get_group(today) for task in tasks)
+    parts = [f"{counts[group]} {group.value.lower()}" for group in (Group.URGENT, Group.LATE) if counts[group]]
+    others = counts[Group.DUE_SOON]
+    if not parts:
+        parts.append(f"{others} to do")
+    elif others:
+        parts.append(f"{others} other{pluralize(others)} to do")
+    return f"Your SEND tasks: {', '.join(parts)}"
 
 
 def build_sections(tasks: list[TaskRow], today: date) -> Sections:
-    """Group the tasks, with the late ones first and the earliest deadline first in each group."""
-    sections: Sections = {_LATE: [], Group.URGENT.value: [], Group.DUE_SOON.value: []}
-    for task in sorted(tasks, key=lambda task: task.due_on or date.max):
-        heading = _LATE if task.is_late(today) else task.group.value
-        sections[heading].append(_describe_task(task, today))
-    return {heading: texts for heading, texts in sections.items() if texts}
+    """Group the tasks as the home page does."""
+    sections = {}
+    for group, lines in group_tasks(tasks, today).items():
+        sections[group.value] = [_describe_line(line, today) for line in lines]
+    return sections
 
 
 def render_body(recipient: Recipient, sections: Sections, preference: WeeklyEmailPreference) -> str:
@@ -75,14 +73,23 @@ def render_body(recipient: Recipient, sections: Sections, preference: WeeklyEmai
     return render_to_string("weekly_email/message.txt", context)
 
 
-def _describe_task(task: TaskRow, today: date) -> TaskText:
+def _describe_line(line: TaskLine, today: date) -> TaskText:
+    text: list[str] = []
+    for task in line.rows:
+        if text:
+            text.append("")
+        text += _describe_task(task, today)
+    return TaskText(line.title, text)
+
+
+def _describe_task(task: TaskRow, today: date) -> list[str]:
     about = task.context if task.can_email_context else _name_record(task.subject)
     when = task.when
     if task.due_on:  # The home page's "tomorrow" would be wrong by the time that some people read it.
         verb = "Was due" if task.due_on < today else "Due"
         when = f"{verb} {format_date(task.due_on)}"
     step = f"{task.button}: {absolute_url(task.url)}" if task.url else task.button
-    return TaskText(task.title, [line for line in (about, when, step) if line])
+    return [line for line in (about, when, step) if line]
 
 
 def _name_record(row: Model | None) -> str:

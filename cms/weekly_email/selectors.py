@@ -59,7 +59,10 @@ def get_preference(user: User | None, person: Person | None) -> WeeklyEmailPrefe
 
 
 def list_due_tasks(recipient: Recipient, today: date) -> list[TaskRow]:
-    """Return the home page's tasks that are due, with any work that the recipient owns and cannot sign in to."""
+    """Return the home page's tasks except housekeeping, or nothing until one of them is due.
+
+    They include any work that the recipient owns and cannot sign in to.
+    """
     user = recipient.user
     tasks = []
     if user and user.has_perm("wagtailadmin.access_admin"):
@@ -67,12 +70,6 @@ def list_due_tasks(recipient: Recipient, today: date) -> list[TaskRow]:
             tasks += get_tasks(user)
     if recipient.person and not (user and can_own_actions(user)):
         tasks += governance_tasks.get_tasks_without_account(recipient.person)
-    return [task for task in tasks if _is_due(task, today)]
-
-
-def _is_due(task: TaskRow, today: date) -> bool:
-    if task.is_late(today):
-        return True
-    if task.group == Group.HOUSEKEEPING:
-        return False
-    return task.due_on is None or task.due_on <= today + NOTICE
+    tasks = [task for task in tasks if task.get_group(today) != Group.HOUSEKEEPING]
+    is_any_due = any(task.due_on is None or task.due_on <= today + NOTICE for task in tasks)
+    return tasks if is_any_due else []

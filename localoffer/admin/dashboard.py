@@ -11,7 +11,7 @@ from django.urls import reverse
 from wagtail.admin.ui.components import Component
 
 from localoffer.admin import todo
-from localoffer.admin.task_labels import LABELS, OVERDUE
+from localoffer.admin.task_labels import LABELS
 from localoffer.coverage.selectors import CoverageStatus, get_checklist
 from localoffer.feedback.safeguarding import has_safeguarding_mailbox
 from localoffer.imports.actions.plan import UNDECIDED
@@ -30,7 +30,7 @@ Line = tuple[int, str, str, str]
 _KeyedLine = tuple[str, int, str, str, str]
 P = ParamSpec("P")
 SETTINGS = "localoffer", "offersettings"
-# Checking listings or guides stops being housekeeping when this share of them, and at least this many, need it.
+# Confirming listings for the first time is late when this share of them, and at least this many, need a check.
 _NEGLECT_SHARE = 0.25
 _NEGLECT_MINIMUM = 5
 
@@ -70,27 +70,19 @@ def get_tasks(user: PermissionsMixin) -> Iterator[TaskRow]:
             continue
         group, title, button = LABELS[key]
         context = f"{count:,} {noun}{pluralize(count)} {description}"
-        is_overdue = key in OVERDUE
-        if total := _count_if_neglected(key, count, today):
-            group = Group.URGENT
+        if key == "listing:never" and (total := _count_if_neglected(count, today)):
+            group = Group.LATE
             context = f"{context}, out of {total:,}"
-            is_overdue = True
-        yield TaskRow(group, title, context, button, url, is_overdue=is_overdue, can_email_context=True)
+        yield TaskRow(group, title, context, button, url, can_email_context=True)
 
 
-def _count_if_neglected(key: str, count: int, today: date) -> int:
-    """Return how many listings or guides there are, if this task is to check them and a large share needs it."""
-    if count < _NEGLECT_MINIMUM:
+def _count_if_neglected(never_confirmed: int, today: date) -> int:
+    """Return how many listings there are, if a large share of them need a check."""
+    if never_confirmed < _NEGLECT_MINIMUM:
         return 0
-    if key in ("listing:unconfirmed", "listing:never"):
-        listings = todo.count_current_listings(today)
-        total = listings["to_confirm"]
-        unchecked = total - listings["up_to_date"]
-    elif key == "guide:review":
-        total = todo.count_live_guides()
-        unchecked = count
-    else:
-        return 0
+    listings = todo.count_current_listings(today)
+    total = listings["to_confirm"]
+    unchecked = total - listings["up_to_date"]
     return total if unchecked >= total * _NEGLECT_SHARE else 0
 
 
@@ -178,7 +170,7 @@ def _editor_lines(today: date) -> Iterator[_KeyedLine]:
     for count, noun, description, url_name in todo.count_school_term_tasks(today=today):
         yield url_name, count, noun, description, reverse(url_name)
     for noun, description, url_name in todo.find_overdue_reports(today=today):
-        yield "report", 1, noun, description, reverse(url_name)
+        yield url_name, 1, noun, description, reverse(url_name)
 
 
 @cache_until_changed

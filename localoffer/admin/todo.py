@@ -212,11 +212,6 @@ def count_current_listings(today: date) -> dict[str, int]:
     )
 
 
-@cache_until_changed
-def count_live_guides() -> int:
-    return GuidePage.objects.filter(live=True).count()
-
-
 def count_guide_tasks(*, today: date) -> list[tuple[TaskType, int]]:
     counts = _count(GuidePage.objects.all(), GUIDES, today)
     return [(task_type, counts[task_type.code]) for task_type in GUIDES if counts[task_type.code]]

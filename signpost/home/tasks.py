@@ -8,6 +8,7 @@ from typing import Any
 
 from django.db.models import Model
 from django.http import HttpRequest
+from django.utils import timezone
 from wagtail import hooks
 from wagtail.admin.ui.components import Component
 
@@ -18,7 +19,9 @@ SHORT_LIST = 6
 
 
 class Group(Enum):
+    # Only a legal deadline, a safeguarding matter, or late work that holds someone else up.
     URGENT = "Urgent"
+    LATE = "Late"
     DUE_SOON = "Due soon"
     HOUSEKEEPING = "Housekeeping"
 
@@ -40,9 +43,46 @@ class TaskRow:
     can_email_context: bool = False
     # The governance record, which an email names if it is not exempt or redacted.
     subject: Model | None = None
+    # The day since which a task with no deadline has been waiting.
+    since: date | None = None
+    # Tasks with the same title share a line. Set this to name the line if their titles differ.
+    kind: str = ""
 
     def is_late(self, today: date) -> bool:
-        return self.is_overdue or (self.due_on is not None and self.due_on < today)
+        is_past_deadline = self.due_on is not None and self.due_on < today
+        return self.group == Group.LATE or self.is_overdue or is_past_deadline
+
+    def get_group(self, today: date) -> Group:
+        """Return the group that it is shown in. Late work that is not urgent is under "Late"."""
+        if self.group != Group.URGENT and self.is_late(today):
+            return Group.LATE
+        return self.group
+
+
+@dataclass(frozen=True, slots=True)
+class TaskLine:
+    """A group's tasks of one kind."""
+
+    kind: str
+    rows: list[TaskRow]
+
+    @property
+    def title(self) -> str:
+        if len(self.rows) == 1:
+            return self.rows[0].title
+        return f"{self.kind} ({len(self.rows)})"
+
+
+def group_tasks(rows: Iterable[TaskRow], today: date) -> dict[Group, list[TaskLine]]:
+    """Return the lines of each group that has any, oldest first. Tasks with no date come last."""
+    kinds: dict[Group, dict[str, list[TaskRow]]] = {group: {} for group in Group}
+    for row in sorted(rows, key=lambda row: row.due_on or row.since or date.max):
+        kinds[row.get_group(today)].setdefault(row.kind or row.title, []).append(row)
+    groups = {}
+    for group, rows_by_kind in kinds.items():
+        if rows_by_kind:
+            groups[group] = [TaskLine(kind, same_kind) for kind, same_kind in rows_by_kind.items()]
+    return groups
 
 
 def get_tasks(user: Any) -> list[TaskRow]:
@@ -59,12 +99,12 @@ class TasksPanel(Component):
         self.rows: list[TaskRow] = []
 
     def get_context_data(self, parent_context: dict[str, Any] | None) -> dict[str, Any]:
+        grouped = group_tasks(self.rows, timezone.localdate())
+        is_long = sum(len(lines) for lines in grouped.values()) > SHORT_LIST
         groups: list[dict[str, Any]] = []
-        for group in Group:
-            rows = [row for row in self.rows if row.group == group]
-            is_collapsed = group == Group.HOUSEKEEPING and bool(groups) and len(self.rows) > SHORT_LIST
-            if rows:
-                groups.append({"label": group.value, "rows": rows, "is_collapsed": is_collapsed})
+        for group, lines in grouped.items():
+            is_collapsed = group == Group.HOUSEKEEPING and bool(groups) and is_long
+            groups.append({"label": group.value, "lines": lines, "is_collapsed": is_collapsed})
         return {"groups": groups}
 
 
@@ -74,7 +114,7 @@ def add_panel(request: HttpRequest, panels: list[Component]) -> None:
 
 def add_tasks(panels: list[Component], rows: Iterable[TaskRow]) -> None:
     """Add rows to the home page alone. The first call creates the panel."""
-    panel = next((each for each in panels if isinstance(each, TasksPanel)), None)
+    panel = next((shown for shown in panels if isinstance(shown, TasksPanel)), None)
     if panel is None:
         panel = TasksPanel()
         panels.append(panel)

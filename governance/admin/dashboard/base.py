@@ -23,15 +23,17 @@ from governance.models import (
     PlanAction,
     PriorApproval,
 )
+from governance.states import EditionState
 from signpost.dates import format_date
 from signpost.home.tasks import Group
 
 # How far ahead a meeting appears in the clerk's tasks, and for how long afterwards it is followed up.
 LOOK_AHEAD = timedelta(days=28)
 LOOK_BACK = timedelta(days=365)
-# A task becomes urgent this long before its deadline or, if it has none, once it has waited this long.
-URGENT_BEFORE = timedelta(days=2)
-URGENT_AFTER = timedelta(days=14)
+# A legal deadline becomes urgent this long beforehand, which allows for a weekend.
+URGENT_BEFORE = timedelta(days=3)
+# A task with no deadline is late once it has waited this long.
+LATE_AFTER = timedelta(days=14)
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,18 +65,29 @@ class Task:
     # One line that says which record the task is about.
     context: str = ""
     is_deadline: bool = False
-    # Set this only if the date should not decide the group.
+    # Only this can make it urgent. If it has a deadline, it is "Due soon" until that is near.
     group: Group | None = None
+    # The name of the line that it shares with similar tasks, if their titles differ.
+    kind: str = ""
 
     @property
     def sentence(self) -> str:
         return f"{self.title}: {self.context}" if self.context else self.title
 
     def get_group(self, today: date) -> Group:
+        is_far_off = self.is_deadline and today < self.on - URGENT_BEFORE
+        if self.group == Group.URGENT and is_far_off:
+            return Group.DUE_SOON
         if self.group:
             return self.group
-        urgent_from = self.on - URGENT_BEFORE if self.is_deadline else self.on + URGENT_AFTER
-        return Group.URGENT if today >= urgent_from else Group.DUE_SOON
+        return Group.LATE if self._is_late(today) else Group.DUE_SOON
+
+    def _is_late(self, today: date) -> bool:
+        if self.is_deadline:
+            return self.on < today
+        # Drafting takes months, so only a deadline makes it late.
+        is_drafting = isinstance(self.subject, Edition) and self.subject.state == EditionState.DRAFTING
+        return not is_drafting and today >= self.on + LATE_AFTER
 
     def describe_date(self, today: date) -> str:
         """Return the deadline or the start of the wait, or an empty string for a task that has not waited."""

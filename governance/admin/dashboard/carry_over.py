@@ -23,9 +23,9 @@ def completed_original_tasks(bodies: list[Body], on: date) -> TaskSource:
         for outturn in outturns.select_related("year__edition").distinct():
             year = outturn.year
             if outturn == find_outturn(year) and (count := _count_changed_completions(outturn)):
-                title = f"Correct the outturn for {count} action{pluralize(count)} updated since"
+                context = f"{count} action{pluralize(count)} updated since it was published ({year})"
                 url = reverse("rounds_admin:outturn", args=[year.pk])
-                yield Task(on, title, "Preview correction", year.edition, url, context=str(year))
+                yield Task(on, "Correct the outturn", "Preview correction", year.edition, url, context)
 
     return TaskSource(outturns, build)
 

@@ -35,7 +35,9 @@ def erasure_tasks(person: Person) -> TaskSource:
         for request in requests.exclude(basis=ErasureRequest.Basis.RETENTION):
             title = "Review an erasure request"
             context = _subject_label(request.subject)
-            yield Task(timezone.localdate(request.asked_at), title, "Review request", request, context=context)
+            day = timezone.localdate(request.asked_at)
+            # The legal time limit began before the officer entered the request.
+            yield Task(day, title, "Review request", request, context=context, group=Group.URGENT)
 
     return TaskSource(requests, build)
 
@@ -64,7 +66,7 @@ def takedown_tasks(on: date) -> TaskSource:
             day = timezone.localdate(takedown.withheld_at)
             title = "Review a paper that was taken down"
             context = f"Paper {paper.number}, {paper.meeting}"
-            yield Task(day, title, "Review paper", paper.meeting, url, context=context, group=Group.URGENT)
+            yield Task(day, title, "Review paper", paper.meeting, url, context=context)
 
     return TaskSource(takedowns, build)
 

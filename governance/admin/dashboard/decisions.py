@@ -35,11 +35,13 @@ def forward_plan_tasks(bodies: list[Body], on: date) -> TaskSource:
                 day = forward_plan_actions.notice_due(entry)
                 title = "Give notice in the forward plan"
                 context = f"{entry.title} ({entry.body})"
-                yield Task(day, title, "Give notice", entry.body, context=context, is_deadline=True)
+                yield Task(day, title, "Give notice", entry.body, context=context, is_deadline=True, group=Group.URGENT)
             elif (due_on := forward_plan_actions.second_notice_due(entry)) and on <= due_on:
                 title = "Publish the second notice of the private meeting"
                 context = f"{entry.title} ({entry.body}). Include any representations and the response to them"
-                yield Task(due_on, title, "Publish notice", entry.body, context=context, is_deadline=True)
+                yield Task(
+                    due_on, title, "Publish notice", entry.body, context=context, is_deadline=True, group=Group.URGENT
+                )
 
     return TaskSource(planned, build)
 
@@ -51,7 +53,7 @@ def override_tasks(person: Person) -> TaskSource:
         for proposal in duty_overrides.proposals_awaiting(person):
             item = proposal.agenda_item
             day = timezone.localdate(proposal.expires_at)
-            title = "Review a request for one person to hold two roles"
+            title = "Review a separation of duties exception"
             context = f"{item.title}, {item.meeting}"
             yield Task(day, title, "Review request", item, context=context, is_deadline=True)
 
@@ -112,7 +114,7 @@ def reconsideration_tasks(bodies: list[Body]) -> TaskSource:
     def build() -> Iterator[Task]:
         for decision in referred:
             body = decision.body
-            day = max(timezone.localdate(each.received_at) for each in decision.call_ins.all())
+            day = max(timezone.localdate(call_in.received_at) for call_in in decision.call_ins.all())
             context = f"{decision.title}, {body}"
             yield Task(day, call_ins.RECONSIDER, "Open committee", body, context=context)
 

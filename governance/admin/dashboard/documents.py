@@ -28,6 +28,6 @@ def edition_tasks(led: list[Body], person: Person, on: date) -> TaskSource:
                     seen.add(step.url)
                     day = step.due_on or step.since or on
                     context = f"{edition} ({step.note})" if step.note else str(edition)
-                    yield Task(day, step.title, step.button, edition, step.url, context, is_deadline=bool(step.due_on))
+                    yield Task(day, step.title, step.button, edition, step.url, context, bool(step.due_on), step.group)
 
     return TaskSource(editions, build)

@@ -8,7 +8,6 @@ from django.urls import reverse
 
 from governance.admin.dashboard.base import Task, TaskSource
 from governance.indicators import release
-from signpost.home.tasks import Group
 
 
 def release_tasks(on: date) -> TaskSource:
@@ -26,7 +25,6 @@ def release_tasks(on: date) -> TaskSource:
                 indicator,
                 reverse("indicators_admin:release"),
                 context=f"The Department for Education’s “{release.TITLE}” for {year}",
-                group=Group.DUE_SOON,
             )
 
     return TaskSource(candidates, build)

@@ -70,7 +70,7 @@ def _build_decision_task(step: MeetingStep, decision: Decision) -> Task:
 def _build_task(step: MeetingStep, subject: AgendaItem | Decision | Meeting, context: str) -> Task:
     day = step.due_on or step.since or timezone.localdate()
     is_deadline = step.due_on is not None
-    return Task(day, step.title, step.button, subject, step.url, context, is_deadline=is_deadline, group=step.group)
+    return Task(day, step.title, step.button, subject, step.url, context, is_deadline, step.group, step.kind)
 
 
 def overdue_action_tasks(bodies: list[Body], on: date) -> TaskSource:

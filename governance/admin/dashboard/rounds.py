@@ -29,14 +29,14 @@ def review_tasks(bodies: list[Body], on: date) -> TaskSource:
     def build() -> Iterator[Task]:
         for year in {each.key: each for each in years.select_related("edition")}.values():
             if count := len(selectors.list_waiting(year)):
-                title = f"Review {count} progress update{pluralize(count)}"
+                title = "Review progress updates"
                 yield Task(
                     on,
                     title,
                     "Review updates",
                     year.edition,
                     reverse("rounds_admin:review", args=[year.pk]),
-                    context=str(year),
+                    context=f"{count} update{pluralize(count)} ({year})",
                 )
 
     return TaskSource(years, build)
@@ -100,8 +100,8 @@ def outturn_tasks(bodies: list[Body], on: date) -> TaskSource:
                 since = year.ends_on + timedelta(days=1)
                 yield Task(since, "Publish the outturn", "Preview outturn", year.edition, url, context=str(year))
             elif count := len(list_new_final_results(outturn, on)):
-                title = f"Correct the outturn with {count} final figure{pluralize(count)}"
-                yield Task(on, title, "Preview correction", year.edition, url, context=str(year))
+                context = f"{count} final figure{pluralize(count)} to add ({year})"
+                yield Task(on, "Correct the outturn", "Preview correction", year.edition, url, context)
 
     return TaskSource(years, build)
 
@@ -121,8 +121,9 @@ def overtaken_target_tasks(bodies: list[Body], on: date) -> TaskSource:
         for year in years.select_related("edition"):
             count = len(list_overtaken(year, on, at_start=True))
             if count and not pending_revision(year):
-                title = f"Check {count} target{pluralize(count)} already met when the plan began"
+                title = "Check targets already met when the plan began"
+                context = f"{count} target{pluralize(count)} ({year})"
                 url = reverse("plan_admin:year", args=[year.pk])
-                yield Task(on, title, "Check targets", year.edition, url, context=str(year))
+                yield Task(on, title, "Check targets", year.edition, url, context)
 
     return TaskSource(years, build)

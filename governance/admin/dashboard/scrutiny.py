@@ -15,6 +15,7 @@ from governance.models.work_programme import FROM_SCRUTINY
 from governance.reports.selectors import list_notes_with_clerk
 from governance.scrutiny import emails, selectors
 from governance.scrutiny.actions import recommendations
+from signpost.home.tasks import Group
 
 # A meeting may have no questions or recommendations, so the task to record them lapses.
 RECORD_WITHIN = timedelta(days=13)
@@ -30,13 +31,15 @@ def response_tasks(person: Person, clerked: list[Body], on: date) -> TaskSource:
             if action.is_own:
                 title = "Respond to a recommendation"
                 button = "Respond"
+                group = Group.URGENT  # the executive's deadline is statutory
                 context = f"{action.body} to {action.asked_of}: {action.text}"
             else:
                 title = "Record a response to scrutiny"
                 button = "Record response"
+                group = None
                 context = f"Ask the {action.asked_of} for their response to: {action.text}"
             url = emails.get_response_url(action, person)
-            yield Task(action.due_on or on, title, button, action, url, context=context, is_deadline=True)
+            yield Task(action.due_on or on, title, button, action, url, context, is_deadline=True, group=group)
 
     return TaskSource(unanswered, build)
 

@@ -113,6 +113,8 @@ def _build_row(task: todo.Task, today: date) -> TaskRow:
         when=task.describe_date(today),
         due_on=task.on if task.is_deadline else None,
         subject=task.subject,
+        since=None if task.is_deadline else task.on,
+        kind=task.kind,
     )
 
 

@@ -27,6 +27,7 @@ from governance.meetings.actions import external as external_meetings
 from governance.models import AgendaItem, Edition, Person, Submission
 from governance.rules import attendance
 from signpost.dates import format_weekday_date
+from signpost.home.tasks import Group
 
 
 def iter_steps(facts: SharedFacts, submission: Submission, today: date) -> Iterator[EditionStep]:
@@ -132,5 +133,6 @@ def _iter_implication_steps(facts: SharedFacts, submission: Submission, today: d
         step,
         since=timezone.localdate(submission.submitted_at),
         due_on=papers.notice(facts.item.meeting).due_on if facts.item else None,
+        group=Group.URGENT if facts.item else None,
         url=get_action_url(facts.edition, step.actions[0]),
     )

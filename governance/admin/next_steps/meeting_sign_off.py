@@ -48,7 +48,7 @@ def iter_query_steps(decisions: Sequence[Decision], on: date) -> Iterator[Meetin
         url=sign_off.get_url(first),
         button="Read query",
         tab=Tab.DECISIONS,
-        group=Group.URGENT,
+        group=_get_correction_group(first, on),
         decision_ids=tuple(dict.fromkeys(query.decision_id for query in queries)),
     )
 
@@ -89,9 +89,16 @@ def _correct_for_attendance(decision: Decision, on: date) -> MeetingStep:
         url=get_correction_url(decision),
         button="Correct decision",
         tab=Tab.DECISIONS,
-        group=Group.URGENT,
+        group=_get_correction_group(decision, on),
+        kind="Correct decisions to match the attendance",
         decision_ids=(decision.pk,),
     )
+
+
+def _get_correction_group(decision: Decision, on: date) -> Group | None:
+    """A correction is urgent once it holds up a confirmation that is late."""
+    confirm_by = timezone.localdate(decision.recorded_at) + CONFIRM_WITHIN
+    return Group.URGENT if confirm_by < on else None
 
 
 def _build_step(decisions: Sequence[Decision]) -> MeetingStep:
@@ -106,6 +113,7 @@ def _build_step(decisions: Sequence[Decision]) -> MeetingStep:
     recorded_on = timezone.localdate(min(decision.recorded_at for decision in decisions))
     return MeetingStep(
         title=title,
+        kind="Confirm decisions",
         waits_for="Decision-maker" if first.decided_by_id else "Chair",
         since=recorded_on,
         due_on=recorded_on + CONFIRM_WITHIN,
@@ -160,6 +168,7 @@ def _share_out(waiting: list[Decision], people: list[Person]) -> dict[tuple[Deci
 def _send_link(unsent: list[Decision], on: date) -> MeetingStep:
     return replace(
         _build_step(unsent),
+        kind="",
         title="Send a sign-off link to the chair",
         waits_for=CLERK,
         people=get_ids(list_clerks(unsent[0].body, on)),
@@ -171,6 +180,7 @@ def _send_link(unsent: list[Decision], on: date) -> MeetingStep:
 def _chase(overdue: MeetingStep, first: Decision, on: date) -> MeetingStep:
     return replace(
         overdue,
+        kind="",
         title="Chase an overdue sign-off",
         waits_for=CLERK,
         people=get_ids(list_clerks(first.body, on)),

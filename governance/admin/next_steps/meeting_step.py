@@ -10,7 +10,6 @@ from governance.admin.meetings.steps import Step as Tab
 from governance.admin.next_steps.step import Step
 from governance.models import Body, Person, Post
 from signpost.dates import format_date
-from signpost.home.tasks import Group
 
 CLERK = "Clerk"
 
@@ -25,8 +24,8 @@ class MeetingStep(Step):
     marks_as_held: bool = False
     # The first day on which it is among its people's tasks, if it can wait.
     task_from: date | None = None
-    # Set this only if the dates should not decide the task's group.
-    group: Group | None = None
+    # The name that similar tasks share, if the title has a number in it.
+    kind: str = ""
     # What it is about, if not the whole meeting.
     item_id: int | None = None
     decision_ids: tuple[int, ...] = ()

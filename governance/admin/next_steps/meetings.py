@@ -110,7 +110,7 @@ def _iter_steps(progress: Progress, on: date) -> Iterator[MeetingStep]:
 def _iter_preparation(progress: Progress, step: MeetingStep) -> Iterator[MeetingStep]:
     meeting = progress.meeting
     day = attendance.day_of(meeting)
-    step = replace(step, since=None, due_on=day, task_from=day - LOOK_AHEAD)
+    step = replace(step, since=None, due_on=day, task_from=day - LOOK_AHEAD, group=Group.URGENT)
     if meeting.papers_published_at is None:
         first_issue = replace(step, due_on=papers.notice(meeting).due_on)
         if progress.lines:
@@ -174,6 +174,7 @@ def _iter_public_summaries(progress: Progress, clerks: list[Person], step: Meeti
             step,
             title=f"Write the public summary of item {item.display_number}",
             url=line.url,
+            kind="Write public summaries",
             button="Write public summary",
             tab=Tab.DECISIONS,
         )
@@ -191,8 +192,6 @@ def _iter_recording(progress: Progress, clerks: list[Person], step: MeetingStep)
         return
     meeting = progress.meeting
     step = replace(step, url=get_step_url(meeting, Tab.DECISIONS), tab=Tab.DECISIONS)
-    if any(line.is_outstanding for line in progress.to_record):
-        step = replace(step, group=Group.URGENT)
     if meeting.state in TO_COME:
         step = replace(step, detail="If the meeting did not go ahead, the clerk says so under More actions.")
     if progress.is_attendance_due:
@@ -227,5 +226,6 @@ def _record_outcomes(progress: Progress, clerks: list[Person], step: MeetingStep
         title += " and one other"
     elif len(lines) > 2:
         title += f" and {len(lines) - 1} others"
+    step = replace(step, kind="Record the outcomes of meetings")
     button = f"Record decision for item {number}"
     return replace(step, title=title, people=get_ids(recorders), url=first.url, button=button, item_id=first.item.pk)

@@ -4,6 +4,8 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import date
 
+from signpost.home.tasks import Group
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Step:
@@ -21,6 +23,8 @@ class Step:
     button: str = ""
     # A sentence or two for the record's own page. It may quote exempt text, so lists and emails leave it out.
     detail: str = ""
+    # Set this only if the dates alone should not decide the task's group.
+    group: Group | None = None
 
     def get_days_late(self, today: date) -> int:
         """Return the days since the step was due, or 0 if it is not late."""

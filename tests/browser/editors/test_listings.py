@@ -94,6 +94,8 @@ def test_edit_coverage_requirement(editor: Page) -> None:
     line = next(each for each in get_checklist().to_write if each.listings or each.guides)
     editor.goto("/admin/")
     editor.get_by_text("Housekeeping").click()
+    for kind in editor.locator(".home-kind summary", has_text="Fill gaps").all():
+        kind.click()
     follow(editor.get_by_role("link", name=re.compile("on the coverage checklist")).first)
     looked_at(editor, "coverage")
     follow(editor.get_by_role("link", name=line.row.code, exact=True).first)

@@ -11,7 +11,9 @@ from tests.governance.support.meeting_steps import assert_pages_agree
 def open_task(council, name, *texts):
     """Open the task on a person's home page that contains all the texts, and return their browser."""
     page = council.sign_in(name)
-    tasks = page.locator(".home-tasks li")
+    for line in page.locator(".home-group[open] .home-kind summary").all():
+        line.click()
+    tasks = page.locator(".home-task")
     for text in texts:
         tasks = tasks.filter(has_text=text)
     follow(tasks.get_by_role("link").first)

@@ -88,7 +88,10 @@ def test_buttons_come_from_each_role_and_skip_a_job_that_needs_a_post(db):
 
 def test_tasks_from_every_app_share_one_list_with_the_urgent_first():
     panels = []
-    tasks.add_tasks(panels, [tasks.TaskRow(tasks.Group.HOUSEKEEPING, "Tidy", "", "", "")] * tasks.SHORT_LIST)
+    tasks.add_tasks(
+        panels,
+        [tasks.TaskRow(tasks.Group.HOUSEKEEPING, f"Tidy {number}", "", "", "") for number in range(tasks.SHORT_LIST)],
+    )
     tasks.add_tasks(panels, [tasks.TaskRow(tasks.Group.URGENT, "Read", "", "", "")])
 
     (panel,) = panels

@@ -161,6 +161,32 @@ def test_context_and_housekeeping_are_left_out_by_default(editor, remind):
     assert "Tidy up" not in body
 
 
+def test_the_email_and_the_home_page_have_the_same_lines_in_the_same_groups(editor, client, remind):
+    today = timezone.localdate()
+    rows = [
+        TaskRow(Group.DUE_SOON, "Book a hall", "", "Open", "/admin/hall/", due_on=today + timedelta(days=60)),
+        TaskRow(Group.DUE_SOON, "Chase item 2", "", "Open", "/admin/2/", due_on=today - timedelta(2), kind="Chase"),
+        TaskRow(Group.HOUSEKEEPING, "File", "", "Open", "/admin/file/", due_on=today - timedelta(days=5)),
+        TaskRow(Group.LATE, "Chase item 1", "", "Open", "/admin/1/", since=today - timedelta(days=30), kind="Chase"),
+        TaskRow(Group.URGENT, "Publish", "", "Open", "/admin/publish/", due_on=today - timedelta(days=1)),
+    ]
+    client.force_login(editor)
+    with hooks.register_temporarily(TASKS_HOOK, lambda user: rows):
+        home = BeautifulSoup(client.get(reverse("wagtailadmin_home")).text, "html.parser")
+        email = remind()[editor.email]
+
+    shown = []
+    for group in home.select(".home-group:not(.home-group--housekeeping)"):
+        shown.append(group.h3.contents[0].strip().upper())
+        shown += [f"- {line.strong.text}" for line in group.select(".home-tasks > li")]
+    assert shown[:2] == ["URGENT", "- Publish"]
+    assert shown[shown.index("LATE") :][1:3] == ["- Chase (2)", "- File"]
+    assert shown == re.findall(r"^(?:- .+|[A-Z ]+)$", email.body, re.MULTILINE)
+    assert [link["href"] for link in home.select(".home-group--late .home-kind a")] == ["/admin/1/", "/admin/2/"]
+    assert re.search("/admin/1/.*/admin/2/", email.body, re.DOTALL)
+    assert re.fullmatch(r"Your SEND tasks: \d+ urgent, \d+ late, \d+ others? to do", email.subject)
+
+
 def test_exempt_and_redacted_text_is_left_out(board, nia, remind):
     officers.signed_in(board.clerk, role="Governance officer")
     edition = making.draft(board)

@@ -97,7 +97,7 @@ def test_a_revision_keeps_the_copy_so_that_it_can_come_back(cast, plan):
 
 def test_the_lead_is_asked_to_correct_a_published_outturn(cast, plan):
     def count_tasks():
-        return sum(task.title.startswith("Correct the outturn for 1 action") for task in get_tasks(cast.lead, on=TODAY))
+        return sum(task.sentence.startswith("Correct the outturn: 1 action") for task in get_tasks(cast.lead, on=TODAY))
 
     publish_outturn(year=plan.year, by=cast.lead)
     report(plan.late, "amber")

@@ -11,7 +11,7 @@ def assert_pages_agree(meeting_html: str, home_html: str) -> None:
     meeting_name = page.select_one("main h1").text.strip()
 
     tasks = set()
-    for row in BeautifulSoup(home_html, "html.parser").select(".home-tasks li"):
+    for row in BeautifulSoup(home_html, "html.parser").select(".home-task"):
         task = (row.strong.text, row.a["href"])
         if task in steps or row.p.text == meeting_name:
             tasks.add(task)

@@ -22,5 +22,5 @@ def assert_same_step(title, *, url, page, tracker, home=None):
             assert part in page.select_one("#now-title").text.lower()
 
     if home is not None:
-        tasks = BeautifulSoup(home, "html.parser").select(".home-tasks li strong")
+        tasks = BeautifulSoup(home, "html.parser").select(".home-task strong")
         assert title in [each.text for each in tasks]

@@ -1,4 +1,4 @@
-"""Checking listings and guides stops being housekeeping when a large share needs it."""
+"""Listings and guides are late once overdue for a check. Those never confirmed are late if a large share needs it."""
 
 from datetime import timedelta
 
@@ -21,29 +21,23 @@ def get_task(title):
     return task
 
 
-def assert_raised(task, is_neglected):
-    assert task.group == (Group.URGENT if is_neglected else Group.HOUSEKEEPING)
-    if is_neglected:
-        assert task.is_late(dates.today())
-
-
 @pytest.mark.parametrize(("unchecked", "total", "is_neglected"), SHARES)
-@pytest.mark.parametrize(("title", "days_ago"), [("Confirm unchecked listings", None), ("Recheck older listings", 999)])
-def test_unchecked_listings(title, days_ago, unchecked, total, is_neglected):
-    last_checked = dates.today() - timedelta(days=days_ago) if days_ago else None
+def test_unchecked_listings(unchecked, total, is_neglected):
     for number in range(total):
-        checked_on = last_checked if number < unchecked else dates.today()
+        checked_on = None if number < unchecked else dates.today()
         Service.objects.create(name=f"Club {number}", status=Status.ACTIVE, checked_on=checked_on)
 
-    assert_raised(get_task(title), is_neglected)
+    assert get_task("Confirm unchecked listings").group == (Group.LATE if is_neglected else Group.HOUSEKEEPING)
 
 
-@pytest.mark.parametrize(("overdue", "total", "is_neglected"), SHARES)
-def test_overdue_guides(overdue, total, is_neglected):
-    GuidePage.objects.update(live=False)
-    index_page = GuideIndexPage.objects.get()
-    for number in range(total):
-        review_by = dates.today() + timedelta(days=-1 if number < overdue else 1)
-        index_page.add_child(instance=GuidePage(title=f"Guide {number}", summary="A", body="B", review_by=review_by))
+def test_one_overdue_listing_is_late():
+    Service.objects.create(name="Club", status=Status.ACTIVE, checked_on=dates.today() - timedelta(days=999))
 
-    assert_raised(get_task("Review older guides"), is_neglected)
+    assert get_task("Recheck older listings").group == Group.LATE
+
+
+def test_one_overdue_guide_is_late():
+    guide = GuidePage(title="Guide", summary="A", body="B", review_by=dates.today() - timedelta(days=1))
+    GuideIndexPage.objects.get().add_child(instance=guide)
+
+    assert get_task("Review older guides").group == Group.LATE

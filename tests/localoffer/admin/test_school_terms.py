@@ -49,7 +49,7 @@ def test_task_is_urgent_a_term_before_the_dates_run_out(editor: Client, settings
 
     assert dashboard_links(editor)[line] == reverse("schoolterm:add")
     home = BeautifulSoup(editor.get(reverse("wagtailadmin_home")).content, "html.parser")
-    assert "Urgent" in home.find(string=line).find_parent("ul").find_previous(["h2", "h3"]).text
+    assert "Due soon" in home.find(string=line).find_parent("ul").find_previous(["h2", "h3"]).text
 
 
 @pytest.mark.parametrize("url", [SWIMMING, "/local-offer/whats-on/"])

@@ -405,7 +405,7 @@ def test_approval_tasks_exclude_the_requester(send_board, item, monitoring, prot
     )
     redaction_actions.withhold(subject=action, ground=Withholding.Ground.PERSONAL, by=monitoring)
     erase.request_erasure(subject=action, basis="person", reason="He asked.", by=protection)
-    overridden = ("Review request", "Review a request for one person to hold two roles")
+    overridden = ("Review request", "Review a separation of duties exception")
     erased = ("Review request", "Review an erasure request")
 
     assert "Review an erasure request: Ring Sam Jones." in [each.sentence for each in todo.get_tasks(monitoring)]

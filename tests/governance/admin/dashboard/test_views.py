@@ -10,8 +10,8 @@ from governance.admin.dashboard import todo
 from governance.bodies.actions import appointments
 from governance.documents.actions import reviews
 from governance.meetings.actions import agenda, schedule, status
-from governance.models import Edition
-from governance.states import Outcome
+from governance.models import Edition, Meeting
+from governance.states import EditionState, Outcome
 from signpost.home.tasks import Group
 from tests.governance.admin.support.dashboard import cast
 from tests.governance.support import approval_rounds, officers
@@ -121,19 +121,34 @@ def test_dashboard_shows_page_differences_after_integrity_check(cast):
 @pytest.mark.parametrize(
     ("days", "is_deadline", "group", "when"),
     [
-        (-30, True, Group.URGENT, "Was due 16 May 2026"),
-        (2, True, Group.URGENT, "Due in 2 days"),
+        (-30, True, Group.LATE, "Was due 16 May 2026"),
+        (2, True, Group.DUE_SOON, "Due in 2 days"),
         (3, True, Group.DUE_SOON, "Due in 3 days"),
         (29, True, Group.DUE_SOON, "Due 14 July 2026"),
         (0, False, Group.DUE_SOON, ""),
-        (-14, False, Group.URGENT, "Waiting since 1 June 2026"),
+        (-14, False, Group.LATE, "Waiting since 1 June 2026"),
     ],
 )
 def test_a_tasks_date_decides_its_group(days, is_deadline, group, when):
     today = date(2026, 6, 15)
-    task = todo.Task(today + timedelta(days=days), "Title", "Button", Edition(), is_deadline=is_deadline)
+    task = todo.Task(today + timedelta(days=days), "Title", "Button", Meeting(), is_deadline=is_deadline)
 
     assert (task.get_group(today), task.describe_date(today)) == (group, when)
+
+
+@pytest.mark.parametrize(("days", "group"), [(4, Group.DUE_SOON), (3, Group.URGENT), (-9, Group.URGENT)])
+def test_publishing_an_agenda_is_urgent_once_its_deadline_is_near(cast, days, group):
+    meeting = schedule.schedule_meeting(body=cast.board, starts_at=timezone.now() + timedelta(days=20), by=cast.clerk)
+    (task,) = todo.get_tasks(cast.clerk)
+
+    assert task.subject == meeting
+    assert task.get_group(task.on - timedelta(days=days)) == group
+
+
+def test_a_draft_with_no_deadline_is_never_late():
+    task = todo.Task(date(2026, 1, 1), "Title", "Button", Edition(state=EditionState.DRAFTING))
+
+    assert task.get_group(date(2026, 6, 15)) == Group.DUE_SOON
 
 
 def test_a_review_is_not_a_task_once_the_next_edition_is_submitted(cast):

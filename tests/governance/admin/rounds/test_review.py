@@ -70,7 +70,7 @@ def test_a_signed_in_owner_of_a_new_plan_is_reviewed(lead, plan):
     sent = owner.post(url, answer(completed_milestones=plan.milestone.pk), follow=True)
     assert "Update waiting for review" in sent.text
     assert (published(plan.action), plan.action.milestones.get().completed_on) == ([], None)
-    assert "Review 1 progress update" in lead.get(reverse("wagtailadmin_home")).text
+    assert "Review progress updates" in lead.get(reverse("wagtailadmin_home")).text
     publish_all(lead, plan)
 
     assert published(plan.action) == [("No employers.", plan.round)]
