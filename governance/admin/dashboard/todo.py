@@ -48,7 +48,7 @@ def get_tasks(person: Person, *, on: date | None = None, extra_sources: Sequence
         scrutiny.response_tasks(person, clerked, on),
         meetings.step_tasks(clerked, chaired, person, on),
         meetings.between_meetings_tasks(clerked, chaired, person, on),
-        *(_lead_officer_sources(led, on) if led else ()),
+        *(_lead_officer_sources(led, person, on) if led else ()),
         prior_approvals.check_tasks(led, person),
         decisions.override_tasks(person),
         documents.edition_tasks(led, person, on),
@@ -60,7 +60,9 @@ def get_tasks(person: Person, *, on: date | None = None, extra_sources: Sequence
         sources += [data_protection.erasure_tasks(person), data_protection.legal_hold_tasks(person, on)]
     if any(appointment.post == Post.MONITORING_OFFICER for appointment in appointments):
         sources.append(data_protection.takedown_tasks(on))
-    return sorted(collect_tasks(person, [*sources, *extra_sources]), key=lambda task: task.on)
+    # A clerk who is also the lead officer would otherwise get an overdue condition twice.
+    tasks = dict.fromkeys(collect_tasks(person, [*sources, *extra_sources]))
+    return sorted(tasks, key=lambda task: task.on)
 
 
 def _bodies_with_post(appointments: list[Appointment], *posts: Post) -> list[Body]:
@@ -82,9 +84,11 @@ def _clerk_sources(bodies: list[Body], clerk: Person, on: date) -> list[TaskSour
     ]
 
 
-def _lead_officer_sources(bodies: list[Body], on: date) -> list[TaskSource]:
+def _lead_officer_sources(bodies: list[Body], lead: Person, on: date) -> list[TaskSource]:
     return [
+        answers.comment_tasks(bodies, on),
         answers.missed_promise_tasks(bodies, on),
+        conditions.lead_officer_tasks(bodies, lead, on),
         carry_over.completed_original_tasks(bodies, on),
         evidence.citation_tasks(bodies, on),
         indicators.release_tasks(on),
