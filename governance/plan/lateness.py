@@ -51,13 +51,13 @@ def count_late(actions: Iterable[ActionProgress]) -> Lateness:
     unfinished = [progress for progress in actions if progress.is_unfinished]
     late = [progress for progress in unfinished if progress.is_late]
     late.sort(key=lambda progress: progress.first_due.due_on)
-    return Lateness(late, [get_status_date(progress) for progress in unfinished])
+    return Lateness(late, [_get_status_date(progress) for progress in unfinished])
 
 
 def count_late_in_plan(plan: Iterable[PriorityProgress]) -> Lateness:
     return count_late(progress for priority in plan for progress in priority.actions)
 
 
-def get_status_date(progress: ActionProgress) -> date | None:
+def _get_status_date(progress: ActionProgress) -> date | None:
     update = progress.latest_update or progress.earlier_update
     return update.dated if update else None

@@ -366,7 +366,7 @@ def _load_draft_strategy(
             NewCondition(
                 text="An easy-read version is ready before the Health and Wellbeing Board meets.",
                 owner_title="Head of SEND",
-                due_on=today + timedelta(weeks=2),
+                due_on=today - timedelta(weeks=1),
             ),
             NewCondition(
                 text="The strategy says how families will hear about progress.",

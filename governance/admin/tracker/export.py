@@ -57,7 +57,7 @@ def _describe_stage(row: Row) -> str:
 
 def _describe_wait(entry: Entry) -> str:
     lines = [entry.row.step.waits_for, entry.row.names, entry.step_text]
-    if entry.listed or entry.folded:
+    if entry.listed or entry.actions:
         lines.append(f"{len(entry.items)} late: see the Late sheet")
     return "\n".join(filter(None, lines)) or "Nobody"
 

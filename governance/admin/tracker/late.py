@@ -1,5 +1,6 @@
 """The conditions, confirmations, scrutiny responses and plan actions that are late."""
 
+from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from datetime import date
@@ -8,6 +9,7 @@ from typing import Any
 
 from django.db.models import Model
 from django.utils import timezone
+from django.utils.text import capfirst
 
 from governance.admin.plan.navigation import detail_url
 from governance.admin.record_urls import get_detail_url
@@ -18,10 +20,10 @@ from governance.meetings import work_programme
 from governance.models import Condition, Decision, Edition, MeetingAction, PlanAction
 from governance.models.work_programme import FROM_SCRUTINY
 from governance.plan import selectors as plan_selectors
-from governance.plan.lateness import count_late, get_status_date
+from governance.plan.lateness import Lateness, count_late
+from governance.plan.selectors import ActionProgress
 from governance.redaction.permissions import redactor_for, rights_of
 from governance.states import EditionState
-from signpost.dates import format_date
 
 
 class Kind(StrEnum):
@@ -46,6 +48,8 @@ class LateItem:
     # The records that its line reveals. Only someone who may read them all sees it.
     records: tuple[Model, ...] = ()
     is_exempt: bool = False
+    # For a plan action: the count for its whole plan, as other pages give it.
+    lateness: Lateness | None = None
 
 
 def list_late_items(user: Any, today: date) -> list[LateItem]:
@@ -121,22 +125,24 @@ def _find_responses(today: date) -> Iterator[LateItem]:
 
 def _find_actions(today: date) -> Iterator[LateItem]:
     years = [year for year in plan_selectors.list_years() if year.edition.state == EditionState.IN_FORCE]
-    for progress in count_late(plan_selectors.latest_progress_in(years, today)).actions:
-        action = progress.action
-        updated_on = get_status_date(progress)
-        note = f"Last updated {format_date(updated_on)}" if updated_on else "No update"
-        if progress.first_due != progress.due:
-            note += f", {progress.promise_text}"
-        yield LateItem(
-            kind=Kind.ACTION,
-            what=f"{action.reference} {action.title}",
-            who=_describe_owner(action),
-            days=(today - progress.first_due.due_on).days,
-            url=detail_url(action),
-            note=note,
-            edition=action.priority.year.edition,
-            records=(action,),
-        )
+    plans: dict[int, list[ActionProgress]] = defaultdict(list)
+    for progress in plan_selectors.latest_progress_in(years, today):
+        plans[progress.action.priority.year_id].append(progress)
+    for actions in plans.values():
+        lateness = count_late(actions)
+        for progress in lateness.actions:
+            action = progress.action
+            yield LateItem(
+                kind=Kind.ACTION,
+                what=f"{action.reference} {action.title}",
+                who=_describe_owner(action),
+                days=(today - progress.first_due.due_on).days,
+                url=detail_url(action),
+                note=capfirst(progress.promise_text),
+                edition=action.priority.year.edition,
+                records=(action,),
+                lateness=lateness,
+            )
 
 
 def _get_edition(decision: Decision) -> Edition | None:

@@ -32,18 +32,19 @@ class Entry:
         return self.row.step.title
 
     @property
-    def folded(self) -> list[LateItem]:
-        actions = [item for item in self.items if item.kind == Kind.ACTION]
-        return actions if len(actions) > _MAX_UNFOLDED_ACTIONS else []
+    def actions(self) -> list[LateItem]:
+        return [item for item in self.items if item.kind == Kind.ACTION]
+
+    @property
+    def is_folded(self) -> bool:
+        return len(self.actions) > _MAX_UNFOLDED_ACTIONS
 
     @property
     def listed(self) -> list[LateItem]:
-        """The items shown under the row. A late step needs no line if it is the only one, as the row describes it."""
+        """The other items under the row. If only the step is late, the row already describes it."""
         if [item.kind for item in self.items] == [Kind.STEP]:
             return []
-        if self.folded:
-            return [item for item in self.items if item.kind != Kind.ACTION]
-        return self.items
+        return [item for item in self.items if item.kind != Kind.ACTION]
 
 
 @dataclass(frozen=True, slots=True)
