@@ -1,6 +1,6 @@
 """Emails to a meeting's members. Most have no account, so these link only to public pages."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 from datetime import datetime
 
 from django.db.models import QuerySet
@@ -12,6 +12,7 @@ from governance import permissions
 from governance.emails import absolute_url
 from governance.meetings import ical
 from governance.meetings.details import get_label, list_details
+from governance.meetings.volumes import MAIN, list_supplements
 from governance.models import CLOSED, Meeting, Person, Post
 from governance.rules import attendance
 from governance.states import MeetingState
@@ -22,14 +23,12 @@ from signpost.mail import send_notification
 
 def notify_papers_published(meeting: Meeting) -> None:
     """Send the link to the agenda pack, with a calendar entry."""
-    pack_url = absolute_url(reverse("governance:printed-file", args=[meeting.pk, "pack", "pdf"]))
     clerks = permissions.holders(post=Post.CLERK, body=meeting.body, on=timezone.localdate())
     contacts = " or ".join(sorted(clerk.contact_email for clerk in clerks if clerk.contact_email))
     paragraphs = [
         f"The {meeting.body_name} will meet on {_format_start(meeting)}.",
         _format_details(meeting),
-        f"Read the agenda pack (PDF). You do not need to sign in:\n{pack_url}",
-        *_describe_exempt_papers(meeting),
+        *_describe_packs(meeting),
         f"If you cannot attend, send your apologies to the clerk: {contacts}" if contacts else "",
         "Open the attachment to add the meeting to your calendar.",
     ]
@@ -38,7 +37,7 @@ def notify_papers_published(meeting: Meeting) -> None:
 
 def notify_late_papers(meeting: Meeting) -> None:
     intro = f"Papers have been added or corrected for the {_describe(meeting)}."
-    _notify_members(meeting, "Supplementary papers", [intro, *_describe_exempt_papers(meeting)], with_calendar=False)
+    _notify_members(meeting, "Supplementary papers", [intro, *_describe_packs(meeting)], with_calendar=False)
 
 
 def notify_meeting_changed(meeting: Meeting, *, old_start: datetime, changed: Collection[str]) -> None:
@@ -102,10 +101,13 @@ def _get_members(meeting: Meeting) -> QuerySet[Person]:
     return Person.objects.filter(pk__in=attendance.members(meeting).values("person")).select_related("user")
 
 
-def _describe_exempt_papers(meeting: Meeting) -> list[str]:
-    if not meeting.agenda.filter(access__in=CLOSED).exists():
-        return []
-    return ["Papers for exempt items are not public. Sign in to read them, or ask the clerk if you have no account."]
+def _describe_packs(meeting: Meeting) -> Iterator[str]:
+    pack_url = absolute_url(reverse("governance:pack-file", args=[meeting.pk, MAIN]))
+    yield f"Read the agenda pack (PDF). You do not need to sign in:\n{pack_url}"
+    for supplement in list_supplements(meeting):
+        yield f"Read {supplement.title.lower()} (PDF):\n{absolute_url(supplement.url)}"
+    if meeting.agenda.filter(access__in=CLOSED).exists():
+        yield "Papers for exempt items are not public. Sign in to read them, or ask the clerk if you have no account."
 
 
 def _describe(meeting: Meeting) -> str:

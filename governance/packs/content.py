@@ -15,9 +15,9 @@ from django.urls import reverse
 from governance.emails import absolute_url
 from governance.exports import agenda, cover_report, formatting, minutes, verification
 from governance.files import snapshot_html
+from governance.meetings.volumes import MAIN, Volume, list_volumes
 from governance.models import CLOSED, KeptFile, Meeting, Paper, PinnedFile
 from governance.models.redaction.reader import as_the_public, stored_value, unredacted
-from governance.packs.volumes import MAIN, Volume, list_volumes
 from governance.redaction import report_files
 from governance.rules import exempt_information
 from signpost.exports.letterhead import Letterhead, get_letterhead

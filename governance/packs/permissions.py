@@ -2,8 +2,8 @@
 
 from typing import Any
 
+from governance.meetings.volumes import Volume, list_volumes
 from governance.models import Meeting
-from governance.packs.volumes import Volume, list_volumes
 from governance.permissions import PERMISSION
 from governance.redaction.permissions import can_open_files
 

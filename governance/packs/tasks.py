@@ -7,9 +7,9 @@ from contextlib import suppress
 
 from django_tasks import task
 
+from governance.meetings.volumes import list_volumes
 from governance.models import Meeting
 from governance.packs import storage
-from governance.packs.volumes import list_volumes
 from signpost.background.tasks import BACKEND, PACK_QUEUE, is_pending, is_queue_enabled
 from signpost.exports.formats import FORMATS
 

@@ -12,12 +12,12 @@ from wagtail.admin import messages
 from wagtail.admin.auth import any_permission_required
 
 from governance.admin.base import View, can_view_governance, render_admin
+from governance.meetings.volumes import MAIN, Volume
 from governance.models import Meeting
 from governance.packs import storage, tasks
 from governance.packs.content import FRONT, list_files
 from governance.packs.file_warnings import get_warning
 from governance.packs.permissions import readable_volumes
-from governance.packs.volumes import MAIN, Volume
 from governance.permissions import PERMISSION
 from governance.public.views.documents import serve_file
 from governance.public.views.packs import serve_volume

@@ -13,8 +13,8 @@ from governance.exports import registry as export_registry
 from governance.ledger import corrections, visibility
 from governance.meetings import papers
 from governance.meetings.details import Detail, list_details
+from governance.meetings.volumes import Volume, list_volumes
 from governance.models import CLOSED, AgendaItem, Attendance, CallIn, Decision, Meeting, Paper, Rectification
-from governance.packs.volumes import Volume, list_volumes
 from governance.rules import attendance as attendance_rules
 from governance.rules import exempt_information
 from governance.scrutiny import selectors as scrutiny_selectors

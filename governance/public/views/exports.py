@@ -5,6 +5,7 @@ from django.shortcuts import get_object_or_404, render
 from django.views.decorators.http import require_safe
 
 from governance.exports import registry as export_registry
+from governance.meetings.volumes import MAIN, list_supplements
 from governance.models import Meeting
 from signpost.exports.formats import FORMATS
 from signpost.exports.responses import file_response
@@ -14,7 +15,8 @@ from signpost.exports.responses import file_response
 def page(request: HttpRequest, pk: int, kind: str) -> HttpResponse:
     meeting = _get_meeting_or_404(pk, kind)
     context = {"meeting": meeting, "kind": kind, "outline": export_registry.KINDS[kind].outline(meeting)}
-    return render(request, "governance/exports/page.html", context | {"forms": FORMATS})
+    supplements = list_supplements(meeting) if kind == MAIN else []
+    return render(request, "governance/exports/page.html", context | {"forms": FORMATS, "supplements": supplements})
 
 
 @require_safe

@@ -8,9 +8,9 @@ from django.utils.cache import add_never_cache_headers
 from django.utils.log import log_response
 from django.views.decorators.http import require_safe
 
+from governance.meetings.volumes import Volume, get_volume
 from governance.models import Meeting
 from governance.packs import storage, tasks
-from governance.packs.volumes import Volume, get_volume
 from signpost.exports.formats import FORMATS
 
 

@@ -3,13 +3,17 @@
 from datetime import timedelta
 
 import pytest
+from django.urls import reverse
 from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
 from icalendar import Calendar
 
+from governance.admin.next_steps.meetings import get_step
+from governance.bodies.actions.memberships import seat_member
 from governance.decisions.actions.meeting_dates import correct_meeting
 from governance.exceptions import ActionError
 from governance.meetings.actions import agenda, apologies, papers, schedule, status, work_programme
+from governance.meetings.papers import notice
 from governance.models import AgendaItem, LedgerPayload, LegalKind, Seat
 from governance.rules.agenda import is_standing_title
 from governance.rules.attendance import members_with_apologies
@@ -17,6 +21,7 @@ from signpost.background.mail import send_email
 from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.governance.meetings.support import attach_appendix
+from tests.governance.support import officers
 
 pytestmark = pytest.mark.django_db
 
@@ -122,7 +127,43 @@ def test_late_paper_is_emailed_without_another_invitation(cast, meeting, email_f
     mail = email_from(papers.publish_papers)
 
     assert mail.subject.startswith("Supplementary papers")
+    assert f"/meetings/{meeting.pk}/supplement-1.pdf" in mail.body
     assert mail.attachments == []
+
+
+def test_a_published_supplement_is_offered_wherever_the_pack_is(cast, meeting, client):
+    papers.publish_papers(meeting=meeting, by=cast.clerk)
+    attach_appendix(meeting, cast.clerk)
+    seat_member(person=cast.chair, body=meeting.body, seat=Seat.COUNCILLOR, valid_from=making.LONG_AGO, by=making.BY)
+    chair = officers.signed_in(cast.chair)
+    member = officers.signed_in(cast.chair, role="Board member")
+
+    def find_offers():
+        pages = [
+            client.get(f"/meetings/{meeting.pk}/"),
+            client.get(f"/meetings/{meeting.pk}/pack/"),
+            chair.get("/admin/"),
+            chair.get(reverse("governance_admin:meeting", args=[meeting.pk])),
+            member.get(reverse("governance_admin:own-papers")),
+        ]
+        return [f'"/meetings/{meeting.pk}/supplement-1.pdf"' in page.text for page in pages]
+
+    assert not any(find_offers())
+    papers.publish_papers(meeting=meeting, by=cast.clerk)
+    assert find_offers() == [True] * 5
+
+
+def test_a_supplement_is_due_by_the_notice_deadline(cast, meeting):
+    deadline = notice(meeting).due_on
+    papers.publish_papers(meeting=meeting, by=cast.clerk)
+    attach_appendix(meeting, cast.clerk)
+    step = get_step(meeting)
+    assert (step.due_on, step.detail) == (deadline, "")
+
+    with making.clock(meeting.starts_at - timedelta(days=1)):
+        step = get_step(meeting)
+        assert "was due" in step.status
+        assert "a reason for late publication is required" in step.detail
 
 
 def test_apologies_lapse_when_the_day_changes(cast, meeting, members):

@@ -14,7 +14,7 @@ from governance.redaction import permissions as redaction_permissions
 
 @read_only_view
 def open_paper(request: HttpRequest, pk: int) -> HttpResponseBase:
-    """Serve the file or show the submitted version. Officers of other bodies get only the public page."""
+    """Serve the file or show the submitted version and its changes. Other boards’ officers get the public page."""
     paper = get_object_or_404(Paper.objects.select_related("meeting__body", "file", "pin"), pk=pk)
     if not redaction_permissions.can_open_files(paper, request.user):
         return redirect("governance:paper", paper.meeting_id, paper.number)
@@ -25,4 +25,14 @@ def open_paper(request: HttpRequest, pk: int) -> HttpResponseBase:
     if paper.pin is None:
         raise Http404
     meeting_crumb = (str(paper.meeting), reverse("governance_admin:meeting", args=[paper.meeting_id]))
-    return render_admin(request, "meetings/paper", str(paper), crumb(), meeting_crumb, pin=paper.pin)
+    submission = paper.agenda_item.submission
+    return render_admin(
+        request,
+        "meetings/paper",
+        str(paper),
+        crumb(),
+        meeting_crumb,
+        pin=paper.pin,
+        difference=papers.difference(paper),
+        since_stage_before=papers.compare_with_stage_before(submission, paper) if submission else None,
+    )

@@ -19,10 +19,10 @@ from governance.files.actions import store_file
 from governance.ledger import chain, visibility
 from governance.meetings.actions import agenda, external, papers, private_session, schedule, status, takedowns
 from governance.meetings.draft_papers import actions
+from governance.meetings.volumes import MAIN
 from governance.models import Access, Appendix, ErasureRequest, Paper, Post, Submission
 from governance.models.redaction.reader import as_the_public
 from governance.packs.content import load_content
-from governance.packs.volumes import MAIN
 from governance.redaction.actions import withhold
 from governance.rules.types import Privacy
 from tests.errors import raises_code

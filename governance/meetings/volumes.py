@@ -66,5 +66,12 @@ def list_volumes(meeting: Meeting) -> list[Volume]:
     ]
 
 
+def list_supplements(meeting: Meeting) -> list[Volume]:
+    """Return the public supplements, to offer wherever the pack is offered."""
+    if not meeting.papers.filter(is_supplementary=True, published_at__isnull=False).exists():
+        return []
+    return [volume for volume in list_volumes(meeting) if volume.supplement and volume.is_public]
+
+
 def get_volume(meeting: Meeting, slug: str) -> Volume | None:
     return next((each for each in list_volumes(meeting) if each.slug == slug), None)
