@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from governance.admin.dashboard.base import Task, TaskSource
 from governance.admin.next_steps import call_ins
+from governance.admin.next_steps.jobs import Job
 from governance.decisions import selectors as decision_selectors
 from governance.decisions.actions import duty_overrides, publish
 from governance.forward_plan import actions as forward_plan_actions
@@ -72,7 +73,7 @@ def publication_tasks(bodies: list[Body], clerk: Person) -> TaskSource:
                 yield Task(effective_dates.day_of(decision), title, "Enter date", decision, url, context=context)
             elif not publish.validate_publication(decision=decision, by=clerk):
                 day = effective_dates.day_of(decision)
-                title = call_ins.START_PERIOD
+                title = Job.START_CALL_IN_PERIOD.sentence
                 context = f"{decision.title} ({decision.body_name})"
                 yield Task(day, title, "Start call-in period", decision, context=context, group=Group.URGENT)
 
@@ -100,7 +101,8 @@ def call_in_tasks(bodies: list[Body]) -> TaskSource:
         for call_in in waiting:
             day = timezone.localdate(call_in.received_at)
             context = f"{call_in.decision.title}, {call_in.decision.body}"
-            yield Task(day, call_ins.get_title(call_in), "Open call-in", call_in, context=context, group=Group.URGENT)
+            job = call_ins.get_job(call_in)
+            yield Task(day, job.sentence, job.button, call_in, context=context, group=Group.URGENT)
 
     return TaskSource(waiting, build)
 
@@ -116,6 +118,6 @@ def reconsideration_tasks(bodies: list[Body]) -> TaskSource:
             body = decision.body
             day = max(timezone.localdate(call_in.received_at) for call_in in decision.call_ins.all())
             context = f"{decision.title}, {body}"
-            yield Task(day, call_ins.RECONSIDER, "Open committee", body, context=context)
+            yield Task(day, Job.RECONSIDER.sentence, "Open committee", body, context=context)
 
     return TaskSource(referred, build)

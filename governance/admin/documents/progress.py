@@ -19,7 +19,7 @@ from governance.admin.documents import open_comments
 from governance.admin.documents.page.facts import EditionFacts
 from governance.admin.documents.page.route import list_steps
 from governance.admin.next_steps import editions as edition_steps
-from governance.admin.next_steps.drafts import REVISE
+from governance.admin.next_steps.jobs import Job
 from governance.documents import approval_status
 from governance.documents.drafting import actions, permissions, selectors
 from governance.models import Edition
@@ -67,12 +67,12 @@ def progress(request: HttpRequest, pk: int) -> HttpResponse:
 def get_returned_tasks(user: Any) -> Iterator[TaskRow]:
     for edition, returned_at in selectors.list_returned_drafts(user):
         steps = edition_steps.list_steps(edition, timezone.localdate())
-        due_on = next((step.due_on for step in steps if step.title == REVISE), None)
+        due_on = next((step.due_on for step in steps if step.job is Job.REVISE_FOR_LEAD), None)
         yield TaskRow(
             Group.DUE_SOON,
-            REVISE,
+            Job.REVISE_FOR_LEAD.sentence,
             str(edition),
-            "Open draft",
+            Job.REVISE_FOR_LEAD.button,
             reverse("drafts:progress", args=[edition.pk]),
             when=f"Returned on {format_date(timezone.localdate(returned_at))}",
             due_on=due_on,

@@ -7,6 +7,7 @@ from governance.admin.action_views import registry as action_registry
 from governance.admin.base import AvailableAction
 from governance.admin.meetings.forms import get_scheduled_meetings
 from governance.admin.meetings.progress import Progress
+from governance.admin.next_steps.jobs import Job
 from governance.admin.next_steps.meeting_step import MeetingStep
 from governance.admin.next_steps.meetings import list_steps
 from governance.meetings.actions import status as status_actions
@@ -27,7 +28,7 @@ def get_steps_context(meeting: Meeting, by: Person | None) -> dict[str, list[Mee
 
 
 def build_main_action(step: MeetingStep, meeting: Meeting, by: Person) -> AvailableAction:
-    if step.marks_as_held:
+    if step.job is Job.MARK_AS_HELD:
         return _build_hold_action(meeting, by)
     return AvailableAction(step.button, [], step.url)
 

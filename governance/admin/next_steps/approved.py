@@ -14,6 +14,7 @@ from governance.admin.next_steps.edition_step import (
     get_action_url,
     link,
 )
+from governance.admin.next_steps.jobs import Job
 from governance.admin.record_urls import get_detail_url
 from governance.documents import approval_status, review_dates
 from governance.models import Edition, PriorApproval, TextCorrection
@@ -36,14 +37,13 @@ def _check_correction(edition: Edition, correction: TextCorrection, today: date)
     sent = f"The correction sent on {format_date(sent_on)}"
     if correction.state == TextCorrection.State.SENT:
         step = replace(
-            build_check_step("Check a correction"),
+            build_check_step(Job.CHECK_CORRECTION),
             people={each.pk for each in list_checkers(correction.pin)},
-            button="Check correction",
             detail=f"{sent} is waiting to be checked.",
         )
     else:
-        step = build_lead_step(edition, today, "Resend or withdraw a returned correction")
-        step = replace(step, button="Open correction", detail=f"{sent} was returned: {correction.return_reason}")
+        step = build_lead_step(edition, today, Job.RESEND_CORRECTION)
+        step = replace(step, detail=f"{sent} was returned: {correction.return_reason}")
     url = get_detail_url(correction)
     return replace(step, since=correction.checked_on or sent_on, url=url, links=[link("Open correction", url)])
 
@@ -52,62 +52,59 @@ def _check_upload(edition: Edition, approval: PriorApproval, today: date) -> Edi
     """Return the step for a change to a document that was added when it was already in force."""
     if approval.state == PriorApproval.State.SENT:
         detail = "A change to its file or details is waiting to be checked."
-        step = build_check_step("Check a document already in force")
+        step = build_check_step(Job.CHECK_UPLOAD)
     else:
         detail = "A change to its file or details was returned."
-        step = build_lead_step(edition, today, "Correct or withdraw a returned document")
+        step = build_lead_step(edition, today, Job.RESEND_UPLOAD)
     url = get_detail_url(approval)
     since = approval.checked_on or approval.sent_on
     links = [link("Open correction", url)]
-    return replace(step, since=since, url=url, button="Open correction", is_task=False, detail=detail, links=links)
+    return replace(step, since=since, url=url, is_task=False, detail=detail, links=links)
 
 
 def get_start_step(edition: Edition, today: date) -> EditionStep:
     step = EditionStep(
-        title="Come into force", waits_for="Start date", heading="Waiting for its start date", subject=edition
+        job=Job.COME_INTO_FORCE, waits_for="Start date", heading="Waiting for its start date", subject=edition
     )
     if edition.effective_on:
-        detail = f"This edition has been approved. It takes effect on {format_date(edition.effective_on)}."
+        detail = f"This document has been approved. It takes effect on {format_date(edition.effective_on)}."
         return replace(step, due_on=edition.effective_on, detail=detail, actions=("into-force",))
     if passage := edition.latest_passage:
         for decision in approval_status.acceptances(passage).values():
             if notice := decisions.find_notice_step(decision, today):
                 return notice
-    return replace(step, detail="This edition has been approved, but is not in force yet.")
+    return replace(step, detail="This document has been approved, but is not in force yet.")
 
 
 def get_review_step(edition: Edition, today: date) -> EditionStep:
     if replacement := review_dates.find_replacement(edition):
-        links = [link("View the next edition", get_detail_url(replacement))]
-        detail = "This edition is in force. The next one is under way."
-        return EditionStep(title="No action is needed", detail=detail, links=links)
+        links = [link("View the new version", get_detail_url(replacement))]
+        detail = "This document is in force. A new version is under way."
+        return EditionStep(job=Job.NOTHING, detail=detail, links=links)
     review = review_dates.Review(edition, today)
     if edition.under_review_since:
         return replace(
-            build_lead_step(edition, today, "Close the review or start a new edition"),
+            build_lead_step(edition, today, Job.CLOSE_REVIEW),
             since=edition.under_review_since,
             due_on=edition.review_due_on or edition.period_ends,
-            url=get_detail_url(edition),
-            button="Close review",
-            detail=f"{edition.standing} The review ends with a new edition, or with no changes.",
+            url=get_action_url(edition, "end-review"),
+            detail=f"{edition.standing} The review ends with a new version, or with no changes.",
             actions=("end-review",),
         )
     if review.is_due or review.is_past_its_end:
         return replace(
-            build_lead_step(edition, today, "Review the edition in force"),
+            build_lead_step(edition, today, Job.START_REVIEW),
             due_on=edition.review_due_on or edition.period_ends,
-            url=get_detail_url(edition),
-            button="Start review",
-            detail="This edition is in force. It is due for review.",
+            url=get_action_url(edition, "begin-review"),
+            detail="This document is in force. It is due for review.",
             actions=("begin-review",),
         )
     if edition.review_due_on is None:
         return replace(
-            build_lead_step(edition, today, "Set a review date"),
+            build_lead_step(edition, today, Job.SET_REVIEW_DATE),
             url=get_action_url(edition, "review"),
-            button="Set review date",
-            detail="This edition is in force. It has no review date.",
+            detail="This document is in force. It has no review date.",
             actions=("review",),
         )
-    detail = f"This edition is in force. Its review is due by {format_date(edition.review_due_on)}."
-    return EditionStep(title="No action is needed", detail=detail)
+    detail = f"This document is in force. Its review is due by {format_date(edition.review_due_on)}."
+    return EditionStep(job=Job.NOTHING, detail=detail)

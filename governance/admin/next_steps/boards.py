@@ -19,6 +19,7 @@ from governance.admin.next_steps.edition_step import (
     get_action_url,
     link,
 )
+from governance.admin.next_steps.jobs import Job
 from governance.admin.record_urls import get_detail_url
 from governance.decisions.actions import amend
 from governance.documents import implications
@@ -43,7 +44,7 @@ def iter_steps(facts: SharedFacts, submission: Submission, today: date) -> Itera
 
 
 def _rule_on_change(edition: Edition, submission: Submission, today: date) -> EditionStep:
-    step = build_clerk_step(submission.body, today, "Decide whether a change is minor")
+    step = build_clerk_step(submission.body, today, Job.RULE_ON_CHANGE)
     clerks = Person.objects.filter(pk__in=step.people)
     return replace(
         step,
@@ -52,7 +53,6 @@ def _rule_on_change(edition: Edition, submission: Submission, today: date) -> Ed
         },
         since=timezone.localdate(submission.submitted_at),
         url=get_detail_url(edition),
-        button="Review change",
         detail="It was resubmitted with changes.",
         subject=submission.passage,
         actions=("minor", "material"),
@@ -62,12 +62,11 @@ def _rule_on_change(edition: Edition, submission: Submission, today: date) -> Ed
 def _add_to_agenda(submission: Submission, today: date) -> EditionStep:
     detail = "It has been submitted, and needs a place on an agenda."
     if not permissions.has_clerk(submission.body, today):
-        detail += " That body has no clerk. Appoint one under Committees and boards."
+        detail += f" The {submission.body} has no clerk. Appoint one under Committees and boards."
     return replace(
-        build_clerk_step(submission.body, today, "Add a draft to an agenda"),
+        build_clerk_step(submission.body, today, Job.ADD_TO_AGENDA),
         since=timezone.localdate(submission.submitted_at),
         url=next_steps.schedule_url(submission),
-        button="Add to agenda",
         detail=detail,
     )
 
@@ -75,7 +74,7 @@ def _add_to_agenda(submission: Submission, today: date) -> EditionStep:
 def _on_agenda(item: AgendaItem, submission: Submission, today: date) -> EditionStep:
     meeting = item.meeting
     day = attendance.day_of(meeting)
-    # The sign-off of the meeting's other items does not hold this one up.
+    # The confirmation of the meeting's other items does not hold this one up.
     steps = [step for step in meetings.list_steps(meeting, today) if not step.decision_ids]
     body = submission.body
     step = build_from_meeting(steps[0], body, today) if steps else build_meeting_step(body, day)
@@ -91,10 +90,9 @@ def _at_external_board(facts: SharedFacts, submission: Submission, today: date) 
     body = submission.body
     if facts.item is None:
         return replace(
-            build_lead_step(edition, today, "Get a draft’s papers ready for its board"),
+            build_lead_step(edition, today, Job.ENTER_THEIR_DATE),
             since=timezone.localdate(submission.submitted_at),
             url=get_action_url(edition, "send"),
-            button="Enter the meeting date",
             note=str(body),
             detail=f"Another team runs the {body}. Ask its clerk which meeting will take this draft.",
             actions=("send",),
@@ -105,10 +103,9 @@ def _at_external_board(facts: SharedFacts, submission: Submission, today: date) 
         detail = f"{meets} The lead officer sends the papers to its clerk, because Signpost does not."
         return replace(build_meeting_step(body, day), detail=detail)
     return replace(
-        build_clerk_step(body, today, "Record the board’s decision"),
+        build_clerk_step(body, today, Job.RECORD_THEIR_DECISION),
         since=day,
         url=get_action_url(edition, "their-decision"),
-        button="Record their decision",
         detail=meets,
         subject=edition,
         actions=("their-decision",),
@@ -119,14 +116,14 @@ def _iter_implication_steps(facts: SharedFacts, submission: Submission, today: d
     """Yield a step if the lead officer still owes the board implications. The clerk can carry on meanwhile."""
     lines = implications.of_edition(facts.edition, body=submission.body)
     if missing := [line.name for line in lines if line.is_missing]:
-        step = build_lead_step(facts.edition, today, "Add the required implications")
+        step = build_lead_step(facts.edition, today, Job.ADD_REQUIRED_IMPLICATIONS)
         detail = f"The lead officer must add these implications: {'; '.join(missing)}."
         note = f"{submission.body}: {', '.join(missing)}"
-        step = replace(step, button="Add implications", note=note, detail=detail, actions=("implication",))
+        step = replace(step, note=note, detail=detail, actions=("implication",))
     elif any(line.needs_review for line in lines):
-        step = build_lead_step(facts.edition, today, "Confirm or renew the implications")
+        step = build_lead_step(facts.edition, today, Job.REVIEW_IMPLICATIONS)
         detail = "The text has changed, so the lead officer must confirm or renew the implications."
-        step = replace(step, button="Review implications", detail=detail, actions=("review-implications",))
+        step = replace(step, detail=detail, actions=("review-implications",))
     else:
         return
     yield replace(

@@ -1,13 +1,11 @@
-"""The titles of the clerk's call-in steps, which are the same whether or not the decision is about an edition."""
+"""The clerk's job in a call-in, which is the same whether or not the decision is about an edition."""
 
+from governance.admin.next_steps.jobs import Job
 from governance.models import CallIn
 from governance.states import CallInState
 
-START_PERIOD = "Start a decision’s call-in period"
-RECONSIDER = "Have a called-in decision reconsidered"
 
-
-def get_title(call_in: CallIn) -> str:
+def get_job(call_in: CallIn) -> Job:
     if call_in.state == CallInState.RECEIVED:
-        return "Decide whether this call-in is valid"
-    return "Record the outcome of this call-in"
+        return Job.RULE_ON_CALL_IN
+    return Job.RECORD_CALL_IN_OUTCOME

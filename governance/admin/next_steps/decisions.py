@@ -1,4 +1,4 @@
-"""The steps of an edition whose decision has been recorded: sign-off, conditions and call-in."""
+"""The steps of an edition whose decision has been recorded: confirmation, conditions and call-in."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -19,6 +19,7 @@ from governance.admin.next_steps.edition_step import (
     link,
     link_to_decision,
 )
+from governance.admin.next_steps.jobs import Job
 from governance.admin.record_urls import get_detail_url
 from governance.decisions import text_changes
 from governance.decisions.condition_items import selectors as condition_items
@@ -46,9 +47,8 @@ def iter_steps(edition: Edition, submission: Submission, today: date) -> Iterato
         yield notice
     else:
         yield replace(
-            build_lead_step(edition, today, "Check the board’s decision"),
+            build_lead_step(edition, today, Job.CHECK_DECISION),
             url=reverse("governance_admin:edition-decisions", args=[edition.pk]),
-            button="View decisions",
             detail=f"The {submission.body} has considered it, but it has not moved to the next stage.",
         )
 
@@ -58,7 +58,7 @@ def find_call_in_step(edition: Edition, today: date) -> EditionStep | None:
     if call_in is None:
         return None
     body = call_in.decision.body
-    step = build_clerk_step(body, today, call_ins.get_title(call_in))
+    step = build_clerk_step(body, today, call_ins.get_job(call_in))
     if call_in.state != CallInState.RECEIVED:
         hearer = "full Council" if call_in.state == CallInState.TO_COUNCIL else "scrutiny"
         step = replace(step, waits_for=capfirst(hearer), heading=f"Waiting for {hearer} to hear the call-in")
@@ -66,7 +66,6 @@ def find_call_in_step(edition: Edition, today: date) -> EditionStep | None:
         step,
         since=timezone.localdate(call_in.received_at),
         url=get_detail_url(call_in),
-        button="Open call-in",
         is_task=False,
         detail=f"The decision of the {body} has been called in, and is suspended until the call-in is heard.",
         links=[link_to_decision(call_in.decision)],
@@ -79,12 +78,11 @@ def find_notice_step(decision: Decision, today: date) -> EditionStep | None:
     if not errors:
         return None
     is_sent_back = effective_dates.is_sent_back(decision)
-    title = call_ins.RECONSIDER if is_sent_back else call_ins.START_PERIOD
+    job = Job.RECONSIDER if is_sent_back else Job.START_CALL_IN_PERIOD
     return replace(
-        build_clerk_step(decision.body, today, title),
+        build_clerk_step(decision.body, today, job),
         since=effective_dates.day_of(decision),
         url=get_detail_url(decision),
-        button="Open decision",
         is_task=False,
         detail=" ".join(errors),
         subject=effective_dates.granted_by(decision),
@@ -100,10 +98,10 @@ def _confirm(decision: Decision, today: date) -> EditionStep:
         steps = meeting_sign_off.list_steps_between_meetings(decision.pk, today)
     if own := [step for step in steps if decision.pk in step.decision_ids]:
         step = build_from_meeting(own[0], decision.body, today)
-    else:  # A decision made private is not offered for sign-off until it has a summary.
-        step = build_clerk_step(decision.body, today, "Write the public summary")
+    else:  # A decision made private is not offered for confirmation until it has a summary.
+        step = build_clerk_step(decision.body, today, Job.WRITE_PUBLIC_SUMMARY)
         since = timezone.localdate(decision.recorded_at)
-        step = replace(step, since=since, url=get_detail_url(decision), button="Open decision", is_task=False)
+        step = replace(step, about="the decision", since=since, url=get_detail_url(decision), is_task=False)
     return replace(
         step,
         detail=f"Recorded: {decision.get_outcome_display().lower()}. The record has not been confirmed yet.",
@@ -139,10 +137,10 @@ def _iter_condition_steps(edition: Edition, condition: Condition, today: date) -
         return
     changes_url = presenters.get_changes_url(decision)
     if presenters.needs_changes(condition):
-        title = "Revise your changes to the text" if condition.evidence else "Change the text"
+        job = Job.REVISE_CHANGES if condition.evidence else Job.CHANGE_TEXT
         if get_sent_at(edition):
-            title = "Check the editor’s changes and send them for sign-off"
-        step = replace(build_lead_step(edition, today, title), url=changes_url, button="Make the changes")
+            job = Job.SEND_EDITORS_CHANGES
+        step = replace(build_lead_step(edition, today, job), url=changes_url)
         yield drafts.wait_if_returned(edition, step)
         return
     sent = text_changes.get_sent_version(condition)
@@ -152,11 +150,11 @@ def _iter_condition_steps(edition: Edition, condition: Condition, today: date) -
     elif sent:
         yield from (replace(step, links=links) for step in _iter_review_steps(condition, sent, today))
     else:
-        step = build_clerk_step(decision.body, today, "Sign off a condition")
-        yield replace(step, url=presenters.get_discharge_url(condition), button="Record sign-off")
+        step = build_clerk_step(decision.body, today, Job.RECORD_WHETHER_MET)
+        yield replace(step, url=presenters.get_discharge_url(condition))
     if sent and _was_edited_since_sent(edition, decision):
-        step = build_lead_step(edition, today, "Send your latest changes")
-        yield drafts.wait_if_returned(edition, replace(step, url=changes_url, button="Send for sign-off"))
+        step = build_lead_step(edition, today, Job.SEND_LATEST_CHANGES)
+        yield drafts.wait_if_returned(edition, replace(step, url=changes_url))
 
 
 def _was_edited_since_sent(edition: Edition, decision: Decision) -> bool:
@@ -170,27 +168,26 @@ def _take_to_board(condition: Condition, today: date) -> EditionStep:
     body = condition.decision.body
     item = condition_items.find_item(condition)
     if item is None:
-        step = build_clerk_step(body, today, "Take a condition to the board")
-        return replace(step, url=presenters.get_listing_url(condition), button="Add to agenda")
+        step = build_clerk_step(body, today, Job.LIST_CONDITION)
+        return replace(step, url=presenters.get_listing_url(condition))
     if item.meeting.starts_at > timezone.now():
         return build_meeting_step(body, attendance.day_of(item.meeting))
-    step = build_clerk_step(body, today, "Sign off a condition")
-    return replace(step, url=get_detail_url(item), button="Record sign-off")
+    step = build_clerk_step(body, today, Job.RECORD_WHETHER_MET)
+    return replace(step, url=get_detail_url(item))
 
 
 def _iter_review_steps(condition: Condition, sent: Pin, today: date) -> Iterator[EditionStep]:
-    """Yield the step of whoever signs off the changes, and the clerk's if they cannot do it here or are slow."""
+    """Yield the step of whoever checks the changes, and the clerk's if they cannot do it here or are slow."""
     body = condition.decision.body
     changes_url = presenters.get_changes_url(condition.decision)
     sent_on = timezone.localdate(sent.pinned_at)
     is_chair = condition.discharging == Condition.Discharging.CHAIR
     step = EditionStep(
-        title="Accept or return changes",
+        job=Job.CHECK_CHANGES,
         waits_for=f"Chair, {body}" if is_chair else "Named officer",
         heading=f"Waiting for the chair of the {body}" if is_chair else "Waiting for the named officer",
         since=sent_on,
         url=delegates.get_url(condition),
-        button="Read the changes",
     )
     signers = delegates.list_delegates(condition)
     able = {each.pk for each in signers if not delegates.validate_can_act(each, condition)}
@@ -198,10 +195,10 @@ def _iter_review_steps(condition: Condition, sent: Pin, today: date) -> Iterator
         yield replace(step, people=able)
     is_overdue = condition.due_on is not None and condition.due_on < today
     if not able or is_overdue or today >= sent_on + _DELEGATE_WAIT:
-        chase = build_clerk_step(body, today, "Get the changes signed off")
-        yield replace(chase, since=sent_on, url=changes_url, button="Arrange sign-off")
+        chase = build_clerk_step(body, today, Job.ARRANGE_CHECK)
+        yield replace(chase, since=sent_on, url=changes_url)
     if condition.is_external:
-        yield replace(step, title="Check the changes", people={each.pk for each in signers}, url=changes_url)
+        yield replace(step, job=Job.READ_CHANGES, people={each.pk for each in signers}, url=changes_url)
 
 
 def _describe_condition(condition: Condition) -> str:

@@ -7,32 +7,34 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance.admin.documents.page.facts import SharedFacts
-from governance.admin.documents.page.task_list import DraftTask, find_due_task, list_tasks
+from governance.admin.documents.page.task_list import DraftTask, Status, find_due_task, list_tasks
 from governance.admin.next_steps.edition_step import EditionStep, build_lead_step, link_to_decision
+from governance.admin.next_steps.jobs import Job
 from governance.admin.record_urls import get_detail_url
 from governance.documents.drafting.selectors import get_returned_at, get_sent_at
 from governance.models import Edition
 from governance.states import EditionState
 from signpost.dates import format_date
 
-REVISE = "Revise the draft and send it back"
+# The jobs that are worded differently after a referral.
+_AFTER_REFERRAL = {Job.EDIT_TEXT: Job.REVISE_FOR_BOARD, Job.SUBMIT: Job.RESUBMIT}
 
 
 def get_step(facts: SharedFacts, today: date) -> EditionStep:
     edition = facts.edition
     task = find_due_task(list_tasks(facts))
+    job, url = _choose_job(facts, task)
     step = replace(
-        build_lead_step(edition, today, _name_task(facts, task)),
+        build_lead_step(edition, today, job),
         since=_get_last_saved_on(facts),
         due_on=_get_due_on(facts),
-        url=get_detail_url(edition),
-        button="Open draft",
+        url=url,
         detail=task.hint,
     )
     if referral := facts.referral:
         step = replace(
             step,
-            title="Revise the draft and resubmit it",
+            job=_AFTER_REFERRAL.get(job, job),
             since=timezone.localdate(referral.recorded_at),
             note=f"referred back by the {referral.body}",
             detail=f"The {referral.body} referred it back: {referral.reasons}",
@@ -40,8 +42,8 @@ def get_step(facts: SharedFacts, today: date) -> EditionStep:
         )
     if sent_at := get_sent_at(edition):
         step = replace(step, since=timezone.localdate(sent_at), note="sent by the editor")
-        if task.title != "Workshop":
-            step = replace(step, title="Check the editor’s draft and submit it", note="")
+        if job is Job.SUBMIT:
+            step = replace(step, job=Job.SUBMIT_EDITORS_DRAFT, note="")
     return wait_if_returned(edition, step)
 
 
@@ -55,25 +57,23 @@ def wait_if_returned(edition: Edition, lead_step: EditionStep) -> EditionStep:
         return lead_step
     returned_on = timezone.localdate(returned_at)
     return EditionStep(
-        title=REVISE,
+        job=Job.REVISE_FOR_LEAD,
         waits_for="Editor",
         heading="Waiting for the editor",
         since=returned_on,
         due_on=lead_step.due_on,
         url=reverse("drafts:progress", args=[edition.pk]),
-        button="Open draft",
         detail=f"The lead officer returned it on {format_date(returned_on)}, with a comment.",
     )
 
 
-def _name_task(facts: SharedFacts, task: DraftTask) -> str:
-    if task.title == "Workshop":
-        return "Complete the workshop" if facts.workshop else "Plan the workshop"
-    if not task.button:
-        return "Ask a clerk for an approval route"
-    if task.title == "Check and submit":
-        return "Finish the draft and submit it"
-    return task.button
+def _choose_job(facts: SharedFacts, task: DraftTask) -> tuple[Job, str]:
+    """Return the job and its URL. If no task is due, the draft waits for its workshop or has no route."""
+    if task.job:
+        return task.job, task.url
+    if task.status is Status.PLANNED:
+        return Job.HOLD_WORKSHOP, facts.get_url("people") + "#workshop-section"
+    return Job.ASK_FOR_ROUTE, get_detail_url(facts.edition.document.overseen_by)
 
 
 def _get_last_saved_on(facts: SharedFacts) -> date | None:

@@ -9,14 +9,24 @@ from django.urls import reverse
 
 from governance import permissions
 from governance.admin.base import AvailableAction
-from governance.admin.next_steps.meeting_step import CLERK, MeetingStep
+from governance.admin.next_steps.jobs import Job
+from governance.admin.next_steps.meeting_step import MeetingStep, Role
 from governance.admin.next_steps.step import Step
 from governance.admin.record_urls import get_detail_url
 from governance.models import Body, Decision, Edition, Post
 
+_IN_A_SENTENCE = {
+    Role.CHAIR: "chair",
+    Role.DECISION_MAKER: "decision-maker",
+    Role.SECOND_OFFICER: "second officer",
+    Role.NEXT_MEETING: "next meeting",
+}
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EditionStep(Step):
+    # A short label, such as "Lead officer" or "Clerk, Partnership Board". It is empty if nothing has to happen.
+    waits_for: str = ""
     # `waits_for` as the heading of the edition's page.
     heading: str = "No action is needed"
     # A few words for a list to show after the edition's name. They never quote the record.
@@ -30,47 +40,48 @@ class EditionStep(Step):
     links: Sequence[AvailableAction] = ()
 
 
-def build_lead_step(edition: Edition, today: date, title: str) -> EditionStep:
+def build_lead_step(edition: Edition, today: date, job: Job) -> EditionStep:
     leads = permissions.holders(post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=today)
     people = {each.pk for each in leads}
     heading = "Waiting for the lead officer"
-    return EditionStep(title=title, waits_for="Lead officer", heading=heading, people=people, subject=edition)
+    return EditionStep(job=job, waits_for="Lead officer", heading=heading, people=people, subject=edition)
 
 
-def build_clerk_step(body: Body, today: date, title: str) -> EditionStep:
+def build_clerk_step(body: Body, today: date, job: Job) -> EditionStep:
     clerks = permissions.holders(post=Post.CLERK, body=body, on=today)
     people = {each.pk for each in clerks}
     heading = f"Waiting for the clerk of the {body}"
     if body.is_recorded_elsewhere:
         heading = f"Waiting for the clerk who enters the decisions of the {body}"
-    return EditionStep(title=title, waits_for=f"Clerk, {body}", heading=heading, people=people, note=str(body))
+    return EditionStep(job=job, waits_for=f"Clerk, {body}", heading=heading, people=people, note=str(body))
 
 
 def build_meeting_step(body: Body, day: date) -> EditionStep:
     heading = f"Waiting for the {body} to meet"
-    return EditionStep(title="Hold the meeting", waits_for=str(body), heading=heading, due_on=day)
+    return EditionStep(job=Job.HOLD_MEETING, waits_for=str(body), heading=heading, due_on=day)
 
 
-def build_check_step(title: str) -> EditionStep:
-    return EditionStep(title=title, waits_for="Second officer", heading="Waiting for a second officer")
+def build_check_step(job: Job) -> EditionStep:
+    return EditionStep(job=job, waits_for="Second officer", heading="Waiting for a second officer")
 
 
 def build_from_meeting(step: MeetingStep, body: Body, today: date) -> EditionStep:
     """Return a step of the body's meeting or decision as the step of an edition that waits for it."""
-    if step.waits_for == CLERK:
-        waiting = build_clerk_step(body, today, step.title)
-    elif step.waits_for == "Members":
+    if step.role is Role.CLERK:
+        waiting = build_clerk_step(body, today, step.job)
+    elif step.role is Role.MEMBERS:
         waiting = build_meeting_step(body, step.due_on or today)
     else:
-        heading = f"Waiting for the {step.waits_for.lower()} of the {body}"
-        waiting = EditionStep(title=step.title, waits_for=f"{step.waits_for}, {body}", heading=heading)
+        heading = f"Waiting for the {_IN_A_SENTENCE[step.role]} of the {body}"
+        waiting = EditionStep(job=step.job, waits_for=f"{step.waits_for}, {body}", heading=heading)
     return replace(
         waiting,
         people=step.people,
         since=step.since,
         due_on=step.due_on,
         url=step.url,
-        button=step.button,
+        about=step.about,
+        others=step.others,
         is_task=False,
     )
 

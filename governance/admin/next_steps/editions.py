@@ -9,6 +9,7 @@ from django.utils import timezone
 from governance.admin.documents.page.facts import SharedFacts
 from governance.admin.next_steps import approved, boards, decisions, drafts, plans
 from governance.admin.next_steps.edition_step import EditionStep
+from governance.admin.next_steps.jobs import Job
 from governance.models import Edition, Meeting
 from governance.models.redaction.reader import unredacted
 from governance.states import EditionState
@@ -34,7 +35,7 @@ def iter_steps(facts: SharedFacts, today: date) -> Iterator[EditionStep]:
     elif facts.submission:
         yield from decisions.iter_steps(edition, facts.submission, today)
     else:
-        yield EditionStep(title="No action is needed", detail=f"This edition is {edition.get_state_display().lower()}.")
+        yield EditionStep(job=Job.NOTHING, detail=f"This version is {edition.get_state_display().lower()}.")
 
 
 def get_step(edition: Edition) -> EditionStep:

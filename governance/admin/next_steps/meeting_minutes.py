@@ -9,7 +9,8 @@ from django.utils import timezone
 
 from governance.admin.meetings.steps import Step as Tab
 from governance.admin.meetings.steps import get_step_url
-from governance.admin.next_steps.meeting_step import CLERK, MeetingStep
+from governance.admin.next_steps.jobs import Job
+from governance.admin.next_steps.meeting_step import MeetingStep, Role
 from governance.meetings.actions import minutes as minutes_actions
 from governance.models import Basis, Decision, Meeting, Minutes
 from governance.rules import attendance
@@ -24,8 +25,8 @@ THEIR_MINUTES_WITHIN = timedelta(days=28)
 
 def iter_steps(meeting: Meeting, minutes: Minutes | None, clerks: frozenset[int]) -> Iterator[MeetingStep]:
     step = MeetingStep(
-        title="",
-        waits_for=CLERK,
+        job=Job.WRITE_MINUTES,
+        role=Role.CLERK,
         people=clerks,
         since=attendance.day_of(meeting),
         url=get_step_url(meeting, Tab.MINUTES),
@@ -37,7 +38,7 @@ def iter_steps(meeting: Meeting, minutes: Minutes | None, clerks: frozenset[int]
         yield from _iter_draft(meeting, minutes, step)
     elif not meeting.body.is_recorded_elsewhere and minutes_actions.describe_missing_resolutions(minutes):
         written_on = timezone.localdate(minutes.written_at)
-        yield replace(step, title="Add a missing resolution", button="Open minutes", since=written_on, is_inline=True)
+        yield replace(step, job=Job.ADD_RESOLUTION, since=written_on, is_inline=True)
 
 
 def _iter_unwritten(meeting: Meeting, step: MeetingStep) -> Iterator[MeetingStep]:
@@ -45,51 +46,46 @@ def _iter_unwritten(meeting: Meeting, step: MeetingStep) -> Iterator[MeetingStep
     if not meeting.body.has_minutes_elsewhere:
         if meeting.state in HAS_MET:
             url = _get_action_url(meeting, "minutes")
-            yield replace(
-                step, title="Write the minutes", button="Write minutes", url=url, task_from=day + GRACE_PERIOD
-            )
+            yield replace(step, url=url, task_from=day + GRACE_PERIOD)
         return
     if meeting.official_record_url:
         return
     expected_on = day + THEIR_MINUTES_WITHIN
-    step = replace(step, since=expected_on, group=Group.HOUSEKEEPING, button="Add the minutes")
+    step = replace(step, since=expected_on, group=Group.HOUSEKEEPING)
     if meeting.state in HAS_MET:
         url = _get_action_url(meeting, "record")
-        yield replace(step, title="Add the signed minutes", url=url, task_from=expected_on)
+        yield replace(step, job=Job.ADD_SIGNED_MINUTES, url=url, task_from=expected_on)
     elif meeting.is_external and Decision.objects.filter(agenda_item__meeting=meeting, basis=Basis.EXTERNAL).exists():
-        yield replace(step, title="Link to the minutes once published", url=_get_action_url(meeting, "add-minutes"))
+        yield replace(step, job=Job.LINK_TO_MINUTES, url=_get_action_url(meeting, "add-minutes"))
 
 
 def _iter_draft(meeting: Meeting, minutes: Minutes, step: MeetingStep) -> Iterator[MeetingStep]:
     if minutes_actions.describe_stale_draft(minutes):
         yield replace(
             step,
-            title="Update the minutes",
+            job=Job.UPDATE_MINUTES,
             detail="The record has changed since they were written.",
             since=timezone.localdate(minutes.written_at),
             url=_get_action_url(meeting, "minutes"),
-            button="Update minutes",
         )
     if minutes.is_unpublished and not minutes_actions.describe_newly_private(minutes):
         yield replace(
             step,
-            title="Publish the draft minutes",
+            job=Job.PUBLISH_MINUTES,
             url=reverse("governance_admin:act", args=["minutes", minutes.pk, "publish"]),
-            button="Publish draft minutes",
             task_from=attendance.day_of(meeting) + GRACE_PERIOD,
         )
     later = meeting.body.meetings.filter(state__in=HAS_MET, starts_at__gt=meeting.starts_at)
     if next_meeting := later.order_by("starts_at").first():
         yield replace(
             step,
-            title="Record approval of the minutes",
+            job=Job.RECORD_MINUTES_APPROVAL,
             since=attendance.day_of(next_meeting),
-            button="Record approval",
             is_inline=True,
             group=Group.HOUSEKEEPING,
         )
     elif not minutes.is_unpublished:
-        yield MeetingStep(title="Approve the minutes", waits_for="Next meeting", url=step.url, tab=Tab.MINUTES)
+        yield MeetingStep(job=Job.APPROVE_MINUTES, role=Role.NEXT_MEETING, url=step.url, tab=Tab.MINUTES)
 
 
 def _get_action_url(meeting: Meeting, name: str) -> str:

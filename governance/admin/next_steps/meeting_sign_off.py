@@ -11,7 +11,8 @@ from django.utils import timezone
 from governance import permissions
 from governance.admin.decisions.correction_urls import get_correction_url
 from governance.admin.meetings.steps import Step as Tab
-from governance.admin.next_steps.meeting_step import CLERK, MeetingStep, get_ids, list_clerks
+from governance.admin.next_steps.jobs import Job
+from governance.admin.next_steps.meeting_step import MeetingStep, Role, get_ids, list_clerks
 from governance.admin.record_urls import get_detail_url, get_item_url
 from governance.decisions import attendance_changes, mandates, sign_off
 from governance.decisions.actions import confirm
@@ -40,13 +41,12 @@ def iter_query_steps(decisions: Sequence[Decision], on: date) -> Iterator[Meetin
         return
     first = queries[0].decision
     yield MeetingStep(
-        title="Correct the record",
+        job=Job.ANSWER_QUERY,
         detail="The chair has queried a decision.",
-        waits_for=CLERK,
+        role=Role.CLERK,
         people=get_ids(list_clerks(first.body, on)),
         since=timezone.localdate(queries[0].raised_at),
         url=sign_off.get_url(first),
-        button="Read query",
         tab=Tab.DECISIONS,
         group=_get_correction_group(first, on),
         decision_ids=tuple(dict.fromkeys(query.decision_id for query in queries)),
@@ -65,7 +65,9 @@ def iter_confirmation_steps(decisions: Sequence[Decision], on: date) -> Iterator
         case Terms.Confirming.CHAIR:
             yield from _ask_chairs(waiting, on) or [step]
         case Terms.Confirming.SHEET:
-            yield from _ask_second_officers(waiting, on) or [replace(step, waits_for="Second officer")]
+            yield from _ask_second_officers(waiting, on) or [
+                replace(step, job=Job.CONFIRM_FROM_SHEET, role=Role.SECOND_OFFICER)
+            ]
         case Terms.Confirming.LINK:
             confirmers = sign_off.Confirmers(waiting)
             if unsent := [each for each in waiting if not confirmers.find_link_holders(each)]:
@@ -81,13 +83,13 @@ def _correct_for_attendance(decision: Decision, on: date) -> MeetingStep:
     recorders = [clerk for clerk in clerks if clerk.pk == decision.recorded_by_id]
     subject = f"item {decision.agenda_item.display_number}" if decision.agenda_item else "the decision"
     return MeetingStep(
-        title=f"Correct {subject} to match the attendance",
+        job=Job.CORRECT_FOR_ATTENDANCE,
+        about=subject,
         detail="Attendance has changed, so the decision cannot be confirmed as it was recorded.",
-        waits_for=CLERK,
+        role=Role.CLERK,
         people=get_ids(recorders or clerks),
         since=timezone.localdate(decision.recorded_at),
         url=get_correction_url(decision),
-        button="Correct decision",
         tab=Tab.DECISIONS,
         group=_get_correction_group(decision, on),
         kind="Correct decisions to match the attendance",
@@ -105,20 +107,20 @@ def _build_step(decisions: Sequence[Decision]) -> MeetingStep:
     """Return the step of confirming these decisions, not yet given to anyone."""
     first = decisions[0]
     if len(decisions) > 1:
-        title = f"Confirm {len(decisions)} decisions"
+        about = f"{len(decisions)} decisions"
     elif first.kind == Decision.Kind.CORRECTION or first.replaces_id:
-        title = "Confirm the corrected decision"
+        about = "the corrected decision"
     else:
-        title = "Confirm the decision"
+        about = "the decision"
     recorded_on = timezone.localdate(min(decision.recorded_at for decision in decisions))
     return MeetingStep(
-        title=title,
+        job=Job.CONFIRM,
+        about=about,
+        role=Role.DECISION_MAKER if first.decided_by_id else Role.CHAIR,
         kind="Confirm decisions",
-        waits_for="Decision-maker" if first.decided_by_id else "Chair",
         since=recorded_on,
         due_on=recorded_on + CONFIRM_WITHIN,
         url=sign_off.get_url(first),
-        button="Check record",
         tab=Tab.DECISIONS,
         decision_ids=tuple(decision.pk for decision in decisions),
     )
@@ -150,8 +152,10 @@ def _ask_second_officers(waiting: list[Decision], on: date) -> list[MeetingStep]
         able = [person for person in people if not confirm.validate_sheet_confirmation(decision=first, by=person)]
         if able:
             url = reverse("governance_admin:act", args=["decision", first.pk, "confirm-from-sheet"])
-            step = replace(_build_step(decisions), waits_for="Second officer", people=get_ids(able))
-            steps.append(replace(step, url=url, button="Confirm from the signed sheet"))
+            step = replace(
+                _build_step(decisions), job=Job.CONFIRM_FROM_SHEET, role=Role.SECOND_OFFICER, people=get_ids(able)
+            )
+            steps.append(replace(step, url=url))
     return steps
 
 
@@ -168,22 +172,20 @@ def _share_out(waiting: list[Decision], people: list[Person]) -> dict[tuple[Deci
 def _send_link(unsent: list[Decision], on: date) -> MeetingStep:
     return replace(
         _build_step(unsent),
+        job=Job.SEND_LINK,
+        role=Role.CLERK,
         kind="",
-        title="Send a sign-off link to the chair",
-        waits_for=CLERK,
         people=get_ids(list_clerks(unsent[0].body, on)),
         url=reverse("governance_admin:act", args=["decision", unsent[0].pk, "send-link"]),
-        button="Send link",
     )
 
 
 def _chase(overdue: MeetingStep, first: Decision, on: date) -> MeetingStep:
     return replace(
         overdue,
+        job=Job.CHASE_CONFIRMATION,
+        role=Role.CLERK,
         kind="",
-        title="Chase an overdue sign-off",
-        waits_for=CLERK,
         people=get_ids(list_clerks(first.body, on)),
         url=get_item_url(first.agenda_item) if first.agenda_item else get_detail_url(first),
-        button="Open decision",
     )

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 from datetime import date
+from enum import Enum
 
 from django.utils import timezone
 
@@ -11,17 +12,25 @@ from governance.admin.next_steps.step import Step
 from governance.models import Body, Person, Post
 from signpost.dates import format_date
 
-CLERK = "Clerk"
+
+class Role(Enum):
+    """Whom a meeting's step waits for."""
+
+    CLERK = "Clerk"
+    CHAIR = "Chair"
+    DECISION_MAKER = "Decision-maker"
+    SECOND_OFFICER = "Second officer"
+    MEMBERS = "Members"
+    NEXT_MEETING = "Next meeting"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MeetingStep(Step):
+    role: Role
     # The tab of the meeting's page that it belongs to.
     tab: Tab
     # Whether that tab's own form does the job, so that it needs no other main button.
     is_inline: bool = False
-    # Whether the page's button marks the meeting as held, instead of linking to `url`.
-    marks_as_held: bool = False
     # The first day on which it is among its people's tasks, if it can wait.
     task_from: date | None = None
     # The name that similar tasks share, if the title has a number in it.
@@ -29,6 +38,10 @@ class MeetingStep(Step):
     # What it is about, if not the whole meeting.
     item_id: int | None = None
     decision_ids: tuple[int, ...] = ()
+
+    @property
+    def waits_for(self) -> str:
+        return self.role.value
 
     def is_task_for(self, person: Person, on: date) -> bool:
         has_begun = self.task_from is None or self.task_from <= on

@@ -12,14 +12,14 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance import permissions
-from governance.admin.action_views import registry as action_registry
 from governance.admin.dashboard.base import LOOK_AHEAD, LOOK_BACK
 from governance.admin.meetings.forms import get_scheduled_meetings
 from governance.admin.meetings.progress import Progress
 from governance.admin.meetings.steps import Step as Tab
 from governance.admin.meetings.steps import get_step_url
 from governance.admin.next_steps import meeting_minutes, meeting_sign_off
-from governance.admin.next_steps.meeting_step import CLERK, MeetingStep, get_ids, list_clerks
+from governance.admin.next_steps.jobs import Job
+from governance.admin.next_steps.meeting_step import MeetingStep, Role, get_ids, list_clerks
 from governance.decisions import sign_off
 from governance.decisions.actions import correct, record
 from governance.meetings import papers
@@ -85,8 +85,8 @@ def _iter_steps(progress: Progress, on: date) -> Iterator[MeetingStep]:
     clerks = list_clerks(meeting.body, on)
     # Each of the clerk's steps is a copy of this one.
     step = MeetingStep(
-        title="",
-        waits_for=CLERK,
+        job=Job.PREPARE_AGENDA,
+        role=Role.CLERK,
         people=get_ids(clerks),
         since=attendance.day_of(meeting),
         url=get_step_url(meeting, Tab.AGENDA),
@@ -114,37 +114,37 @@ def _iter_preparation(progress: Progress, step: MeetingStep) -> Iterator[Meeting
     if meeting.papers_published_at is None:
         first_issue = replace(step, due_on=papers.notice(meeting).due_on)
         if progress.lines:
-            yield _publish(meeting, first_issue, "Publish the papers")
+            yield _publish(meeting, first_issue, Job.PUBLISH_PAPERS)
         else:
-            yield replace(first_issue, title="Prepare the agenda", button="Add agenda item", is_inline=True)
+            yield replace(first_issue, job=Job.PREPARE_AGENDA, is_inline=True)
     elif progress.has_papers_to_publish:
         notice = papers.notice(meeting, at=timezone.now())
         supplement = replace(step, due_on=notice.due_on, detail=notice.sentence if notice.is_late else "")
-        yield _publish(meeting, supplement, "Publish the supplementary papers")
+        yield _publish(meeting, supplement, Job.PUBLISH_SUPPLEMENT)
     if progress.lines and papers.list_withheld(meeting):
-        yield replace(step, title="Replace a withheld paper", button="Replace paper", is_inline=True)
+        yield replace(step, job=Job.REPLACE_PAPER, is_inline=True)
 
 
 def _wait_to_meet(meeting: Meeting) -> MeetingStep:
     return MeetingStep(
-        title="Hold the meeting",
+        job=Job.HOLD_MEETING,
         detail="The agenda is published. Attendance is next, once the meeting starts.",
-        waits_for="Members",
+        role=Role.MEMBERS,
         due_on=attendance.day_of(meeting),
         url=get_step_url(meeting, Tab.AGENDA),
         tab=Tab.AGENDA,
     )
 
 
-def _publish(meeting: Meeting, step: MeetingStep, title: str) -> MeetingStep:
+def _publish(meeting: Meeting, step: MeetingStep, job: Job) -> MeetingStep:
     url = reverse("governance_admin:act", args=["meeting", meeting.pk, "publish"])
-    return replace(step, title=title, url=url, button="Publish agenda and papers")
+    return replace(step, job=job, url=url)
 
 
 def _iter_tabled_papers(progress: Progress, step: MeetingStep) -> Iterator[MeetingStep]:
     meeting = progress.meeting
     if meeting.state in HAS_MET and meeting.papers_published_at and progress.has_papers_to_publish:
-        yield _publish(meeting, step, "Publish the tabled papers")
+        yield _publish(meeting, step, Job.PUBLISH_TABLED_PAPERS)
 
 
 def _iter_items_to_move(meeting: Meeting, step: MeetingStep) -> Iterator[MeetingStep]:
@@ -154,9 +154,9 @@ def _iter_items_to_move(meeting: Meeting, step: MeetingStep) -> Iterator[Meeting
         name = "move-items" if get_scheduled_meetings(meeting.body).exists() else "move-items-to-new"
         yield replace(
             step,
-            title=f"Move the items of this {meeting.get_state_display().lower()} meeting",
+            job=Job.MOVE_ITEMS,
+            about=meeting.get_state_display().lower(),
             url=reverse("governance_admin:act", args=["meeting", meeting.pk, name]),
-            button=action_registry.ACTIONS["meeting"][name].label,
         )
 
 
@@ -172,10 +172,10 @@ def _iter_public_summaries(progress: Progress, clerks: list[Person], step: Meeti
         item = line.item
         summarise = replace(
             step,
-            title=f"Write the public summary of item {item.display_number}",
+            job=Job.WRITE_PUBLIC_SUMMARY,
+            about=f"item {item.display_number}",
             url=line.url,
             kind="Write public summaries",
-            button="Write public summary",
             tab=Tab.DECISIONS,
         )
         awaits_sign_off = not (line.decision.is_settled or line.is_queried)
@@ -197,16 +197,15 @@ def _iter_recording(progress: Progress, clerks: list[Person], step: MeetingStep)
     if progress.is_attendance_due:
         yield replace(
             step,
-            title="Record who attended, then the decisions",
+            job=Job.RECORD_ATTENDANCE,
             url=get_step_url(meeting, Tab.ATTENDANCE),
-            button="Record attendance",
             tab=Tab.ATTENDANCE,
             is_inline=True,
         )
     elif progress.to_record:
         yield _record_outcomes(progress, clerks, step)
     elif meeting.state in TO_COME:
-        yield replace(step, title="Record whether this meeting was held", button="Open meeting", marks_as_held=True)
+        yield replace(step, job=Job.MARK_AS_HELD)
 
 
 def _record_outcomes(progress: Progress, clerks: list[Person], step: MeetingStep) -> MeetingStep:
@@ -220,12 +219,19 @@ def _record_outcomes(progress: Progress, clerks: list[Person], step: MeetingStep
             if recorders:
                 first = line
                 break
-    number = first.item.display_number
-    title = f"Record the outcome of item {number}"
+    about = f"item {first.item.display_number}"
+    others = ""
     if len(lines) == 2:
-        title += " and one other"
+        others = " and one other"
     elif len(lines) > 2:
-        title += f" and {len(lines) - 1} others"
+        others = f" and {len(lines) - 1} others"
     step = replace(step, kind="Record the outcomes of meetings")
-    button = f"Record decision for item {number}"
-    return replace(step, title=title, people=get_ids(recorders), url=first.url, button=button, item_id=first.item.pk)
+    return replace(
+        step,
+        job=Job.RECORD_OUTCOME,
+        about=about,
+        others=others,
+        people=get_ids(recorders),
+        url=first.url,
+        item_id=first.item.pk,
+    )

@@ -6,6 +6,7 @@ from datetime import date, timedelta
 from django.urls import reverse
 
 from governance.admin.next_steps.edition_step import EditionStep, build_lead_step, link
+from governance.admin.next_steps.jobs import Job
 from governance.admin.plan.navigation import detail_url, get_next_plan_label
 from governance.models import Edition
 from governance.plan import selectors
@@ -23,19 +24,18 @@ def find_step(edition: Edition, today: date) -> EditionStep | None:
     detail = f"This plan {'ended' if has_ended else 'ends'} on {format_date(year.ends_on)}."
     if today < months_after(year.ends_on + timedelta(days=1), -_MONTHS_AHEAD):
         if year.is_annual and not (edition.review_due_on or edition.under_review_since):
-            return EditionStep(title="No action is needed", detail=detail)
+            return EditionStep(job=Job.NOTHING, detail=detail)
         return None
     if following := selectors.find_next_plan(year):
         links = [link("View the next plan", detail_url(following))]
-        return EditionStep(title="No action is needed", detail=f"{detail} The next one has been started.", links=links)
+        return EditionStep(job=Job.NOTHING, detail=f"{detail} The next one has been started.", links=links)
     if has_ended and not year.is_annual:  # it may have been a one-off
         detail += " The lead officer can start the next one from the plan’s page."
-        return EditionStep(title="No action is needed", detail=detail, links=[link("View the plan", detail_url(year))])
-    label = get_next_plan_label(year)
+        return EditionStep(job=Job.NOTHING, detail=detail, links=[link("View the plan", detail_url(year))])
     return replace(
-        build_lead_step(edition, today, label),
+        build_lead_step(edition, today, Job.START_NEXT_PLAN),
         due_on=year.ends_on,
         url=reverse("plan_admin:next", args=[year.pk]),
-        button=label,
+        about=get_next_plan_label(year),
         detail=f"{detail} The next one starts from its priorities and unfinished actions.",
     )

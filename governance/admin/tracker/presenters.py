@@ -5,8 +5,9 @@ from dataclasses import dataclass, field
 from datetime import date
 from typing import Any
 
+from governance.admin.next_steps.edition_step import EditionStep
 from governance.admin.next_steps.editions import get_step
-from governance.admin.next_steps.step import Step
+from governance.admin.next_steps.jobs import Job
 from governance.admin.record_urls import get_detail_url
 from governance.admin.tracker.routes import NextMeeting, Progress, get_progress
 from governance.documents.review_dates import Review
@@ -18,8 +19,8 @@ from governance.states import EditionState
 
 # Of a document's editions that are equally late, its row shows the first in this order.
 _TRACKED_STATES = (EditionState.IN_GOVERNANCE, EditionState.DRAFTING, EditionState.ADOPTED, EditionState.IN_FORCE)
-_NO_STEP = Step(title="")
-_PRIVATE_STEP = Step(title="Being considered in private")
+_NO_STEP = EditionStep(job=Job.UNTRACKED)
+_PRIVATE_STEP = EditionStep(job=Job.IN_PRIVATE)
 
 
 @dataclass(slots=True)
@@ -31,7 +32,7 @@ class Row:
     url: str
     stage: str
     route: Sequence[route_steps.Step] = ()
-    step: Step = _NO_STEP
+    step: EditionStep = _NO_STEP
     # The names of the people whose task the step is.
     names: str = ""
     days_late: int = 0

@@ -120,7 +120,7 @@ def test_a_query_goes_to_the_clerk_and_the_chair_is_asked_again_after_the_correc
 
     [email] = case.emails(case.board.clerk)
     assert TITLES[0] in email.subject
-    assert list_tasks(case.board.clerk) == ["Correct the record"]
+    assert list_tasks(case.board.clerk) == ["Answer the chair’s query"]
     assert (
         "&lt;two&gt;"
         in officers.signed_in(case.board.clerk, role="Governance officer").get(sign_off.get_url(wrong)).text
@@ -243,7 +243,7 @@ def test_the_public_summary_does_not_answer_a_query_and_is_not_typed_twice(case)
 
     correct.summarise_item_and_decision(agenda_item=item, public_summary="It was let.", by=clerk)
 
-    assert list_tasks(clerk) == ["Correct the record"]
+    assert list_tasks(clerk) == ["Answer the chair’s query"]
     queries.reply_to_queries(decision=decision, reply="It is right.", by=clerk)
     assert "Write the public summary of item 2" in [task.title for task in todo.get_tasks(clerk)]
     decision.refresh_from_db()

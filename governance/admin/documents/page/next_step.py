@@ -14,6 +14,7 @@ from governance.admin.documents.page.facts import EditionFacts
 from governance.admin.documents.page.task_list import DraftTask, find_due_task
 from governance.admin.next_steps import editions
 from governance.admin.next_steps.edition_step import EditionStep, link
+from governance.admin.next_steps.jobs import Job
 from governance.decisions import sign_off
 from governance.decisions.actions import confirm
 from governance.documents.drafting.selectors import get_returned_at
@@ -64,7 +65,7 @@ def get_next_step(facts: EditionFacts, tasks: list[DraftTask]) -> NextStep:
     """Return the reader's own step if they have one, or else the first."""
     steps = list(editions.iter_steps(facts, timezone.localdate()))
     step = next((each for each in steps if _is_own(facts, each)), steps[0])
-    meanwhile = {each.title: each for each in steps if each.waits_for and each.title != step.title}
+    meanwhile = {other.job: other for other in steps if other.waits_for and other.job is not step.job}
     shown = NextStep(step, step.detail, _list_actions(facts, step), step.links, list(meanwhile.values()))
     if facts.is_draft:
         return _add_draft_links(facts, shown, find_due_task(tasks))
@@ -74,9 +75,9 @@ def get_next_step(facts: EditionFacts, tasks: list[DraftTask]) -> NextStep:
         return _add_sign_off_links(facts, shown, step.subject)
     if facts.open_submission and external_meetings.is_waiting(facts.open_submission):
         return _add_external_links(facts, shown, facts.open_submission)
-    if "end-review" in step.actions and shown.main:
+    if step.job is Job.CLOSE_REVIEW and shown.main:
         url = reverse("governance_admin:edition-new", query={"document": facts.edition.document_id})
-        return replace(shown, links=[link("Start a new edition", url)])
+        return replace(shown, links=[link("Start a new version", url)])
     return shown
 
 
@@ -92,13 +93,15 @@ def _list_actions(facts: EditionFacts, step: EditionStep) -> list[AvailableActio
 
 
 def _add_draft_links(facts: EditionFacts, shown: NextStep, task: DraftTask) -> NextStep:
-    actions = [link(task.button, task.url)] if task.url and task.button else []
+    actions = shown.actions
+    if task.job and task.url and not actions:  # for an editor, whom no step names
+        actions = [link(task.job.button, task.url)]
     links = list(shown.links)
     if facts.is_lead:
         if facts.may_edit and (facts.text_errors or facts.referral):
             links.append(link("Import from Word", reverse("word:revise", args=[facts.edition.page_id])))
         if facts.workshop is None and any(stage.is_workshop for stage in facts.expected_stages):
-            links.append(link("Plan workshop", reverse("workshops_admin:plan", args=[facts.edition.pk])))
+            links.append(link("Complete workshop", reverse("workshops_admin:complete", args=[facts.edition.pk])))
         if facts.referral:
             links += facts.get_actions("resubmit")
         links += facts.get_actions("return-to-editor")
@@ -111,7 +114,11 @@ def _add_draft_links(facts: EditionFacts, shown: NextStep, task: DraftTask) -> N
 
 def _add_condition_status(facts: EditionFacts, shown: NextStep, condition: Condition) -> NextStep:
     progress = condition_presenters.get_next_step(condition, facts.by)
-    actions = [link(progress.label, progress.url)] if progress.url else shown.actions
+    actions = list(shown.actions)
+    if progress.url and progress.url != shown.step.url:
+        actions.append(link(progress.label, progress.url))
+    elif progress.url and not actions:
+        actions.append(link(shown.step.button, progress.url))
     links = list(shown.links)
     if facts.is_lead and condition.changes_text:
         links += facts.get_actions("return-to-editor")
@@ -119,9 +126,9 @@ def _add_condition_status(facts: EditionFacts, shown: NextStep, condition: Condi
 
 
 def _add_sign_off_links(facts: EditionFacts, shown: NextStep, decision: Decision) -> NextStep:
-    """Let a vice-chair confirm in the chair's place, and the clerk correct the sign-off of a condition."""
+    """Let a vice-chair confirm in the chair's place, and the clerk correct the finding on a condition."""
     if not get_blocking_errors(confirm.validate_confirmation, decision=decision, by=facts.by):
-        return replace(shown, actions=[link("Confirm decision", sign_off.get_url(decision))])
+        return replace(shown, actions=[link(Job.CONFIRM.button, sign_off.get_url(decision))])
     links = list(shown.links)
     for condition in Condition.objects.filter(discharge=decision):
         progress = condition_presenters.get_next_step(condition, facts.by)

@@ -9,6 +9,7 @@ from django.utils import timezone
 
 from governance.admin.documents import open_comments
 from governance.admin.documents.page.facts import EditionFacts, SharedFacts
+from governance.admin.next_steps.jobs import Job
 from governance.admin.record_urls import get_detail_url
 from governance.approvals.selectors import workshop_routes
 from governance.consultations.permissions import validate_shareable
@@ -19,8 +20,6 @@ from governance.plan.selectors import completed_earlier, priorities_with_latest_
 from governance.plan.target_checks import list_overtaken
 from signpost.dates import format_date
 from signpost.errors import error_codes
-
-_PEOPLE = "People involved"
 
 
 class Status(StrEnum):
@@ -41,13 +40,14 @@ class Status(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class DraftTask:
-    """A task has a `button` while it is due. The first such task is the page's next step."""
+    """A task has a `job` while it is due. The first such task is the page's next step."""
 
     title: str
     status: Status
     hint: str
     url: str = ""
-    button: str = ""
+    job: Job | None = None
+    is_about_people: bool = False
     circulate_url: str = ""
 
     @property
@@ -62,7 +62,8 @@ class DraftTask:
 def list_tasks(facts: SharedFacts) -> list[DraftTask]:
     """Return the tasks in order, with links to the forms that the user may fill in."""
     workshop = _workshop(facts)
-    for_lead = [workshop, _people(facts), _implications(facts), _papers(facts), _submit(facts, workshop)]
+    people = replace(_people(facts), is_about_people=True)
+    for_lead = [workshop, people, _implications(facts), _papers(facts), _submit(facts, workshop)]
     if facts.edition.document.kind == Document.Kind.SEF:
         for_lead.insert(0, _judgements(facts))
     elif facts.edition.document.kind == Document.Kind.JSNA:
@@ -80,7 +81,7 @@ def list_reader_tasks(facts: EditionFacts) -> list[DraftTask]:
     text, *later = list_tasks(facts)
     tasks = [text, *_comments(facts)]
     for task in later:
-        if task.title == _PEOPLE and _may_circulate(facts):
+        if task.is_about_people and _may_circulate(facts):
             url = reverse("circulations_admin:add", query={"edition": facts.edition.pk})
             tasks.append(replace(task, circulate_url=url))
         else:
@@ -90,7 +91,7 @@ def list_reader_tasks(facts: EditionFacts) -> list[DraftTask]:
 
 def find_due_task(tasks: list[DraftTask]) -> DraftTask:
     """Return the first task that can be done now, or else a planned workshop, or else the last."""
-    due = [task for task in tasks if task.button] or [task for task in tasks if task.status == Status.PLANNED]
+    due = [task for task in tasks if task.job] or [task for task in tasks if task.status == Status.PLANNED]
     return due[0] if due else tasks[-1]
 
 
@@ -104,14 +105,14 @@ def _text(facts: SharedFacts) -> DraftTask:
     problems = " ".join(facts.text_errors)
     if "no_priorities" in codes and facts.is_lead:
         url = reverse("plan_admin:year", args=[edition.plan_year.pk])
-        return DraftTask(title, Status.NEEDS_CHANGES, problems, url, "Add priorities")
+        return DraftTask(title, Status.NEEDS_CHANGES, problems, url, Job.ADD_PRIORITIES)
     if edition.page is None or "no_text" in codes:
-        return DraftTask(title, Status.NOT_STARTED, problems, url, "Write the text")
+        return DraftTask(title, Status.NOT_STARTED, problems, url, Job.WRITE_TEXT)
     if problems:
-        return DraftTask(title, Status.NEEDS_CHANGES, problems, url, "Edit text")
+        return DraftTask(title, Status.NEEDS_CHANGES, problems, url, Job.EDIT_TEXT)
     if facts.referral and facts.may_read and facts.draft.is_same:
         hint = "The text has not changed since it was referred back."
-        return DraftTask(title, Status.NEEDS_CHANGES, hint, url, "Edit text")
+        return DraftTask(title, Status.NEEDS_CHANGES, hint, url, Job.EDIT_TEXT)
     saved_on = timezone.localdate(edition.page.latest_revision_created_at)
     return DraftTask(title, Status.SAVED, f"Last saved on {format_date(saved_on)}.", url)
 
@@ -145,9 +146,9 @@ def _judgements(facts: SharedFacts) -> DraftTask:
     if not missing:
         return DraftTask(title, Status.SAVED, "Every criterion has a judgement. Check that each is up to date.", url)
     if not facts.edition.judgements.filter(is_removed=False).exists():
-        return DraftTask(title, Status.NOT_STARTED, "No criterion has been judged yet.", url, "Record judgements")
+        return DraftTask(title, Status.NOT_STARTED, "No criterion has been judged yet.", url, Job.RECORD_JUDGEMENTS)
     names = "; ".join(f"{criterion.number}. {criterion.title}" for criterion in missing)
-    return DraftTask(title, Status.IN_PROGRESS, f"Not judged: {names}.", url, "Record judgements")
+    return DraftTask(title, Status.IN_PROGRESS, f"Not judged: {names}.", url, Job.RECORD_JUDGEMENTS)
 
 
 def _findings(facts: SharedFacts) -> DraftTask:
@@ -159,7 +160,7 @@ def _findings(facts: SharedFacts) -> DraftTask:
 
 
 def _comments(facts: EditionFacts) -> list[DraftTask]:
-    """Return a task for each place with open comments. They have no button, because they never block submission."""
+    """Return a task for each place with open comments. They have no job, because they never block submission."""
     tasks = []
     for group in open_comments.list_groups(facts.edition, facts.request):
         count = len(group.comments)
@@ -175,24 +176,25 @@ def _may_circulate(facts: EditionFacts) -> bool:
 def _workshop(facts: SharedFacts) -> DraftTask:
     title = "Workshop"
     url = reverse("workshops_admin:complete", args=[facts.edition.pk])
+    plan_url = reverse("workshops_admin:plan", args=[facts.edition.pk])
     if workshop := facts.workshop:
         day = format_date(workshop.held_on)
         if workshop.is_completed:
             return DraftTask(title, Status.COMPLETED, f"Held on {day}.", url)
         hint = f"After the workshop on {day}, record who attended and what they agreed."
         if workshop.held_on > timezone.localdate():
-            return DraftTask(title, Status.PLANNED, hint, reverse("workshops_admin:plan", args=[facts.edition.pk]))
-        return DraftTask(title, Status.PLANNED, hint, url, "Complete workshop")
+            return DraftTask(title, Status.PLANNED, hint, plan_url)
+        return DraftTask(title, Status.PLANNED, hint, url, Job.COMPLETE_WORKSHOP)
     if any(stage.is_workshop for stage in facts.expected_stages):
-        hint = "Record who attended the workshop and the priorities that they agreed."
-        return DraftTask(title, Status.NOT_STARTED, hint, url, "Complete workshop")
+        hint = "Set its date and venue. Afterwards, record who attended and the priorities that they agreed."
+        return DraftTask(title, Status.NOT_STARTED, hint, plan_url, Job.PLAN_WORKSHOP)
     if workshop_routes().exists():
         return DraftTask(title, Status.OPTIONAL, "Only needed for an approval route that starts with one.", url)
     return DraftTask(title, Status.NOT_NEEDED, "No approval route starts with a workshop.")
 
 
 def _people(facts: SharedFacts) -> DraftTask:
-    title = _PEOPLE
+    title = "People involved"
     edition = facts.edition
     is_started = edition.engagements.filter(is_removed=False).exists()
     url = reverse("engagements_admin:add", args=[edition.pk], query={"next": get_detail_url(edition)})
@@ -206,7 +208,7 @@ def _people(facts: SharedFacts) -> DraftTask:
         return DraftTask(title, Status.IN_PROGRESS, hint, url)
     if facts.last_submission:  # It has already gone to a board without them.
         return DraftTask(title, Status.NOT_STARTED, hint, url)
-    return DraftTask(title, Status.NOT_STARTED, hint, url, "Log engagement")
+    return DraftTask(title, Status.NOT_STARTED, hint, url, Job.LOG_ENGAGEMENT)
 
 
 def _implications(facts: SharedFacts) -> DraftTask:
@@ -219,7 +221,7 @@ def _implications(facts: SharedFacts) -> DraftTask:
     if missing := [line.name for line in lines if line.is_missing]:
         status = Status.IN_PROGRESS if written else Status.NOT_STARTED
         hint = f"Needed before the agenda can be published: {'; '.join(missing)}."
-        return DraftTask(title, status, hint, url, "Add implications")
+        return DraftTask(title, status, hint, url, Job.ADD_IMPLICATIONS)
     if not written:
         return DraftTask(title, Status.OPTIONAL, f"You can add: {'; '.join(line.name for line in lines)}.", url)
     if not facts.draft.is_same or any(line.needs_review for line in lines):
@@ -256,4 +258,4 @@ def _submit(facts: SharedFacts, workshop: DraftTask) -> DraftTask:
     url = facts.get_url("submit")
     if workshop.status in (Status.NOT_STARTED, Status.PLANNED):
         return DraftTask(title, Status.NOT_READY, "Complete the workshop first, or choose a route without one.", url)
-    return DraftTask(title, Status.READY, "Submitting locks the text and sends it to the first board.", url, title)
+    return DraftTask(title, Status.READY, "Submitting locks the text and sends it to the first board.", url, Job.SUBMIT)

@@ -16,7 +16,7 @@ def rehearse(council):
     hand_over_board(council)
     submit(council)
     endorse(council)
-    drafts.check_step(council, TITLE, "Get a draft’s papers ready for its board")
+    drafts.check_step(council, TITLE, "Enter the date of the board’s meeting")
     send_with_wrong_date(council)
     drafts.check_step(council, TITLE, "Hold the meeting", is_task=False)
     council.move_to("2028-02-28 16:00")
@@ -66,7 +66,7 @@ def endorse(council):
 
 
 def send_with_wrong_date(council):
-    page = meetings.open_task(council, "lead", "Get a draft’s papers ready for its board", TITLE)
+    page = meetings.open_task(council, "lead", "Enter the date of the board’s meeting", TITLE)
     fill(page, {"Date of their meeting": "2028-03-28"})
     save(page, "Save date")
     follow(page.locator("a[href*=correct-date]"))

@@ -101,7 +101,7 @@ def approve_at_first_board(council, title, day):
 
 
 def approve_at_second_board(council, title, day):
-    page = meetings.open_task(council, "lead", "Get a draft’s papers ready for its board", title)
+    page = meetings.open_task(council, "lead", "Enter the date of the board’s meeting", title)
     fill(page, {"Date of their meeting": day})
     save(page, "Save date")
     council.move_to(f"{day} 16:00")

@@ -39,7 +39,7 @@ def rehearse(council):
     approve_minutes(council, first_meeting, second_meeting)
     drafts.check_step(council, TITLE, "Change the text")
     make_changes(council, "2027-06-14 10:00", REPORTING)
-    drafts.check_step(council, TITLE, "Accept or return changes", "chair")
+    drafts.check_step(council, TITLE, "Check the changes, then accept or return them", "chair")
     sign_off_changes(council, "chair", REPORTING)
     drafts.check_step(council, TITLE, "Add a draft to an agenda", "lead", is_task=False)
     defer(council)

@@ -92,7 +92,7 @@ def test_supplementary_papers_task(send_board, upcoming_meeting):
 def test_cancelled_meeting_task_lasts_until_items_are_moved(send_board, upcoming_meeting):
     status.cancel_meeting(meeting=upcoming_meeting, reason="Snow.", by=send_board.clerk)
     assert task_summaries(send_board.clerk) == [
-        ("Move items to a new meeting", "Move the items of this cancelled meeting")
+        ("Move items", "Move the items of this cancelled meeting")
     ]
 
     onto = schedule.schedule_meeting(
@@ -385,7 +385,7 @@ def test_a_call_in_is_due_from_the_clerk_until_it_is_answered(db):
         by=executive.clerk,
     )
 
-    assert ("Open call-in", "Decide whether this call-in is valid") in task_summaries(executive.clerk)
+    assert ("Decide on call-in", "Decide whether this call-in is valid") in task_summaries(executive.clerk)
 
     call_in_actions.refuse_call_in(call_in=call_in, reason="It names no ground.", by=executive.clerk)
     assert task_summaries(executive.clerk) == []
@@ -429,7 +429,7 @@ def test_the_next_step_says_that_there_is_no_clerk(send_board, submission):
 
     appointments.end(dated=clerk, on=timezone.localdate() - timedelta(days=1), by=making.BY)
 
-    assert "That body has no clerk" in describe_steps(submission.passage.edition)
+    assert "has no clerk" in describe_steps(submission.passage.edition)
 
 
 @pytest.mark.slow

@@ -154,7 +154,7 @@ def test_a_draft_with_no_deadline_is_never_late():
 def test_a_review_is_not_a_task_once_the_next_edition_is_submitted(cast):
     edition = approval_rounds.adopt(cast, approval_rounds.draft(cast))
     reviews.set_review(edition=edition, review_by=timezone.localdate(), by=cast.lead)
-    assert task_sentences(cast.lead) == ["Review the edition in force: Strategy 2026"]
+    assert task_sentences(cast.lead) == ["Review the document in force: Strategy 2026"]
 
     approval_rounds.submit(cast, approval_rounds.draft(cast, slug="2027"))
 

@@ -110,7 +110,7 @@ def test_approval_subject_to_a_change_comes_into_force(case, client):
 
     making.write(case.edition, "Every child is heard, and has transport.", author=case.lead)
     changed = send_changes.send_for_sign_off(decision=decision, by=case.lead)
-    assert list_tasks(case.clerk) == ["Arrange sign-off", "Add the minutes"]
+    assert list_tasks(case.clerk) == ["Arrange check", "Add the minutes"]
     submit_action(
         clerk,
         "condition",

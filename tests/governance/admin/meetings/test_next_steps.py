@@ -55,12 +55,12 @@ def test_the_meetings_page_and_the_home_page_agree_from_agenda_to_approved_minut
         decision = making.record(board, meeting.agenda.get())
         check("Confirm the decision", board.chair)
         queries.query_decisions(texts={decision: "We deferred it."}, by=board.chair, link=None)
-        check("Correct the record", board.clerk)
+        check("Answer the chair’s query", board.clerk)
         queries.reply_to_queries(decision=decision, reply="It is right.", by=board.clerk)
     with making.clock(starts_at + timedelta(days=20)):
         check("Confirm the decision", board.chair)
         assert {task.title for task in todo.get_tasks(board.clerk)} == {
-            "Chase an overdue sign-off",
+            "Chase an overdue confirmation",
             "Write the minutes",
         }
         making.settle(board, decision)

@@ -80,10 +80,10 @@ def test_pages_agree_from_a_referral_to_a_review(cast, edition):
     check(edition, "", cast.lead, is_task=False)
 
     reviews.set_review(edition=edition, review_by=timezone.localdate(), by=cast.lead)
-    check(edition, "Review the edition in force", cast.lead)
+    check(edition, "Review the document in force", cast.lead)
 
     reviews.begin_review(edition=edition, by=cast.lead)
-    check(edition, "Close the review or start a new edition", cast.lead)
+    check(edition, "Close the review or start a new version", cast.lead)
 
 
 def test_pages_agree_on_a_decision_to_confirm(cast, edition):
@@ -104,7 +104,7 @@ def test_pages_agree_on_a_condition(cast, edition):
 
     write(cast, edition, "Every child can travel.")
     send_changes.send_for_sign_off(decision=decision, by=cast.lead)
-    check(edition, "Accept or return changes", cast.chair)
+    check(edition, "Check the changes, then accept or return them", cast.chair)
 
 
 def test_a_step_is_cached(edition, django_assert_max_num_queries):

@@ -99,10 +99,10 @@ def test_each_officer_gets_the_next_task_and_the_amended_text_goes_forward(
     assert sign_off_url(decision, "review") in bodies.pop("chair@example.org")
     assert not bodies
     assert "Make the changes" not in tasks(cast.lead)
-    assert tasks(cast.chair)["Read the changes"] == sign_off_url(decision, "review")
-    assert "Arrange sign-off" not in tasks(cast.clerk)
+    assert tasks(cast.chair)["Check changes"] == sign_off_url(decision, "review")
+    assert "Arrange check" not in tasks(cast.clerk)
     with making.clock(timezone.now() + timedelta(days=8)):
-        assert tasks(cast.clerk)["Arrange sign-off"] == url
+        assert tasks(cast.clerk)["Arrange check"] == url
     assert "can travel to school.</ins>" in chair.get(url).text
     paper = WordDocument(BytesIO(clerk.get(f"{url}download/").content))
     assert paper.tables[0].rows[1].cells[2].text == CHANGED
@@ -163,7 +163,7 @@ def test_a_named_officer_returns_then_accepts_the_changes_without_the_clerk(cast
     client = officers.signed_in(director, role="Chair")
     decision = approve(cast, edition, discharging=Condition.Discharging.OFFICER, discharger=director)
     unchanged = send_changes.send_for_sign_off(decision=decision, by=cast.lead)
-    url = tasks(director)["Read the changes"]
+    url = tasks(director)["Check changes"]
     for answer, code in (("yes", "unchanged_reason_required"), ("no", "evidence_required")):
         assert client.post(url, {"version": unchanged.pk, "is_met": answer}).context["form"].has_error("comment", code)
 
@@ -204,7 +204,7 @@ def test_a_delegate_who_cannot_act_leaves_it_to_the_clerk(cast, edition, code):
     assert_rejected(code, delegate_actions.review_changes, by=director, **answer)
     assert_rejected("discharge_reserved_to_officer", delegate_actions.review_changes, by=cast.chair, **answer)
     assert not tasks(director)
-    assert "Arrange sign-off" in tasks(cast.clerk)
+    assert "Arrange check" in tasks(cast.clerk)
 
 
 def test_saving_the_editor_without_typing_is_not_a_change(cast, edition):

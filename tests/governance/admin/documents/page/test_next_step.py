@@ -70,7 +70,7 @@ def test_only_the_chair_is_asked_to_confirm(cast, clerk, edition):
 def test_a_draft_that_is_sent_back_is_revised_then_ruled_on(cast, lead, clerk, edition):
     approval_rounds.submit(cast, edition)
     approval_rounds.decide(cast, edition, outcome="referred_back")
-    assert read_step(lead, edition) == (LEAD, "Edit text")
+    assert read_step(lead, edition) == (LEAD, "Revise draft")
 
     draft = approval_rounds.page_of(edition)
     draft.body = approval_rounds.body_of("Every young person is heard.")
@@ -108,7 +108,7 @@ def test_a_decision_that_is_called_in(cast, edition):
     received = call_in.receive_call_in(
         decision=decision, received_at=timezone.now(), grounds="Costs.", signatories=signatories, by=cabinet.clerk
     )
-    assert read_step(clerk, edition) == (f"Waiting for the clerk of the {cabinet.body}", "Open call-in")
+    assert read_step(clerk, edition) == (f"Waiting for the clerk of the {cabinet.body}", "Decide on call-in")
 
     call_in.accept_call_in(call_in=received, by=cabinet.clerk)
     assert read_step(officers.of_role("Auditor"), edition) == ("Waiting for scrutiny to hear the call-in",)
