@@ -91,9 +91,7 @@ def test_supplementary_papers_task(send_board, upcoming_meeting):
 
 def test_cancelled_meeting_task_lasts_until_items_are_moved(send_board, upcoming_meeting):
     status.cancel_meeting(meeting=upcoming_meeting, reason="Snow.", by=send_board.clerk)
-    assert task_summaries(send_board.clerk) == [
-        ("Move items", "Move the items of this cancelled meeting")
-    ]
+    assert task_summaries(send_board.clerk) == [("Move items", "Move the items of this cancelled meeting")]
 
     onto = schedule.schedule_meeting(
         body=send_board.body, starts_at=timezone.now() + timedelta(days=60), by=send_board.clerk

@@ -52,8 +52,8 @@ def test_the_main_button_leads_through_each_task_to_submission(cast, lead, editi
     }
     assert "workshop-held_on" not in lead.get(tab(edition, "submit")).text
 
-    follow_main_button(lead, edition, held_on=timezone.localdate(), organisations="NHS", shared_priorities="Help")
     follow_main_button(lead, edition, held_on=timezone.localdate())
+    follow_main_button(lead, edition, held_on=timezone.localdate(), organisations="NHS", shared_priorities="Help")
     follow_main_button(lead, edition, group=StakeholderGroup.objects.first().pk, method="survey")
     follow_main_button(lead, edition, text="Gaps narrow.", signed_off_by_post="Director")
     assert read_statuses(lead, edition)["Implications"] == "In progress"
