@@ -48,7 +48,7 @@ def get_or_create_workflow(passage: Passage, tasks: list[BoardStageTask] | None 
 
 def _get_workflow_name(passage: Passage) -> str:
     """Use IDs only: titles and slugs can be withheld, and Wagtail shows the name in its reports."""
-    return f"Edition {passage.edition_id}, passage {passage.number}"
+    return f"Draft {passage.edition_id}, submission {passage.number}"
 
 
 def _get_or_create_tasks(passage: Passage) -> list[BoardStageTask]:

@@ -51,7 +51,7 @@ class DecisionAdmin(GovernanceModelAdmin):
     permission_helper_class = ReadOnlyPermissions
     history_view_enabled = False
     verbs = ("inspect",)
-    list_display = ("title", "body_name", "result", "decided", "status")
+    list_display = ("title", "board", "result", "decided", "status")
     ordering = ("-decided_on", "-pk")
     list_filter = ("body", "outcome", "decided_on")
     list_select_related = ("body", "confirmation", "replaced_by")
@@ -61,6 +61,10 @@ class DecisionAdmin(GovernanceModelAdmin):
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Decision]:
         return super().get_queryset(request).exclude_text_corrections().with_later_status()
+
+    @admin.display(description="Committee or board")
+    def board(self, decision: Decision) -> str:
+        return decision.body_name
 
     @admin.display(description="Outcome", ordering="outcome")
     def result(self, decision: Decision) -> str:

@@ -670,3 +670,12 @@ def test_removed_item_returns_to_work_programme(send_board):
         ).number
         == 1
     )
+
+
+def test_item_form_names_the_purpose_that_an_item_gets(send_board):
+    meeting = schedule_in(send_board, days=20)
+    offered = dict(AgendaItemForm(waiting=Submission.objects.none(), meeting=meeting).fields["purpose"].choices)
+
+    item = agenda_actions.list_item(meeting=meeting, title="Transport", by=send_board.clerk)
+
+    assert offered[""] == f"{item.get_purpose_display()}, unless it is a standing item"
