@@ -111,6 +111,7 @@ hooks.register("register_page_header_buttons", menu.edition_button)
 hooks.register("register_admin_menu_item", menu.delivery_menu)
 hooks.register("register_admin_menu_item", menu.coproduction_menu)
 hooks.register("register_admin_menu_item", menu.information_governance_menu)
+hooks.register("register_admin_menu_item", menu.set_up_menu)
 
 
 @hooks.register("construct_page_chooser_queryset")

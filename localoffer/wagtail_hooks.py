@@ -18,6 +18,7 @@ from localoffer.admin.menu import DataSharingSettings, DirectorySettings, Direct
 from localoffer.admin_base.saved_filters import SavedViewViewSet
 from localoffer.feedback.admin.comments import ACTIONS
 from localoffer.feedback.admin.safeguarding import AlertListView
+from localoffer.providers.admin.claims import ClaimViewSet
 from localoffer.reports.admin.annual_reports import ACTIONS as REPORT_ACTIONS
 from localoffer.shared_contacts import admin as shared_contacts_admin
 from signpost.home.tasks import TASKS_HOOK
@@ -69,4 +70,5 @@ def register_directory() -> list[object]:
         LocationChooserViewSet("choose_place"),
         ServiceChooserViewSet("choose_listing"),
         SavedViewViewSet(),
+        ClaimViewSet("claims"),
     ]

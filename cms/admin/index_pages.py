@@ -6,9 +6,9 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.urls import URLPattern, path
 from django.views.decorators.http import require_safe
-from wagtail.admin.menu import MenuItem, SubmenuMenuItem, admin_menu, reports_menu, settings_menu
+from wagtail.admin.menu import MenuItem, SubmenuMenuItem, reports_menu, settings_menu
 
-from cms.admin.role_menus import split_by_role
+from cms.admin.menu import list_more_items
 from governance.admin.base import build_breadcrumbs
 
 
@@ -32,9 +32,7 @@ def _show_settings(request: HttpRequest) -> HttpResponse:
 
 @require_safe
 def _show_more(request: HttpRequest) -> HttpResponse:
-    items = [item for item in admin_menu.registered_menu_items if item.is_shown(request)]
-    _, more = split_by_role(request, items)
-    return _render_index(request, "More", more)
+    return _render_index(request, "More", list_more_items(request))
 
 
 def _render_index(request: HttpRequest, title: str, items: list[MenuItem]) -> HttpResponse:

@@ -1,27 +1,37 @@
-"""Arrange the sidebar, and the sections of the Settings and Reports pages."""
+"""Arrange the sidebar, and the sections of the More, Settings and Reports pages."""
 
 from collections.abc import Callable
 
 from django.http import HttpRequest
 from django.urls import reverse
-from wagtail.admin.menu import Menu, MenuItem, SubmenuMenuItem
+from wagtail.admin.menu import Menu, MenuItem, SubmenuMenuItem, admin_menu
 
 from cms.admin.role_menus import split_by_role
 
 _INDEX_PAGES = {"reports": "reports-index", "settings": "settings-index"}
-MEDIA = ("images", "documents", "snippets", "forms")
+PAGES_AND_MEDIA = ("explorer", "images", "documents", "snippets", "forms")
 FOOTER_SETTINGS = ("footer-links", "accessibility-statement", "privacy-notice")
 ADVANCED_SETTINGS = ("sites", "locales", "collections", "workflows", "workflow-tasks", "officers")
 PAGE_REPORTS = ("locked-pages", "workflows", "workflow-tasks", "aging-pages", "page-types-usage")
 
 
 def arrange_main_menu(request: HttpRequest, items: list[MenuItem]) -> None:
-    sidebar, more = split_by_role(request, items)
-    items[:] = [_link_to_index_page(item) for item in sidebar if item.name != "help"]
-    _move_to_submenu(items, lambda item: item.name in MEDIA, "Media", icon="image", order=300)
+    sidebar, more = _split_main_menu(request, items)
+    items[:] = sidebar
     if more:
         items.append(MenuItem("More", reverse("more-index"), icon_name="dots-horizontal", order=10500))
     items.append(MenuItem("Help", reverse("help"), icon_name="help", order=11000))
+
+
+def list_more_items(request: HttpRequest) -> list[MenuItem]:
+    shown = [item for item in admin_menu.registered_menu_items if item.is_shown(request)]
+    _, more = _split_main_menu(request, shown)
+    _move_to_submenu(more, lambda item: item.name in PAGES_AND_MEDIA, "Pages and media", icon="image", order=300)
+    return more
+
+
+def _split_main_menu(request: HttpRequest, items: list[MenuItem]) -> tuple[list[MenuItem], list[MenuItem]]:
+    return split_by_role(request, [_link_to_index_page(item) for item in items if item.name != "help"])
 
 
 def _link_to_index_page(item: MenuItem) -> MenuItem:

@@ -1,69 +1,130 @@
-"""Choose the governance entries for each role's sidebar. The others that a user can open go on the More page."""
+"""Choose the entries for each role's sidebar. The others that a user can open go on the More page.
+
+Entries are identified by their URL names, so a label can be reworded freely.
+"""
+
+from collections.abc import Iterator
+from copy import copy
+from itertools import chain
+from operator import attrgetter
 
 from django.http import HttpRequest
+from django.urls import reverse
 from wagtail.admin.menu import Menu, MenuItem, SubmenuMenuItem
 
 from cms.home import roles
 from governance.admin.menu import STATUTORY_OFFICER_ENTRIES
 from governance.data_protection.actions.erase import OFFICERS
 
-_MENUS = {"Governance", "Delivery", "Co-production", "Information governance"}
-_PARTNERSHIP_WORK = {"Governance", "Delivery", "Co-production"}
-_DECIDING = {"Strategies and plans", "Meetings", "Decisions", "Scrutiny", "Action plan"}
-_OWN_WORK = {"Your papers", "Your actions", "My plan actions"}
+_TRACKER = "governance_admin:editions"
+_MEETINGS = "governance_admin:meetings"
+_DECISIONS = "governance_decisions_modeladmin_index"
+_SCRUTINY = "scrutiny_admin:index"
+_REGISTERS = "governance_admin:registers"
+_PLAN = "plan_admin:index"
+_BOARD_REPORTS = "governance_reports:index"
+_AUDIT_TRAIL = "governance_admin:ledger"
+_REDACTIONS = "governance_admin:register-withheld"
+_SUBJECT_ACCESS = "governance_admin:disclosure"
+_ALERT_BANNERS = "alert_banners:index"
 
-# The labels of whole menus, or of single entries.
-_EVERYDAY = {
-    "Lead officer": _PARTNERSHIP_WORK,
-    "Governance officer": _PARTNERSHIP_WORK,
-    "Scrutiny officer": {"Governance", "Action plan", "Evidence", "Board reports", "Indicators"},
-    "Chair": _DECIDING,
-    "Cabinet Member": _DECIDING,
-    "Monitoring officer": {"Governance", "Information governance"},
-    "Data protection officer": {"Information governance"},
-    "Auditor": _MENUS,
-    "Moderator": {"Held comments"},
-    "Board member": {*_OWN_WORK, "Private notes"},
+_APPROVALS = (_TRACKER, _MEETINGS, _DECISIONS)
+_MODERATION = ("service:index", "changes:index", "comment:index", "safeguarding-alerts")
+_OWN_WORK = ("governance_admin:own-papers", "plan_admin:my-actions")
+_FOR_EVERY_ROLE = ("reports-index", "settings-index")
+
+# What each role uses in an ordinary month.
+_EVERYDAY: dict[str, tuple[str, ...]] = {
+    "Lead officer": (
+        *_APPROVALS,
+        "coproduction_admin:index",
+        _PLAN,
+        "rounds_admin:index",
+        "evidence_admin:index",
+        _BOARD_REPORTS,
+        "indicators_admin:index",
+    ),
+    "Governance officer": (*_APPROVALS, _SCRUTINY, _REGISTERS, _PLAN, _BOARD_REPORTS),
+    "Scrutiny officer": (_MEETINGS, _DECISIONS, _SCRUTINY, _REGISTERS),
+    "Editor": (
+        *_MODERATION,
+        "wagtailadmin_explore_root",
+        "guides:index",
+        "reviews:overview",
+        "imports:index",
+        _ALERT_BANNERS,
+    ),
+    "Moderator": (*_MODERATION, "consultations_admin:held"),
+    "Administrator": (_ALERT_BANNERS,),
+    "Chair": (*_APPROVALS, _PLAN),
+    "Cabinet Member": (*_APPROVALS, _SCRUTINY, _PLAN),
+    "Monitoring officer": (_MEETINGS, _DECISIONS, _AUDIT_TRAIL, _SUBJECT_ACCESS, _REDACTIONS),
+    "Data protection officer": (_SUBJECT_ACCESS, "governance_admin:register-erasures", "governance_admin:disposal"),
+    "Auditor": (*_APPROVALS, _REGISTERS, _PLAN, _AUDIT_TRAIL, _REDACTIONS),
+    "Board member": (*_OWN_WORK, "rounds_admin:notes"),
     "Action owner": _OWN_WORK,
     "Responder": _OWN_WORK,
 }
 
 
 def split_by_role(request: HttpRequest, items: list[MenuItem]) -> tuple[list[MenuItem], list[MenuItem]]:
-    """Return the main menu's items for the sidebar, and those for the More page."""
+    """Return the main menu's items for the sidebar, which has two levels, and those for the More page."""
+    everyday_urls = _get_everyday_urls(request)
     sidebar = []
-    more = []
     for item in items:
-        if item.label not in _MENUS or not isinstance(item, SubmenuMenuItem):
-            sidebar.append(item)
-            continue
-        labels = _get_everyday_labels(request)
-        entries = _list_usable_entries(request, item)
-        if everyday := [entry for entry in entries if item.label in labels or entry.label in labels]:
-            sidebar.append(_copy_submenu(item, everyday))
-        if rare := [entry for entry in entries if entry not in everyday]:
-            more.append(_copy_submenu(item, rare))
-    return sidebar, more
+        entries = [entry for entry in _walk_entries(request, [item]) if entry.url in everyday_urls]
+        if len(entries) == 1:
+            sidebar.append(_copy_with_order(entries[0], item.order))
+        elif entries:
+            sidebar.append(_copy_submenu(item, entries))
+    return sidebar, _exclude_urls(request, items, everyday_urls)
 
 
-def _get_everyday_labels(request: HttpRequest) -> set[str]:
+def _get_everyday_urls(request: HttpRequest) -> set[str]:
     user = request.user
     if user.is_superuser or roles.has_custom_group(user):
-        return _MENUS
-    labels: set[str] = set()
-    for role in [*roles.get_roles(user), *roles.get_post_roles(user)]:
-        labels.update(_EVERYDAY.get(role, ()))
-    return labels
+        held = list(_EVERYDAY)
+    else:
+        held = [*roles.get_roles(user), *roles.get_post_roles(user)]
+    names = chain(_FOR_EVERY_ROLE, *(_EVERYDAY.get(role, ()) for role in held))
+    return {reverse(name) for name in set(names)}
+
+
+def _walk_entries(request: HttpRequest, items: list[MenuItem]) -> Iterator[MenuItem]:
+    for item in items:
+        if isinstance(item, SubmenuMenuItem):
+            yield from _walk_entries(request, _list_usable_entries(request, item))
+        else:
+            yield item
+
+
+def _exclude_urls(request: HttpRequest, items: list[MenuItem], urls: set[str]) -> list[MenuItem]:
+    """Return the other entries in their submenus, which the More page shows as headings."""
+    remaining = []
+    for item in items:
+        if not isinstance(item, SubmenuMenuItem):
+            if item.url not in urls:
+                remaining.append(item)
+        elif entries := _exclude_urls(request, _list_usable_entries(request, item), urls):
+            remaining.append(_copy_submenu(item, entries))
+    return remaining
 
 
 def _list_usable_entries(request: HttpRequest, submenu: SubmenuMenuItem) -> list[MenuItem]:
-    entries: list[MenuItem] = submenu.menu.menu_items_for_request(request)
+    entries: list[MenuItem] = sorted(submenu.menu.menu_items_for_request(request), key=attrgetter("order"))
     if roles.get_current_posts(request.user).isdisjoint(OFFICERS):
-        return [entry for entry in entries if entry.label not in STATUTORY_OFFICER_ENTRIES]
+        refused = {reverse(name) for name in STATUTORY_OFFICER_ENTRIES}
+        return [entry for entry in entries if entry.url not in refused]
     return entries
 
 
-def _copy_submenu(submenu: SubmenuMenuItem, entries: list[MenuItem]) -> SubmenuMenuItem:
-    """Leave the registered submenu unchanged, because every request shares it."""
+def _copy_with_order(entry: MenuItem, order: int) -> MenuItem:
+    """Leave the registered entry unchanged, because every request shares it."""
+    moved = copy(entry)
+    moved.order = order
+    return moved
+
+
+def _copy_submenu(submenu: MenuItem, entries: list[MenuItem]) -> SubmenuMenuItem:
     menu = Menu(items=entries)
     return SubmenuMenuItem(submenu.label, menu, name=submenu.name, icon_name=submenu.icon_name, order=submenu.order)

@@ -42,7 +42,7 @@ class AlertBannerViewSet(ModelViewSet):
     model = AlertBanner
     icon = "warning"
     menu_label = "Alert banners"
-    menu_hook = "register_feedback_menu_item"
+    menu_hook = "register_local_offer_menu_item"
     copy_view_enabled = False
     list_display = [
         "message",

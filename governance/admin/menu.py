@@ -22,9 +22,14 @@ GOVERNANCE = (
     ("Decisions", "governance_decisions_modeladmin_index", "clipboard-list"),
     ("Scrutiny", "scrutiny_admin:index", "help"),
     ("Registers", "governance_admin:registers", "list-ul"),
+    ("Review dates", "governance_admin:register-reviews", "date"),
+    ("Export decisions", "governance_admin:register-decisions", "download"),
+)
+SET_UP: tuple[tuple[str, str, str], ...] = (
     ("Committees and boards", "governance_bodies_modeladmin_index", "group"),
     ("People", "governance_people_modeladmin_index", "user"),
     ("Approval routes", "governance_routes_modeladmin_index", "arrow-right-full"),
+    ("Stakeholder groups", "groups_admin:index", "group"),
 )
 DELIVERY: tuple[tuple[str, str, str], ...] = (
     ("Action plan", "plan_admin:index", "tasks"),
@@ -33,10 +38,7 @@ DELIVERY: tuple[tuple[str, str, str], ...] = (
     ("Board reports", "governance_reports:index", "doc-full"),
     ("Indicators", "indicators_admin:index", "table"),
 )
-COPRODUCTION: tuple[tuple[str, str, str], ...] = (
-    ("Drafts and comments", "coproduction_admin:index", "comment"),
-    ("Stakeholder groups", "groups_admin:index", "group"),
-)
+COPRODUCTION: tuple[tuple[str, str, str], ...] = (("Drafts and comments", "coproduction_admin:index", "comment"),)
 INFORMATION_GOVERNANCE: tuple[tuple[str, str, str], ...] = (
     ("Audit trail", "governance_admin:ledger", "history"),
     ("Subject access search", "governance_admin:disclosure", "search"),
@@ -44,10 +46,10 @@ INFORMATION_GOVERNANCE: tuple[tuple[str, str, str], ...] = (
     ("Erasure requests", "governance_admin:register-erasures", "bin"),
     ("Legal holds", "governance_admin:register-holds", "lock"),
     ("Retention and disposal", "governance_admin:disposal", "time"),
-    ("Two-role permissions", "governance_admin:register-overrides", "warning"),
+    ("Separation of duties exceptions", "governance_admin:register-overrides", "warning"),
 )
 # These need the post of monitoring officer or data protection officer, which no role gives.
-STATUTORY_OFFICER_ENTRIES = ("Subject access search", "Retention and disposal")
+STATUTORY_OFFICER_ENTRIES = ("governance_admin:disclosure", "governance_admin:disposal")
 
 
 class OwnPapersMenuItem(MenuItem):
@@ -96,6 +98,10 @@ def coproduction_menu() -> SubmenuMenuItem:
 def information_governance_menu() -> SubmenuMenuItem:
     menu = Menu(items=_items(INFORMATION_GOVERNANCE))
     return SubmenuMenuItem("Information governance", menu, name="information-governance", icon_name="lock", order=153)
+
+
+def set_up_menu() -> SubmenuMenuItem:
+    return SubmenuMenuItem("Set-up", Menu(items=_items(SET_UP)), name="set-up", icon_name="cogs", order=130)
 
 
 def _items(entries: tuple[tuple[str, str, str], ...]) -> list[MenuItem]:

@@ -21,7 +21,6 @@ from localoffer.imports.admin.viewset import ImportViewSet
 from localoffer.imports.source_admin import SourceViewSet, TermMappingViewSet
 from localoffer.print_packs.admin import PaperRequestViewSet
 from localoffer.providers.admin.changes import ChangeRuleViewSet, ChangeViewSet
-from localoffer.providers.admin.claims import ClaimViewSet
 from localoffer.providers.admin.providers import ProviderViewSet
 from localoffer.reports.admin.annual_reports import AnnualReportViewSet, ConsultedGroupViewSet, OfferReviewViewSet
 from localoffer.reports.admin.short_breaks import ShortBreaksViewSet
@@ -33,29 +32,9 @@ from localoffer.webhooks.admin import WebhookMessageViewSet, WebhookViewSet
 
 
 class Submenu(ViewSetGroup):
+    """A heading on the More page."""
+
     add_to_admin_menu = False
-
-
-class FeedbackMenu(Submenu):
-    menu_label = "Comments and alerts"
-    menu_icon = "comment"
-    submenu_hook = "register_feedback_menu_item"  # the cms app adds "Alert banners"
-    items = (CommentViewSet("comment"), PaperRequestViewSet("paper"))
-
-    def get_submenu_items(self) -> list[MenuItem]:
-        alerts = AlertMenuItem("Safeguarding alerts", reverse("safeguarding-alerts"), icon_name="warning", order=0)
-        return [alerts, *super().get_submenu_items()]
-
-
-class ProvidersMenu(Submenu):
-    menu_label = "Providers"
-    menu_icon = "user"
-    items = (
-        ChangeViewSet("changes"),
-        ClaimViewSet("claims"),
-        ProviderViewSet("providers"),
-        ReviewViewSet("reviews"),
-    )
 
 
 class DirectoryDataMenu(Submenu):
@@ -83,17 +62,24 @@ class DirectoryViewSetGroup(ViewSetGroup):
     menu_label = "Local Offer"
     menu_icon = "list-ul"
     menu_order = 140
-    # The search app adds "Crisis contacts" through this hook.
+    # Other apps add "Alert banners" and "Crisis contacts" through this hook.
     submenu_hook = "register_local_offer_menu_item"
     items = (
         ServiceViewSet,
         GuideListingViewSet("guides"),
+        ChangeViewSet("changes"),
+        CommentViewSet("comment"),
+        ReviewViewSet("reviews"),
         ImportViewSet("imports"),
-        FeedbackMenu,
-        ProvidersMenu,
+        ProviderViewSet("providers"),
+        PaperRequestViewSet("paper"),
         DirectoryDataMenu,
         StatutoryReportsMenu,
     )
+
+    def get_submenu_items(self) -> list[MenuItem]:
+        alerts = AlertMenuItem("Safeguarding alerts", reverse("safeguarding-alerts"), icon_name="warning", order=0)
+        return [alerts, *super().get_submenu_items()]
 
 
 class DirectorySettings(ViewSetGroup):

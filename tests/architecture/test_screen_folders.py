@@ -30,7 +30,7 @@ def test_the_manual_maps_every_folder():
 
 
 def test_the_manual_maps_every_menu_entry():
-    entries = (*menu.GOVERNANCE, *menu.DELIVERY, *menu.COPRODUCTION, *menu.INFORMATION_GOVERNANCE)
+    entries = (*menu.GOVERNANCE, *menu.SET_UP, *menu.DELIVERY, *menu.COPRODUCTION, *menu.INFORMATION_GOVERNANCE)
     table = _read_map()
 
     assert [label for label, _, _ in entries if label not in table] == []

@@ -111,7 +111,7 @@ def test_scorecard(live_demonstration: str, desktop: Page, save: Save) -> None:
 
 def test_editors(sign_in: SignIn, save: Save) -> None:
     editor = sign_in("editor")
-    menu(editor, "Local Offer > Statutory duties > Coverage checklist")
+    menu(editor, "More > Statutory duties > Coverage checklist")
     save("coverage.png", crop(editor.get_by_text("Covered:"), editor.locator("main table")))
 
     visit(editor, f"/admin/pages/add/cms/standardpage/{HomePage.objects.first().pk}/")
@@ -183,7 +183,7 @@ def test_tracker(sign_in: SignIn, save: Save) -> None:
 
 def test_moderators(sign_in: SignIn, save: Save) -> None:
     moderator = sign_in("moderator")
-    open_entry(moderator, "Local Offer > Providers > Changes to moderate", "Quiet swim")
+    open_entry(moderator, "Local Offer > Changes to moderate", "Quiet swim")
     save("change-request.png", crop(moderator.locator(".import-row h2").last, control(moderator, "Save decisions")))
 
 

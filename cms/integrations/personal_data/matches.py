@@ -138,8 +138,7 @@ def _find_reports(names: Collection[str], period: tuple[date, date]) -> Iterator
                 says=f"{report}, version {report.version}: {'; '.join(texts)}",
                 url=report.get_absolute_url(),
                 removal=(
-                    "Ask for a correction that withholds earlier versions, "
-                    "in Local Offer > Statutory duties > Annual reports."
+                    "Ask for a correction that withholds earlier versions, in More > Statutory duties > Annual reports."
                 ),
             )
 

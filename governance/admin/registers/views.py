@@ -43,11 +43,10 @@ REGISTERS = (
     LEGAL_HOLDS,
 )
 
-# The sections of the index page. The other registers are in the Information governance menu.
+# The sections of the index page. The other registers have their own menu entries.
 SECTIONS = {
-    "Planning ahead": ("forward-plan", "work-programme", "reviews"),
-    "Decisions and scrutiny": ("decisions", "call-ins"),
-    "Follow-up": ("actions", "conditions"),
+    "Planning ahead": ("forward-plan", "work-programme"),
+    "After a decision": ("actions", "conditions", "call-ins"),
 }
 
 

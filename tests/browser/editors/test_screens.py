@@ -70,16 +70,15 @@ def test_every_listing_form_section_is_accessible(editor: Page) -> None:
     assert_usable_at_every_size(editor)
 
 
-def test_the_nested_menus_are_accessible(editor: Page) -> None:
+def test_a_submenu_is_accessible(editor: Page) -> None:
     editor.set_viewport_size(SIZES["desktop"])
     visit(editor, "/admin/")
     editor.get_by_role("button", name="Local Offer", exact=True).click()
-    editor.get_by_role("button", name="Directory data").click()
     editor.wait_for_function("() => document.getAnimations().length === 0")
 
     checks.assert_accessible(editor, but=checks.WAGTAIL_MINIMAP)
-    editor.get_by_role("link", name="Venues", exact=True).click()
-    editor.wait_for_url("**/admin/location/")
+    editor.get_by_role("link", name="Imports", exact=True).click()
+    editor.wait_for_url("**/admin/imports/")
 
 
 def assert_usable_at_every_size(page: Page) -> None:

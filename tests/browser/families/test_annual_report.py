@@ -17,8 +17,7 @@ def test_publish_and_read_annual_report(live_demonstration: str, open_page: Call
 
     # The editor
     editor.goto("/admin/")
-    editor.get_by_role("button", name="Local Offer").click()
-    editor.get_by_role("button", name="Statutory duties").click()
+    follow(editor.get_by_role("link", name="More", exact=True))
     follow(editor.get_by_role("link", name="Annual reports"))
     checks.assert_accessible(editor)
     take_screenshot(editor, "annual-reports-admin")

@@ -9,16 +9,19 @@ from tests.browser.support.navigation import follow
 
 
 def menu(page, path):
-    """Open an admin menu entry, such as “Governance > Meetings”."""
+    """Open an admin menu entry, such as “Governance > Meetings”. Look under More if the role's sidebar lacks it."""
     *parents, entry = path.split(" > ")
     sidebar = page.locator("#wagtail-sidebar")
-    if parents and parents[0] in ("Reports", "Settings", "More"):
-        follow(sidebar.get_by_role("link", name=parents[0], exact=True))
+    sidebar.get_by_role("link", name="Help", exact=True).wait_for()
+    link = sidebar.get_by_role("link", name=entry, exact=True, include_hidden=True)
+    if not link.count():
+        index_page = parents[0] if parents and parents[0] in ("Reports", "Settings") else "More"
+        follow(sidebar.get_by_role("link", name=index_page, exact=True))
         follow(control(page, entry))
         return
-    for parent in parents:
-        sidebar.get_by_role("button", name=parent, exact=True).click()
-    follow(sidebar.get_by_role("link", name=entry, exact=True).last)
+    if not link.is_visible():
+        sidebar.get_by_role("button", name=parents[0], exact=True).click()
+    follow(link)
 
 
 def open_tab(page, name):

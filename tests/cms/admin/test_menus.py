@@ -4,9 +4,12 @@ import pytest
 from django.contrib.auth import get_user_model
 from django.contrib.auth.models import Group
 from django.test import Client
+from django.urls import reverse
 from django.utils.text import slugify
+from wagtail.admin.menu import SubmenuMenuItem, admin_menu
 
 from cms.accounts.groups import ROLES
+from governance.admin.menu import STATUTORY_OFFICER_ENTRIES
 from governance.models import Post
 from tests.cms.admin.support import read_links, read_sidebar
 from tests.factories import governance as making
@@ -32,6 +35,19 @@ def list_under(paths, parent):
     return [label for above, _, label in parts if above == parent]
 
 
+def list_registered_urls(request, items):
+    """Return the URLs of the entries that the user may see, before they are divided by role."""
+    urls = set()
+    for item in items:
+        if item.name == "help" or not item.is_shown(request):
+            continue
+        if isinstance(item, SubmenuMenuItem):
+            urls |= list_registered_urls(request, item.menu.menu_items_for_request(request))
+        else:
+            urls.add(item.url)
+    return urls
+
+
 def is_refused(client, url):
     response = client.get(url, follow=True)
     if response.status_code != 200 or response.request["PATH_INFO"] == "/admin/":
@@ -47,7 +63,10 @@ def test_no_menu_has_more_than_nine_entries_besides_help(role):
     assert [parent for parent in ["", *sidebar] if len(list_under(sidebar, parent)) > MAX_ENTRIES] == []
 
 
-@pytest.mark.parametrize(("role", "limit"), [("Chair", 10), ("Cabinet Member", 10), ("Editor", 30)])
+@pytest.mark.parametrize(
+    ("role", "limit"),
+    [("Chair", 8), ("Cabinet Member", 9), ("Editor", 13), ("Lead officer", 14), ("Governance officer", 13)],
+)
 def test_the_whole_sidebar_is_short(role, limit):
     assert len(read_sidebar(sign_in(role))) <= limit
 
@@ -63,39 +82,68 @@ def test_no_entry_refuses_its_user(role):
 @pytest.mark.parametrize("post", [Post.MONITORING_OFFICER, Post.DATA_PROTECTION_OFFICER])
 def test_a_post_adds_its_entries_to_those_of_the_role(post):
     client = officers.signed_in(making.council_officer(post), role="Chair")
-    sidebar = read_sidebar(client)
+    links = read_links(client)
 
-    for label in ("Subject access search", "Retention and disposal"):
-        assert not is_refused(client, sidebar[f"Information governance > {label}"])
+    assert "Information governance > Subject access search" in links
+    for url in map(reverse, STATUTORY_OFFICER_ENTRIES):
+        assert url in links.values()
+        assert not is_refused(client, url)
 
 
-@pytest.mark.parametrize("role", ["Chair", "Governance officer", "Data protection officer"])
-def test_a_custom_group_gets_in_its_sidebar_what_a_role_finds_under_more(role):
+@pytest.mark.parametrize("role", EVERY_ROLE)
+def test_every_entry_is_in_the_sidebar_or_on_an_index_page(role):
+    client = sign_in(role)
+    request = client.get("/admin/more/").wsgi_request
+    registered = list_registered_urls(request, admin_menu.registered_menu_items)
+    need_a_post = {reverse(name) for name in STATUTORY_OFFICER_ENTRIES}
+
+    assert registered
+    assert registered - need_a_post <= set(read_links(client).values())
+
+
+@pytest.mark.parametrize("role", EVERY_ROLE)
+def test_the_sidebar_has_no_third_level_and_no_submenu_of_one(role):
+    sidebar = read_sidebar(sign_in(role))
+    submenus = [path for path, url in sidebar.items() if not url]
+
+    assert [path for path in submenus if " > " in path or len(list_under(sidebar, path)) < 2] == []
+
+
+def test_set_up_comes_first_under_more():
+    more = [path for path in read_links(sign_in("Governance officer")) if path.startswith("More > ")]
+
+    assert list_under(more[:4], "More > Set-up") == [
+        "Committees and boards",
+        "People",
+        "Approval routes",
+        "Stakeholder groups",
+    ]
+
+
+def test_a_custom_group_gets_the_everyday_entries_of_every_role():
     Group.objects.create(name="Ours")
-    full = read_links(sign_in(role, "Ours"))
-    short = read_links(sign_in(role))
-    del short["More"]
 
-    assert {path.removeprefix("More > "): url for path, url in short.items()} == full
+    assert "Delivery > Indicators" not in read_sidebar(sign_in("Chair"))
+    assert "Delivery > Indicators" in read_sidebar(sign_in("Chair", "Ours"))
 
 
 @pytest.mark.parametrize("other", ["Editor", "Moderator", "Data protection officer"])
 def test_someone_with_two_roles_gets_both_sidebars(other):
     separate = read_sidebar(sign_in("Chair")) | read_sidebar(sign_in(other))
 
-    assert read_sidebar(sign_in("Chair", other)) == separate
+    assert set(read_sidebar(sign_in("Chair", other)).values()) == set(separate.values())
 
 
 def test_scrutiny_is_under_governance():
     assert "Governance > Scrutiny" in read_sidebar(sign_in("Cabinet Member"))
 
 
-def test_an_editor_finds_imports_in_the_sidebar_and_rare_screens_under_settings():
+def test_an_editor_finds_imports_in_the_sidebar_and_rare_screens_under_more_or_settings():
     links = read_links(sign_in("Editor"))
 
-    assert list_under(links, "Media") == ["Images", "Documents"]
-    assert list_under(links, "Local Offer") == ["Listings", "Guides", "Imports", "Crisis contacts"]
-    assert "Local Offer > Comments and alerts > Alert banners" in links
+    assert {"Local Offer > Imports", "Local Offer > Listing reviews"} <= links.keys()
+    assert list_under(links, "More > Pages and media") == ["Images", "Documents"]
+    assert "More > Statutory duties > Annual reports" in links
     assert list_under(links, "Settings > Import settings") == ["Sources", "Import mappings", "Check times and access"]
     assert list_under(links, "Settings > Search") == [
         "Synonyms",
@@ -113,6 +161,5 @@ def test_an_editor_finds_imports_in_the_sidebar_and_rare_screens_under_settings(
 def test_submenus_show_only_what_the_role_can_open():
     sidebar = read_sidebar(sign_in("Moderator"))
 
-    assert list_under(sidebar, "Local Offer") == ["Listings", "Comments and alerts", "Providers"]
-    assert list_under(sidebar, "Local Offer > Comments and alerts") == ["Safeguarding alerts", "Comments"]
-    assert "Media" not in sidebar
+    assert list_under(sidebar, "") == ["Local Offer", "Held comments", "More", "Help"]
+    assert list_under(sidebar, "Local Offer") == ["Safeguarding alerts", "Listings", "Changes to moderate", "Comments"]

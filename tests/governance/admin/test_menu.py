@@ -10,10 +10,10 @@ from tests.governance.support import officers
 pytestmark = pytest.mark.django_db
 
 
-def test_each_register_is_in_either_the_index_or_the_information_governance_menu(clerk):
+def test_each_register_is_in_either_the_index_or_a_menu(clerk):
     index = clerk.get(reverse("governance_admin:registers")).context["sections"]
     in_index = {url for section in index.values() for _, url, _ in section}
-    in_menu = {reverse(name) for _, name, _ in menu.INFORMATION_GOVERNANCE}
+    in_menu = {reverse(name) for _, name, _ in (*menu.GOVERNANCE, *menu.INFORMATION_GOVERNANCE)}
 
     assert in_index.isdisjoint(in_menu)
     assert in_index | in_menu >= {reverse(f"governance_admin:register-{each.word}") for each in REGISTERS}

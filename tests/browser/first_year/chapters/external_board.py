@@ -114,7 +114,7 @@ def read_emails(council):
 
 def open_board(council, name):
     page = council.sign_in("clerk")
-    menu(page, "Governance > Committees and boards")
+    menu(page, "More > Committees and boards")
     select(page, name)
     return page
 

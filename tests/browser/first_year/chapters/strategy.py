@@ -102,7 +102,7 @@ def circulate(council):
 
 def consult(council):
     page = council.sign_in("lead")
-    menu(page, "Co-production > Drafts and comments")
+    menu(page, "Drafts and comments")
     follow(page.get_by_role("link", name=TITLE).first)
     select(page, "Consult the public")
     fill(page, {"Title": CONSULTATION, "Introduction": "Are these the right priorities?"})

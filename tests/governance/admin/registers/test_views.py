@@ -39,7 +39,8 @@ def test_every_register_lists_filters_and_exports(cast, decision, register):
     assert listed.status_code == filtered.status_code == 200
     assert next(csv.reader(StringIO(table))) == list(register.columns.values())
     assert [cell.value for cell in next(sheet.active.iter_rows())] == list(register.columns.values())
-    assert register_url(register.word) in officers.text(auditor.get(reverse("governance_admin:registers")))
+    indexes = [auditor.get(reverse(name)) for name in ("governance_admin:registers", "more-index")]
+    assert any(register_url(register.word) in index.text for index in indexes)
 
 
 def test_excel_export_strips_control_characters(cast):
