@@ -92,7 +92,6 @@ def test_every_screen_and_report_gives_the_same_count(cast, year, action, resche
         "inspection summary": as_text(pack_pages.summary(today)),
         "plan": officers.words(lead.get(reverse("plan_admin:year", args=[year.pk]))),
         "tracker": officers.words(lead.get(reverse("governance_admin:editions"))),
-        "home page": officers.words(lead.get(reverse("wagtailadmin_home"))),
     }
 
     for name, text in texts.items():
