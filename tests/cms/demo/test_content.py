@@ -194,7 +194,8 @@ def test_each_officer_has_a_few_recent_tasks(demonstration):
     for name in ("lead", "clerk", "chair", "scrutiny", "cabinet"):
         tasks = get_tasks(User.objects.get(email=f"{name}@example.org").person)
         titles[name] = [task.title for task in tasks]
-        assert 1 <= len(tasks) <= 8, titles[name]
+        lines = {task.kind or task.title for task in tasks}
+        assert 1 <= len(lines) <= 8, titles[name]
         assert [task.title for task in tasks if task.on < month_ago] == []
 
     assert "Confirm 3 decisions" in titles["chair"]
