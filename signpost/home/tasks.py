@@ -104,7 +104,8 @@ class TasksPanel(Component):
         groups: list[dict[str, Any]] = []
         for group, lines in grouped.items():
             is_collapsed = group == Group.HOUSEKEEPING and bool(groups) and is_long
-            groups.append({"label": group.value, "lines": lines, "is_collapsed": is_collapsed})
+            count = sum(len(line.rows) for line in lines)
+            groups.append({"label": group.value, "count": count, "lines": lines, "is_collapsed": is_collapsed})
         return {"groups": groups}
 
 

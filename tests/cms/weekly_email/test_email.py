@@ -184,7 +184,8 @@ def test_the_email_and_the_home_page_have_the_same_lines_in_the_same_groups(edit
     assert shown == re.findall(r"^(?:- .+|[A-Z ]+)$", email.body, re.MULTILINE)
     assert [link["href"] for link in home.select(".home-group--late .home-kind a")] == ["/admin/1/", "/admin/2/"]
     assert re.search("/admin/1/.*/admin/2/", email.body, re.DOTALL)
-    assert re.fullmatch(r"Your SEND tasks: \d+ urgent, \d+ late, \d+ others? to do", email.subject)
+    urgent, late, others = [count.text for count in home.select(".home-group .home-count")[:3]]
+    assert email.subject.startswith(f"Your SEND tasks: {urgent} urgent, {late} late, {others} other")
 
 
 def test_exempt_and_redacted_text_is_left_out(board, nia, remind):
