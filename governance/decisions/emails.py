@@ -15,6 +15,8 @@ from signpost.mail import build_email
 
 CORRECTED = "The clerk has corrected the record that you queried."
 REPLIED = "The clerk has replied to your query."
+CHANGED = "The clerk has corrected a record that you were asked to confirm. This replaces our earlier email."
+_SUBJECT_PREFIXES = {CORRECTED: "Query answered. ", REPLIED: "Query answered. ", CHANGED: "Record corrected. "}
 
 
 def notify_confirmer(person: Person, decisions: Sequence[Decision], news: str = "") -> None:
@@ -50,7 +52,7 @@ def notify_queried(decisions: Sequence[Decision], by: Person) -> None:
 
 
 def _build_subject(decisions: Sequence[Decision], news: str) -> str:
-    prefix = "Query answered. " if news else ""
+    prefix = _SUBJECT_PREFIXES.get(news, "")
     return f"{prefix}Please confirm {_summarise(decisions)}"
 
 

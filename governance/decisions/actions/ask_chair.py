@@ -30,19 +30,28 @@ logger = logging.getLogger(__name__)
 
 
 def request_confirmation(decision: Decision) -> None:
-    """Ask the chair once the meeting's last decision is recorded, or at once if this answers their query."""
+    """Ask the chair once the meeting's last decision is recorded, or at once if this corrects what they were sent."""
     clerk = decision.recorded_by
     if clerk is None or decision.is_external or decision.decided_by == clerk:
         return
     if decision.replaces:
-        # A record with no public summary could not be confirmed, so the chair is asked afresh.
-        if not sign_off.lacks_public_summary(decision.replaces):
-            for earlier in decision.replaces.confirmation_requests.all():
-                _note_asked(earlier.person, [decision])
-        for person in {query.raised_by for query in decision.replaces.queries.filter(replied_at=None)}:
-            ask_again(decision=decision, person=person, news=emails.CORRECTED, by=clerk)
+        _announce_correction(decision, decision.replaces, clerk)
     if decision.is_direct_correction or not sign_off.count_unrecorded(decision.agenda_item):
         _ask_once(list(sign_off.get_waiting().filter(pk__in=sign_off.get_entries(decision))), clerk)
+
+
+def _announce_correction(decision: Decision, replaced: Decision, clerk: Person) -> None:
+    """Email everyone who queried the replaced record or was asked to confirm it."""
+    news = {}
+    # A record with no public summary could not be confirmed, so the chair is asked afresh.
+    if not sign_off.lacks_public_summary(replaced):
+        for earlier in replaced.confirmation_requests.all():
+            _note_asked(earlier.person, [decision])
+            news[earlier.person] = emails.CHANGED
+    for query in replaced.queries.filter(replied_at=None):
+        news[query.raised_by] = emails.CORRECTED
+    for person, sentence in news.items():
+        ask_again(decision=decision, person=person, news=sentence, by=clerk)
 
 
 def request_outstanding(*, by: Actor) -> None:
@@ -84,7 +93,7 @@ def _list_waiting(meeting: Meeting) -> list[Decision]:
 
 
 def ask_again(*, decision: Decision, person: Person, news: str, by: Person) -> None:
-    """Tell `person` that their query has been answered, if they can still confirm. Call inside a transaction."""
+    """Email `person` the news and what is waiting, if they can still confirm. Call inside a transaction."""
     waiting = sign_off.list_waiting_for(person, decision)
     if decision in waiting:
         _ask(person, waiting, by, news)

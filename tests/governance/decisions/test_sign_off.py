@@ -14,6 +14,7 @@ from governance.decisions import sign_off
 from governance.decisions.actions import ask_chair, confirm, correct, queries
 from governance.meetings.actions import agenda, private_session, schedule, status
 from governance.models import Access, Decision, DecisionQuery, LedgerPayload, Terms
+from governance.states import Outcome
 from tests.factories import governance as making
 from tests.governance.support import officers
 from tests.governance.support.rejections import assert_rejected
@@ -140,6 +141,35 @@ def test_a_query_goes_to_the_clerk_and_the_chair_is_asked_again_after_the_correc
     case.open(confirm=right.pk)
     assert Decision.objects.unconfirmed().get() == other
     assert integrity.verify().is_whole
+
+
+def test_a_chair_is_told_of_a_correction_that_they_did_not_ask_for(case):
+    wrong = case.run(making.record, case.board, case.items[0], Outcome.REJECTED)
+    case.ask(wrong)
+
+    right = case.run(
+        correct.correct_decision, decision=wrong, outcome=Outcome.APPROVED, reason="A slip.", by=case.board.clerk
+    )
+
+    first, second = case.emails(case.board.chair)
+    assert f"{TITLES[0]}: rejected" in first.body
+    assert second.subject.startswith("Record corrected.")
+    assert f"{TITLES[0]}: approved (corrected record)" in second.body
+    for email in (0, 1):
+        page = officers.text(case.open(email=email))
+        assert "Corrected" in page
+        assert "Approved" in page
+        assert "Rejected" not in page
+    case.open(confirm=right.pk)
+    assert not Decision.objects.unconfirmed().exists()
+
+
+def test_a_correction_sends_no_email_to_a_chair_who_has_not_been_asked(case):
+    [wrong] = case.record(case.items[:1])
+
+    case.run(correct.correct_decision, decision=wrong, wording="For 2 years.", reason="A slip.", by=case.board.clerk)
+
+    assert case.emails(case.board.chair) == []
 
 
 def test_the_clerk_can_reply_instead(case):
