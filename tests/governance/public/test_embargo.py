@@ -7,10 +7,11 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from cms.accounts.groups import ROLES
 from cms.integrations import decision_search
 from governance import verify
 from governance.admin.bodies.forms import TermsForm
-from governance.admin.record_urls import get_item_url
+from governance.admin.record_urls import get_detail_url, get_item_url
 from governance.bodies.actions import terms
 from governance.decisions import sign_off
 from governance.decisions.actions import correct, delegated, meeting_dates, publish
@@ -24,6 +25,7 @@ from governance.models import Attendance, Basis, Decision, LegalKind, Seat, Term
 from governance.public import route_steps, sections
 from governance.rules.types import Formalities
 from governance.states import Outcome
+from governance.templatetags.decisions import describe_decision_readers
 from signpost.dates import format_date
 from signpost.exports.outline import as_text
 from tests.factories import governance as making
@@ -130,6 +132,21 @@ def test_staff_see_the_decision_and_that_it_is_not_public(send_board, item):
         assert SLIP in page
         assert "Not public yet" in page
     assert SLIP in as_text(decision_notice.notice(item.meeting))
+
+
+def test_the_clerk_is_told_exactly_which_roles_can_read_an_unconfirmed_decision(send_board, item):
+    clerk = officers.signed_in(send_board.clerk, role=officers.GROUPS["clerk"])
+    making.attend(item, send_board.clerk, *send_board.members)
+    sentence = describe_decision_readers()
+    assert sentence in clerk.get(get_item_url(item)).text
+    decision = making.record(send_board, item, wording=SLIP)
+    urls = [get_item_url(item), get_detail_url(decision)]
+    assert all(sentence in clerk.get(url).text for url in urls)
+
+    urls += [sign_off.get_url(decision), reverse("governance_admin:own-papers")]
+    for role in ROLES:
+        reader = officers.of_role(role.name)
+        assert any(SLIP in reader.get(url).text for url in urls) == (role.name in sentence), role.name
 
 
 def test_starting_call_in_publishes_a_decision_and_its_later_versions(send_board, item):
