@@ -260,11 +260,11 @@ def prepare_submission(lead: Page) -> None:
     lead.get_by_label("Organisations that attended").fill("Parent carer forum\nIntegrated care board")
     lead.get_by_label("Shared priorities agreed").fill("Earlier help\nMore local places")
     select(lead, "Complete workshop")
-    while lead.get_by_text("Needed before the agenda").count():
-        follow(lead.get_by_role("link", name="Implications", exact=True))
-        lead.locator("#id_text").fill("See section 4.")
-        lead.get_by_label("Signed off by").fill("Director of Children’s Services")
-        select(lead, "Add implications")
+    follow(lead.get_by_role("link", name="Implications", exact=True))
+    for statement in lead.locator("form fieldset").filter(has_not_text="(optional)").all():
+        statement.get_by_label("Implications").fill("See section 4.")
+        statement.get_by_label("Signed off by").fill("Director of Children’s Services")
+    select(lead, "Save implications")
     follow(lead.get_by_role("link", name="Check and submit").first)
     lead.get_by_label("Recommendation").fill("That the strategy be approved.")
     lead.get_by_label("Reason for submitting").fill("Sessions are booked for next month.")

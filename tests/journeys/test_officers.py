@@ -44,9 +44,10 @@ def test_one_command_fourteen_forms_and_three_passwords_lead_to_an_approved_stra
         {"held_on": today, "organisations": "Parent carer forum", "shared_priorities": "Earlier help"},
     )
     lead.open(lead.page.find("a", string="Implications")["href"])
+    prefix = lead.page.select_one("fieldset textarea")["name"].removesuffix("text")
     lead.submit(
-        "Add implications",
-        {"text": "It will narrow the gap in waiting times.", "signed_off_by_post": "Director of Public Health"},
+        "Save implications",
+        {f"{prefix}text": "It will narrow the gap.", f"{prefix}signed_off_by_post": "Director of Public Health"},
     )
     lead.follow("/submit/")
     lead.submit("Submit for approval", {"engagement_reason": "Sessions are booked for next month."})

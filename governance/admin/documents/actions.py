@@ -9,7 +9,11 @@ from governance.admin.documents.forms import (
     ReturnToEditorForm,
     ReviewForm,
 )
-from governance.admin.documents.implication_forms import ImplicationForm, RequireImplicationForm, ReviewImplicationsForm
+from governance.admin.documents.implication_forms import (
+    ImplicationsForm,
+    RequireImplicationForm,
+    ReviewImplicationsForm,
+)
 from governance.approvals.selectors import expected_implications, expected_route
 from governance.documents import review_dates
 from governance.documents.actions import editions, implications, reviews
@@ -82,10 +86,10 @@ EDITION = {
     "implication": GovernanceAction(
         "Add implications",
         "Implications saved: {about}.",
-        implications.record_implication,
+        implications.record_implications,
         "edition",
         implications.validate_record_implication,
-        form=ImplicationForm,
+        form=ImplicationsForm,
         is_listed=lambda edition: bool(expected_implications(edition, expected_route(edition))),
     ),
     "review-implications": GovernanceAction(

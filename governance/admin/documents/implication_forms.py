@@ -6,12 +6,13 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from governance.admin.base_forms import BaseActionForm
-from governance.admin.fields import DayInput, set_queryset, textarea
+from governance.admin.base_forms import BaseActionForm, OptimisticLockForm
+from governance.admin.fields import DayInput, textarea
 from governance.approvals.selectors import expected_implications, expected_route
 from governance.documents import implications
-from governance.documents.actions.implications import Review
-from governance.models import Document, Edition, ImplicationType, Submission
+from governance.documents.actions.implications import Review, Statement, validate_implication_values
+from governance.models import Document, Edition, Submission
+from signpost.errors import error_codes
 
 
 class ImplicationTextForm(forms.Form):
@@ -25,19 +26,86 @@ class ImplicationTextForm(forms.Form):
     signed_off_on = forms.DateField(widget=DayInput(), label="Date signed off", initial=timezone.localdate)
 
 
-class ImplicationForm(ImplicationTextForm, BaseActionForm):
-    kind = forms.ModelChoiceField(ImplicationType.objects.none(), label="Type of implication", empty_label=None)
+class StatementForm(ImplicationTextForm):
+    """One of the statements on `ImplicationsForm`. Until it has been saved, it may be left blank."""
 
-    field_order = ("kind",)
+    _ERROR_FIELDS = {"implication_text_or_reason": "text", "sign_off_in_future": "signed_off_on"}
+
+    def __init__(self, data: Any, *, edition: Edition, line: implications.Line) -> None:
+        prefix = self.get_prefix(line.kind.pk)
+        is_posted = any(name.startswith(f"{prefix}-") for name in data)
+        saved = {name: getattr(line.said, name) for name in self.base_fields} if line.said else {}
+        super().__init__(
+            data if is_posted else None,
+            prefix=prefix,
+            initial=saved,
+            empty_permitted=True,
+            use_required_attribute=False,
+        )
+        self.edition = edition
+        self.line = line
+        self.fields["signed_off_by_post"].error_messages["required"] = "Enter a job title."
+        self.fields["signed_off_on"].error_messages["required"] = "Enter the date."
+
+    @staticmethod
+    def get_prefix(kind_id: int | str) -> str:
+        return f"implication-{kind_id}"
+
+    def has_changed(self) -> bool:
+        """Ignore a date on its own in a new statement, because it is filled in already."""
+        if not self.is_bound:
+            return False
+        if self.line.said is None:
+            return any(name != "signed_off_on" for name in self.changed_data)
+        return any(self._is_edited(name) for name in self.changed_data)
+
+    def _is_edited(self, name: str) -> bool:
+        """Ignore line endings, which a browser rewrites."""
+        field = self[name]
+        return str(field.initial).splitlines() != str(field.data).splitlines()
+
+    def clean(self) -> dict[str, Any]:
+        data = self.cleaned_data
+        texts = [data.get(name, "") for name in ("text", "none_needed_because", "signed_off_by_post")]
+        errors = validate_implication_values(
+            self.edition, self.line.kind, *texts, signed_off_on=data.get("signed_off_on")
+        )
+        for error, code in zip(errors, error_codes(errors), strict=True):
+            if name := self._ERROR_FIELDS.get(code):
+                self.add_error(name, forms.ValidationError(error, code=code))
+        return data
+
+
+class ImplicationsForm(OptimisticLockForm):
+    """All of a draft's implications. Those that were filled in or changed are saved together."""
+
+    intro_template = "governance/admin/documents/_implications.html"
+    button = "Save implications"
 
     def configure(self, about: Edition) -> None:
-        implication_lines = expected_implications(about, expected_route(about))
-        kind_ids = [each.kind.pk for each in implication_lines]
-        set_queryset(self, "kind", ImplicationType.objects.filter(pk__in=kind_ids))
-        unwritten = [each.kind for each in implication_lines if each.said is None]
-        required_first = sorted(unwritten, key=lambda kind: not kind.required)
-        if required_first:
-            self.initial.setdefault("kind", required_first[0].pk)
+        if "kind" in self.data:
+            self._convert_released_fields()
+        lines = expected_implications(about, expected_route(about))
+        required_first = sorted(lines, key=lambda line: not line.kind.required)
+        self.subforms = [StatementForm(self.data, edition=about, line=line) for line in required_first]
+
+    def _convert_released_fields(self) -> None:
+        """Accept the form of earlier releases, which posted one statement and its `kind`."""
+        prefix = StatementForm.get_prefix(self.data["kind"])
+        self.data = {f"{prefix}-{name}": self.data.get(name, "") for name in StatementForm.base_fields}
+
+    def current_state(self) -> str:
+        return repr([form.initial for form in self.subforms])
+
+    def clean(self) -> dict[str, Any]:
+        super().clean()
+        changed = [form for form in self.subforms if form.has_changed()]
+        if invalid := [form.line.name for form in changed if not form.is_valid()]:
+            message = f"Nothing has been saved yet. Check: {'; '.join(invalid)}."
+            raise forms.ValidationError(message, code="implications_invalid")
+        if not changed and not any(form.is_bound and form.line.said for form in self.subforms):
+            raise forms.ValidationError("Fill in at least one implication.", code="implications_empty")
+        return {"statements": [Statement(form.line.kind, **form.cleaned_data) for form in changed]}
 
 
 class RequireImplicationForm(BaseActionForm):

@@ -33,6 +33,34 @@ class Review:
     signed_off_on: date | None = None
 
 
+@dataclass(frozen=True, slots=True)
+class Statement:
+    """One implication, or the reason why none applies, and its sign-off."""
+
+    kind: ImplicationType
+    text: str
+    none_needed_because: str
+    signed_off_by_post: str
+    signed_off_on: date | None
+
+
+def record_implications(*, edition: Edition, statements: Sequence[Statement], by: Person) -> Edition:
+    """Record all the statements or none."""
+    with chain.write_transaction():
+        raise_if_errors(validate_record_implication(edition=edition, by=by))
+        for statement in statements:
+            record_implication(
+                edition=edition,
+                kind=statement.kind,
+                text=statement.text,
+                none_needed_because=statement.none_needed_because,
+                signed_off_by_post=statement.signed_off_by_post,
+                signed_off_on=statement.signed_off_on,
+                by=by,
+            )
+        return edition
+
+
 def record_implication(
     *,
     edition: Edition,

@@ -19,9 +19,14 @@ def check_step(council, edition, title, name="lead", *, is_task=True):
 
 def add_implications(page, text):
     select(page, "Implications")
-    page.fill("[name=text]", text)
-    fill(page, {"Signed off by": "Director of Public Health"})
-    save(page, "Add implications")
+    save_implications(page, text)
+
+
+def save_implications(page, text):
+    statement = page.get_by_role("group", name="Health inequalities impact")
+    statement.get_by_label("Implications").fill(text)
+    statement.get_by_label("Signed off by").fill("Director of Public Health")
+    save(page, "Save implications")
 
 
 def submit(page, fields=None, *, reason=""):

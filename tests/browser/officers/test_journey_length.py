@@ -128,11 +128,11 @@ def submit(journey: Journey, lead: Page) -> None:
     journey.fill(lead.get_by_label("Organisations that attended"), "Parent carer forum")
     journey.fill(lead.get_by_label("Shared priorities agreed"), "Earlier help")
     journey.follow(lead.get_by_role("button", name="Complete workshop"))
-    while lead.get_by_text("Needed before the agenda").count():
-        journey.follow(lead.get_by_role("link", name="Implications", exact=True))
-        journey.fill(lead.locator("#id_text"), "Set out in section 4 of the strategy.")
-        journey.fill(lead.get_by_label("Signed off by"), "Director of Children’s Services")
-        journey.follow(lead.get_by_role("button", name="Add implications"))
+    journey.follow(lead.get_by_role("link", name="Implications", exact=True))
+    for statement in lead.locator("form fieldset").filter(has_not_text="(optional)").all():
+        journey.fill(statement.get_by_label("Implications"), "Set out in section 4 of the strategy.")
+        journey.fill(statement.get_by_label("Signed off by"), "Director of Children’s Services")
+    journey.follow(lead.get_by_role("button", name="Save implications"))
     journey.follow(lead.get_by_role("link", name="Check and submit").first)
     journey.fill(lead.get_by_label("Recommendation"), RECOMMENDATION)
     journey.fill(lead.get_by_label("Reason for submitting before every group"), "Sessions are booked for next month.")

@@ -171,10 +171,10 @@ def add_implications(lead: Page) -> None:
     edition = Edition.objects.get(slug="refresh")
     lead.goto(f"/admin/governance/editions/{edition.pk}/papers/")
     open_by_tab(lead.get_by_role("link", name="Add implications").first)
-    type_by_tab(lead.get_by_label("Type of implication"), "Equality")
-    type_by_tab(lead.locator("#id_text"), "Disabled children gain most of all.")
-    type_by_tab(lead.get_by_label("Signed off by"), "Head of Equalities")
-    submit_form(lead, "Add implications", "Implications saved")
+    statement = lead.get_by_role("group", name="Equality").first
+    type_by_tab(statement.get_by_label("Implications"), "Disabled children gain most of all.")
+    type_by_tab(statement.get_by_label("Signed off by"), "Head of Equalities")
+    submit_form(lead, "Save implications", "Implications saved")
 
 
 def request_erasure(dpo: Page, work_item: WorkItem) -> None:

@@ -28,7 +28,7 @@ def rehearse(council):
     respond_to_feedback(council)
     publish_results(council)
     add_papers(council)
-    drafts.check_step(council, TITLE, "Check the editor’s draft and submit it")
+    drafts.check_step(council, TITLE, "Add implications")
     submit(council)
     drafts.check_step(council, TITLE, "Add a draft to an agenda", "clerk")
     first_meeting = refer_back(council)
@@ -66,14 +66,12 @@ def import_draft(council):
 
 def hold_workshop(council):
     page = meetings.open_task(council, "lead", "Plan the workshop", TITLE)
-    select(page, "Plan workshop")
     fill(page, {"Date of workshop": "2027-03-17", "Venue": "Priory Street Centre"})
     save(page, "Save")
 
     council.move_to("2027-03-17 15:00")
     drafts.check_step(council, TITLE, "Complete the workshop")
     page = meetings.open_task(council, "lead", "Complete the workshop", TITLE)
-    select(page, "Complete workshop")
     fill(page, {"Organisations that attended": "Parent Carer Forum\nNHS", "Shared priorities agreed": "Shorter waits"})
     fill(page, {"Families": True, "Health": True})
     save(page, "Complete workshop")
@@ -169,8 +167,8 @@ def add_papers(council):
 
 
 def submit(council):
-    page = meetings.open_task(council, "lead", TITLE, "submit it")
-    drafts.add_implications(page, "Waits will fall most in poorer wards.")
+    page = meetings.open_task(council, "lead", TITLE, "Add implications")
+    drafts.save_implications(page, "Waits will fall most in poorer wards.")
     drafts.submit(page, reason=ALL_INVITED)
     already_in_force.read_strategy(council)
 

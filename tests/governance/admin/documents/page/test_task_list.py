@@ -6,10 +6,12 @@ import pytest
 from django.utils import timezone
 
 from governance import bootstrap
+from governance.admin.documents.page.facts import SharedFacts
 from governance.approvals.actions import default_route, workshops
 from governance.documents.actions import implications
 from governance.models import StakeholderGroup
 from tests.governance.admin.support.edition_page import module_data, page, read_step, tab
+from tests.governance.admin.support.implications import build_statement
 from tests.governance.support import approval_rounds
 
 __all__ = ["module_data"]  # imported fixtures
@@ -55,9 +57,10 @@ def test_the_main_button_leads_through_each_task_to_submission(cast, lead, editi
     follow_main_button(lead, edition, held_on=timezone.localdate())
     follow_main_button(lead, edition, held_on=timezone.localdate(), organisations="NHS", shared_priorities="Help")
     follow_main_button(lead, edition, group=StakeholderGroup.objects.first().pk, method="survey")
-    follow_main_button(lead, edition, text="Gaps narrow.", signed_off_by_post="Director")
+    health, finance = (line.kind for line in SharedFacts(edition).statements if line.kind.required)
+    follow_main_button(lead, edition, **build_statement(health, "Gaps narrow."))
     assert read_statuses(lead, edition)["Implications"] == "In progress"
-    follow_main_button(lead, edition, text="No cost.", signed_off_by_post="Director")
+    follow_main_button(lead, edition, **build_statement(finance, "No cost."))
     statuses = list(read_statuses(lead, edition).values())
     # The workshop's priority is an open comment, which does not stop the draft being ready.
     assert statuses == ["Saved", "Open", "Completed", "In progress", "Completed", "Optional", "Ready"]
