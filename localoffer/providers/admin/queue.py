@@ -14,6 +14,7 @@ from django.shortcuts import redirect
 from django.urls import reverse
 from django_filters import ChoiceFilter
 from wagtail.admin.filters import WagtailFilterSet
+from wagtail.admin.paginator import WagtailPaginator
 from wagtail.admin.ui.tables import Column, Table, TitleColumn
 from wagtail.admin.views import generic
 
@@ -60,11 +61,18 @@ class QueueFilterSet(WagtailFilterSet):
         fields: list[str] = []
 
 
+class _QueuePaginator(WagtailPaginator):
+    verbose_name = "change"
+    verbose_name_plural = "changes"
+
+
 class QueueView(generic.IndexView):
     """List what is waiting, oldest first, or what has been dealt with, newest first."""
 
     page_title = QUEUE_TITLE
-    no_results_message = "There are no changes to show."
+    verbose_name = _QueuePaginator.verbose_name
+    verbose_name_plural = _QueuePaginator.verbose_name_plural
+    paginator_class = _QueuePaginator
     columns = [
         TitleColumn("listing", label="Listing", get_url=attrgetter("url")),
         Column("kind", label="Type"),
