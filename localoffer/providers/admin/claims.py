@@ -30,7 +30,6 @@ class ClaimMixin(BaseAdminView, SingleObjectMixin):
     model = Claim
     header_icon = "key"
     permission_required = "change"
-    index_url_name = "changes:index"
     detail_url_name = ""
     act_url_name = ""
 
@@ -44,7 +43,7 @@ class ClaimMixin(BaseAdminView, SingleObjectMixin):
         return "New listing" if self.object.is_new else "Existing listing"
 
     def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
-        return [(reverse(self.index_url_name), QUEUE_TITLE)]
+        return [(reverse("changes:index"), QUEUE_TITLE)]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         owner = self.object.service.organization if self.object.service else self.object.organization
@@ -133,7 +132,7 @@ class ClaimActionView(ClaimMixin, FormView):
         links = list_edit_links(self.get_object(), self.request.user)
         buttons = [messages.button(url, label) for label, url in links]
         messages.success(self.request, f"{outcome}. We have emailed the provider.", buttons=buttons)
-        return redirect(reverse(self.index_url_name))
+        return redirect(reverse("changes:index"))
 
 
 class ClaimViewSet(WorkListViewSet):
