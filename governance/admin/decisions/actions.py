@@ -171,7 +171,7 @@ ITEM = {
     ),
     "override": GovernanceAction(
         "Request a separation of duties exception",
-        "Permission requested: {about}.",
+        "Exception requested: {about}.",
         duty_overrides.propose_override,
         "agenda_item",
         duty_overrides.validate_proposal,
@@ -179,7 +179,7 @@ ITEM = {
     ),
     "approve-override": GovernanceAction(
         "Approve a separation of duties exception",
-        "Permission given: {about}.",
+        "Exception approved: {about}.",
         duty_overrides.agree_override,
         "agenda_item",
         duty_overrides.validate_approval,

@@ -130,14 +130,14 @@ def request_override(clerk: Page, agenda_item: AgendaItem) -> None:
     open_by_tab(clerk.get_by_role("link", name="Request a separation of duties exception"))
     type_by_tab(clerk.get_by_label("Person who needs permission"), "Leo")
     type_by_tab(clerk.get_by_label("Reason no one else can do this"), "Nobody else is here tonight.")
-    submit_form(clerk, "Request a separation of duties exception", "Permission requested")
+    submit_form(clerk, "Request a separation of duties exception", "Exception requested")
 
 
 def approve_override(monitoring: Page, agenda_item: AgendaItem) -> None:
     monitoring.goto(get_item_url(agenda_item))
     open_by_tab(monitoring.get_by_role("link", name="Approve a separation of duties exception"))
     checks.assert_controls_in_viewport(monitoring, ".governance-form")
-    submit_form(monitoring, "Approve a separation of duties exception", "Permission given")
+    submit_form(monitoring, "Approve a separation of duties exception", "Exception approved")
 
 
 def make_item_exempt(clerk: Page, agenda_item: AgendaItem) -> None:
