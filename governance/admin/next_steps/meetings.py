@@ -121,8 +121,9 @@ def _iter_preparation(progress: Progress, step: MeetingStep) -> Iterator[Meeting
         notice = papers.notice(meeting, at=timezone.now())
         supplement = replace(step, due_on=notice.due_on, detail=notice.sentence if notice.is_late else "")
         yield _publish(meeting, supplement, Job.PUBLISH_SUPPLEMENT)
-    if progress.lines and papers.list_withheld(meeting):
-        yield replace(step, job=Job.REPLACE_PAPER, is_inline=True)
+    if progress.lines and (withheld := papers.list_withheld(meeting)):
+        url = reverse("governance_admin:act", args=["paper", withheld[0].pk, "correct"])
+        yield replace(step, job=Job.REPLACE_PAPER, url=url)
 
 
 def _wait_to_meet(meeting: Meeting) -> MeetingStep:
