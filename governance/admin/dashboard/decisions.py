@@ -118,6 +118,6 @@ def reconsideration_tasks(bodies: list[Body]) -> TaskSource:
             body = decision.body
             day = max(timezone.localdate(call_in.received_at) for call_in in decision.call_ins.all())
             context = f"{decision.title}, {body}"
-            yield Task(day, Job.RECONSIDER.sentence, "Open committee", body, context=context)
+            yield Task(day, Job.RECONSIDER.sentence, Job.RECONSIDER.button, body, context=context)
 
     return TaskSource(referred, build)

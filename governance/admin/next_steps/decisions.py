@@ -82,7 +82,7 @@ def find_notice_step(decision: Decision, today: date) -> EditionStep | None:
     return replace(
         build_clerk_step(decision.body, today, job),
         since=effective_dates.day_of(decision),
-        url=get_detail_url(decision),
+        url=get_detail_url(decision.body if is_sent_back else decision),
         is_task=False,
         detail=" ".join(errors),
         subject=effective_dates.granted_by(decision),

@@ -63,7 +63,7 @@ class Job(Enum):
     START_CALL_IN_PERIOD = "Start a decision’s call-in period", "Start call-in period"
     RULE_ON_CALL_IN = "Decide whether this call-in is valid", "Decide on call-in"
     RECORD_CALL_IN_OUTCOME = "Record the outcome of this call-in", "Record outcome"
-    RECONSIDER = "Have a called-in decision reconsidered", "Open decision"
+    RECONSIDER = "Have a called-in decision reconsidered", "Arrange reconsideration"
 
     # An approved document
     CHECK_CORRECTION = "Check a correction", "Check correction"

@@ -264,7 +264,7 @@ def approve_with(cast, **condition):
     {
         Job.CHANGE_TEXT: "Edit text",
         Job.SEND_EDITORS_CHANGES: "Send for checking",
-        Job.CHECK_CHANGES: "Check changes",
+        Job.CHECK_CHANGES: "What the lead officer changed",
         Job.SEND_LATEST_CHANGES: "Send for checking",
         Job.ARRANGE_CHECK: "Record whether met",
         Job.REVISE_CHANGES: "Edit text",
@@ -347,7 +347,6 @@ def go_to_another_teams_board(follow, cast):
         Job.START_CALL_IN_PERIOD: "Start call-in period",
         Job.RULE_ON_CALL_IN: "Accept call-in",
         Job.RECORD_CALL_IN_OUTCOME: "Record call-in outcome",
-        Job.RECONSIDER: "Actions",
     }
 )
 def be_called_in(follow, cast):
@@ -356,17 +355,27 @@ def be_called_in(follow, cast):
     item = making.item(cabinet, making.submit(edition, making.route(cabinet), cast))
     decision = making.settle(cabinet, making.record(cabinet, item, reasons="Needed.", alternatives="None."))
     follow(Job.START_CALL_IN_PERIOD, edition, cabinet, "clerk")
-    publish.publish_notice(decision=decision, by=cabinet.clerk)
-    received = call_in.receive_call_in(
-        decision=decision,
-        received_at=timezone.now(),
-        grounds="Costs.",
-        signatories=making.councillors("Ada", "Bayo"),
-        by=cabinet.clerk,
-    )
+    received = call_in_decision(cabinet, decision)
     follow(Job.RULE_ON_CALL_IN, edition, cabinet, "clerk")
     call_in.accept_call_in(call_in=received, by=cabinet.clerk)
     follow(Job.RECORD_CALL_IN_OUTCOME, edition, cabinet, "clerk")
+
+
+def call_in_decision(cabinet, decision):
+    publish.publish_notice(decision=decision, by=cabinet.clerk)
+    signatories = making.councillors("Ada", "Bayo")
+    return call_in.receive_call_in(
+        decision=decision, received_at=timezone.now(), grounds="Costs.", signatories=signatories, by=cabinet.clerk
+    )
+
+
+@covers({Job.RECONSIDER: "Actions"})
+def be_referred_back_by_scrutiny(follow, cast):
+    """A draft goes back on an agenda by itself, so this decision is about something else."""
+    cabinet = making.cabinet()
+    decision = making.record(cabinet, making.item(cabinet), reasons="Needed.", alternatives="None.")
+    received = call_in_decision(cabinet, making.settle(cabinet, decision))
+    call_in.accept_call_in(call_in=received, by=cabinet.clerk)
     scrutiny = making.board("Scrutiny", kind=LegalKind.SCRUTINY)
     with making.clock(timezone.now() + timedelta(days=2)):
         heard_at = making.item(scrutiny).meeting
@@ -377,7 +386,11 @@ def be_called_in(follow, cast):
             answer="Think again.",
             by=scrutiny.clerk,
         )
-        follow(Job.RECONSIDER, edition, cabinet, "clerk")
+        [task] = [task for task in todo.get_tasks(cabinet.clerk) if task.title == Job.RECONSIDER.sentence]
+        assert task.action == Job.RECONSIDER.button
+        clerk = officers.signed_in(cabinet.clerk, role=ROLES["clerk"])
+        follow.check_destination(clerk, Job.RECONSIDER, get_detail_url(task.subject))
+        follow.followed.add(Job.RECONSIDER)
 
 
 @covers(
