@@ -18,6 +18,8 @@ PERMISSION = "governance.view_edition"
 
 # Results of `holds()`, keyed by person, post, body and date, while `cache_lookups()` is active.
 _cache: ContextVar[dict[tuple[int, Post, int | None, date], bool] | None] = ContextVar("authority_known", default=None)
+# The same for `list_holders()`.
+_holders: ContextVar[dict[tuple[Post, int, date], list[Person]] | None] = ContextVar("holders_known", default=None)
 
 
 def holds(person: Person, *, post: Post, body: Body | None, on: date) -> bool:
@@ -51,12 +53,14 @@ def get_access_error(person: Person) -> str:
 
 @contextmanager
 def cache_lookups() -> Iterator[None]:
-    """Cache the results of `holds()`. Use this only in read-only views that check many actions."""
+    """Cache the results of `holds()` and `list_holders()`. Use this only in read-only views that ask many times."""
     token = _cache.set({})
+    holders_token = _holders.set({})
     try:
         yield
     finally:
         _cache.reset(token)
+        _holders.reset(holders_token)
 
 
 def _holds(person: Person, *, post: Post, body: Body | None, on: date) -> bool:
@@ -74,6 +78,17 @@ def holders(*, post: Post, body: Body, on: date) -> QuerySet[Person]:
     return Person.objects.filter(appointments__in=_appointments(post=post, body=body, on=on)).distinct()
 
 
+def list_holders(*, post: Post, body: Body, on: date) -> list[Person]:
+    """Return `holders()` with their accounts. Within `cache_lookups()`, each post is loaded once."""
+    cache = _holders.get()
+    if cache is None:
+        cache = {}
+    key = (post, body.pk, on)
+    if key not in cache:
+        cache[key] = list(holders(post=post, body=body, on=on).select_related("user"))
+    return cache[key]
+
+
 def monitoring_officers() -> QuerySet[Person]:
     """Return today's monitoring officer and deputies, if they can sign in."""
     appointments = Appointment.objects.on(timezone.localdate()).filter(post=Post.MONITORING_OFFICER)
@@ -82,7 +97,7 @@ def monitoring_officers() -> QuerySet[Person]:
 
 def has_clerk(body: Body, on: date) -> bool:
     """Return whether the body has a clerk who can sign in."""
-    return holders(post=Post.CLERK, body=body, on=on).filter(user__is_active=True).exists()
+    return any(clerk.user and clerk.user.is_active for clerk in list_holders(post=Post.CLERK, body=body, on=on))
 
 
 def bodies_without_clerk(on: date) -> QuerySet[Body]:

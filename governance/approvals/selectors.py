@@ -1,10 +1,11 @@
 """Queries about workshops and the route that a draft is expected to take."""
 
-from collections.abc import Iterator
+from collections.abc import Collection
 from datetime import date
 
 from django.db.models import Q, QuerySet
 
+from governance.approvals.route_choice import RouteChooser
 from governance.documents import implications
 from governance.ledger import visibility
 from governance.models import Body, Document, Edition, Route, RouteStage, Workshop
@@ -23,7 +24,12 @@ def public_workshops() -> QuerySet[Workshop]:
 
 
 def workshop_for(edition: Edition) -> Workshop | None:
-    return current_workshops().filter(edition=edition).first()
+    return get_workshops([edition]).get(edition.pk)
+
+
+def get_workshops(editions: Collection[Edition]) -> dict[int, Workshop]:
+    """Return each edition's first planned or completed workshop, by edition ID."""
+    return {workshop.edition_id: workshop for workshop in current_workshops().filter(edition__in=editions).reverse()}
 
 
 def workshop_as_at(edition: Edition, day: date) -> Workshop | None:
@@ -47,17 +53,9 @@ def awaits_workshop(edition: Edition) -> bool:
 
 
 def default_route(edition: Edition) -> Route | None:
-    """Return the route that a draft takes unless its lead officer chooses another.
-
-    A draft with a workshop stays on that workshop's route. A strategy that has never been submitted takes the oldest
-    workshop route that includes its overseeing body. Other drafts have no default.
-    """
-    if workshop := workshop_for(edition):
-        return workshop.route
-    if edition.document.kind != Document.Kind.STRATEGY or edition.passages.exists():
-        return None
-    stages = RouteStage.objects.current().filter(body=edition.document.overseen_by_id)
-    return workshop_routes().filter(pk__in=stages.values("route")).first()
+    """Return the route that a draft takes unless its lead officer chooses another."""
+    was_submitted = edition.passages.exists()
+    return RouteChooser().find_default(edition.document, workshop_for(edition), was_submitted=was_submitted)
 
 
 def routes_without_workshop(body: Body) -> QuerySet[Route]:
@@ -76,10 +74,8 @@ def suggested_route(edition: Edition) -> Route | None:
 
 def expected_route(edition: Edition) -> Route | None:
     """Return the usable route that a draft is most likely to take. Its lead officer chooses when they submit it."""
-    for route in _iter_likely_routes(edition):
-        if not approval_routes.validate_route(route):
-            return route
-    return None
+    was_submitted = edition.passages.exists()
+    return RouteChooser().find_expected(edition.document, workshop_for(edition), was_submitted=was_submitted)
 
 
 def expected_implications(edition: Edition, route: Route | None) -> list[implications.Line]:
@@ -87,14 +83,6 @@ def expected_implications(edition: Edition, route: Route | None) -> list[implica
     if route is None or edition.state != EditionState.DRAFTING:
         return implications.of_edition(edition)
     return implications.of_edition(edition, also=[stage.body_id for stage in approval_routes.board_stages(route)])
-
-
-def _iter_likely_routes(edition: Edition) -> Iterator[Route]:
-    if route := suggested_route(edition):
-        yield route
-    yield from routes_without_workshop(edition.document.overseen_by)
-    yield from Route.objects.exclude(pk__in=workshop_routes()).order_by("name")
-    yield from workshop_routes()
 
 
 def others_awaiting_approval(edition: Edition) -> QuerySet[Edition]:

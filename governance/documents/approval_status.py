@@ -71,9 +71,14 @@ def get_holding_conditions() -> QuerySet[Condition]:
 
 def get_current_submission(submissions: QuerySet[Submission]) -> Submission | None:
     """Return the submission at which a round stands: the furthest, unless a correction has recalled the edition."""
+    return order_current_last(submissions).last()
+
+
+def order_current_last(submissions: QuerySet[Submission]) -> QuerySet[Submission]:
+    """Leave out withdrawn submissions, and put the one at which a round stands after that round's others."""
     is_held = Exists(get_holding_conditions().filter(decision__submission=OuterRef("pk")))
     standing = submissions.exclude(state=SubmissionState.WITHDRAWN)
-    return standing.alias(is_held=is_held).order_by("is_held", "stage").last()
+    return standing.alias(is_held=is_held).order_by("is_held", "stage")
 
 
 def get_continuous_passages(passage: Passage) -> QuerySet[Passage]:

@@ -1,6 +1,6 @@
 """Read the report implications (equality, finance, legal) that bodies require, and an edition's statement for each."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
 
 from django.db.models import Q, QuerySet
@@ -58,6 +58,26 @@ class Line:
         return self.kind.required and self.said is None
 
 
+class Statements:
+    """The implications of several editions, loaded in two queries."""
+
+    def __init__(self, editions: Collection[Edition]) -> None:
+        self._kinds = list(ImplicationType.objects.all())
+        statements = Implication.objects.filter(edition__in=editions).select_related("kind").for_the_public()
+        self._statements = {(statement.edition_id, statement.kind_id): statement for statement in statements}
+
+    def list_lines(self, edition: Edition, body_ids: Collection[int]) -> list[Line]:
+        """Return the implications that any of the bodies asks for, and any others that have been written."""
+        lines = []
+        for kind in self._kinds:
+            said = self._statements.get((edition.pk, kind.pk))
+            is_for_body = kind.body_id is None or kind.body_id in body_ids
+            is_for_document = kind.document_kind in ("", edition.document.kind)
+            if said or (is_for_body and is_for_document):
+                lines.append(Line(kind, said))
+        return _without_repeats(_without_replaced_defaults(lines))
+
+
 def get_implication_types(edition: Edition, bodies: Iterable[Body | int]) -> QuerySet[ImplicationType]:
     """Return the implication types that any of the bodies asks for on this edition."""
     types = ImplicationType.objects.filter(Q(body=None) | Q(body__in=bodies))
@@ -67,12 +87,8 @@ def get_implication_types(edition: Edition, bodies: Iterable[Body | int]) -> Que
 def of_edition(edition: Edition, *, body: Body | None = None, also: Iterable[int] = ()) -> list[Line]:
     """Return the implications that `body` asks for. Without one, return those of the overseeing body, the boards on the
     edition's approval route and the bodies whose IDs are in `also`."""
-    bodies: list[Body | int] = [body] if body else [edition.document.overseen_by, *_get_board_ids(edition), *also]
-    statements = edition.implications.select_related("kind").for_the_public()
-    by_kind = {statement.kind_id: statement for statement in statements}
-    kinds = get_implication_types(edition, bodies) | ImplicationType.objects.filter(pk__in=by_kind)
-    lines = [Line(kind, by_kind.get(kind.pk)) for kind in kinds.distinct()]
-    return _without_repeats(_without_replaced_defaults(lines))
+    body_ids = [body.pk] if body else [edition.document.overseen_by_id, *_get_board_ids(edition), *also]
+    return Statements([edition]).list_lines(edition, body_ids)
 
 
 def for_papers(edition: Edition, body: Body) -> list[Line]:

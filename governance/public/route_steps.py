@@ -1,22 +1,27 @@
 """The steps of an edition's approval route, as the public may see them."""
 
+from collections import defaultdict
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from datetime import date, datetime
 from functools import cache
 
-from django.db.models import Q, QuerySet, prefetch_related_objects
+from django.db.models import Count, Q, QuerySet, prefetch_related_objects
 from django.urls import reverse
 from django.utils import timezone
 
 from governance.approvals import selectors as approval_selectors
+from governance.approvals.route_choice import RouteChooser
 from governance.decisions import follow_up
 from governance.documents import approval_status
 from governance.documents import selectors as document_selectors
 from governance.models import (
     CLOSED,
+    AgendaItem,
     Body,
     Decision,
     Edition,
+    Meeting,
     Passage,
     Submission,
     Workshop,
@@ -59,6 +64,14 @@ class RouteOutline:
     snapshot_count: int
 
 
+@dataclass(frozen=True, slots=True)
+class _Outcomes:
+    """By submission ID: its latest published decision, and whether the board's latest is under embargo."""
+
+    published: dict[int | None, Decision]
+    embargoed: set[int]
+
+
 def get_route_steps(
     edition: Edition, public: document_selectors.PublicEdition | None = None, outline: RouteOutline | None = None
 ) -> tuple[Step, ...]:
@@ -68,35 +81,69 @@ def get_route_steps(
     `outline` if they are already loaded.
     """
     outline = outline or load_route_outline(edition)
+    return _build_steps(edition, outline, _load_outcomes([outline]), public)
+
+
+def get_route_steps_by_edition(editions: Collection[Edition]) -> dict[int, tuple[Step, ...]]:
+    """Return `get_route_steps()` for each edition ID, sharing the queries."""
+    outlines = _load_outlines(editions)
+    outcomes = _load_outcomes(outlines.values())
+    return {edition.pk: _build_steps(edition, outlines[edition.pk], outcomes) for edition in editions}
+
+
+def _load_outcomes(outlines: Iterable[RouteOutline]) -> _Outcomes:
+    submissions = [submission for outline in outlines for submission in outline.submissions.values()]
+    if not submissions:
+        return _Outcomes({}, set())
+    decisions = _get_route_decisions().filter(submission__in=[submission.pk for submission in submissions])
+    in_order = sorted(decisions, key=lambda decision: decision.original.pk)
+    published = {decision.submission_id: decision for decision in in_order}
+    return _Outcomes(published, _find_embargoed(submissions, published))
+
+
+def _build_steps(
+    edition: Edition, outline: RouteOutline, outcomes: _Outcomes, public: document_selectors.PublicEdition | None = None
+) -> tuple[Step, ...]:
     if (passage := outline.passage) is None:
         return outline.first_steps
-    ids = [each.pk for each in outline.submissions.values()]
-    decisions = sorted(_get_route_decisions().filter(submission__in=ids), key=lambda each: each.original.pk)
-    latest = {decision.submission_id: decision for decision in decisions}
     steps = []
     for stage in approval_routes.stages(passage):
         submission = outline.submissions.get(stage.number)
-        decision = latest.get(submission.pk) if submission else None
-        steps.append(_step(passage, outline.bodies[stage.body], stage, submission, decision))
+        steps.append(_step(passage, outline.bodies[stage.body], stage, submission, outcomes))
     in_force = (_in_force_step(edition), *_superseded_steps(edition, public)) if outline.snapshot_count else ()
     return (*outline.first_steps, *steps, *in_force)
 
 
 def load_route_outline(edition: Edition) -> RouteOutline:
-    passage = edition.latest_passage
-    workshop = approval_selectors.workshop_for(edition)
-    is_draft = edition.state == EditionState.DRAFTING
-    before = _discussion_steps(edition, until=passage.started_at if passage else timezone.now(), workshop=workshop)
-    if workshop and (workshop.is_completed or is_draft):
-        before = (*before, _workshop_step(workshop))
-    if passage is None:
-        return RouteOutline(None, (*before, *_expected_steps(edition, workshop)) if is_draft else before, {}, {}, 0)
-    submissions = {each.stage: each for each in _round_submissions(passage)}
-    prefetch_related_objects(
-        [each for each in submissions.values() if each.state in ON_AN_AGENDA], "agenda_items__meeting"
-    )
-    bodies = Body.objects.in_bulk([stage.body for stage in approval_routes.stages(passage)])
-    return RouteOutline(passage, before, submissions, bodies, edition.pins.count())
+    return _load_outlines([edition])[edition.pk]
+
+
+def _load_outlines(editions: Collection[Edition]) -> dict[int, RouteOutline]:
+    rounds = Passage.objects.filter(edition__in=editions).annotate(snapshot_count=Count("edition__pins"))
+    passages = {passage.edition_id: passage for passage in rounds.order_by("number")}
+    workshops = approval_selectors.get_workshops(editions)
+    discussions = _load_discussions(editions)
+    submissions = _load_submissions(passages.values())
+    body_ids = {stage.body for passage in passages.values() for stage in approval_routes.stages(passage)}
+    bodies = Body.objects.in_bulk(body_ids)
+    routes = RouteChooser()
+    outlines = {}
+    for edition in editions:
+        passage = passages.get(edition.pk)
+        workshop = workshops.get(edition.pk)
+        is_draft = edition.state == EditionState.DRAFTING
+        until = passage.started_at if passage else timezone.now()
+        before = _discussion_steps(discussions[edition.pk], until=until, workshop=workshop)
+        if workshop and (workshop.is_completed or is_draft):
+            before = (*before, _workshop_step(workshop))
+        if passage:
+            outlines[edition.pk] = RouteOutline(
+                passage, before, submissions[passage.pk], bodies, passage.snapshot_count
+            )
+        else:
+            expected = _expected_steps(edition, workshop, routes) if is_draft else ()
+            outlines[edition.pk] = RouteOutline(None, (*before, *expected), {}, {}, 0)
+    return outlines
 
 
 @cache
@@ -118,22 +165,34 @@ def _workshop_step(workshop: Workshop) -> Step:
     return Step(workshop.body.name, state, workshop.held_on, detail, workshop.get_absolute_url())
 
 
-def _expected_steps(edition: Edition, workshop: Workshop | None) -> tuple[Step, ...]:
+def _expected_steps(edition: Edition, workshop: Workshop | None, routes: RouteChooser) -> tuple[Step, ...]:
     """Return the remaining steps of an unsubmitted draft's default route, if it has one."""
-    route = workshop.route if workshop else approval_selectors.default_route(edition)
+    route = routes.find_default(edition.document, workshop, was_submitted=False)
     if route is None:
         return ()
-    stages = route.stages.current() if workshop is None else approval_routes.board_stages(route)
+    stages = [stage for stage in routes.get_stages(route) if workshop is None or not stage.is_workshop]
     steps = [Step(stage.body.name, "ahead") for stage in stages]
     if steps and (workshop is None or workshop.is_completed):
         steps[0] = Step(steps[0].title, "here", detail="Draft being prepared" if workshop else "No date set")
     return (*steps, Step(IN_FORCE, "ahead"))
 
 
-def _round_submissions(passage: Passage) -> QuerySet[Submission]:
+def _load_submissions(passages: Collection[Passage]) -> dict[int, dict[int, Submission]]:
+    """Return the submissions that each round shows, by the round's ID and then by stage."""
+    by_round: dict[int, dict[int, Submission]] = {passage.pk: {} for passage in passages}
+    continuing = [passage for passage in passages if passage.change in approval_status.CONTINUING]
+    for submission in Submission.objects.filter(passage__in=set(passages) - set(continuing)):
+        by_round[submission.passage_id][submission.stage] = submission
+    for passage in continuing:
+        by_round[passage.pk] = {submission.stage: submission for submission in _continuing_submissions(passage)}
+    shown = [submission for stages in by_round.values() for submission in stages.values()]
+    listed = [submission for submission in shown if submission.state in ON_AN_AGENDA]
+    prefetch_related_objects(listed, "agenda_items__meeting")
+    return by_round
+
+
+def _continuing_submissions(passage: Passage) -> QuerySet[Submission]:
     """Return the round's submissions, preceded by those from an earlier round whose approvals still count."""
-    if passage.change not in approval_status.CONTINUING:
-        return passage.submissions.all()
     accepted = approval_status.acceptances(passage)
     counting = [decision.submission_id for decision in accepted.values()]
     needless = Q(state=SubmissionState.WITHDRAWN, stage__in=list(accepted))
@@ -141,28 +200,32 @@ def _round_submissions(passage: Passage) -> QuerySet[Submission]:
     return submissions.order_by("passage__number", "stage")
 
 
-def _discussion_steps(edition: Edition, *, until: datetime, workshop: Workshop | None) -> tuple[Step, ...]:
-    """Return a step for each meeting that discussed the edition without being asked to decide on it."""
-    items = edition.discussed.filter(
-        submission=None, meeting__state__in=[*HAS_MET, MeetingState.REPORTED], meeting__starts_at__lt=until
+def _load_discussions(editions: Collection[Edition]) -> dict[int | None, list[Meeting]]:
+    """Return the meetings that discussed each edition in public without being asked to decide on it, by edition ID."""
+    items = AgendaItem.objects.filter(
+        edition__in=editions, submission=None, meeting__state__in=[*HAS_MET, MeetingState.REPORTED]
     )
-    if workshop:
+    meetings = defaultdict(list)
+    for item in items.exclude(access__in=CLOSED).select_related("meeting__body").order_by("meeting__starts_at"):
+        meetings[item.edition_id].append(item.meeting)
+    return meetings
+
+
+def _discussion_steps(meetings: list[Meeting], *, until: datetime, workshop: Workshop | None) -> tuple[Step, ...]:
+    steps = []
+    for meeting in meetings:
+        day = timezone.localdate(meeting.starts_at)
         # A clerk may also have recorded the workshop as a meeting, but it has its own step.
-        items = items.exclude(meeting__body=workshop.body_id, meeting__starts_at__date=workshop.held_on)
-    return tuple(
-        Step(
-            item.meeting.body_name,
-            "done",
-            item.meeting.date_stated or timezone.localdate(item.meeting.starts_at),
-            "Historical record" if item.meeting.state == MeetingState.REPORTED else "Discussed",
-            reverse("governance:meeting", args=[item.meeting_id]),
-        )
-        for item in items.exclude(access__in=CLOSED).select_related("meeting__body").order_by("meeting__starts_at")
-    )
+        is_workshop = workshop is not None and (workshop.body_id, workshop.held_on) == (meeting.body_id, day)
+        if meeting.starts_at < until and not is_workshop:
+            detail = "Historical record" if meeting.state == MeetingState.REPORTED else "Discussed"
+            url = reverse("governance:meeting", args=[meeting.pk])
+            steps.append(Step(meeting.body_name, "done", meeting.date_stated or day, detail, url))
+    return tuple(steps)
 
 
 def _step(
-    passage: Passage, body: Body, stage: approval_routes.Stage, submission: Submission | None, decision: Decision | None
+    passage: Passage, body: Body, stage: approval_routes.Stage, submission: Submission | None, outcomes: _Outcomes
 ) -> Step:
     """Return the step for one board. An exempt submission shows only the board and whether it is still there."""
     if submission is None:
@@ -172,8 +235,9 @@ def _step(
         return Step(body.name, "ahead")
     if submission.access in CLOSED:
         return Step(body.name, "here" if passage.ended_at is None else "done")
-    if _awaits_publication(submission, decision):
+    if submission.pk in outcomes.embargoed:
         return Step(body.name, "stopped" if passage.ended_at else "here", detail="Outcome not published yet")
+    decision = outcomes.published.get(submission.pk)
     if decision is None or submission.state != SubmissionState.DECIDED:
         return _waiting_step(body, submission, decision)
     accepted = approval_routes.can_advance(
@@ -194,15 +258,22 @@ def _step(
     )
 
 
-def _awaits_publication(submission: Submission, last_published: Decision | None) -> bool:
-    """Return whether the board's latest decision is under embargo. It may follow a published one, such as a deferral."""
-    if submission.state != SubmissionState.DECIDED:
-        return False
-    if last_published is None:
-        return True
-    if last_published.outcome == Outcome.APPROVED and not last_published.taken_back:
-        return False
-    return submission.decisions.unconfirmed().exclude_unconfirmed_corrections().unpublished().exists()
+def _find_embargoed(submissions: list[Submission], published: dict[int | None, Decision]) -> set[int]:
+    """Return the IDs of those whose latest decision is under embargo. It may follow a published one, such as a deferral."""
+    embargoed = set()
+    in_doubt = []
+    for submission in submissions:
+        if submission.state != SubmissionState.DECIDED:
+            continue
+        last = published.get(submission.pk)
+        if last is None:
+            embargoed.add(submission.pk)
+        elif last.outcome != Outcome.APPROVED or last.taken_back:
+            in_doubt.append(submission.pk)
+    if in_doubt:
+        later = Decision.objects.filter(submission__in=in_doubt).unconfirmed().exclude_unconfirmed_corrections()
+        embargoed.update(later.unpublished().values_list("submission", flat=True))
+    return embargoed
 
 
 def _waiting_step(body: Body, submission: Submission, last: Decision | None) -> Step:

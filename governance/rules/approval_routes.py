@@ -46,7 +46,11 @@ class Stage:
 
 def validate_route(route: Route) -> list[str]:
     """Return the errors that prevent the route from being used."""
-    route_stages = list(route.stages.current())
+    return validate_stages(route, list(route.stages.current()))
+
+
+def validate_stages(route: Route, route_stages: list[RouteStage]) -> list[str]:
+    """Like `validate_route`, for a route whose current stages are already loaded."""
     boards = [stage for stage in route_stages if not stage.is_workshop]
     errors = [] if route_stages else [ErrorDetail(f"The approval route “{route}” has no stages.", code="route_empty")]
     if route_stages and not boards:

@@ -36,7 +36,12 @@ def get_candidates(condition: Condition) -> QuerySet[AgendaItem]:
 
 def find_item(condition: Condition) -> AgendaItem | None:
     """Return the condition's latest undecided item, unless its meeting did not go ahead."""
+    return get_items([condition]).get(condition.pk)
+
+
+def get_items(conditions: list[Condition]) -> dict[int | None, AgendaItem]:
+    """Return `find_item()` by condition ID, for those that have one."""
     items = AgendaItem.objects.listed().filter(
-        condition=condition, decisions=None, meeting__state__in={*TO_COME, MeetingState.HELD}
+        condition__in=conditions, decisions=None, meeting__state__in={*TO_COME, MeetingState.HELD}
     )
-    return items.select_related("meeting").order_by("meeting__starts_at").last()
+    return {item.condition_id: item for item in items.select_related("meeting").order_by("meeting__starts_at")}

@@ -1,5 +1,6 @@
 """Find an editor's drafts, and whether each is with its editors or its lead officer."""
 
+from collections.abc import Iterable
 from datetime import datetime
 from typing import Any, NamedTuple
 
@@ -25,7 +26,9 @@ RETURNED = "edition.returned_to_editor"
 _OUTER_EDITION = Concat(Value("edition:"), OuterRef("pk"), output_field=CharField())
 
 
-class _Move(NamedTuple):
+class Handover(NamedTuple):
+    """`action` is `SENT` or `RETURNED`."""
+
     action: str
     at: datetime
 
@@ -47,23 +50,26 @@ def get_returned_at(edition: Edition) -> datetime | None:
 
 
 def _get_handover_time(edition: Edition, action: str) -> datetime | None:
-    if edition.state not in (EditionState.DRAFTING, EditionState.IN_GOVERNANCE):
-        return None
-    latest = _find_latest_move(subject_of(edition))
-    if latest is None or latest.action != action:
-        return None
-    if edition.state == EditionState.IN_GOVERNANCE and not _is_for_unsent_changes(edition, latest.at):
-        return None
-    return latest.at
+    handover = get_handovers([edition]).get(edition.pk)
+    return handover.at if handover and handover.action == action else None
 
 
-@cache_until_changed
-def _find_latest_move(subject: str) -> _Move | None:
-    actions = (SENT, RETURNED, "edition.submitted", "edition.drafting", "edition.taken_back")
-    latest = LedgerEntry.objects.filter(subject=subject, action__in=actions).last()
-    if latest is None:
-        return None
-    return _Move(latest.action, datetime.fromisoformat(latest.at))
+def get_handovers(editions: Iterable[Edition]) -> dict[int, Handover]:
+    """Return the handovers between editors and the lead officer that still stand, by edition ID."""
+    unapproved = (EditionState.DRAFTING, EditionState.IN_GOVERNANCE)
+    by_subject = {subject_of(edition): edition for edition in editions if edition.state in unapproved}
+    moves = (SENT, RETURNED, "edition.submitted", "edition.drafting", "edition.taken_back")
+    entries = LedgerEntry.objects.filter(subject__in=by_subject, action__in=moves).order_by("seq")
+    latest = {entry.subject: entry for entry in entries}
+    handovers = {}
+    for subject, entry in latest.items():
+        if entry.action not in (SENT, RETURNED):
+            continue
+        edition = by_subject[subject]
+        handed_at = datetime.fromisoformat(entry.at)
+        if edition.state == EditionState.DRAFTING or _is_for_unsent_changes(edition, handed_at):
+            handovers[edition.pk] = Handover(entry.action, handed_at)
+    return handovers
 
 
 def _is_for_unsent_changes(edition: Edition, handed_at: datetime) -> bool:

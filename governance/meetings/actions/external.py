@@ -185,9 +185,11 @@ def find_sent_item(submission: Submission) -> AgendaItem | None:
     if submission.state not in ON_AN_AGENDA or not submission.body.has_minutes_elsewhere:
         return None
     item = submission.agenda_items.listed().filter(decisions=None).select_related("meeting__body").order_by("pk").last()
-    if item and (item.meeting.is_external or item.meeting.state == MeetingState.REPORTED):
-        return item
-    return None
+    return item if item and is_run_elsewhere(item.meeting) else None
+
+
+def is_run_elsewhere(meeting: Meeting) -> bool:
+    return meeting.body.has_minutes_elsewhere and (meeting.is_external or meeting.state == MeetingState.REPORTED)
 
 
 def find_meeting(body: Body, day: date) -> Meeting | None:
