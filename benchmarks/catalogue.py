@@ -22,6 +22,7 @@ BENCHMARKS = {
     "inspection_pack": Benchmark("500"),
     "ledger": Benchmark("20000"),
     "plan": Benchmark("--actions 60"),
+    "tracker": Benchmark(),
     "import_preview": Benchmark("1000"),
     "imports": Benchmark("1000 10 --runs 1 --format csv"),
     "scaling": Benchmark("--listings 500 --rows 50", needs_demo=True),

@@ -8,10 +8,9 @@ best processor time of several runs on a temporary SQLite site.
 """
 
 import os
-import time
-from typing import Any
 
 from benchmarks.support.arguments import create_parser, positive_integer
+from benchmarks.support.cold_pages import measure_page
 from benchmarks.support.empty_site import empty_site
 from benchmarks.support.growth import Costs, check_growth, get_sizes
 from benchmarks.support.jobs import run_on_site
@@ -19,18 +18,6 @@ from benchmarks.support.jobs import run_on_site
 ACTIONS = 500
 PRIORITIES = 6
 CLOSED_ROUNDS = 12
-RUNS = 3
-
-
-def _measure(name: str, client: Any, url: str) -> Costs:
-    from tests.governance.support.large_plans import count_queries
-
-    times = []
-    for _ in range(RUNS):
-        started = time.process_time()
-        queries = count_queries(client, url)
-        times.append(time.process_time() - started)
-    return {f"{name}, ms": min(times) * 1000, f"{name}, queries": queries}
 
 
 def _compare(largest: int) -> dict[int, Costs]:
@@ -47,7 +34,7 @@ def _compare(largest: int) -> dict[int, Costs]:
             year = large_plans.build(cast, priorities=PRIORITIES, actions=actions, closed_rounds=CLOSED_ROUNDS)
         costs[actions] = {}
         for name, (client, url) in large_plans.list_pages(cast, year).items():
-            costs[actions] |= _measure(name, client, url)
+            costs[actions] |= measure_page(name, client, url)
     return costs
 
 

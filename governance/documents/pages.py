@@ -42,6 +42,8 @@ SCHEDULED = "wagtail.publish.scheduled"
 # Grants access to the Governance section. Editors who only draft do not have it.
 VIEW_GOVERNANCE_PERMISSION = "governance.view_edition"
 
+NO_TEXT = ErrorDetail("There is no text yet.", code="no_text")
+
 READABLE_TAGS = {
     *("h2", "h3", "h4", "p", "br", "hr", "blockquote", "strong", "b", "em", "i", "a", "ul", "ol", "li"),
     *("table", "caption", "thead", "tbody", "tr", "th", "td"),
@@ -238,7 +240,7 @@ class GovernedPage(Page):
             return errors
         text = strip_tags(self.readable_html())
         if not text.strip():
-            return [ErrorDetail("There is no text yet.", code="no_text")]
+            return [NO_TEXT]
         if columns.ERASED in f"{self.title} {text}":
             return [
                 ErrorDetail(

@@ -10,6 +10,8 @@ from governance.states import EditionState
 
 # A review starts this long before its deadline.
 REVIEW_LEAD_TIME = timedelta(days=91)
+# The states of an edition that may yet replace the one in force.
+UNDER_WAY = (EditionState.DRAFTING, EditionState.IN_GOVERNANCE, EditionState.ADOPTED)
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,8 +41,7 @@ class Review:
 
 def find_replacement(edition: Edition) -> Edition | None:
     """Return the document's next edition, if one is being drafted or is on its way to coming into force."""
-    under_way = (EditionState.DRAFTING, EditionState.IN_GOVERNANCE, EditionState.ADOPTED)
-    return edition.document.editions.filter(state__in=under_way).exclude(pk=edition.pk).last()
+    return edition.document.editions.filter(state__in=UNDER_WAY).exclude(pk=edition.pk).last()
 
 
 def is_ended_plan(edition: Edition) -> bool:

@@ -25,6 +25,10 @@ Row = dict[str, Any]
 
 _CARRIED_FIELDS = ("carried_from_id", "first_due_on", "first_due_period")
 
+NO_PRIORITIES = ErrorDetail(
+    "The plan has no priorities. Add them under Delivery, then Action plan.", code="no_priorities"
+)
+
 
 def plan_content(page_id: int | None) -> Row | None:
     """Return the plan of the edition on this page as JSON values, or None if the edition has no plan."""
@@ -41,9 +45,7 @@ def validate_plan(page_id: int | None) -> list[str]:
     """Check that the edition's plan, if it has one, is ready to submit."""
     year = PlanYear.objects.filter(edition__page=page_id).first() if page_id else None
     if year and year.is_empty:
-        return [
-            ErrorDetail("The plan has no priorities. Add them under Delivery, then Action plan.", code="no_priorities")
-        ]
+        return [NO_PRIORITIES]
     return []
 
 

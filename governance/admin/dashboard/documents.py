@@ -6,7 +6,8 @@ from datetime import date
 from django.db.models import Q
 
 from governance.admin.dashboard.base import Task, TaskSource
-from governance.admin.next_steps.editions import list_steps
+from governance.admin.documents.page.facts import load_facts
+from governance.admin.next_steps.editions import get_steps_by_edition
 from governance.models import Body, Edition, Person, TextCorrection
 from governance.states import EditionState
 
@@ -20,10 +21,12 @@ def edition_tasks(led: list[Body], person: Person, on: date) -> TaskSource:
     )
 
     def build() -> Iterator[Task]:
-        for edition in editions.order_by("pk"):
+        steps = get_steps_by_edition(load_facts(editions), on)
+        # The facts are unredacted, so the editions are loaded again for this reader.
+        for edition in Edition.objects.filter(pk__in=steps).order_by("pk"):
             # Several conditions can share one job, such as changing the text.
             seen = set()
-            for step in list_steps(edition, on):
+            for step in steps[edition.pk]:
                 if step.is_task and person.pk in step.people and step.url not in seen:
                     seen.add(step.url)
                     day = step.due_on or step.since or on

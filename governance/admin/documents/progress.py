@@ -16,7 +16,7 @@ from wagtail.permissions import policy_registry
 
 from governance.admin.base import can_view_governance, render_admin, run_action
 from governance.admin.documents import open_comments
-from governance.admin.documents.page.facts import EditionFacts
+from governance.admin.documents.page.facts import EditionFacts, load_facts
 from governance.admin.documents.page.route import list_steps
 from governance.admin.next_steps import editions as edition_steps
 from governance.admin.next_steps.jobs import Job
@@ -65,9 +65,13 @@ def progress(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 def get_returned_tasks(user: Any) -> Iterator[TaskRow]:
-    for edition, returned_at in selectors.list_returned_drafts(user):
-        steps = edition_steps.list_steps(edition, timezone.localdate())
-        due_on = next((step.due_on for step in steps if step.job is Job.REVISE_FOR_LEAD), None)
+    returned = selectors.list_returned_drafts(user)
+    if not returned:
+        return
+    all_facts = load_facts(Edition.objects.filter(pk__in=[edition.pk for edition, _ in returned]))
+    steps = edition_steps.get_steps_by_edition(all_facts, timezone.localdate())
+    for edition, returned_at in returned:
+        due_on = next((step.due_on for step in steps[edition.pk] if step.job is Job.REVISE_FOR_LEAD), None)
         yield TaskRow(
             Group.DUE_SOON,
             Job.REVISE_FOR_LEAD.sentence,
@@ -89,7 +93,7 @@ class _OwnDraftsPanel(Component):
         self.editions = editions
 
     def get_context_data(self, parent_context: dict[str, Any] | None) -> dict[str, Any]:
-        return {"drafts": [(edition, selectors.describe_status(edition)) for edition in self.editions]}
+        return {"drafts": selectors.describe_statuses(self.editions).items()}
 
 
 def add_own_drafts_panel(request: HttpRequest, panels: list[Component]) -> None:

@@ -6,6 +6,7 @@ from datetime import date
 
 from django.utils import timezone
 
+from governance.admin.documents.page.facts import SharedFacts
 from governance.admin.next_steps import decisions
 from governance.admin.next_steps.edition_step import (
     EditionStep,
@@ -19,16 +20,16 @@ from governance.admin.record_urls import get_detail_url
 from governance.documents import approval_status, review_dates
 from governance.models import Edition, PriorApproval, TextCorrection
 from governance.states import CORRECTABLE
-from governance.text_corrections import selectors as correction_selectors
 from governance.text_corrections.permissions import list_checkers
 from signpost.dates import format_date
 
 
-def iter_correction_steps(edition: Edition, today: date) -> Iterator[EditionStep]:
+def iter_correction_steps(facts: SharedFacts, today: date) -> Iterator[EditionStep]:
+    edition = facts.edition
     if edition.page_id is None:
-        if approval := edition.prior_approvals.filter(state__in=PriorApproval.OPEN).last():
+        if approval := facts.loader.prior_approvals.get(edition.pk):
             yield _check_upload(edition, approval, today)
-    elif edition.state in CORRECTABLE and (correction := correction_selectors.find_open(edition)):
+    elif edition.state in CORRECTABLE and (correction := facts.loader.corrections.get(edition.pk)):
         yield _check_correction(edition, correction, today)
 
 
@@ -76,8 +77,9 @@ def get_start_step(edition: Edition, today: date) -> EditionStep:
     return replace(step, detail="This document has been approved, but is not in force yet.")
 
 
-def get_review_step(edition: Edition, today: date) -> EditionStep:
-    if replacement := review_dates.find_replacement(edition):
+def get_review_step(facts: SharedFacts, today: date) -> EditionStep:
+    edition = facts.edition
+    if replacement := facts.find_other_edition(*review_dates.UNDER_WAY):
         links = [link("View the new version", get_detail_url(replacement))]
         detail = "This document is in force. A new version is under way."
         return EditionStep(job=Job.NOTHING, detail=detail, links=links)

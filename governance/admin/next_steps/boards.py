@@ -22,9 +22,6 @@ from governance.admin.next_steps.edition_step import (
 from governance.admin.next_steps.jobs import Job
 from governance.admin.record_urls import get_detail_url
 from governance.decisions.actions import amend
-from governance.documents import implications
-from governance.meetings import papers
-from governance.meetings.actions import external as external_meetings
 from governance.models import AgendaItem, Edition, Person, Submission
 from governance.rules import attendance
 from signpost.dates import format_weekday_date
@@ -34,7 +31,7 @@ from signpost.home.tasks import Group
 def iter_steps(facts: SharedFacts, submission: Submission, today: date) -> Iterator[EditionStep]:
     if next_steps.awaits_ruling(submission):
         yield _rule_on_change(facts.edition, submission, today)
-    elif external_meetings.is_waiting(submission):
+    elif facts.is_with_external_board:
         yield _at_external_board(facts, submission, today)
     elif facts.item:
         yield _on_agenda(facts.item, submission, today)
@@ -114,7 +111,7 @@ def _at_external_board(facts: SharedFacts, submission: Submission, today: date) 
 
 def _iter_implication_steps(facts: SharedFacts, submission: Submission, today: date) -> Iterator[EditionStep]:
     """Yield a step if the lead officer still owes the board implications. The clerk can carry on meanwhile."""
-    lines = implications.of_edition(facts.edition, body=submission.body)
+    lines = facts.loader.statements.list_lines(facts.edition, [submission.body_id])
     if missing := [line.name for line in lines if line.is_missing]:
         step = build_lead_step(facts.edition, today, Job.ADD_REQUIRED_IMPLICATIONS)
         detail = f"The lead officer must add these implications: {'; '.join(missing)}."
@@ -129,7 +126,7 @@ def _iter_implication_steps(facts: SharedFacts, submission: Submission, today: d
     yield replace(
         step,
         since=timezone.localdate(submission.submitted_at),
-        due_on=papers.notice(facts.item.meeting).due_on if facts.item else None,
+        due_on=facts.loader.get_papers_due_on(facts.item.meeting) if facts.item else None,
         group=Group.URGENT if facts.item else None,
         url=get_action_url(facts.edition, step.actions[0]),
     )

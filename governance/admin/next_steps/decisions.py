@@ -9,6 +9,7 @@ from django.utils import timezone
 from django.utils.text import Truncator, capfirst
 
 from governance.admin.decisions.conditions import presenters
+from governance.admin.documents.page.facts import SharedFacts
 from governance.admin.next_steps import call_ins, drafts, meeting_sign_off, meetings
 from governance.admin.next_steps.edition_step import (
     EditionStep,
@@ -24,24 +25,22 @@ from governance.admin.record_urls import get_detail_url
 from governance.decisions import text_changes
 from governance.decisions.condition_items import selectors as condition_items
 from governance.decisions.delegates import selectors as delegates
-from governance.decisions.selectors import call_ins_open
 from governance.documents import amendments
-from governance.documents.drafting.selectors import get_sent_at
 from governance.models import Condition, Decision, Edition, Pin, Submission
 from governance.rules import attendance, effective_dates
-from governance.states import CallInState, ConditionState
+from governance.states import CallInState
 from signpost.dates import format_date
 
 # How long a delegate has to answer for themselves before the clerk is asked to follow it up.
 _DELEGATE_WAIT = timedelta(days=7)
 
 
-def iter_steps(edition: Edition, submission: Submission, today: date) -> Iterator[EditionStep]:
-    decisions = Decision.objects.exclude_replaced().filter(submission=submission)
-    decision = decisions.select_related("body", "confirmation", "agenda_item").order_by("pk").last()
+def iter_steps(facts: SharedFacts, submission: Submission, today: date) -> Iterator[EditionStep]:
+    edition = facts.edition
+    decision = facts.loader.decisions.get(submission.pk)
     if decision and not decision.is_settled:
         yield _confirm(decision, today)
-    elif decision and (steps := _list_condition_steps(edition, decision, today)):
+    elif decision and (steps := _list_condition_steps(facts, decision, today)):
         yield from steps
     elif decision and (notice := find_notice_step(decision, today)):
         yield notice
@@ -53,8 +52,8 @@ def iter_steps(edition: Edition, submission: Submission, today: date) -> Iterato
         )
 
 
-def find_call_in_step(edition: Edition, today: date) -> EditionStep | None:
-    call_in = call_ins_open().filter(decision__submission__passage__edition=edition).first()
+def find_call_in_step(facts: SharedFacts, today: date) -> EditionStep | None:
+    call_in = facts.loader.call_ins.get(facts.edition.pk)
     if call_in is None:
         return None
     body = call_in.decision.body
@@ -110,13 +109,13 @@ def _confirm(decision: Decision, today: date) -> EditionStep:
     )
 
 
-def _list_condition_steps(edition: Edition, decision: Decision, today: date) -> list[EditionStep]:
-    conditions = decision.conditions.filter(suspensive=True, state=ConditionState.OPEN).order_by("number")
-    url = reverse("governance_admin:edition-decisions", args=[edition.pk])
+def _list_condition_steps(facts: SharedFacts, decision: Decision, today: date) -> list[EditionStep]:
+    conditions = facts.loader.conditions[decision.pk]
+    url = facts.get_url("decisions")
     view_all = link(f"View conditions ({len(conditions)} to meet)", f"{url}#conditions-section")
     steps = []
     for condition in conditions:
-        for step in _iter_condition_steps(edition, condition, today):
+        for step in _iter_condition_steps(facts, condition, today):
             step = replace(
                 step,
                 since=step.since or effective_dates.day_of(decision),
@@ -130,7 +129,8 @@ def _list_condition_steps(edition: Edition, decision: Decision, today: date) -> 
     return steps
 
 
-def _iter_condition_steps(edition: Edition, condition: Condition, today: date) -> Iterator[EditionStep]:
+def _iter_condition_steps(facts: SharedFacts, condition: Condition, today: date) -> Iterator[EditionStep]:
+    edition = facts.edition
     decision = condition.decision
     if condition.discharge:
         yield _confirm(condition.discharge, today)
@@ -138,15 +138,15 @@ def _iter_condition_steps(edition: Edition, condition: Condition, today: date) -
     changes_url = presenters.get_changes_url(decision)
     if presenters.needs_changes(condition):
         job = Job.REVISE_CHANGES if condition.evidence else Job.CHANGE_TEXT
-        if get_sent_at(edition):
+        if facts.sent_at:
             job = Job.SEND_EDITORS_CHANGES
         step = replace(build_lead_step(edition, today, job), url=changes_url)
-        yield drafts.wait_if_returned(edition, step)
+        yield drafts.wait_if_returned(facts, step)
         return
     sent = text_changes.get_sent_version(condition)
     links = [link("Read the changes", changes_url)] if sent else []
     if condition_items.needs_meeting(condition):
-        yield replace(_take_to_board(condition, today), links=links)
+        yield replace(_take_to_board(facts, condition, today), links=links)
     elif sent:
         yield from (replace(step, links=links) for step in _iter_review_steps(condition, sent, today))
     else:
@@ -154,7 +154,7 @@ def _iter_condition_steps(edition: Edition, condition: Condition, today: date) -
         yield replace(step, url=presenters.get_discharge_url(condition))
     if sent and _was_edited_since_sent(edition, decision):
         step = build_lead_step(edition, today, Job.SEND_LATEST_CHANGES)
-        yield drafts.wait_if_returned(edition, replace(step, url=changes_url))
+        yield drafts.wait_if_returned(facts, replace(step, url=changes_url))
 
 
 def _was_edited_since_sent(edition: Edition, decision: Decision) -> bool:
@@ -164,9 +164,9 @@ def _was_edited_since_sent(edition: Edition, decision: Decision) -> bool:
     return is_all_sent and text_changes.has_unsent_changes(decision)
 
 
-def _take_to_board(condition: Condition, today: date) -> EditionStep:
+def _take_to_board(facts: SharedFacts, condition: Condition, today: date) -> EditionStep:
     body = condition.decision.body
-    item = condition_items.find_item(condition)
+    item = facts.loader.condition_items.get(condition.pk)
     if item is None:
         step = build_clerk_step(body, today, Job.LIST_CONDITION)
         return replace(step, url=presenters.get_listing_url(condition))

@@ -7,12 +7,10 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance.admin.documents.page.facts import SharedFacts
-from governance.admin.documents.page.task_list import DraftTask, Status, find_due_task, list_tasks
+from governance.admin.documents.page.task_list import DraftTask, Status, find_next_task
 from governance.admin.next_steps.edition_step import EditionStep, build_lead_step, link_to_decision
 from governance.admin.next_steps.jobs import Job
 from governance.admin.record_urls import get_detail_url
-from governance.documents.drafting.selectors import get_returned_at, get_sent_at
-from governance.models import Edition
 from governance.states import EditionState
 from signpost.dates import format_date
 
@@ -22,7 +20,7 @@ _AFTER_REFERRAL = {Job.EDIT_TEXT: Job.REVISE_FOR_BOARD, Job.SUBMIT: Job.RESUBMIT
 
 def get_step(facts: SharedFacts, today: date) -> EditionStep:
     edition = facts.edition
-    task = find_due_task(list_tasks(facts))
+    task = find_next_task(facts)
     job, url = _choose_job(facts, task)
     step = replace(
         build_lead_step(edition, today, job),
@@ -40,19 +38,19 @@ def get_step(facts: SharedFacts, today: date) -> EditionStep:
             detail=f"The {referral.body} referred it back: {referral.reasons}",
             links=[link_to_decision(referral)],
         )
-    if sent_at := get_sent_at(edition):
+    if sent_at := facts.sent_at:
         step = replace(step, since=timezone.localdate(sent_at), note="sent by the editor")
         if job is Job.SUBMIT:
             step = replace(step, job=Job.SUBMIT_EDITORS_DRAFT, note="")
-    return wait_if_returned(edition, step)
+    return wait_if_returned(facts, step)
 
 
-def wait_if_returned(edition: Edition, lead_step: EditionStep) -> EditionStep:
+def wait_if_returned(facts: SharedFacts, lead_step: EditionStep) -> EditionStep:
     """Return the editors' step in place of the lead officer's, while the text has been returned to them.
 
     It names no people, because an editor need not be under People. Their task comes from `progress.get_returned_tasks`.
     """
-    returned_at = get_returned_at(edition)
+    returned_at = facts.returned_at
     if returned_at is None:
         return lead_step
     returned_on = timezone.localdate(returned_at)
@@ -62,7 +60,7 @@ def wait_if_returned(edition: Edition, lead_step: EditionStep) -> EditionStep:
         heading="Waiting for the editor",
         since=returned_on,
         due_on=lead_step.due_on,
-        url=reverse("drafts:progress", args=[edition.pk]),
+        url=reverse("drafts:progress", args=[facts.edition.pk]),
         detail=f"The lead officer returned it on {format_date(returned_on)}, with a comment.",
     )
 
@@ -90,5 +88,5 @@ def _get_due_on(facts: SharedFacts) -> date | None:
         return workshop.held_on
     if workshop and workshop.draft_due_on and facts.last_submission is None:
         return workshop.draft_due_on
-    in_force = facts.edition.document.editions.filter(state=EditionState.IN_FORCE).first()
+    in_force = facts.find_other_edition(EditionState.IN_FORCE)
     return in_force.review_due_on if in_force else None

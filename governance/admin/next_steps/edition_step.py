@@ -41,14 +41,14 @@ class EditionStep(Step):
 
 
 def build_lead_step(edition: Edition, today: date, job: Job) -> EditionStep:
-    leads = permissions.holders(post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=today)
+    leads = permissions.list_holders(post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=today)
     people = {each.pk for each in leads}
     heading = "Waiting for the lead officer"
     return EditionStep(job=job, waits_for="Lead officer", heading=heading, people=people, subject=edition)
 
 
 def build_clerk_step(body: Body, today: date, job: Job) -> EditionStep:
-    clerks = permissions.holders(post=Post.CLERK, body=body, on=today)
+    clerks = permissions.list_holders(post=Post.CLERK, body=body, on=today)
     people = {each.pk for each in clerks}
     heading = f"Waiting for the clerk of the {body}"
     if body.is_recorded_elsewhere:

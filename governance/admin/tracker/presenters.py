@@ -5,11 +5,12 @@ from dataclasses import dataclass, field
 from datetime import date
 from typing import Any
 
+from governance.admin.documents.page.facts import load_facts
 from governance.admin.next_steps.edition_step import EditionStep
-from governance.admin.next_steps.editions import get_step
+from governance.admin.next_steps.editions import get_steps_by_edition
 from governance.admin.next_steps.jobs import Job
 from governance.admin.record_urls import get_detail_url
-from governance.admin.tracker.routes import NextMeeting, Progress, get_progress
+from governance.admin.tracker.routes import NextMeeting, Progress, ProgressFinder
 from governance.documents.review_dates import Review
 from governance.ledger.serializers import subject_of
 from governance.models import Document, Edition, Person, PriorApproval
@@ -66,8 +67,9 @@ class Row:
 
 def list_rows(user: Any, today: date) -> list[Row]:
     """Return the rows that the user may see. Private documents and editions of other bodies are left out."""
-    tracker = _Tracker(user, today)
-    documents = Document.objects.prefetch_related("editions", "prior_approvals").select_related("overseen_by")
+    documents = list(Document.objects.prefetch_related("editions", "prior_approvals").select_related("overseen_by"))
+    editions = [edition for document in documents for edition in document.editions.all()]
+    tracker = _Tracker(user, today, [edition.pk for edition in editions if edition.state in _TRACKED_STATES])
     rows = [tracker.build_row(document) for document in documents if tracker.can_see(document)]
     people = Person.objects.in_bulk({pk for row in rows for pk in row.step.people})
     for row in rows:
@@ -93,10 +95,14 @@ def _get_urgency(row: Row) -> tuple[int, bool, date, int, date, str]:
 
 
 class _Tracker:
-    def __init__(self, user: Any, today: date) -> None:
+    def __init__(self, user: Any, today: date, edition_ids: list[int]) -> None:
         self.today = today
         self.private = redactor_for(user).rights.private
         self.exempt = rights_of(frozenset()).private
+        all_facts = load_facts(Edition.objects.filter(pk__in=edition_ids))
+        self.facts = {facts.edition.pk: facts for facts in all_facts}
+        self.steps = get_steps_by_edition(all_facts, today)
+        self.finder = ProgressFinder(today)
 
     def can_see(self, record: Document | Edition) -> bool:
         return subject_of(record) not in self.private
@@ -123,12 +129,12 @@ class _Tracker:
     def _build_edition_row(self, edition: Edition) -> Row:
         row = Row(edition.document, edition.title, get_detail_url(edition), edition.status_label)
         row.is_exempt = subject_of(edition) in self.exempt
-        row.step = get_step(edition)
+        row.step = self.steps[edition.pk][0]
         if edition.state == EditionState.IN_FORCE:
             row.is_in_force = True
             row.review = Review(edition, self.today)
         else:
-            self._add_route(row, get_progress(edition.pk, self.today))
+            self._add_route(row, self.finder.get_progress(self.facts[edition.pk]))
         row.days_late = row.step.get_days_late(self.today)
         if row.step.since and row.step.due_on is None:
             row.days_waiting = (self.today - row.step.since).days

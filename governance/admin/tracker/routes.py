@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass, replace
 from datetime import date
+from functools import cached_property
 
 from django.utils import timezone
 
@@ -9,12 +10,11 @@ from governance.admin.documents.page.facts import SharedFacts
 from governance.admin.documents.page.route import list_steps
 from governance.admin.record_urls import get_detail_url
 from governance.ledger.serializers import subject_of
-from governance.models import Body, Edition, Meeting
+from governance.models import Body, Meeting
 from governance.models.redaction.reader import unredacted
 from governance.public.route_steps import Step
 from governance.rules import approval_routes
 from governance.states import TO_COME
-from signpost.caching.lookups import cache_until_changed
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,55 +36,57 @@ class Progress:
     submission: str = ""
 
 
-@cache_until_changed
-def get_progress(edition_id: int, today: date) -> Progress:
-    """Return the progress of an edition that is not yet in force. All readers share it, so it quotes no text."""
-    with unredacted():
-        facts = SharedFacts(Edition.objects.select_related("document__overseen_by").get(pk=edition_id))
-        stages = tuple(replace(stage, detail="") for stage in list_steps(facts))
-        if facts.is_draft:
-            expected = frozenset(stage.body_id for stage in facts.expected_stages)
-            return Progress(stages, expected, _find_first_meeting(facts, today))
+class ProgressFinder:
+    """Finds the progress of many editions, and loads every board's next meeting once for them all."""
 
-        passage = facts.edition.latest_passage
-        boards = approval_routes.stages(passage) if passage else ()
-        body_ids = frozenset(stage.body for stage in boards)
-        submission = subject_of(facts.submission) if facts.submission else ""
-        return Progress(stages, body_ids, _find_board_meeting(facts, today), submission)
+    def __init__(self, today: date) -> None:
+        self._today = today
 
+    def get_progress(self, facts: SharedFacts) -> Progress:
+        """Return the progress of an edition that is not yet in force. It quotes none of the record's text."""
+        with unredacted():
+            stages = tuple(replace(stage, detail="") for stage in list_steps(facts))
+            if facts.is_draft:
+                expected = frozenset(stage.body_id for stage in facts.expected_stages)
+                return Progress(stages, expected, self._find_first_meeting(facts))
 
-def _find_first_meeting(facts: SharedFacts, today: date) -> NextMeeting | None:
-    """Return an unsubmitted draft's planned workshop, or else the next meeting of the first body that it goes to."""
-    workshop = facts.workshop
-    if workshop and not workshop.is_completed:
-        return NextMeeting(str(workshop.body), workshop.held_on, get_detail_url(workshop), is_booked=True)
-    for stage in facts.expected_stages:
-        is_done = stage.is_workshop and workshop is not None
-        if not is_done:
-            return _find_next_meeting(stage.body, today)
-    return None
+            boards = approval_routes.stages(facts.passage) if facts.passage else ()
+            body_ids = frozenset(stage.body for stage in boards)
+            submission = subject_of(facts.submission) if facts.submission else ""
+            return Progress(stages, body_ids, self._find_board_meeting(facts), submission)
 
-
-def _find_board_meeting(facts: SharedFacts, today: date) -> NextMeeting | None:
-    """Return the meeting that lists a submitted draft, or else the next meeting of the next board to decide on it."""
-    submission = facts.submission
-    if submission is None:
+    def _find_first_meeting(self, facts: SharedFacts) -> NextMeeting | None:
+        """Return an unsubmitted draft's planned workshop, or else the next meeting of the first body that it goes to."""
+        workshop = facts.workshop
+        if workshop and not workshop.is_completed:
+            return NextMeeting(str(workshop.body), workshop.held_on, get_detail_url(workshop), is_booked=True)
+        for stage in facts.expected_stages:
+            is_done = stage.is_workshop and workshop is not None
+            if not is_done:
+                return self._next_meetings[stage.body_id]
         return None
-    if facts.item:
-        return _describe(facts.item.meeting, is_booked=True)
-    if facts.open_submission:
-        return _find_next_meeting(submission.body, today)
-    for stage in approval_routes.stages(submission.passage):
-        if stage.number > submission.stage:
-            return _find_next_meeting(Body.objects.get(pk=stage.body), today)
-    return None
 
+    def _find_board_meeting(self, facts: SharedFacts) -> NextMeeting | None:
+        """Return the meeting that lists a submitted draft, or else the next meeting of the next board to decide on it."""
+        submission = facts.submission
+        if submission is None:
+            return None
+        if facts.item:
+            return _describe(facts.item.meeting, is_booked=True)
+        if facts.open_submission:
+            return self._next_meetings[submission.body_id]
+        for stage in approval_routes.stages(submission.passage):
+            if stage.number > submission.stage:
+                return self._next_meetings[stage.body]
+        return None
 
-def _find_next_meeting(body: Body, today: date) -> NextMeeting:
-    upcoming = Meeting.objects.filter(body=body, state__in=TO_COME, starts_at__date__gte=today)
-    if meeting := upcoming.select_related("body").order_by("starts_at").first():
-        return _describe(meeting, is_booked=False)
-    return NextMeeting(str(body))
+    @cached_property
+    def _next_meetings(self) -> dict[int, NextMeeting]:
+        """By body ID."""
+        undated = {body.pk: NextMeeting(str(body)) for body in Body.objects.all()}
+        upcoming = Meeting.objects.filter(state__in=TO_COME, starts_at__date__gte=self._today)
+        first = {meeting.body_id: meeting for meeting in upcoming.select_related("body").order_by("-starts_at")}
+        return undated | {body_id: _describe(meeting, is_booked=False) for body_id, meeting in first.items()}
 
 
 def _describe(meeting: Meeting, *, is_booked: bool) -> NextMeeting:

@@ -124,10 +124,12 @@ def list_returned_drafts(user: Any) -> list[tuple[Edition, datetime]]:
     if not _has_returns():
         return []
     returned = []
-    for edition in list_own_drafts(user):
-        returned_at = get_returned_at(edition)
-        if returned_at and writes_for_lead(user, edition):
-            returned.append((edition, returned_at))
+    drafts = list_own_drafts(user)
+    handovers = get_handovers(drafts)
+    for edition in drafts:
+        handover = handovers.get(edition.pk)
+        if handover and handover.action == RETURNED and writes_for_lead(user, edition):
+            returned.append((edition, handover.at))
     return returned
 
 
@@ -140,8 +142,14 @@ def _has_returns() -> bool:
 
 
 def describe_status(edition: Edition) -> str:
-    if get_sent_at(edition):
-        return "With the lead officer"
-    if get_returned_at(edition):
-        return "Returned to the editor"
-    return edition.get_state_display()
+    return describe_statuses([edition])[edition]
+
+
+def describe_statuses(editions: list[Edition]) -> dict[Edition, str]:
+    labels = {SENT: "With the lead officer", RETURNED: "Returned to the editor"}
+    handovers = get_handovers(editions)
+    statuses = {}
+    for edition in editions:
+        handover = handovers.get(edition.pk)
+        statuses[edition] = labels[handover.action] if handover else edition.get_state_display()
+    return statuses

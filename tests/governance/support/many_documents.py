@@ -40,13 +40,16 @@ class Documents:
         self.next_meeting = schedule.schedule_meeting(
             body=cast.board, starts_at=timezone.now() + timedelta(days=20), by=cast.clerk
         )
-        self.last_meeting = schedule.schedule_meeting(
-            body=cast.board, starts_at=making.recent_start_time(), in_the_past=True, by=cast.clerk
-        )
+        self.last_meetings = {
+            body: schedule.schedule_meeting(
+                body=body, starts_at=making.recent_start_time(), in_the_past=True, by=cast.clerk
+            )
+            for body in (cast.board, cast.wellbeing)
+        }
         registers.save_record(row=StakeholderGroup(name="Parent carers"), by=BY)
         registers.save_record(row=ImplicationType(name="Equality", code="equality", required=True), by=BY)
         route = registers.save_record(row=Route(name="Workshop, then board"), by=BY)
-        workshop = RouteStage(route=route, number=1, body=cast.wellbeing, purpose=RouteStage.Purpose.WORKSHOP)
+        workshop = RouteStage(route=route, number=1, body=cast.wellbeing, purpose="workshop", accepts=[Outcome.NOTED])
         registers.save_record(row=workshop, by=BY)
         registers.save_record(row=RouteStage(route=route, number=2, body=cast.board, accepts=[Outcome.APPROVED]), by=BY)
 
@@ -93,42 +96,50 @@ class Documents:
         return edition
 
     def _refer_back(self) -> None:
-        approval_rounds.decide(self.cast, self._submit(), Outcome.REFERRED_BACK)
+        self._decide(self._submit(), Outcome.REFERRED_BACK, reasons="Bring this year’s figures.")
 
     def _put_on_agenda(self) -> None:
         submission = making.pending_submission(self._submit())
         agenda.list_item(meeting=self.next_meeting, submission=submission, by=self.cast.clerk)
 
     def _leave_unconfirmed(self) -> None:
-        self._record(Outcome.APPROVED)
+        self._record(self._submit(), Outcome.APPROVED)
 
     def _set_conditions(self) -> None:
         conditions = [
             making.condition(suspensive=True, changes_text=True, discharging=Condition.Discharging.CHAIR),
             making.condition(suspensive=True, discharging=Condition.Discharging.BODY, due_on=self.today),
         ]
-        decision = self._record(Outcome.APPROVED_WITH_CONDITIONS, conditions=conditions)
-        confirm.confirm_decision(decision=decision, by=self.cast.chair)
+        self._decide(self._submit(), Outcome.APPROVED_WITH_CONDITIONS, conditions=conditions)
 
-    def _record(self, outcome: Outcome, **fields: object) -> Decision:
+    def _adopt(self, edition: Edition) -> None:
+        approval_rounds.submit(self.cast, edition)
+        for _ in self.last_meetings:
+            self._decide(edition, Outcome.APPROVED)
+
+    def _decide(self, edition: Edition, outcome: Outcome, **fields: object) -> None:
+        confirm.confirm_decision(decision=self._record(edition, outcome, **fields), by=self.cast.chair)
+
+    def _record(self, edition: Edition, outcome: Outcome, **fields: object) -> Decision:
         clerk = self.cast.clerk
-        submission = making.pending_submission(self._submit())
-        meeting = Meeting.objects.get(pk=self.last_meeting.pk)
+        submission = making.pending_submission(edition)
+        meeting = Meeting.objects.get(pk=self.last_meetings[submission.body].pk)
         item = agenda.list_item(meeting=meeting, submission=submission, urgent_reason="It cannot wait.", by=clerk)
         if not status.validate_hold(meeting=meeting, by=clerk):
             status.hold_meeting(meeting=meeting, by=clerk)
+        day = timezone.localdate(meeting.starts_at)
         return making.record_decision(
-            agenda_item=item, outcome=outcome, wording=making.WORDING, decided_on=self.today, by=clerk, **fields
+            agenda_item=item, outcome=outcome, wording=making.WORDING, decided_on=day, by=clerk, **fields
         )
 
     def _bring_into_force(self) -> None:
-        approval_rounds.adopt(self.cast, self._draft())
+        self._adopt(self._draft())
 
     def _draft_plan(self) -> Edition:
         lead = self.cast.lead
         year = years.start_plan(
             title=f"Plan {self.count}",
-            starts_on=self.today - timedelta(days=30),
+            starts_on=self.today - timedelta(days=200),
             ends_on=self.today + timedelta(days=700),
             overseen_by=self.cast.board,
             by=lead,
@@ -138,4 +149,4 @@ class Documents:
         return year.edition
 
     def _approve_plan(self) -> None:
-        approval_rounds.adopt(self.cast, self._draft_plan())
+        self._adopt(self._draft_plan())

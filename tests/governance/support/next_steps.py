@@ -1,9 +1,16 @@
-"""An edition's next steps, as its page describes them."""
+"""An edition's next steps, as its page and the lists describe them."""
 
 from django.utils import timezone
 
-from governance.admin.documents.page.facts import SharedFacts
-from governance.admin.next_steps.editions import iter_steps
+from governance.admin.documents.page.facts import SharedFacts, load_facts
+from governance.admin.next_steps.editions import get_steps_by_edition, iter_steps
+from governance.models import Edition
+
+
+def get_step(edition):
+    """Return the step that a list shows."""
+    all_facts = load_facts(Edition.objects.filter(pk=edition.pk))
+    return get_steps_by_edition(all_facts, timezone.localdate())[edition.pk][0]
 
 
 def describe_steps(edition) -> str:

@@ -17,8 +17,6 @@ from governance.admin.next_steps.edition_step import EditionStep, link
 from governance.admin.next_steps.jobs import Job
 from governance.decisions import sign_off
 from governance.decisions.actions import confirm
-from governance.documents.drafting.selectors import get_returned_at
-from governance.meetings.actions import external as external_meetings
 from governance.models import Condition, Decision, Submission
 from signpost.dates import format_date
 
@@ -73,7 +71,7 @@ def get_next_step(facts: EditionFacts, tasks: list[DraftTask]) -> NextStep:
         return _add_condition_status(facts, shown, step.subject)
     if isinstance(step.subject, Decision) and not step.subject.is_settled:
         return _add_sign_off_links(facts, shown, step.subject)
-    if facts.open_submission and external_meetings.is_waiting(facts.open_submission):
+    if facts.open_submission and facts.is_with_external_board:
         return _add_external_links(facts, shown, facts.open_submission)
     if step.job is Job.CLOSE_REVIEW and shown.main:
         url = reverse("governance_admin:edition-new", query={"document": facts.edition.document_id})
@@ -105,7 +103,7 @@ def _add_draft_links(facts: EditionFacts, shown: NextStep, task: DraftTask) -> N
         if facts.referral:
             links += facts.get_actions("resubmit")
         links += facts.get_actions("return-to-editor")
-        if get_returned_at(facts.edition):
+        if facts.returned_at:
             actions = []
     elif not facts.may_read and not facts.referral:  # a task's hint can quote the draft
         shown = replace(shown, detail="")

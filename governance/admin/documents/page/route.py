@@ -1,12 +1,12 @@
 """The approval route at the top of an edition's page."""
 
 from governance.admin.documents.page.facts import SharedFacts
-from governance.public.route_steps import IN_FORCE, Step, get_route_steps
+from governance.public.route_steps import IN_FORCE, Step
 
 
 def list_steps(facts: SharedFacts) -> list[Step]:
     """Return the public steps. Where those stop short of a board, add the route that a draft is expected to take."""
-    steps = list(get_route_steps(facts.edition))
+    steps = list(facts.loader.route_steps[facts.edition.pk])
     if not facts.is_draft or any(step.title == IN_FORCE for step in steps):
         return steps
     expected = [Step(stage.body.name, "ahead") for stage in facts.expected_stages]

@@ -11,9 +11,7 @@ from governance.admin.documents import open_comments
 from governance.admin.documents.page.facts import EditionFacts, SharedFacts
 from governance.admin.next_steps.jobs import Job
 from governance.admin.record_urls import get_detail_url
-from governance.approvals.selectors import workshop_routes
 from governance.consultations.permissions import validate_shareable
-from governance.evidence.selectors import list_unjudged_criteria
 from governance.meetings.draft_papers.selectors import current_appendices
 from governance.models import Document
 from governance.plan.selectors import completed_earlier, priorities_with_latest_progress
@@ -89,6 +87,15 @@ def list_reader_tasks(facts: EditionFacts) -> list[DraftTask]:
     return tasks
 
 
+def find_next_task(facts: SharedFacts) -> DraftTask:
+    """Return what `find_due_task()` would, without working out the tasks that are never due."""
+    workshop = _workshop(facts)
+    tasks = [_text(facts), workshop, _people(facts), _implications(facts), _submit(facts, workshop)]
+    if facts.edition.document.kind == Document.Kind.SEF:
+        tasks.insert(1, _judgements(facts))
+    return find_due_task(tasks)
+
+
 def find_due_task(tasks: list[DraftTask]) -> DraftTask:
     """Return the first task that can be done now, or else a planned workshop, or else the last."""
     due = [task for task in tasks if task.job] or [task for task in tasks if task.status == Status.PLANNED]
@@ -110,7 +117,7 @@ def _text(facts: SharedFacts) -> DraftTask:
         return DraftTask(title, Status.NOT_STARTED, problems, url, Job.WRITE_TEXT)
     if problems:
         return DraftTask(title, Status.NEEDS_CHANGES, problems, url, Job.EDIT_TEXT)
-    if facts.referral and facts.may_read and facts.draft.is_same:
+    if facts.referral and facts.may_read and not facts.is_text_changed:
         hint = "The text has not changed since it was referred back."
         return DraftTask(title, Status.NEEDS_CHANGES, hint, url, Job.EDIT_TEXT)
     saved_on = timezone.localdate(edition.page.latest_revision_created_at)
@@ -142,10 +149,10 @@ def _overtaken_targets(facts: SharedFacts) -> list[DraftTask]:
 def _judgements(facts: SharedFacts) -> DraftTask:
     title = "Judgements"
     url = reverse("evidence_admin:edition", args=[facts.edition.pk])
-    missing = list_unjudged_criteria(facts.edition)
+    missing = [criterion for criterion in facts.loader.criteria if criterion.pk not in facts.judged_criterion_ids]
     if not missing:
         return DraftTask(title, Status.SAVED, "Every criterion has a judgement. Check that each is up to date.", url)
-    if not facts.edition.judgements.filter(is_removed=False).exists():
+    if not facts.judged_criterion_ids:
         return DraftTask(title, Status.NOT_STARTED, "No criterion has been judged yet.", url, Job.RECORD_JUDGEMENTS)
     names = "; ".join(f"{criterion.number}. {criterion.title}" for criterion in missing)
     return DraftTask(title, Status.IN_PROGRESS, f"Not judged: {names}.", url, Job.RECORD_JUDGEMENTS)
@@ -188,7 +195,7 @@ def _workshop(facts: SharedFacts) -> DraftTask:
     if any(stage.is_workshop for stage in facts.expected_stages):
         hint = "Set its date and venue. Afterwards, record who attended and the priorities that they agreed."
         return DraftTask(title, Status.NOT_STARTED, hint, plan_url, Job.PLAN_WORKSHOP)
-    if workshop_routes().exists():
+    if facts.loader.routes.with_workshop:
         return DraftTask(title, Status.OPTIONAL, "Only needed for an approval route that starts with one.", url)
     return DraftTask(title, Status.NOT_NEEDED, "No approval route starts with a workshop.")
 
@@ -196,7 +203,7 @@ def _workshop(facts: SharedFacts) -> DraftTask:
 def _people(facts: SharedFacts) -> DraftTask:
     title = "People involved"
     edition = facts.edition
-    is_started = edition.engagements.filter(is_removed=False).exists()
+    is_started = edition.pk in facts.loader.ids_with_engagement
     url = reverse("engagements_admin:add", args=[edition.pk], query={"next": get_detail_url(edition)})
     if not facts.not_engaged:
         if is_started:
@@ -224,7 +231,7 @@ def _implications(facts: SharedFacts) -> DraftTask:
         return DraftTask(title, status, hint, url, Job.ADD_IMPLICATIONS)
     if not written:
         return DraftTask(title, Status.OPTIONAL, f"You can add: {'; '.join(line.name for line in lines)}.", url)
-    if not facts.draft.is_same or any(line.needs_review for line in lines):
+    if facts.is_text_changed or any(line.needs_review for line in lines):
         hint = "The text has changed. Confirm or renew each one when you submit."
         return DraftTask(title, Status.TO_CONFIRM, hint, facts.get_url("papers"))
     hint = f"Signed off: {'; '.join(written)}."

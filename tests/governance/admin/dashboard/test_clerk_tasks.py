@@ -6,7 +6,6 @@ import pytest
 from django.utils import timezone
 
 from governance.admin.dashboard import todo
-from governance.admin.next_steps.editions import get_step
 from governance.approvals.actions import submit as submit_actions
 from governance.bodies.actions import appointments, registers, terms
 from governance.data_protection.actions import erase
@@ -38,7 +37,7 @@ from tests.factories.governance import (
     settle,
     submit,
 )
-from tests.governance.support.next_steps import describe_steps
+from tests.governance.support.next_steps import describe_steps, get_step
 
 
 @pytest.fixture(scope="module")

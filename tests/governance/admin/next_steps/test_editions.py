@@ -7,7 +7,6 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance.admin.dashboard import todo
-from governance.admin.next_steps.editions import get_step
 from governance.decisions.actions import send_changes
 from governance.documents.actions import reviews
 from governance.meetings.actions import agenda, papers, schedule
@@ -17,6 +16,7 @@ from tests.factories import governance as making
 from tests.governance.admin.support.edition_page import module_data, page, tab
 from tests.governance.support import approval_rounds, officers
 from tests.governance.support.next_step import assert_same_step
+from tests.governance.support.next_steps import get_step
 
 __all__ = ["module_data"]  # imported fixtures
 
@@ -105,14 +105,6 @@ def test_pages_agree_on_a_condition(cast, edition):
     write(cast, edition, "Every child can travel.")
     send_changes.send_for_sign_off(decision=decision, by=cast.lead)
     check(edition, "Check the changes, then accept or return them", cast.chair)
-
-
-def test_a_step_is_cached(edition, django_assert_max_num_queries):
-    get_step(edition)
-
-    # Outside a request, each of the two caches reads the table versions.
-    with django_assert_max_num_queries(2):
-        get_step(edition)
 
 
 @pytest.mark.parametrize("is_started", [False, True])

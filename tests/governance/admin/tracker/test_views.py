@@ -5,15 +5,12 @@ from io import BytesIO
 
 import pytest
 from bs4 import BeautifulSoup
-from django.db import connection
-from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 from openpyxl import load_workbook
 
 from cms.demo.dates import as_of
 from governance.admin import menu
-from governance.admin.next_steps.editions import get_step
 from governance.approvals.actions import default_route, submit, workshops
 from governance.bodies.actions import registers
 from governance.documents.actions import editions, reviews
@@ -26,6 +23,7 @@ from signpost.dates import format_date
 from signpost.exports.to_xlsx import HEADING_ROW
 from tests.factories import governance as making
 from tests.governance.support import approval_rounds, officers, plans
+from tests.governance.support.next_steps import get_step
 
 pytestmark = pytest.mark.django_db
 
@@ -211,19 +209,6 @@ def test_only_those_who_can_start_a_draft_are_offered_it(cast, edition, chair):
     for page, link in ((URL, start), (URL, add), (document_url, start)):
         assert link in lead.get(page).text
         assert link not in chair.get(page).text
-
-
-def test_more_drafts_add_no_queries_once_they_have_been_seen(cast, edition, chair):
-    def count_queries():
-        chair.get(URL)
-        with CaptureQueriesContext(connection) as queries:
-            chair.get(URL)
-        return len(queries)
-
-    before = count_queries()
-    approval_rounds.submit(cast, approval_rounds.draft(cast, slug="2027"))
-
-    assert count_queries() == before
 
 
 def test_an_empty_tracker_says_what_to_do(cast, chair):
