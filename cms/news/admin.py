@@ -8,7 +8,7 @@ from django.urls import URLPattern, path, reverse
 from django.utils.text import slugify
 from django.views.decorators.http import require_safe
 from wagtail.admin import messages
-from wagtail.admin.action_menu import ActionMenuItem
+from wagtail.admin.action_menu import ActionMenuItem, PublishMenuItem
 from wagtail.admin.views.pages.create import CreateView
 from wagtail.models import Page, Site
 
@@ -53,11 +53,18 @@ def admin_urls() -> list[URLPattern]:
     ]
 
 
+class _MainPublishButton(PublishMenuItem):
+    template_name = "wagtailadmin/news/publish_button.html"
+
+
 def put_publish_first(menu_items: list[ActionMenuItem], request: HttpRequest, context: dict[str, Any]) -> None:
     """Make Publish the main button for a news item. Wagtail offers it only to someone who may publish."""
     is_new_item = context["view"] == "create" and context["parent_page"].specific_class is NewsIndexPage
-    if is_new_item or isinstance(context.get("page"), NewsPage):
-        menu_items.sort(key=lambda item: item.name != "action-publish")
+    if not (is_new_item or isinstance(context.get("page"), NewsPage)):
+        return
+    others = [item for item in menu_items if item.name != PublishMenuItem.name]
+    if len(others) < len(menu_items):
+        menu_items[:] = [_MainPublishButton(), *others]
 
 
 def warn_of_hidden_links(request: HttpRequest, page: Page) -> None:

@@ -62,6 +62,12 @@ def test_publish_is_the_main_button_for_news_alone(needs_approval):
     assert buttons == [expected, expected, "Save draft"]
 
 
+def test_pressing_enter_in_a_field_does_not_publish_news():
+    form = page(signed_in("Editor"), reverse("add-news")).select_one("#page-edit-form")
+
+    assert form.select_one("[type=submit]").has_attr("disabled")
+
+
 @pytest.mark.parametrize("is_live", [True, False])
 def test_an_editor_is_warned_of_a_link_that_families_cannot_see(is_live):
     editor = signed_in("Editor")
