@@ -7,10 +7,14 @@ from governance.admin.next_steps.editions import get_steps_by_edition, iter_step
 from governance.models import Edition
 
 
-def get_step(edition):
-    """Return the step that a list shows."""
+def list_steps(edition, today):
+    """Return the steps as a list has them."""
     all_facts = load_facts(Edition.objects.filter(pk=edition.pk))
-    return get_steps_by_edition(all_facts, timezone.localdate())[edition.pk][0]
+    return get_steps_by_edition(all_facts, today)[edition.pk]
+
+
+def get_step(edition):
+    return list_steps(edition, timezone.localdate())[0]
 
 
 def describe_steps(edition) -> str:

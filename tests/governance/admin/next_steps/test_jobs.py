@@ -45,6 +45,7 @@ from governance.states import CallInState, Outcome, SubmissionState
 from governance.text_corrections import actions as corrections
 from tests.factories import governance as making
 from tests.governance.support import approval_rounds, officers, plans, prior_approvals
+from tests.governance.support.next_steps import list_steps
 
 pytestmark = pytest.mark.django_db
 
@@ -171,7 +172,7 @@ def prepare_a_draft(follow, cast):
     workshops.plan_workshop(edition=edition, held_on=in_days(7), by=cast.lead)
     follow(Job.LOG_ENGAGEMENT, edition, cast, "lead")
     officers.signed_in(cast.lead).post(
-        editions.list_steps(edition, in_days(0))[0].url,
+        list_steps(edition, in_days(0))[0].url,
         {"group": StakeholderGroup.objects.first().pk, "method": "survey", "held_on": in_days(0)},
     )
     follow(Job.ADD_IMPLICATIONS, edition, cast, "lead")
@@ -233,7 +234,7 @@ def submit_and_resubmit(follow, cast):
     follow(Job.SUBMIT_EDITORS_DRAFT, edition, cast, "lead")
     drafting.return_to_editor(edition=edition, note="Shorter, please.", by=cast.lead)
     # This step names nobody, because an editor need not be under People.
-    [step] = editions.list_steps(edition, in_days(0))
+    [step] = list_steps(edition, in_days(0))
     button = read(editor, "/admin/").select_one(f'.home-tasks a[href="{step.url}"]')
     assert button.text == step.button
     follow.check_destination(editor, step.job, step.url)
@@ -424,7 +425,7 @@ def correct_an_uploaded_document(follow, cast):
     file = store_file(name="second.docx", data=prior_approvals.build_word_file("A sensory room."), by=board.lead)
     correction = uploads.correct_document(approval=approval, file=file, reason="Wrong file.", by=board.lead)
     # The step waits for any second officer, so it names nobody.
-    step = editions.list_steps(approval.edition, in_days(0))[0]
+    step = list_steps(approval.edition, in_days(0))[0]
     assert (step.title, step.button) in [(task.title, task.action) for task in todo.get_tasks(board.clerk)]
     follow.check_destination(officers.signed_in(board.clerk, role=ROLES["clerk"]), step.job, step.url)
     follow.followed.add(step.job)
