@@ -255,7 +255,7 @@ def prepare_submission(lead: Page) -> None:
     select(lead, "Create draft")
     lead.locator("#id_summary").fill("Every child is heard, and gets help early.")
     select(lead, "Save and continue to submit")
-    select(lead, "Complete workshop")
+    select(lead, "Record a past workshop")
     lead.get_by_label("Date of workshop").fill(timezone.localdate().isoformat())
     lead.get_by_label("Organisations that attended").fill("Parent carer forum\nIntegrated care board")
     lead.get_by_label("Shared priorities agreed").fill("Earlier help\nMore local places")

@@ -1,7 +1,7 @@
 """Forms for scheduling and running meetings."""
 
 from datetime import datetime, time
-from typing import Any
+from typing import Any, cast
 
 from django import forms
 from django.conf import settings
@@ -50,10 +50,16 @@ class MeetingForm(forms.Form):
         super().__init__(*args, **kwargs)
         self.by = by
         _add_detail_fields(self)
-        set_queryset(self, "body", bodies.filter(pk=submission.body_id) if submission else bodies)
+        self._offer_bodies(bodies.filter(pk=submission.body_id) if submission else bodies)
         self.more_days: list[str] = []
         if submission is None:
             self._add_more_days()
+
+    def _offer_bodies(self, bodies: QuerySet[Body]) -> None:
+        """Make the clerk choose if there are several, or the first in the alphabet gets meetings by mistake."""
+        if bodies.count() > 1:
+            cast(forms.ModelChoiceField, self.fields["body"]).empty_label = "Choose"
+        set_queryset(self, "body", bodies)
 
     def _add_more_days(self) -> None:
         for number in range(2, _MAX_DATES + 1):

@@ -87,7 +87,7 @@ def create_draft(lead: Page) -> None:
 
 
 def complete_workshop(lead: Page) -> None:
-    press(lead.get_by_role("link", name="Complete workshop"))
+    press(lead.get_by_role("link", name="Record a past workshop"))
     lead.get_by_label("Date of workshop").fill(f"{timezone.localdate():%Y-%m-%d}")
     type_into(lead.get_by_label("Organisations that attended"), "Parent carer forum")
     type_into(lead.get_by_label("Shared priorities agreed"), "Earlier help")

@@ -123,7 +123,7 @@ def write_draft(journey: Journey, lead: Page) -> None:
 
 
 def submit(journey: Journey, lead: Page) -> None:
-    journey.follow(lead.get_by_role("link", name="Complete workshop"))
+    journey.follow(lead.get_by_role("link", name="Record a past workshop"))
     journey.fill(lead.get_by_label("Date of workshop"), timezone.localdate().isoformat())
     journey.fill(lead.get_by_label("Organisations that attended"), "Parent carer forum")
     journey.fill(lead.get_by_label("Shared priorities agreed"), "Earlier help")

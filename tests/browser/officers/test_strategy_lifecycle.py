@@ -105,7 +105,7 @@ def write_summary(lead: Page, edition: Edition, summary: str) -> None:
 def complete_workshop(lead: Page, edition: Edition) -> None:
     open_edition(lead, edition)
     expect(lead.locator("[aria-current=step]")).to_contain_text("SEND strategy workshop")
-    click_link(lead, "Complete workshop")
+    click_link(lead, "Record a past workshop")
     lead.get_by_label("Date of workshop").fill(timezone.localdate().isoformat())
     lead.get_by_label("Organisations that attended").fill("Parent carer forum\nNHS integrated care board")
     lead.get_by_label("Shared priorities agreed").fill(PRIORITY)

@@ -99,7 +99,8 @@ def _add_draft_links(facts: EditionFacts, shown: NextStep, task: DraftTask) -> N
         if facts.may_edit and (facts.text_errors or facts.referral):
             links.append(link("Import from Word", reverse("word:revise", args=[facts.edition.page_id])))
         if facts.workshop is None and any(stage.is_workshop for stage in facts.expected_stages):
-            links.append(link("Complete workshop", reverse("workshops_admin:complete", args=[facts.edition.pk])))
+            url = reverse("workshops_admin:complete", args=[facts.edition.pk])
+            links.append(link("Record a past workshop", url))
         if facts.referral:
             links += facts.get_actions("resubmit")
         links += facts.get_actions("return-to-editor")

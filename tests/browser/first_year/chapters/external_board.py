@@ -44,7 +44,7 @@ def submit(council):
     save(page, "Preview import")
     fill(page, {"Summary": "How we will help children before and after a diagnosis."})
     save(page, "Save draft")
-    select(page, "Complete workshop")
+    select(page, "Record a past workshop")
     fill(page, {"Date of workshop": "2028-02-07", "Organisations that attended": "Parent Carer Forum"})
     fill(page, {"Shared priorities agreed": "Help without a diagnosis"})
     save(page, "Complete workshop")

@@ -46,6 +46,13 @@ def test_a_clerk_schedules_a_meeting_and_puts_an_item_on_its_agenda(cast, clerk)
     assert meeting.agenda.get().title == "Any other business"
 
 
+def test_a_clerk_of_several_boards_must_choose_one(cast, clerk):
+    field = clerk.get(reverse("governance_admin:meeting-new")).context["form"].fields["body"]
+
+    assert len(field.queryset) > 1
+    assert next(iter(field.choices)) == ("", "Choose")
+
+
 def test_a_years_meetings_share_a_local_time_and_details(cast, clerk):
     year = timezone.localdate().year + 1
     days = {"day": f"{year}-01-15", "day_2": f"{year}-11-15", "day_12": f"{year}-06-15"}
