@@ -11,7 +11,7 @@ from django.utils import timezone
 from governance import bootstrap
 from governance.admin.dashboard import todo
 from governance.admin.documents.page.facts import SharedFacts
-from governance.admin.next_steps import editions, meetings
+from governance.admin.next_steps import meetings
 from governance.admin.next_steps.jobs import Job
 from governance.admin.record_urls import get_detail_url
 from governance.approvals.actions import default_route, workshops
@@ -73,7 +73,7 @@ class Follower:
         person = getattr(board, post)
         record.refresh_from_db()
         today = timezone.localdate()
-        steps = (meetings if isinstance(record, Meeting) else editions).list_steps(record, today)
+        steps = meetings.list_steps(record, today) if isinstance(record, Meeting) else list_steps(record, today)
         step = next((step for step in steps if step.job is job and person.pk in step.people), None)
         if step is None:
             self.faults.append(f"{job.name}: not among {[step.job.name for step in steps]}")
