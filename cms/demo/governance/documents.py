@@ -367,6 +367,7 @@ def _load_draft_strategy(
                 text="An easy-read version is ready before the Health and Wellbeing Board meets.",
                 owner_title="Head of SEND",
                 due_on=today - timedelta(weeks=1),
+                discharging=Condition.Discharging.CHAIR,
             ),
             NewCondition(
                 text="The strategy says how families will hear about progress.",

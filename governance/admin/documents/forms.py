@@ -98,7 +98,9 @@ class StartDraftForm(forms.Form):
         if is_lead and not page and "from-word" not in self.data:
             # Some documents, such as the annual report, get their drafts from another screen.
             self.fields["period"].required = False
-            self.fields["period"].help_text = f"{PERIOD_HELP_TEXT} Leave blank to add a document with no draft."
+            self.fields[
+                "period"
+            ].help_text = f"{PERIOD_HELP_TEXT} For a new document, leave it blank if you do not want a draft yet."
 
     def clean(self) -> dict[str, Any]:
         data = self.cleaned_data

@@ -1,6 +1,7 @@
 """Find the agenda items at which a body signs off its conditions."""
 
 from django.db.models import Q, QuerySet
+from django.utils import timezone
 
 from governance.decisions import selectors as decision_selectors
 from governance.models import AgendaItem, Body, Condition
@@ -9,6 +10,13 @@ from governance.states import TO_COME, MeetingState
 
 def needs_meeting(condition: Condition) -> bool:
     return condition.discharging == Condition.Discharging.BODY and not condition.is_external
+
+
+def can_be_recorded(condition: Condition) -> bool:
+    """Return false if only a meeting can say whether it is met, and none that could has begun."""
+    if not needs_meeting(condition):
+        return True
+    return get_candidates(condition).filter(meeting__starts_at__lte=timezone.now()).exists()
 
 
 def get_waiting(body: Body) -> QuerySet[Condition]:

@@ -228,7 +228,7 @@ def validate_make_text_public(*, edition: Edition, by: Person, reason: str | Non
     """
     submissions = list(_private_submissions(edition))
     if not submissions:
-        return [ErrorDetail("This document is already public.", code="not_private")]
+        return [ErrorDetail("This document is not private.", code="not_private")]
     errors = _validate_publisher([submission.body for submission in submissions], by)
     if not any(_has_reached_body(submission) for submission in submissions):
         lead_errors = permissions.validate_post(

@@ -17,7 +17,7 @@ class Override(AppendOnly):
     class Duty(models.TextChoices):
         RECORD = "record", "record the decision"
         CONFIRM = "confirm", "confirm the decision"
-        DISCHARGE = "discharge", "discharge the condition"
+        DISCHARGE = "discharge", "say whether the condition is met"
 
     agenda_item = models.ForeignKey(AgendaItem, on_delete=models.PROTECT, related_name="overrides")
     person = models.ForeignKey(Person, on_delete=models.PROTECT, related_name="+", help_text="Who does both duties.")

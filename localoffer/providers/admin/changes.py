@@ -192,10 +192,12 @@ class ChangeView(ChangeRequestMixin, TemplateView):
                 self.problem = str(error)
             else:
                 text = "Decisions saved."
-                if self.object.provider:
-                    text += " We will email the provider when all their changes have been reviewed."
-                messages.success(request, text)
                 has_pending = self.object.in_state(RowState.WAITING).exists()
+                if self.object.provider and has_pending:
+                    text += " We will email the provider when all their changes have been reviewed."
+                elif self.object.provider:
+                    text += " The provider gets them by email."
+                messages.success(request, text)
                 return redirect(
                     reverse(self.detail_url_name, args=(self.object.pk,))
                     if has_pending

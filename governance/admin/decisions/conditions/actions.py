@@ -66,6 +66,7 @@ CONDITION = {
         form=DischargeForm,
         opens_result=True,
         to_kwargs=_discharge_kwargs,
+        is_listed=condition_items.can_be_recorded,
     ),
     "re-record": GovernanceAction(
         "Correct",

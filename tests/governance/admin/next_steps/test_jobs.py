@@ -13,6 +13,7 @@ from governance.admin.dashboard import todo
 from governance.admin.documents.page.facts import SharedFacts
 from governance.admin.next_steps import meetings
 from governance.admin.next_steps.jobs import Job
+from governance.admin.next_steps.step import Step
 from governance.admin.record_urls import get_detail_url
 from governance.approvals.actions import default_route, workshops
 from governance.decisions.actions import amend, publish, queries, send_changes
@@ -92,6 +93,11 @@ class Follower:
             self.check_destination(client, job, url)
         self.followed.add(job)
 
+    def from_page(self, job, record, lead):
+        client = officers.signed_in(lead, role=ROLES["lead"])
+        self.check_record_page(client, record, Step(job=job))
+        self.followed.add(job)
+
     def check_record_page(self, client, record, step):
         url = get_detail_url(record)
         panel = read(client, url).select_one(".governance-next")
@@ -162,7 +168,8 @@ def prepare_a_draft(follow, cast):
     attachment.save()
     edition = approval_rounds.draft(cast, attachment=attachment)
     attachment.file.storage.delete(attachment.file.name)
-    follow(Job.EDIT_TEXT, edition, cast, "lead")
+    # Only the draft's own page renders its text, which is how a missing file is found.
+    follow.from_page(Job.EDIT_TEXT, edition, cast.lead)
     write(cast, edition, "")
     follow(Job.WRITE_TEXT, edition, cast, "lead")
     write(cast, edition, "Every child is heard.")

@@ -126,6 +126,17 @@ def test_the_board_signs_off_a_condition_at_its_own_item(send_board, condition, 
     assert item.decisions.get().discharged_condition == condition
 
 
+def test_a_condition_that_needs_a_meeting_cannot_be_recorded_before_one(send_board, condition, clerk):
+    starts_at = timezone.now() + timedelta(weeks=4)
+    meeting = schedule.schedule_meeting(body=send_board.body, starts_at=starts_at, by=send_board.clerk)
+    agenda.list_item(meeting=meeting, title="Costs", by=send_board.clerk)
+
+    page = officers.text(clerk.get(get_detail_url(condition)))
+
+    assert action_url("condition", condition, "list") in page
+    assert action_url("condition", condition, "discharge") not in page
+
+
 def test_a_standing_item_cannot_be_chosen(send_board, condition, next_meeting, clerk):
     agenda.list_item(meeting=next_meeting, title="Minutes of the last meeting", by=send_board.clerk)
     hand_made = agenda.list_item(meeting=next_meeting, title="Costs", by=send_board.clerk)
