@@ -11,6 +11,7 @@ from django.utils import timezone
 from governance.meetings.actions import schedule
 from governance.models import Meeting
 from governance.states import MeetingState
+from tests.governance.admin.support.action_forms import action_url
 from tests.governance.admin.support.meeting_actions import item, page, post_action, upcoming_meeting
 from tests.governance.support import officers
 
@@ -59,8 +60,8 @@ def test_cancelled_meeting_is_relisted_at_a_new_meeting(clerk, upcoming_meeting)
     day = timezone.localdate() + timedelta(days=60)
 
     shown = officers.text(clerk.get(page(upcoming_meeting)))
-    assert "Move items to a new meeting" in shown
-    assert "Move items to another meeting" not in shown
+    assert action_url("meeting", upcoming_meeting, "move-items-to-new") in shown
+    assert action_url("meeting", upcoming_meeting, "move-items") not in shown
     rejected = post_action(clerk, upcoming_meeting, "move-items-to-new", day="1926-01-01", begins="18:00")
     assert "is in the past. Choose another date" in officers.text(rejected)
     assert Meeting.objects.count() == 1
