@@ -10,9 +10,10 @@ from django.db.models import F
 from wagtail.models import Page
 
 from cms.models import StarterRecord
-from cms.starter import builder, documents, permissions
+from cms.starter import builder, documents, local_section, permissions
 from cms.starter.files import LANGUAGE_HELP, StarterFile, read_age_guides
 from cms.starter.local_details.answers import copy_answers
+from cms.starter.local_section import Block
 from cms.starter.selectors import StarterPage, get_progress
 from localoffer.imports.term_mapping import Terms
 from localoffer.models import AgePage
@@ -115,6 +116,42 @@ def publish_or_submit(page: Page, by: Any) -> None:
         state.resume(by)
     else:
         page.get_workflow().start(page, by)
+
+
+@transaction.atomic
+def add_local_text(page: Page, blocks: list[Block], *, by: Any) -> None:
+    """Add raw blocks to the "In your area" section of a guide or topic page, and save it as `save_local_change` does.
+
+    Raise ValidationError if the page is awaiting approval, locked or scheduled.
+    """
+    page = Page.objects.get(pk=page.pk).specific
+    if not page.permissions_for_user(by).can_edit():
+        raise PermissionDenied
+    if page.workflow_in_progress:
+        raise ValidationError(f"“{page.draft_title}” is awaiting approval.", code="awaiting_approval")
+    lock = page.get_lock()
+    if lock and lock.for_user(by):
+        raise ValidationError(f"“{page.draft_title}” is locked or scheduled.", code="locked")
+    save_local_change(page, lambda body: local_section.add_blocks(body, blocks), by=by)
+
+
+def save_local_change(page: Page, change: Callable[[list[Block]], None], *, by: Any) -> None:
+    """Save one revision with `change` made to its raw body.
+
+    Publish or submit it, unless that would also publish a draft that nobody has finished.
+    """
+    page = Page.objects.get(pk=page.pk).specific
+    is_draft = page.has_unpublished_changes or not page.live
+    previous_revision_id = page.latest_revision_id
+    draft = page.get_latest_revision_as_object()
+    body = list(draft.body.raw_data)
+    change(body)
+    draft.body = body
+    revision = draft.save_revision(user=by, log_action=True, clean=not is_draft)
+    # New starter text keeps local text, so it does not count as an edit that would be replaced.
+    StarterRecord.objects.filter(page=page, revision=previous_revision_id).update(revision=revision)
+    if not is_draft:
+        publish_or_submit(Page.objects.get(pk=page.pk).specific, by)
 
 
 @transaction.atomic
