@@ -23,8 +23,7 @@ def build_outline(page: Page) -> Outline:
     draft = page.get_latest_revision_as_object()
     summary = get_summary(draft)
     parts = [f'<div class="summary">{linebreaks(summary, autoescape=True)}</div>', *map(_render_block, draft.body)]
-    saved = page.latest_revision_created_at
-    status = _describe_status(page) + (f" Last saved on {format_date(timezone.localdate(saved))}." if saved else "")
+    status = _describe_status(page) + _describe_date(page)
     if isinstance(draft, GuidePage) and (warning := draft.review_warning):
         status += f" {warning}"
     language = page.locale.language_code
@@ -60,6 +59,16 @@ def _describe_status(page: Page) -> str:
     if page.has_unpublished_changes:
         return "Draft, with changes that are not published."
     return "Published as a private page." if page.get_view_restrictions().exists() else "Published."
+
+
+def _describe_date(page: Page) -> str:
+    """Published text has the date that the public sees, which for an imported page is the old site's."""
+    label = "Last updated"
+    moment = page.last_published_at
+    if isinstance(page, GovernedPage) or page.has_unpublished_changes or not page.live:
+        label = "Last saved"
+        moment = page.latest_revision_created_at
+    return f" {label} on {format_date(timezone.localdate(moment))}." if moment else ""
 
 
 def _render_block(child: StreamValue.StreamChild) -> str:

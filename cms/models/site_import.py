@@ -122,6 +122,8 @@ class OldPage(OldAddress):
     # The URL and text of the content's links to pages on the same site.
     links = models.JSONField(default=list)
     word_count = models.PositiveIntegerField(default=0)
+    # When the old site says that it was last updated.
+    updated_on = models.DateField(null=True, blank=True)
     choice = models.CharField(max_length=10, choices=Choice, default=Choice.PAGE)
     redirect_to = models.ForeignKey(Page, null=True, blank=True, on_delete=models.SET_NULL, related_name="+")
     # An existing page with a similar title.

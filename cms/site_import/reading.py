@@ -18,7 +18,7 @@ from cms.site_import.old_urls import clean_title, has_origin, hash_key
 from cms.site_import.progress import CancelledError, Progress
 from cms.site_import.review import linked_pages
 from cms.site_import.review.topics import PageSuggester
-from cms.site_import.sources import Failure, Resource
+from cms.site_import.sources import Failure, Resource, Source
 from cms.site_import.sources.short_links import ShortLinks
 from cms.site_import.sources.web import WebSource
 from signpost.inputs.exceptions import UnreadableInputError
@@ -34,6 +34,7 @@ _SET_BY_READING = (
     "bytes_read",
     "seconds_reading",
 )
+_SET_BY_DESCRIBING = ("title", "word_count", "updated_on", "links", "topic", "suggestion", "error", "error_code")
 _INHERITED = (
     "title",
     "choice",
@@ -55,9 +56,9 @@ def store_pages(site_import: SiteImport, progress: Progress) -> None:
     delete_in_batches(site_import.pages.all())  # left by an interrupted attempt
     if site_import.is_from_web:
         with _open_within_limits(site_import, progress) as website:
-            _store_results(site_import, website.iter_pages(), progress)
+            _store_source(site_import, website, progress)
     else:
-        _store_results(site_import, stored_copies.open_source(site_import).iter_pages(), progress)
+        _store_source(site_import, stored_copies.open_source(site_import), progress)
 
     if not site_import.pages.filter(error="").exists():
         reason = site_import.pages.values_list("error", flat=True).first() or ""
@@ -105,6 +106,13 @@ def _iter_stored(site_import: SiteImport) -> Iterator[Resource | Failure]:
             yield Resource(old_page.url, html.encode(), "text/html; charset=utf-8", aliases=tuple(old_page.aliases))
         else:
             yield Failure(old_page.url, old_page.error, old_page.error_code)
+
+
+def _store_source(site_import: SiteImport, source: Source, progress: Progress) -> None:
+    _store_results(site_import, source.iter_pages(), progress)
+    for pk, url, aliases in list(site_import.pages.values_list("pk", "url", "aliases")):
+        if updated_on := source.get_sitemap_date([url, *aliases]):
+            site_import.pages.filter(pk=pk).update(updated_on=updated_on)
 
 
 def _store_results(site_import: SiteImport, results: Iterable[Resource | Failure], progress: Progress) -> None:
@@ -170,15 +178,16 @@ def describe_pages(site_import: SiteImport, progress: Progress) -> None:
         with record_failure(old_page):
             content = read_content(old_page)
             suggester.suggest(old_page, content)
-            old_page.save(update_fields=["title", "word_count", "links", "topic", "suggestion", "error", "error_code"])
+            old_page.save(update_fields=_SET_BY_DESCRIBING)
         progress.advance()
 
 
 def read_content(old_page: OldPage) -> Content:
-    """Extract the content, and set the page's title, length and links without saving them."""
+    """Extract the content, and set the page's title, length, date and links without saving them."""
     content = selectors.get_content(old_page)
     old_page.title = clean_title(content.title) or old_page.title
     old_page.word_count = len(content.body.get_text(" ").split())
+    old_page.updated_on = content.updated_on or old_page.updated_on
     old_page.links = linked_pages.collect_links(content, old_page.url)
     return content
 

@@ -1,9 +1,11 @@
-"""Add an imported page's redirects when it is published, from whichever screen."""
+"""Give an imported page its redirects and its old date when it is published, from whichever screen."""
 
+from datetime import datetime, time
 from typing import Any
 
 from django.db.models import Q
-from wagtail.models import Page
+from django.utils import timezone
+from wagtail.models import Page, Revision
 from wagtail.signals import page_published
 
 from cms.models import OldPage, SiteImport
@@ -11,6 +13,22 @@ from cms.models import OldPage, SiteImport
 
 def connect() -> None:
     page_published.connect(_redirect_to_page)
+    page_published.connect(_keep_old_date)
+
+
+def _keep_old_date(instance: Page, revision: Revision | None = None, **kwargs: Any) -> None:
+    """Moving a page does not update it. Until someone edits it, it has the old site's date or none."""
+    if revision is None:
+        return
+    old_page = OldPage.objects.filter(page=instance, revision=revision, error="").only("updated_on").last()
+    if old_page is None:
+        return
+    updated_at = None
+    if old_page.updated_on:
+        # Midday is on the same date in UTC, which the sitemap uses.
+        updated_at = timezone.make_aware(datetime.combine(old_page.updated_on, time(12)))
+    instance.last_published_at = updated_at
+    Page.objects.filter(pk=instance.pk).update(last_published_at=updated_at)
 
 
 def _redirect_to_page(instance: Page, **kwargs: Any) -> None:

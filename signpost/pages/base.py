@@ -2,6 +2,7 @@
 
 from typing import Any, Self
 
+from django.http import HttpRequest
 from wagtail.fields import RichTextField, StreamField
 from wagtail.models import Page, get_page_models
 
@@ -39,6 +40,10 @@ class BasePage(CachedPrivacyMixin, OrdinaryPageMixin, PageApprovalMixin, Skippab
         """Keep a link in the language that the editor chose. Wagtail would swap a translation for the English page."""
         page: Self = self if self.is_translatable else super().localized
         return page
+
+    def get_sitemap_urls(self, request: HttpRequest | None = None) -> list[dict[str, Any]]:
+        """Give only the date that the page shows. For an undated page, Wagtail would give its latest draft's."""
+        return [entry | {"lastmod": self.last_published_at} for entry in super().get_sitemap_urls(request)]
 
     def get_search_kind(self) -> str:
         """Return its kind of search result, which is one of `search.documents.PAGE_KINDS`."""

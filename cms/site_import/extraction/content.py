@@ -1,12 +1,14 @@
 """Extract the title, summary and body of an old page."""
 
 from dataclasses import dataclass
+from datetime import date
 
 from bs4 import BeautifulSoup, Tag
 from lxml.html import Element, HtmlElement, tostring
 
 from cms.site_import.extraction.areas import divide_page
 from cms.site_import.extraction.boilerplate import remove_boilerplate
+from cms.site_import.extraction.dates import read_metadata_date, take_label_date
 from cms.site_import.extraction.elements import TRUNCATED, contains, get_line, get_sample, get_text
 from cms.site_import.extraction.hidden import find_withdrawn, remove_withdrawn
 from cms.site_import.extraction.layout import Layout, read_layout
@@ -25,6 +27,7 @@ class Content:
     summary: str
     body: Tag
     notes: list[str]
+    updated_on: date | None = None
 
 
 def extract_content(
@@ -44,6 +47,7 @@ def extract_content(
     """
     area = area.strip()
     layout = read_layout(html, url, area=area, remove=remove.strip(), repeated=repeated)
+    updated_on = take_label_date(layout.body) or read_metadata_date(layout.root, html)
     title, content, notes = _remove_theme(layout, html)
     if dropped:
         drop_repeats(content, layout, dropped)
@@ -59,7 +63,7 @@ def extract_content(
         notes.append("No content was found. The old page may need JavaScript, or the content area may be wrong.")
 
     soup = BeautifulSoup(tostring(content, encoding="unicode"), "lxml")
-    return Content(title, find_summary(layout.root, content, repeated), soup.body or soup, notes)
+    return Content(title, find_summary(layout.root, content, repeated), soup.body or soup, notes, updated_on)
 
 
 def read_candidates(
@@ -67,6 +71,7 @@ def read_candidates(
 ) -> list[Candidate]:
     """Return the blocks that `extract_content()` could drop, for `list_repeats()` to compare."""
     layout = read_layout(html, url, area=area.strip(), remove=remove.strip(), repeated=repeated)
+    take_label_date(layout.body)
     _, content, _ = _remove_theme(layout, html)
     return list_candidates(content, layout)
 

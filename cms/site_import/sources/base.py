@@ -1,8 +1,9 @@
 """The interface that every source of old pages has."""
 
 from abc import ABC, abstractmethod
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
+from datetime import date
 
 from cms.site_import.sources import addresses
 from signpost.inputs import limits
@@ -37,6 +38,8 @@ class Source(ABC):
     host: str
     # Other hosts that files may be downloaded from.
     file_hosts: Collection[str] = ()
+    # The date that the sitemaps read so far give for each URL's key.
+    _sitemap_dates: dict[str, date]
 
     @abstractmethod
     def iter_pages(self) -> Iterator[Resource | Failure]:
@@ -48,6 +51,11 @@ class Source(ABC):
     @abstractmethod
     def get_file(self, url: str) -> Resource | Failure:
         """Return a linked document or image. A web page gives a failure with the code "not_a_file"."""
+
+    def get_sitemap_date(self, urls: Iterable[str]) -> date | None:
+        """Return when a sitemap says that the page with these URLs last changed. Call it after `iter_pages`."""
+        dates = (self._sitemap_dates.get(addresses.get_key(url)) for url in urls)
+        return next(filter(None, dates), None)
 
     def is_own(self, url: str) -> bool:
         """Return whether a URL is on the old site's host."""

@@ -39,6 +39,7 @@ class SavedSource(Source):
         if not self._markup:
             raise UnreadableInputError(f"There are no web pages among these files. {_SAVE_ADVICE}", code="no_pages")
 
+        self._sitemap_dates = {}
         self._listed = list(self._read_sitemaps())
         self._urls, self._aliases = find_urls(
             self._files.names, self._markup, self._listed, may_be_wrapped=self._files.is_zip, folder_url=folder_url
@@ -115,6 +116,7 @@ class SavedSource(Source):
         for name in names[: limits.MAX_SITEMAPS]:
             sitemap = read_sitemap(self._peek(name, limits.MAX_SITEMAP_BYTES))
             if sitemap and not sitemap.is_index:
+                self._sitemap_dates |= sitemap.dates
                 yield from sitemap.urls
 
     def _find_redirects(self) -> dict[str, str]:

@@ -3,9 +3,12 @@
 import html
 import re
 import zlib
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from datetime import date
 
 from cms.site_import.extraction import decode_html
+from cms.site_import.extraction.dates import read_timestamp
+from cms.site_import.sources.addresses import get_key
 from signpost.inputs import limits
 
 _ROOT = re.compile(r"<(\w+:|)(urlset|sitemapindex)[\s>/]")
@@ -20,6 +23,8 @@ class Sitemap:
 
     urls: list[str]
     is_index: bool
+    # The lastmod of each page that has one, by its URL's key.
+    dates: dict[str, date] = field(default_factory=dict)
 
 
 def read_sitemap(content: bytes) -> Sitemap | None:
@@ -38,6 +43,15 @@ def read_sitemap(content: bytes) -> Sitemap | None:
     if f"</{prefix}{name}" not in text:
         return None
     text = text.replace("<![CDATA[", "").replace("]]>", "")
-    locations = re.findall(rf"<{prefix}loc\s*>([^<]+)", text)
-    urls = [_ENTITY.sub(lambda entity: html.unescape(entity[0]), location).strip() for location in locations]
-    return Sitemap(urls, is_index=name == "sitemapindex")
+    dates = {}
+    for entry in text.split(f"</{prefix}url>"):
+        urls = _read_values(entry, f"{prefix}loc")
+        stamps = _read_values(entry, f"{prefix}lastmod")
+        if len(urls) == 1 and stamps and (day := read_timestamp(stamps[0])):
+            dates[get_key(urls[0])] = day
+    return Sitemap(_read_values(text, f"{prefix}loc"), is_index=name == "sitemapindex", dates=dates)
+
+
+def _read_values(text: str, tag: str) -> list[str]:
+    values = re.findall(rf"<{tag}\s*>([^<]+)", text)
+    return [_ENTITY.sub(lambda entity: html.unescape(entity[0]), value).strip() for value in values]

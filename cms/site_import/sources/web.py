@@ -31,6 +31,7 @@ class WebSource(Source):
         self.non_page_urls: list[str] = []
         self.host = addresses.get_host(self._url)
         self._downloader = Downloader(wait)
+        self._sitemap_dates = {}
 
     @property
     def bytes_read(self) -> int:
@@ -122,6 +123,7 @@ class WebSource(Source):
 
     def _list_urls(self, sitemap: Sitemap, visited: set[str]) -> Iterator[str | Failure]:
         """Yield the page URLs in a sitemap, or in each sitemap of an index."""
+        self._sitemap_dates |= sitemap.dates
         for location in sitemap.urls:
             url = addresses.resolve_url(self._url, location)
             if not url or url in visited:

@@ -123,7 +123,7 @@ def test_heading_goes_only_with_its_whole_section(html, left):
 
 
 def test_date_lines_are_one_question():
-    pages = [f"<main><h1>A</h1><p>Last updated {day} May 2024</p></main>" for day in (1, 2, 3)]
+    pages = [f"<main><h1>A</h1><p>Published {day} May 2024</p></main>" for day in (1, 2, 3)]
     [repeat] = list_repeats(read_candidates(html, URL) for html in pages)
     assert repeat.page_count == 3
 
