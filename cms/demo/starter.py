@@ -12,7 +12,7 @@ from wagtail.signal_handlers import disable_reference_index_auto_update
 
 from cms.demo.dates import resolve_text
 from cms.demo.images import illustration
-from cms.starter import actions
+from cms.starter import actions, local_section
 from cms.starter.files import StarterFile, read_files
 from cms.starter.local_details import answers
 from cms.starter.selectors import get_progress
@@ -25,7 +25,12 @@ from signpost.resources import package_path
 OUTDATED_GUIDE = "blue-badge"
 # The other questions on the form for local details are left for the editor to try.
 LOCAL_DETAILS = {
+    "Say how to reach health visitors.": "<p>Call 01632 960997 (invented), Monday to Friday.</p>",
     "Say how to reach school nurses.": "<p>Ask your school’s office for its nurse, or call 01632 960417 (invented).</p>",
+}
+# As if from the council's old website, by the slug of the guide.
+LOCAL_TEXT = {
+    "sleep-and-eating": "<h3>Sleep workshops</h3><p>Larkfield family hub (invented) runs a free one each month.</p>",
 }
 
 
@@ -64,7 +69,7 @@ def _get_demo_version(file: StarterFile) -> StarterFile:
 
 
 def _add_local_details(details: dict[str, Any], guide: GuidePage) -> None:
-    _add_answers(guide)
+    _fill_local_section(guide)
     local = details[guide.slug]
     guide.reviewed_on = date.fromisoformat(local["reviewed_on"])
     if "review_by" in local:
@@ -77,9 +82,12 @@ def _add_local_details(details: dict[str, Any], guide: GuidePage) -> None:
     ]
 
 
-def _add_answers(guide: Page) -> None:
+def _fill_local_section(guide: Page) -> None:
     body = list(guide.body.raw_data)
     asked = {question for block in body for question in answers.get_questions(block)}
-    for question in asked & LOCAL_DETAILS.keys():
-        answers.set_answer(body, question, LOCAL_DETAILS[question])
-        guide.body = body
+    for question, html in LOCAL_DETAILS.items():
+        if question in asked:
+            answers.set_answer(body, question, html)
+    if guide.slug in LOCAL_TEXT:
+        local_section.add_blocks(body, [{"type": "paragraph", "value": LOCAL_TEXT[guide.slug]}])
+    guide.body = body

@@ -5,6 +5,7 @@ treat it like the rest of the page.
 """
 
 import re
+from collections.abc import Collection
 from itertools import pairwise
 from typing import Any
 from uuid import NAMESPACE_URL, uuid4, uuid5
@@ -21,16 +22,53 @@ _EMERGENCY_NUMBER = re.compile(r"(?<![\w-])999(?![\w-])")
 
 
 def add_blocks(body: list[Block], blocks: list[Block]) -> None:
-    """Append the blocks to the section, which is created if needed. One with a known ID is replaced where it is."""
-    for block in _demote_headings(blocks):
+    """Add the blocks to the section, which is created if needed. One with a known ID is replaced where it is."""
+    blocks = _demote_headings(blocks)
+    positions = {block.get("id"): position for position, block in enumerate(body)}
+    new_blocks = []
+    for block in blocks:
         block_id = block.get("id") or str(uuid4())
-        known_ids = [known.get("id") for known in body]
-        if block_id in known_ids:
-            body[known_ids.index(block_id)] = block
-            continue
-        if not _find_section(body):
-            body.insert(_find_new_position(body), {"type": "heading", "value": HEADING, "id": _HEADING_ID})
-        body.insert(_find_section(body).stop, block | {"id": block_id})
+        if block_id in positions:
+            body[positions[block_id]] = block
+        else:
+            new_blocks.append(block | {"id": block_id})
+    if not new_blocks:
+        return
+    if not _find_section(body):
+        body.insert(_find_new_position(body), {"type": "heading", "value": HEADING, "id": _HEADING_ID})
+    position = _find_insertion_point(body, blocks[0])
+    body[position:position] = new_blocks
+
+
+def _find_insertion_point(body: list[Block], first_block: Block) -> int:
+    """Return the section's end, unless text with no subheading would there seem to belong to someone else's."""
+    section = _find_section(body)
+    if _starts_with_subheading(first_block):
+        return section.stop
+    subheadings = (position for position in section if _starts_with_subheading(body[position]))
+    return next(subheadings, section.stop)
+
+
+def _starts_with_subheading(block: Block) -> bool:
+    return bool(block["type"] == "paragraph" and block["value"].startswith("<h3"))
+
+
+def remove_blocks(body: list[Block], block_ids: Collection[str]) -> None:
+    """Remove the blocks from wherever they are, and the section's heading if nothing is left under it."""
+    body[:] = [block for block in body if block.get("id") not in block_ids]
+    section = _find_section(body)
+    if len(section) == 1:
+        del body[section.start]
+
+
+def get_blocks(body: list[Block]) -> list[Block]:
+    """Return the blocks under the section's heading."""
+    return [body[position] for position in _find_section(body)[1:]]
+
+
+def copy_section(old_body: list[Block], new_body: list[Block]) -> None:
+    position = _find_new_position(new_body)
+    new_body[position:position] = [old_body[index] for index in _find_section(old_body)]
 
 
 def _find_section(body: list[Block]) -> range:

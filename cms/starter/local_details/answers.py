@@ -1,20 +1,20 @@
 """Read and write the answers in a page's body.
 
-An answer is an ordinary text block after its prompt, with an ID made from the question. Page approval, history, search
-and the link checker therefore treat it like the rest of the page.
+An answer and its label are ordinary text blocks in the "In your area" section, with IDs made from the question.
 """
 
 import re
 from collections.abc import Iterable
 from functools import cache
-from typing import Any
+from html import unescape
 from uuid import NAMESPACE_URL, uuid5
 
 import yaml
+from django.utils.html import escape, strip_tags
 
+from cms.starter import local_section
 from cms.starter.files import FOLDER
-
-Block = dict[str, Any]
+from cms.starter.local_section import Block
 
 _PROMPT = re.compile(r"```editor_note\n(.*?)\n```", re.DOTALL)
 
@@ -25,7 +25,8 @@ def read_prompts(markdown: str) -> frozenset[str]:
 
 
 @cache
-def _read_special_prompts() -> dict[str, list[str]]:
+def _read_declared_prompts() -> dict[str, str | list[str]]:
+    """Return the label of each question, and the questions of each prompt that is not itself one."""
     return dict(yaml.safe_load((FOLDER / "prompts.yaml").read_text("utf-8")))
 
 
@@ -33,7 +34,14 @@ def get_questions(block: Block) -> list[str]:
     """Return the questions that a prompt asks. Other blocks, and prompts that are only reminders, ask none."""
     if block["type"] != "editor_note":
         return []
-    return _read_special_prompts().get(block["value"], [block["value"]])
+    declared = _read_declared_prompts().get(block["value"])
+    return declared if isinstance(declared, list) else [block["value"]]
+
+
+def get_label(question: str) -> str:
+    """Return the subheading for the answer. A question from older starter text may have none."""
+    declared = _read_declared_prompts().get(question)
+    return declared if isinstance(declared, str) else ""
 
 
 def get_answer_id(question: str) -> str:
@@ -49,47 +57,50 @@ def get_answer(body: Iterable[Block], question: str) -> str:
 
 
 def set_answer(body: list[Block], question: str, html: str) -> None:
-    """Add or replace the answer, or remove it if `html` is empty. It keeps its place if an editor has moved it."""
-    answer = {"type": "paragraph", "value": html, "id": get_answer_id(question)}
-    block_ids = [block.get("id") for block in body]
-    if answer["id"] in block_ids:
-        position = block_ids.index(answer["id"])
-        del body[position]
-    else:
-        position = _find_new_position(body, question)
-    if html:
-        body.insert(position, answer)
+    """Add or replace the answer, or remove it if `html` is empty. One that is already in the page keeps its place."""
+    if not html:
+        local_section.remove_blocks(body, _get_block_ids(question))
+        return
+    blocks = [{"type": "paragraph", "value": html, "id": get_answer_id(question)}]
+    label = get_label(question)
+    if label and not get_answer(body, question):
+        blocks.insert(0, {"type": "paragraph", "value": f"<h3>{escape(label)}</h3>", "id": _get_label_id(question)})
+    local_section.add_blocks(body, blocks)
 
 
-def _find_new_position(body: list[Block], question: str) -> int:
-    for position, block in enumerate(body):
-        if question in get_questions(block):
-            return position + 1
-    return len(body)
+def get_heading(body: list[Block], question: str) -> str:
+    """Return the label or heading that the answer is under, or will go under."""
+    heading = ""
+    for block in body:
+        if block["type"] == "heading":
+            heading = block["value"]
+        elif block.get("id") == _get_label_id(question):
+            heading = unescape(strip_tags(block["value"]))
+        elif block.get("id") == get_answer_id(question):
+            return heading
+    return get_label(question) or local_section.HEADING
+
+
+def get_other_local_blocks(body: list[Block]) -> list[Block]:
+    """Return the local text that did not come from the form, such as an old page's."""
+    from_form = {block_id for question in _get_all_questions(body) for block_id in _get_block_ids(question)}
+    return [block for block in local_section.get_blocks(body) if block.get("id") not in from_form]
 
 
 def copy_answers(old_body: list[Block], new_body: list[Block]) -> None:
-    """Carry the answers over to new starter text. One whose prompt has gone stays under its heading, or goes last."""
-    still_asked = [question for block in new_body for question in get_questions(block)]
-    for question in still_asked:
+    """Carry the local section over to new starter text. Answers from elsewhere in the page join it."""
+    local_section.copy_section(old_body, new_body)
+    for question in _get_all_questions(old_body):
         set_answer(new_body, question, get_answer(old_body, question))
 
-    heading = ""
-    for block in old_body:
-        if block["type"] == "heading":
-            heading = block["value"]
-        for question in get_questions(block):
-            html = get_answer(old_body, question)
-            if html and question not in still_asked:
-                new_body.insert(_find_section_end(new_body, heading), {"type": "paragraph", "value": html})
+
+def _get_all_questions(body: list[Block]) -> list[str]:
+    return [question for block in body for question in get_questions(block)]
 
 
-def _find_section_end(body: list[Block], heading: str) -> int:
-    current = ""
-    for position, block in enumerate(body):
-        if block["type"] != "heading":
-            continue
-        if current == heading:
-            return position
-        current = block["value"]
-    return len(body)
+def _get_label_id(question: str) -> str:
+    return str(uuid5(NAMESPACE_URL, f"local-detail-label/{question}"))
+
+
+def _get_block_ids(question: str) -> tuple[str, str]:
+    return _get_label_id(question), get_answer_id(question)

@@ -47,6 +47,7 @@ class LocalDetailsForm(forms.Form):
         groups: dict[str, list[dict[str, Any]]] = {}
         for name, detail in self.details.items():
             row: dict[str, Any] = {"question": detail.question, "blocker": self._blockers[name]}
+            row["places_with_text"] = [place for place in detail.places if place.local_text]
             if name in self.fields:
                 row["field"] = self[name]
             topics = detail.places[0].starter.file.fields.get("topics") or ["Other pages"]

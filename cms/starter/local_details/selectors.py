@@ -5,17 +5,19 @@ from dataclasses import dataclass, field
 from wagtail.models import Revision
 
 from cms.starter.local_details import answers
+from cms.starter.local_section import Block
 from cms.starter.selectors import Progress, StarterPage
 from localoffer.models import GuidePage
 
 
 @dataclass(frozen=True, slots=True)
 class Place:
-    """A page that asks a question, the heading above it and the answer in the page's latest draft."""
+    """A page that asks a question, as its latest draft stands. `local_text` is the rest of its local section."""
 
     starter: StarterPage
     heading: str
     answer: str
+    local_text: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,12 +44,16 @@ def get_local_details(progress: Progress) -> list[LocalDetail]:
             continue
         stored_body = revisions[starter.page.latest_revision_id].content["body"]
         body = list(GuidePage.body.field.to_python(stored_body).raw_data)
-        heading = ""
+        local_text = _read_local_text(body)
         for block in body:
-            if block["type"] == "heading":
-                heading = block["value"]
             for question in answers.get_questions(block):
                 if block["value"] in prompts:
                     detail = details.setdefault(question, LocalDetail(question))
-                    detail.places.append(Place(starter, heading, answers.get_answer(body, question)))
+                    heading = answers.get_heading(body, question)
+                    detail.places.append(Place(starter, heading, answers.get_answer(body, question), local_text))
     return list(details.values())
+
+
+def _read_local_text(body: list[Block]) -> str:
+    blocks = answers.get_other_local_blocks(body)
+    return GuidePage(body=blocks).plain_text if blocks else ""

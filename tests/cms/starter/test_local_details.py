@@ -20,7 +20,7 @@ from localoffer.models import GuidePage
 
 URL = "/admin/starter-pages/local-details/"
 REAL_PROMPTS = {prompt for file in files.read_files() for prompt in answers.read_prompts(file.text)}
-TEAM = "Name your team."
+TEAM = "Say how to reach health visitors."
 FEE = "Give your fee."
 REMINDER = "Ask a clinician to approve the first aid on this page."
 
@@ -78,20 +78,38 @@ def read_text(page):
     return BeautifulSoup(page.body.render_as_block(), "html.parser").get_text(" ", strip=True)
 
 
-def test_every_listed_prompt_is_in_a_starter_page():
-    assert set(answers._read_special_prompts()) <= REAL_PROMPTS
+def add_old_page_text(name, html):
+    actions.add_local_text(get(name).page, [{"type": "paragraph", "value": html}], by=User.objects.get())
+
+
+def update_starter_text(shipped, old, new):
+    shipped[0] = replace(shipped[0], text=shipped[0].text.replace(old, new))
+    starter = get("one")
+    actions.apply_update(starter, revision_id=str(starter.page.latest_revision_id), by=User.objects.get())
+
+
+def test_every_question_has_a_label_and_every_listed_prompt_is_in_a_starter_page():
+    notes = [{"type": "editor_note", "value": prompt} for prompt in REAL_PROMPTS]
+    questions = {question for note in notes for question in answers.get_questions(note)}
+
+    assert [question for question in questions if not answers.get_label(question)] == []
+    assert set(answers._read_declared_prompts()) == REAL_PROMPTS | questions
 
 
 def test_one_answer_reaches_every_guide_and_can_be_changed_or_removed(editor):
     assert [field.label for field in editor.get(URL).context["form"].visible_fields()] == [TEAM, FEE]
 
     save(editor, {TEAM: "Call <Otters>."})
-    assert read_live("one") == read_draft("two") == "Help Wait six weeks. Call <Otters>. Sources The law."
+    assert (
+        read_live("one")
+        == read_draft("two")
+        == "Help Wait six weeks. In your area Health visitors Call <Otters>. Sources The law."
+    )
     assert not get("two").page.live
     assert get_prompts(get("one")) == [FEE, REMINDER]
 
     save(editor, {TEAM: "Call Seals."})
-    assert read_live("one") == "Help Wait six weeks. Call Seals. Sources The law."
+    assert read_live("one") == "Help Wait six weeks. In your area Health visitors Call Seals. Sources The law."
 
     save(editor, {TEAM: " "})
     assert read_live("one") == "Help Wait six weeks. Sources The law."
@@ -114,7 +132,7 @@ def test_an_editors_draft_stays_unpublished_and_their_own_note_is_not_asked(edit
 
     save(editor, {FEE: "It costs £10."})
 
-    assert read_draft("one") == "Help Wait six weeks. It costs £10. Sources The law. Half written"
+    assert read_draft("one") == "Help Wait six weeks. In your area It costs £10. Sources The law. Half written"
     assert read_live("one") == "Help Wait six weeks. Sources The law."
     assert get("one").is_edited
 
@@ -156,7 +174,43 @@ def test_new_starter_text_keeps_the_answers(editor, shipped, prompt):
 
     actions.apply_update(starter, revision_id=str(starter.page.latest_revision_id), by=User.objects.get())
 
-    assert read_live("one") == "Help Wait eight weeks. It costs £10. Sources The law."
+    assert read_live("one") == "Help Wait eight weeks. In your area It costs £10. Sources The law."
+
+
+def test_new_starter_text_keeps_an_old_pages_text(editor, shipped):
+    add_old_page_text("one", "<p>Visit the hub.</p>")
+    save(editor, {TEAM: "Call Otters."})
+    assert not get("one").is_edited
+
+    update_starter_text(shipped, "six", "eight")
+    update_starter_text(shipped, TEAM, "Name your team.")
+    update_starter_text(shipped, "eight", "ten")
+
+    local = "In your area Visit the hub. Health visitors Call Otters."
+    assert read_live("one") == f"Help Wait ten weeks. {local} Sources The law."
+
+
+def test_an_answer_outside_the_section_stays_there_until_new_starter_text(editor, shipped):
+    draft = get("one").page.get_latest_revision_as_object()
+    answer = {"type": "paragraph", "value": "<p>Call Otters.</p>", "id": answers.get_answer_id(TEAM)}
+    draft.body = [*draft.body.raw_data, answer]
+    draft.save_revision().publish()
+    assert "“one”, under “Sources”; “two”, under “Health visitors”" in editor.get(URL).text
+
+    save(editor, {TEAM: "Call Seals."})
+    assert read_live("one") == "Help Wait six weeks. Sources The law. Call Seals."
+
+    update_starter_text(shipped, "six", "eight")
+    assert read_live("one") == "Help Wait eight weeks. In your area Health visitors Call Seals. Sources The law."
+
+
+def test_the_form_shows_what_an_old_page_already_says(editor):
+    add_old_page_text("two", "<p>Visit the &lt;hub&gt;.</p>")
+    save(editor, {TEAM: "Call Otters."})
+
+    shown = BeautifulSoup(editor.get(URL).text, "html.parser").select(".starter-local-text p")
+
+    assert [paragraph.text for paragraph in shown] == ["Visit the <hub>."]
 
 
 def test_the_launch_checklist_counts_the_answers(editor, settings, tmp_path):

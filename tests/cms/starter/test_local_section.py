@@ -79,6 +79,15 @@ def test_headings_stay_inside_the_section_and_adding_again_replaces():
     assert read(body) == ["Opening", "In Otterbrook", "<h3>Q &amp; A</h3>", "<h4>Cost</h4>", "More", "Steps"]
 
 
+def test_text_with_no_subheading_does_not_go_under_another():
+    body = [text("Opening")]
+    add_blocks(body, [text("First"), heading("Nurses"), text("Call us")])
+
+    add_blocks(body, [text("Second")])
+
+    assert read(body) == ["Opening", HEADING, "First", "Second", "<h3>Nurses</h3>", "Call us"]
+
+
 def test_local_text_is_published_in_a_councils_own_guide(guide, editor):
     actions.add_local_text(guide, [CLINIC], by=editor)
 
