@@ -12,6 +12,8 @@ from uuid import NAMESPACE_URL, uuid4, uuid5
 
 from django.utils.html import escape
 
+from localoffer.shared_contacts.standard import URGENT
+
 Block = dict[str, Any]
 
 HEADING = "In your area"
@@ -95,6 +97,8 @@ def _find_new_position(body: list[Block]) -> int:
 
 
 def _is_urgent(block: Block) -> bool:
+    if block["type"] == "shared_contact":
+        return block["value"] in URGENT
     if block["type"] == "callout" and block["value"].get("style") == "warning":
         return True
     return bool(_EMERGENCY_NUMBER.search(str(block["value"])))

@@ -26,6 +26,7 @@ def read(body):
 
 
 WARNING = {"type": "callout", "value": {"style": "warning", "text": "Get help now."}}
+SAFEGUARDING = {"type": "shared_contact", "value": "child-safeguarding"}
 CLINIC = text("<p>The Otterbrook clinic opens on Mondays.</p>", "clinic")
 
 
@@ -50,6 +51,7 @@ def guide(db):
         ([heading("Opening"), text("Answer")], [heading("Steps")]),
         ([text("Opening"), heading("Urgent"), text("Call <b>999</b>.")], [heading("Steps")]),
         ([text("Opening"), heading("Urgent"), WARNING], [heading("Steps")]),
+        ([text("Opening"), heading("Contact"), SAFEGUARDING, heading("Missing"), WARNING], [heading("Steps")]),
     ],
 )
 def test_the_section_follows_the_opening_and_urgent_help(above, below):
