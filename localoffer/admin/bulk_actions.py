@@ -26,7 +26,8 @@ from localoffer.exceptions import ActionError
 from localoffer.imports.actions.consent import MAX_BASIS_LENGTH, contacts_without_consent
 from localoffer.imports.edits import actions
 from localoffer.listings.actions.suspend import suspend
-from localoffer.models import Contact, Flag, ImportPlan, Kind, Service, Status, Term, Way
+from localoffer.models import Contact, Flag, ImportPlan, Service, Status, Term, Way
+from localoffer.models.services.choices import TYPE_CHOICES
 from localoffer.providers.form_fields import DayField
 from localoffer.reviews.actions.confirm import confirm, find_bulk_blockers, get_last_staff_role
 from localoffer.reviews.actions.flag import flag
@@ -50,9 +51,9 @@ class StatusForm(ReasonForm):
 class TypeForm(forms.Form):
     kind = forms.ChoiceField(
         label="Type",
-        choices=Kind.choices,
+        choices=TYPE_CHOICES,
         widget=forms.RadioSelect,
-        help_text="Only activities and events appear in What’s on.",
+        help_text="What’s on shows activities, events and the sessions at a place to go.",
     )
 
 

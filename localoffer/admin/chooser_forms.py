@@ -4,9 +4,10 @@ from typing import Any
 
 from django import forms
 
-from localoffer.admin_base.forms import clear_default_type
+from localoffer.admin_base.forms import clear_default_type, store_type
 from localoffer.models import Location, Organization, Service, Status
 from localoffer.models.locations import format_postcode
+from localoffer.models.services.place_topics import build_missing_topic
 
 
 class CreationForm(forms.ModelForm):
@@ -60,6 +61,13 @@ class NewListingForm(CreationForm):
         super().__init__(*args, **kwargs)
         clear_default_type(self)
 
+    def clean(self) -> None:
+        if "kind" in self.cleaned_data:
+            store_type(self, self.cleaned_data["kind"])
+
     def save(self, commit: bool = True) -> Any:
         self.instance.status = Status.INACTIVE
-        return super().save(commit)
+        listing = super().save(commit)
+        if commit and (topic := build_missing_topic(listing)):
+            topic.save()
+        return listing

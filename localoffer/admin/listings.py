@@ -29,7 +29,7 @@ from localoffer.admin.sessions.preview import preview_session
 from localoffer.admin.suspensions import SUSPEND, SUSPENDED, SuspendView
 from localoffer.admin.versions import VersionsView
 from localoffer.admin.waiting_times import views as waiting_times
-from localoffer.admin_base.listing_filters import MissingFilter, SourceFilter, TermFilter
+from localoffer.admin_base.listing_filters import MissingFilter, SourceFilter, TermFilter, TypeFilter
 from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.views import (
     ListingFormView,
@@ -216,6 +216,7 @@ class ServiceFilterSet(WagtailFilterSet):
     to_do = TaskFilter(todo.LISTINGS)
     topic = TermFilter("topic")
     need = TermFilter("need")
+    kind = TypeFilter()
     source = SourceFilter()
     missing = MissingFilter()
 

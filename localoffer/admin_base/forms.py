@@ -13,6 +13,8 @@ from wagtail.admin.forms import WagtailAdminModelForm, WagtailAdminPageForm
 from localoffer.admin_base.concurrent_edits import ConcurrentEditForm
 from localoffer.models.locations import AccessFact, Location
 from localoffer.models.reports import CoverageRow
+from localoffer.models.services.choices import PLACE, TYPE_CHOICES
+from localoffer.models.services.place_topics import get_default_topic
 from localoffer.models.taxonomy import Term
 from search.lib import dates
 
@@ -111,9 +113,16 @@ class TermsForm(WagtailAdminModelForm):
 def clear_default_type(form: Any) -> None:
     """Make the editor choose a new listing's type. The model's default would keep a club out of What's on."""
     field = form.fields["kind"]
-    field.choices = [("", "Choose a type"), *field.choices]
+    field.choices = [("", "Choose a type"), *TYPE_CHOICES]
     field.error_messages["required"] = "Choose a type. A club is an activity."
     form.initial["kind"] = ""
+
+
+def store_type(form: Any, code: str) -> None:
+    """Turn one of `TYPE_CHOICES` into the two fields that hold it."""
+    changes = form.instance.get_type_changes(code)
+    form.instance.is_place_to_go = changes.get("is_place_to_go", form.instance.is_place_to_go)
+    form.cleaned_data["kind"] = changes.get("kind", form.instance.kind)
 
 
 class ListingForm(ConcurrentEditForm, TermsForm):
@@ -122,16 +131,25 @@ class ListingForm(ConcurrentEditForm, TermsForm):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.initial["seen"]["terms"] = {name: self.initial[name] for name in self.vocabularies.values()}
-        if self.instance._state.adding and "kind" in self.fields:
-            clear_default_type(self)
+        if "kind" in self.fields:
+            self._offer_types()
         if "waiting_as_of" in self.fields and self.instance.availability.is_out_of_date:
             self.fields["waiting_as_of"].help_text = "Out of date. Check with the provider, then enter today’s date."
+
+    def _offer_types(self) -> None:
+        self.fields["kind"].choices = TYPE_CHOICES
+        self.initial["kind"] = self.instance.type_code
+        self.initial["seen"]["type"] = {"code": self.instance.type_code}
+        if self.instance._state.adding:
+            clear_default_type(self)
 
     def save(self, commit: bool = True) -> Any:
         has_new_availability = self._is_edited("waiting_open") or self._is_edited("waiting_weeks")
         if has_new_availability and not self._is_edited("waiting_as_of"):
             self.instance.waiting_as_of = dates.today()
         self.instance.fees_is_note = True
+        if self.instance.is_place_to_go:
+            self._set_term_links()
         return super().save(commit=commit)
 
     def _is_edited(self, name: str) -> bool:
@@ -145,7 +163,21 @@ class ListingForm(ConcurrentEditForm, TermsForm):
             original, current, submitted = set(seen[name]), set(self.initial[name]), {term.pk for term in cleaned[name]}
             merged = submitted - (original - current) | (current - original)
             cleaned[name] = list(self.fields[name].queryset.filter(pk__in=merged))
+        if "kind" in cleaned:
+            self._clean_type(cleaned["kind"], (cleaned.get("seen") or {}).get("type"))
+        if self.instance.is_place_to_go and not cleaned.get("topics") and (topic := get_default_topic()):
+            cleaned["topics"] = [topic]
         return cleaned
+
+    def _clean_type(self, code: str, seen: dict[str, str] | None) -> None:
+        """A form up to release 6 has no `seen` type, and posts a kind with an optional `is_place_to_go`."""
+        if seen == {"code": code}:
+            store_type(self, self.instance.type_code)  # someone else may have changed it since
+        elif seen or code == PLACE:
+            store_type(self, code)
+        answer = forms.NullBooleanField().clean(self.data.get("is_place_to_go"))
+        if answer is not None:
+            self.instance.is_place_to_go = answer
 
 
 class GuideForm(TermsForm, WagtailAdminPageForm):

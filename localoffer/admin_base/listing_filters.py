@@ -8,6 +8,7 @@ from django.db.models import Q, QuerySet
 from django_filters import ChoiceFilter
 
 from localoffer.models import Contact, Phone, Schedule, ServiceAtLocation, ServiceTerm, SourceRecord, Term
+from localoffer.models.services.choices import TYPE_CHOICES
 
 NO_SOURCE = "-"
 
@@ -30,6 +31,14 @@ class TermFilter(_RadioFilter):
 
 def _list_terms(vocabulary: str) -> list[tuple[str, str]]:
     return list(Term.objects.of(vocabulary).order_by("name").values_list("code", "name"))
+
+
+class TypeFilter(_RadioFilter):
+    def __init__(self) -> None:
+        super().__init__("Type", TYPE_CHOICES)
+
+    def filter(self, qs: Any, value: str) -> QuerySet:
+        return qs.of_type(value) if value else qs
 
 
 class SourceFilter(_RadioFilter):

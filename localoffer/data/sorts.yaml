@@ -1,6 +1,7 @@
 # The sorts of place and activity, by the name of their drawing. Plurals in -s match, and the longest phrase wins.
 # `place` is somewhere to visit. `ending` is one only at the end of a phrase: "Memorial Park", not "Park Road".
 # `activity` is something to do. `not_a_place` and `session` have no drawing.
+# `indoors` repeats the places that Check access suggests are indoors.
 park:
   place: country park, public park, water park, recreation ground, open space, green space, parkland, picnic area
   ending: park, common, meadow, heath, reservoir, lake
@@ -27,21 +28,27 @@ zoo:
   place: zoo, safari park, wildlife park, wildlife centre, animal park, bird park, falconry centre, butterfly house
 aquarium:
   place: aquarium, sea life, sealife
+  indoors: aquarium
 pool:
   place: swimming pool, hydrotherapy pool, hydro pool, leisure pool, paddling pool, lido, aquatic centre, aquatics centre,
     swimming centre, waterpark
   ending: pool, baths
+  indoors: swimming pool, hydrotherapy pool, hydro pool, leisure pool, aquatic centre, aquatics centre, swimming centre,
+    pool, baths
   activity: swim, swimming, swimmer, hydrotherapy, aqua
 soft-play:
   place: soft play, softplay, play barn, playbarn, play centre, play cafe, indoor play, play zone, play village,
     inflatable park
+  indoors: soft play, softplay, play barn, playbarn, play cafe, indoor play
   activity: ball pit
 sensory-room:
   place: sensory room, sensory centre, sensory space, sensory suite, sensory studio, snoezelen
+  indoors: sensory room
   activity: sensory play, sensory story, sensory stories
 museum:
   place: museum, art gallery, science centre, discovery centre, heritage centre, planetarium, observatory
   ending: gallery, galleries
+  indoors: museum, art gallery, science centre, discovery centre, planetarium, gallery, galleries
   activity: science, history, exhibit, exhibition
 castle:
   place: stately home, historic house, country house, manor house, ruin
@@ -49,9 +56,11 @@ castle:
 library:
   place: public library, central library
   ending: library, libraries
+  indoors: public library, central library, library, libraries
   activity: book club, book group, reading, storytime, story time, storytelling, rhyme time, rhymetime
 cinema:
   place: cinema, picturehouse, picture house, multiplex
+  indoors: cinema, picturehouse, picture house, multiplex
   activity: film, movie, screening
 theatre:
   place: arts centre, concert hall
@@ -60,9 +69,11 @@ theatre:
 bowling:
   place: bowling alley, bowling centre, bowling lane
   ending: bowl
+  indoors: bowling alley, bowling centre
   activity: bowling, tenpin, ten pin, skittles
 trampolining:
   place: trampoline park, trampoline centre, trampoline arena
+  indoors: trampoline park, trampoline centre, trampoline arena
   activity: trampoline, trampolining, rebound, gymnastics, bounce
 football:
   activity: football, soccer, fc, futsal, rugby

@@ -30,4 +30,4 @@ def _select_open_activities(*, with_groups: bool) -> QuerySet[Service, Any]:
 
 def build_open_activities(*, with_groups: bool = False) -> ServiceQuerySet:
     kinds = LISTED_KINDS if with_groups else ACTIVITY_KINDS
-    return get_open_listings().filter(Q(kind__in=kinds) | match_holiday_schemes())
+    return get_open_listings().filter(Q(kind__in=kinds) | Q(is_place_to_go=True) | match_holiday_schemes())

@@ -38,8 +38,7 @@ from localoffer.privacy.masking import get_text_masker, masked
 from localoffer.schedules.occurrences import SchoolCalendar, get_horizon
 from localoffer.schedules.school_calendar import school_breaks
 from localoffer.schedules.session_keys import SessionKey
-from localoffer.schedules.slots import AgeFit, Recurrence, Slot, load_slots, merge_duplicates
-from localoffer.taxonomy.opening_hours import drop_opening_hours
+from localoffer.schedules.slots import AgeFit, Recurrence, Slot, drop_opening_hours, load_slots, merge_duplicates
 from search.areas.current import Area, area
 from search.lib import dates
 from signpost.caching.expiry import has_passed
@@ -119,7 +118,7 @@ def find_slots(
 ) -> list[Slot]:
     """Return the sessions from `first` to `last` inclusive that have not ended. Show them with `present_slots()`.
 
-    `with_places` includes the daily opening hours of places to go.
+    `with_places` includes the opening hours of places to go.
     `with_unknown` includes the sessions that may pass the filters, although we cannot confirm it.
     """
     if period := _find_common_period(first, last, now.date()):
@@ -291,7 +290,7 @@ def get_listing_sessions(service: Service, *, now: datetime, calendar: SchoolCal
     schedules = Schedule.objects.filter(Q(service=service) | Q(service_at_location__in=service.places.all()))
     last = first + timedelta(days=get_horizon(schedules, first))
     slots = load_slots(get_open_listings().filter(pk=service.pk), first, last, calendar)
-    return present_slots(_get_upcoming(slots, now), calendar)
+    return present_slots(_get_upcoming(drop_opening_hours(slots), now), calendar)
 
 
 def group_by_day(sessions: Iterable[ListingSession]) -> tuple[Day, ...]:

@@ -52,6 +52,11 @@ class Season(models.TextChoices):
     SCHOOL_HOLIDAYS = "school_holidays", "School holidays"
 
 
+class Purpose(models.TextChoices):
+    OPENING_HOURS = "opening_hours", "Opening hours"
+    SESSION = "session", "A session, for What’s on"
+
+
 def exactly_one_parent(model: str) -> models.CheckConstraint:
     return models.CheckConstraint(
         condition=models.Q(service__isnull=False, service_at_location__isnull=True)
@@ -113,6 +118,10 @@ class Schedule(TimeChecked, Part):
         "price in words", blank=True, help_text="Shown instead of the number. For example, “£30 a term”."
     )
     is_online = models.BooleanField("online only", default=False)
+    # Read only for a place to go. `schedules.opening_hours` decides if it is blank.
+    purpose = models.CharField(
+        "opening hours or a session", max_length=20, choices=Purpose, blank=True, default="", db_default=""
+    )
 
     objects = ScheduleQuerySet.as_manager()
     history = History()

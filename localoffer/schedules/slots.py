@@ -25,6 +25,7 @@ from localoffer.schedules.occurrences import (
     planned_occurrences,
     weekdays,
 )
+from localoffer.schedules.opening_hours import select_sessions
 from localoffer.schedules.session_keys import SessionKey, make_venue_checksum
 from localoffer.schedules.session_notes import (
     describe_groups,
@@ -38,7 +39,7 @@ from signpost.caching.lookups import cache_until_changed
 
 TIMETABLE_FIELDS = (
     "valid_from", "valid_to", "dtstart", "freq", "interval", "byday", "bymonthday", "opens_at", "closes_at", "season",
-    "except_dates", "description", "notes", "attending_type", *DETAIL_FIELDS, *LIMIT_FIELDS,
+    "except_dates", "description", "notes", "attending_type", "purpose", *DETAIL_FIELDS, *LIMIT_FIELDS,
 )  # fmt: skip
 LOCATION_FIELDS = (
     "location_type", "name", "attention", "address_1", "city", "region", "state_province", "postal_code", "latitude",
@@ -95,6 +96,7 @@ class Slot(NamedTuple):
     details: SessionDetails = NO_DETAILS
     must_wait: bool = False  # the listing is full or has a waiting list
     unknown: UnknownFacts = ()
+    is_opening_hours: bool = False  # of a place to go
 
     @property
     def day_code(self) -> str:
@@ -136,12 +138,15 @@ def _build_slots(
     today = dates.today()
     slots = []
     schedules = list(_iter_schedules(services))
+    opening_hours = _find_opening_hours(schedules)
     open_days: defaultdict[UUID, set[int]] = defaultdict(set)
     holiday_days: defaultdict[UUID, set[int]] = defaultdict(set)
     for schedule, listing, _ in schedules:
+        if schedule.id in opening_hours:
+            continue
         if (schedule.valid_from or first) <= last and (schedule.valid_to or last) >= first:
             open_days[listing.id].update(_get_weekly_days(schedule))
-            if _may_be_club(listing.kind, schedule) and is_holiday_only(schedule, calendar):
+            if _may_be_club(_get_kind(listing), schedule) and is_holiday_only(schedule, calendar):
                 holiday_days[listing.id].update(_get_weekly_days(schedule))
     for schedule, listing, venues in schedules:
         sessions = find_sessions(schedule)
@@ -152,7 +157,9 @@ def _build_slots(
         locations = () if details.is_online else venues
         recurrence = _get_recurrence(schedule, days_a_week=len(open_days[listing.id]))
         in_holidays = is_holiday_only(schedule, calendar)
-        if in_holidays and len(holiday_days[listing.id]) >= MIN_HOLIDAY_CLUB_DAYS:
+        if schedule.id in opening_hours:
+            recurrence = Recurrence.DAILY
+        elif in_holidays and len(holiday_days[listing.id]) >= MIN_HOLIDAY_CLUB_DAYS:
             recurrence = Recurrence.HOLIDAY_CLUB
         checksum = make_venue_checksum(locations)
         venue = _format_venue(locations[0]) if len(locations) == 1 else ""
@@ -171,16 +178,39 @@ def _build_slots(
                     is_certain,
                     session.is_cancelled,
                     recurrence,
-                    kind=listing.kind,
+                    kind=_get_kind(listing),
                     is_holiday_only=in_holidays,
                     venue_checksum=checksum,
                     note=note,
                     is_online=details.is_online,
                     details=details,
                     must_wait=must_wait,
+                    is_opening_hours=schedule.id in opening_hours,
                 )
             )
     return sorted(slots, key=lambda slot: (slot.starts, slot.name, slot.venue, not slot.is_cancelled, slot.service_id))
+
+
+def _get_kind(listing: Any) -> str:
+    """Return `Service.public_kind` for a row."""
+    return Kind.ACTIVITY if listing.is_place_to_go else listing.kind
+
+
+def _find_opening_hours(schedules: Iterable[tuple[Any, Any, tuple[Location, ...]]]) -> set[int]:
+    """Return the IDs of the schedules that are the opening hours of a place to go."""
+    timetables = defaultdict(list)
+    for schedule, listing, _ in schedules:
+        if listing.is_place_to_go:
+            timetables[listing.id].append(schedule)
+    ids = set()
+    for timetable in timetables.values():
+        ids |= {row.id for row in timetable} - {row.id for row in select_sessions(timetable)}
+    return ids
+
+
+def drop_opening_hours(slots: list[Slot]) -> list[Slot]:
+    """Leave out the opening hours of places to go."""
+    return [slot for slot in slots if not slot.is_opening_hours]
 
 
 def limit_to_locations(slots: Iterable[Slot], location_ids: Collection[UUID]) -> Iterator[Slot]:
@@ -282,7 +312,7 @@ def _get_query() -> CombinedQuery:
     schedules = Schedule.objects.filter(opens_at__isnull=False)
     parts: dict[str, QuerySet[Any, Any]] = {
         "services": Service.objects.filter(pk__in=wanted).values_list(
-            "id", "name", "reach", "kind", *AVAILABILITY_COLUMNS
+            "id", "name", "reach", "kind", "is_place_to_go", *AVAILABILITY_COLUMNS
         ),
         "places": places.values_list("id", "service", "location"),
         "schedules": schedules.filter(service__in=wanted).values_list("id", "service", *TIMETABLE_FIELDS),

@@ -49,7 +49,7 @@ class _SessionBuilder:
         if not any(map(self._differs_from_listing, running)):
             return ()
         sessions = [session for schedule in running for session in self._split_by_day(schedule)]
-        if self.service.kind not in SESSION_KINDS:
+        if self.service.is_place_to_go or self.service.kind not in SESSION_KINDS:
             # A therapy service with one workshop for under-5s still sees older children.
             sessions.append(self._build_undated(NO_DETAILS, _UNKNOWN_DAY))
         return tuple(sessions)

@@ -15,7 +15,7 @@ from localoffer.places_to_go.hours import check_days
 from localoffer.places_to_go.selectors import PlaceToGo, get_places
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.schedules.session_keys import SessionKey
-from localoffer.schedules.slots import Slot, load_slots, merge_duplicates
+from localoffer.schedules.slots import Slot, drop_opening_hours, load_slots, merge_duplicates
 from signpost.dates import ALL_DAY, format_hours
 
 
@@ -114,7 +114,7 @@ def _may_be_open(place: PlaceToGo, key: SessionKey) -> bool:
 def _find_slot(key: SessionKey, same_day: Sequence[Slot], chosen: Collection[SessionKey]) -> Slot | None:
     """Return the chosen session, even if it is cancelled, or else the closest one that day."""
     exact = merge_duplicates(slot for slot in same_day if slot.key == key)
-    others = [slot for slot in same_day if not slot.is_cancelled and slot.key not in chosen]
+    others = [slot for slot in drop_opening_hours(list(same_day)) if not slot.is_cancelled and slot.key not in chosen]
     if exact:
         replacements = [
             slot for slot in others if slot.starts == key.starts and slot.venue_checksum == key.venue_checksum

@@ -1,11 +1,18 @@
 """Suggest a listing's type. The name counts for more than the categories, and those for more than the description."""
 
 import re
-from collections.abc import Mapping, Sequence
-from datetime import time
+from collections.abc import Mapping
 from typing import Any
 
-from localoffer.models import Kind, Season
+from localoffer.models import Kind
+from localoffer.schedules.opening_hours import (
+    MAX_CLASS_HOURS,
+    MAX_SESSION_DAYS,
+    are_sessions,
+    get_day_codes,
+    has_office_hours,
+    has_short_times,
+)
 from localoffer.suggestions.types import Clues, Evidence
 from localoffer.taxonomy.subjects import find_subjects
 
@@ -15,11 +22,6 @@ EARLY_YEARS = "early-years-and-childcare"
 FAMILIES = "parents-carers-and-siblings"
 # Sessions about these are usually clinics, courses or support groups.
 _SUPPORT_TOPICS = (FAMILIES, "diagnosis-and-after", "health-and-therapies", "mental-health-and-behaviour")
-# Times beyond these limits look like opening hours.
-MAX_SESSION_DAYS = 3
-MAX_SESSION_HOURS = 4
-MAX_CLASS_HOURS = 2
-MAX_DAY_CAMP_HOURS = 7
 # A listing whose text is this much closer to another topic is not something to do.
 OTHER_TOPIC_LEAD = 0.15
 
@@ -33,7 +35,6 @@ CHILDCARE_TEXT = re.compile(
 )
 MEETING_TEXT = re.compile(r"\b(?:group|coffee|cuppa|meet|together)", re.IGNORECASE)
 BUILDING_NAME = re.compile(r"\b(?:church|chapel|mosque|synagogue|temple|gurdwara|hall|library)$", re.IGNORECASE)
-WEEKDAY = re.compile(r"\b(mon|tue|wed|thu|fri|sat|sun)(?:s|rs?|[a-z]*days?)?\b")
 EVENT_CATEGORY = re.compile(r"(?:(?:family|community|special|seasonal|local|one.off) )?events?", re.IGNORECASE)
 LINE_NAME = re.compile(r"(?<!\bon)line$", re.IGNORECASE)
 PHONE_TEXT = re.compile(r"\b(?:call|ring|phone|telephone|text|listen)", re.IGNORECASE)
@@ -42,7 +43,6 @@ _SERVICE_TEXT = re.compile(
     r"|(?:call|ring|phone|telephone|text)\b(?![^.]*\b(?:book|join|details|first)))",
     re.IGNORECASE,
 )
-_WEEKEND = frozenset({"SA", "SU"})
 
 
 def suggest_kind(evidence: Evidence, clues: Clues) -> str:
@@ -52,7 +52,7 @@ def suggest_kind(evidence: Evidence, clues: Clues) -> str:
     if named_kind in ("", Kind.ACTIVITY) and _is_filed_as_support_group(evidence, clues):
         return Kind.SUPPORT_GROUP.value
     kind = named_kind or _kind_from_context(evidence, clues)
-    if kind == Kind.ACTIVITY and _has_office_hours(evidence.schedules):
+    if kind == Kind.ACTIVITY and has_office_hours(evidence.schedules):
         return Kind.SERVICE.value
     is_one_off = bool(evidence.schedules) and all(map(_is_one_off, evidence.schedules))
     if is_one_off and kind in ("", Kind.ACTIVITY):
@@ -72,22 +72,6 @@ def _is_filed_as_support_group(evidence: Evidence, clues: Clues) -> bool:
         return False
     subjects = find_subjects("\n".join([*evidence.categories, *evidence.all_categories]), "category")
     return any(subject.kind == Kind.SUPPORT_GROUP for subject in subjects)
-
-
-def are_sessions(schedules: Sequence[Mapping[str, Any]]) -> bool:
-    """Return whether the times are for attending. A club may last all day at the weekend or in the holidays."""
-    if _has_sessions(schedules):
-        return True
-    timed = [each for each in schedules if each.get("opens_at")]
-    if not timed:
-        return _has_undated_session(schedules)
-    return all(map(_is_day_camp, timed))
-
-
-def _is_day_camp(schedule: Mapping[str, Any]) -> bool:
-    days = _get_days([schedule])
-    is_day_off = schedule.get("season") == Season.SCHOOL_HOLIDAYS or (bool(days) and days <= _WEEKEND)
-    return is_day_off and _get_hours(schedule) <= MAX_DAY_CAMP_HOURS
 
 
 def _kind_from_name(clues: Clues) -> str:
@@ -157,14 +141,14 @@ def _kind_for_early_years(evidence: Evidence, clues: Clues) -> str:
     """Tell a toddler group from childcare, which has the same crafts and songs."""
     if CHILDCARE_TEXT.search(clues.opening):
         return Kind.CHILDCARE
-    if _has_sessions(evidence.schedules, max_hours=MAX_CLASS_HOURS):
+    if has_short_times(evidence.schedules, max_hours=MAX_CLASS_HOURS):
         return Kind.ACTIVITY
     return ""
 
 
 def _is_activity(evidence: Evidence, clues: Clues) -> bool:
     """Return whether the times or words bear out a listing that only resembles something to do."""
-    days = _get_days(evidence.schedules)
+    days = get_day_codes(evidence.schedules)
     if len(days) > MAX_SESSION_DAYS:
         return False
     if days and THINGS_TO_DO in clues.source_topics:
@@ -185,40 +169,6 @@ def _is_close_to_leisure(clues: Clues) -> bool:
     if THINGS_TO_DO not in clues.similarity:
         return False
     return max(clues.similarity.values()) - clues.similarity[THINGS_TO_DO] < OTHER_TOPIC_LEAD
-
-
-def _has_sessions(schedules: Sequence[Mapping[str, Any]], max_hours: int = MAX_SESSION_HOURS) -> bool:
-    """Return whether the times look like sessions that people attend, rather than opening hours."""
-    lengths = [_get_hours(schedule) for schedule in schedules if schedule.get("opens_at")]
-    if not lengths:
-        return False
-    if len(_get_days(schedules)) > MAX_SESSION_DAYS:
-        return max(lengths) <= MAX_CLASS_HOURS
-    return min(lengths) <= max_hours
-
-
-def _has_undated_session(schedules: Sequence[Mapping[str, Any]]) -> bool:
-    """Return whether times that are only text name a single day, as those of a fortnightly club do."""
-    text = " ".join(each.get("description", "") for each in schedules if not each.get("opens_at"))
-    return len(set(WEEKDAY.findall(text.lower()))) == 1
-
-
-def _has_office_hours(schedules: Sequence[Mapping[str, Any]]) -> bool:
-    whole_days = [each for each in schedules if each.get("opens_at") and _get_hours(each) > MAX_DAY_CAMP_HOURS]
-    return len(_get_days(whole_days)) > MAX_SESSION_DAYS
-
-
-def _get_days(schedules: Sequence[Mapping[str, Any]]) -> set[str]:
-    days = set()
-    for schedule in schedules:
-        days.update(re.findall(r"[A-Z]{2}", schedule.get("byday") or ""))
-    return days
-
-
-def _get_hours(schedule: Mapping[str, Any]) -> float:
-    start: time = schedule["opens_at"]
-    end: time = schedule.get("closes_at") or start
-    return (end.hour - start.hour + (end.minute - start.minute) / 60) % 24
 
 
 def _is_one_off(schedule: Mapping[str, Any]) -> bool:

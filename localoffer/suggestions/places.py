@@ -3,21 +3,23 @@
 import re
 
 from localoffer.models import Kind, Tier
-from localoffer.suggestions.kinds import THINGS_TO_DO, are_sessions
+from localoffer.models.services.choices import PLACE_KINDS, PLACE_TO_GO
+from localoffer.schedules.opening_hours import DAYLIGHT, are_sessions
+from localoffer.suggestions.kinds import THINGS_TO_DO
 from localoffer.suggestions.types import Clues, Evidence
 from localoffer.taxonomy.sorts import PLACE_ROLES, Role, is_place_category, read_description, read_name
 
-PLACE_KINDS = (Kind.ACTIVITY, Kind.SERVICE)
 _MIN_SCORE = 2
 _NAME_SCORES = {Role.PLACE: 3, Role.ENDING: 2, Role.SESSION: -4, Role.NOT_A_PLACE: -6}
 # A place's description often starts with its quiet sessions.
 _DESCRIPTION_SCORES = {Role.PLACE: 2, Role.ENDING: 2, Role.SESSION: -1, Role.NOT_A_PLACE: -3}
 _WEEKEND = re.compile("SA|SU")
-_DAYLIGHT = re.compile(r"\b(?:dawn|dusk|daylight|sunset|always open)\b", re.IGNORECASE)
 
 
 def is_likely_place(evidence: Evidence, clues: Clues, kind: str) -> bool:
     """Return whether a family can visit the listing for a day out. `kind` is its stated or suggested type."""
+    if PLACE_TO_GO.casefold() in map(str.casefold, evidence.all_categories) and not evidence.kind:
+        return True
     if not evidence.has_public_venue or evidence.tier == Tier.SPECIALIST:
         return False
     if kind == Kind.EVENT or (evidence.kind and evidence.kind not in PLACE_KINDS):
@@ -62,6 +64,6 @@ def _score_times(evidence: Evidence) -> int:
     if are_sessions(evidence.schedules):
         return -2
     for schedule in evidence.schedules:
-        if _WEEKEND.search(schedule.get("byday") or "") or _DAYLIGHT.search(schedule.get("description") or ""):
+        if _WEEKEND.search(schedule.get("byday") or "") or DAYLIGHT.search(schedule.get("description") or ""):
             return 1
     return 0

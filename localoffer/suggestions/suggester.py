@@ -11,8 +11,9 @@ import numpy as np
 
 from localoffer.coverage.selectors import get_row_names
 from localoffer.models import Kind
+from localoffer.models.services.choices import PLACE_KINDS
 from localoffer.suggestions.kinds import EARLY_YEARS, FAMILIES, SCHOOLS, THINGS_TO_DO, is_filed_as_event, suggest_kind
-from localoffer.suggestions.places import PLACE_KINDS, is_likely_place
+from localoffer.suggestions.places import is_likely_place
 from localoffer.suggestions.statutory import ABOUT_OTHERS, suggest_statutory
 from localoffer.suggestions.types import Clues, Evidence, Suggestion
 from localoffer.taxonomy.subjects import SENTENCE_END, find_subjects
@@ -73,6 +74,8 @@ class Suggester:
         if is_place and kind not in PLACE_KINDS:
             kind = Kind.SERVICE.value
         topics = self._choose_topics(evidence, clues, kind)
+        if is_place and not topics and THINGS_TO_DO in self._current_codes:
+            topics = [self._current_codes[THINGS_TO_DO]]
         statutory = []
         if not evidence.statutory:
             statutory = suggest_statutory(evidence, clues, kind=kind, topics=topics)

@@ -42,6 +42,7 @@ PLACE_ROLES = (Role.PLACE, Role.ENDING)
 class Mention:
     sort: str
     role: Role
+    is_indoors: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,6 +76,14 @@ def read_description(description: str) -> Reading:
         first = _find_mentions(_BREAK.split(phrase)[0])
         subject = tuple(each for each in subject if each in first or each.role != Role.NOT_A_PLACE)
     return Reading(subject, _find_mentions(", ".join(sentences)))
+
+
+def is_usually_indoors(name: str, description: str) -> bool:
+    """Return whether a place is only of sorts that are indoors, by its name or else its description."""
+    for reading in (read_name(name), read_description(description)):
+        if places := [mention for mention in reading.subject if mention.role in PLACE_ROLES]:
+            return all(mention.is_indoors for mention in places)
+    return False
 
 
 def is_place_category(category: str) -> bool:
@@ -116,8 +125,9 @@ def _load_phrases() -> dict[str, Mention]:
     sorts = yaml.safe_load(package_path("localoffer", "data/sorts.yaml").read_text(encoding="utf-8"))
     phrases = {}
     for sort, lists in sorts.items():
+        indoors = lists.pop("indoors", "").split(", ")
         for role, text in lists.items():
             for phrase in text.split(", "):
-                phrases[phrase] = Mention(sort, Role(role))
+                phrases[phrase] = Mention(sort, Role(role), is_indoors=phrase in indoors)
                 phrases[f"{phrase}s"] = phrases[phrase]
     return phrases

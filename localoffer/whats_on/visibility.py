@@ -13,8 +13,7 @@ from localoffer.models import Kind, Service
 from localoffer.models.services.listing import IS_PUBLISHED
 from localoffer.schedules.holiday_schemes import match_holiday_schemes
 from localoffer.schedules.school_calendar import school_calendar
-from localoffer.schedules.slots import Slot, load_next_slots
-from localoffer.taxonomy.opening_hours import drop_opening_hours
+from localoffer.schedules.slots import Slot, drop_opening_hours, load_next_slots
 from search.areas.current import Area, area
 from search.lib import dates
 
@@ -26,7 +25,7 @@ class Visibility(TextChoices):
 
     SHOWN = "shown", "In What’s on."
     ON_REQUEST = "on_request", "In What’s on when a family chooses “Include groups for parents”."
-    PLACE_TO_GO = "place_to_go", "Not in What’s on: its opening hours belong in Places to go."
+    PLACE_TO_GO = "place_to_go", "Not in What’s on: it has no sessions. Opening hours are shown in Places to go."
     WRONG_TYPE = "wrong_type", "Not in What’s on: its type is not Activity or Event, and it is not a holiday scheme."
     NO_DATES = "no_dates", "Not in What’s on: it has no dates with a start time in the next 12 months."
     OUT_OF_AREA = "out_of_area", "Not in What’s on: its venues are outside your area and its neighbours."
@@ -40,8 +39,6 @@ def find_visibility(listings: QuerySet[Service]) -> dict[UUID, Visibility]:
     The status is checked last, so that a draft's other problems show before it is published.
     """
     upcoming = _load_upcoming_slots(listings)
-    sessions = drop_opening_hours([slot for slots in upcoming.values() for slot in slots])
-    with_sessions = {slot.service_id for slot in sessions}
     rows = listings.order_by().annotate(
         is_scheme=match_holiday_schemes(),
         is_published=IS_PUBLISHED,
@@ -49,8 +46,8 @@ def find_visibility(listings: QuerySet[Service]) -> dict[UUID, Visibility]:
     )
     local = area()
     return {
-        row.id: _explain(row, upcoming[row.id], local, has_sessions=row.id in with_sessions)
-        for row in rows.values_list("id", "kind", "is_scheme", "is_published", "is_open", named=True)
+        row.id: _explain(row, upcoming[row.id], local)
+        for row in rows.values_list("id", "is_place_to_go", "is_scheme", "is_published", "is_open", named=True)
     }
 
 
@@ -67,12 +64,12 @@ def _load_upcoming_slots(listings: QuerySet[Service]) -> defaultdict[UUID, list[
     return upcoming
 
 
-def _explain(listing: Any, slots: list[Slot], local: Area, *, has_sessions: bool) -> Visibility:
+def _explain(listing: Any, slots: list[Slot], local: Area) -> Visibility:
+    slots = drop_opening_hours(slots)
     if not slots:
-        return Visibility.NO_DATES
-    if not has_sessions:
-        return Visibility.PLACE_TO_GO
-    if listing.kind not in LISTED_KINDS:
+        return Visibility.PLACE_TO_GO if listing.is_place_to_go else Visibility.NO_DATES
+    kind = slots[0].kind
+    if kind not in LISTED_KINDS:
         slots = [slot for slot in slots if listing.is_scheme and slot.is_holiday_only]
     if not slots:
         return Visibility.WRONG_TYPE
@@ -82,6 +79,6 @@ def _explain(listing: Any, slots: list[Slot], local: Area, *, has_sessions: bool
         return Visibility.NOT_PUBLIC
     if not listing.is_open:
         return Visibility.CLOSED
-    if listing.kind == Kind.SUPPORT_GROUP:
+    if kind == Kind.SUPPORT_GROUP:
         return Visibility.ON_REQUEST
     return Visibility.SHOWN

@@ -4,7 +4,9 @@ from django.contrib.auth.base_user import AbstractBaseUser
 from django.db import transaction
 
 from localoffer.admin.check_access.forms import AccessForm, Row
+from localoffer.models import Service
 from localoffer.models.base import Tracked
+from localoffer.models.services.place_topics import build_missing_topic
 
 _REASON = "Access checked"
 
@@ -24,14 +26,22 @@ def save_access(*, form: AccessForm, by: AbstractBaseUser) -> None:
             _sign(text.instance, by)
             text.instance.delete()
 
-    for listing, tick in zip(form.possible_places, form.place_fields, strict=True):
-        if tick.name in form.changed_data:
-            listing.is_place_to_go = form.cleaned_data[tick.name]
-            _save(listing, by, update_fields=["is_place_to_go"])
+    for listing in form.possible_places:
+        _save_type(listing, form.get_chosen_type(listing), by)
 
     if form.venue.access_read != form.evidence.keys:
         form.venue.access_read = form.evidence.keys
         _save(form.venue, by, update_fields=["access_read"])
+
+
+def _save_type(listing: Service, code: str, by: AbstractBaseUser) -> None:
+    changes = listing.get_type_changes(code)
+    for name, value in changes.items():
+        setattr(listing, name, value)
+    if changes:
+        _save(listing, by, update_fields=list(changes))
+    if topic := build_missing_topic(listing):
+        _save(topic, by)
 
 
 def _save_row(row: Row, answer: str, by: AbstractBaseUser) -> None:

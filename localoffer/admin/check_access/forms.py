@@ -10,7 +10,7 @@ from localoffer.imports.access.evidence import Quote, gather_evidence, get_curre
 from localoffer.imports.diff import field_values
 from localoffer.imports.types import digest
 from localoffer.models import AccessFact, Answer, Location, Service, Term
-from localoffer.suggestions.places import PLACE_KINDS
+from localoffer.models.services.choices import PLACE, PLACE_KINDS, TYPE_CHOICES
 
 ANSWERS = [
     *((each.value, each.label) for each in (Answer.YES, Answer.PARTLY, Answer.NO)),
@@ -65,8 +65,8 @@ class AccessForm(forms.Form):
         self.listings = Service.objects.filter(pk__in=get_current_places().filter(location=venue).values("service"))
         self.possible_places = self._list_possible_places() if can_change_listings else []
         facts = list(AccessFact.objects.filter(location=venue))
-        ticks = [(listing.pk, listing.is_place_to_go) for listing in self.possible_places]
-        self.version = digest([[field_values(fact) for fact in facts], ticks, self.evidence.keys])
+        types = [(listing.pk, listing.type_code) for listing in self.possible_places]
+        self.version = digest([[field_values(fact) for fact in facts], types, self.evidence.keys])
 
         self.rows = [self._build_row(term, facts, data) for term in Term.objects.of("access")]
         self.other_texts = [FactTextForm(data, fact) for fact in facts if fact.point_id is None]
@@ -91,9 +91,17 @@ class AccessForm(forms.Form):
         return list(self.listings.filter(could_be_one).order_by("name", "pk"))
 
     def _add_place_field(self, listing: Service) -> forms.BoundField:
-        name = f"place-{listing.pk}"
-        self.fields[name] = forms.BooleanField(label=listing.name, required=False, initial=bool(listing.is_place_to_go))
+        name = f"type-{listing.pk}"
+        self.fields[name] = forms.ChoiceField(
+            label=listing.name, choices=TYPE_CHOICES, required=False, initial=listing.type_code
+        )
         return self[name]
+
+    def get_chosen_type(self, listing: Service) -> str:
+        """A form up to release 6 has a tick for a place to go instead."""
+        if self.data.get(f"place-{listing.pk}"):
+            return PLACE
+        return str(self.cleaned_data[f"type-{listing.pk}"] or listing.kind)
 
     def _build_row(self, term: Term, facts: list[AccessFact], data: Any) -> Row:
         name = f"answer-{term.code}"

@@ -10,8 +10,9 @@ from django.db.models import F, Q, QuerySet
 from localoffer.listings.loading import SUMMARY_FIELDS
 from localoffer.listings.open_activities import ACTIVITY_KINDS
 from localoffer.models import Kind, Schedule, Service
+from localoffer.schedules.opening_hours import MAX_SESSION_HOURS
 from localoffer.schedules.unsure import match_sessions, match_unsure_listings
-from localoffer.suggestions.kinds import MAX_SESSION_HOURS, THINGS_TO_DO
+from localoffer.suggestions.kinds import THINGS_TO_DO
 from localoffer.whats_on.visibility import Visibility, find_visibility
 from search.lib import dates
 

@@ -12,9 +12,12 @@ from localoffer.imports.term_mapping import Terms
 from localoffer.imports.types import Values, digest
 from localoffer.imports.writer.time_answers import get_imported_values
 from localoffer.imports.writer.undo_log import parse_values
+from localoffer.listings.facets import get_schedules
 from localoffer.models import Schedule, Season, Service
+from localoffer.models.schedules import Purpose
 from localoffer.models.services.time_checks import NO_DATES, get_quotes, remove_words, serialize_session
 from localoffer.schedules.descriptions import describe_pattern
+from localoffer.schedules.opening_hours import select_sessions
 from localoffer.schedules.yearly_limits import LIMIT_FIELDS
 from localoffer.when.reader import read_when
 from localoffer.when.restrictions import find_unused_restrictions
@@ -116,7 +119,15 @@ class Question:
         if self.listing.is_place_to_go and get_quotes(self.stored):
             # What else a place says about the holidays is usually about its events, and not about when it is open.
             guesses = [guess | {"season": Season.ALL_YEAR} for guess in guesses]
-        return [self.build_session(guess) for guess in guesses or [{}]]
+        suggested = [self.build_session(guess) for guess in guesses or [{}]]
+        if self.listing.is_place_to_go:
+            self._suggest_purposes([session for session in suggested if session.opens_at])
+        return suggested
+
+    def _suggest_purposes(self, suggested: list[Schedule]) -> None:
+        sessions = select_sessions([*suggested, *get_schedules(self.listing)])
+        for row in suggested:
+            row.purpose = Purpose.SESSION if self.is_extra or row in sessions else Purpose.OPENING_HOURS
 
     def _read_words(self) -> list[Values]:
         mapper = PartsMapper(Row({}), self.listing.pk, Terms())

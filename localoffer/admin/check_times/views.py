@@ -26,6 +26,7 @@ from localoffer.exceptions import ActionError
 from localoffer.imports.diff import format_schedules
 from localoffer.imports.edits.actions import set_field
 from localoffer.models import Kind, Schedule
+from localoffer.models.services.choices import PLACE
 from localoffer.whats_on.visibility import get_visibility
 
 _PAGE_SIZE = 50
@@ -55,8 +56,9 @@ class _IndexView(WagtailAdminTemplateMixin, TemplateView):
         if not ids:
             messages.error(request, "Select at least one listing.")
             return redirect(request.path)
+        code = PLACE if "place" in request.POST else Kind.ACTIVITY
         try:
-            report_change(request, set_field(service_ids=ids, name="kind", value=Kind.ACTIVITY, by=request.user))
+            report_change(request, set_field(service_ids=ids, name="kind", value=code, by=request.user))
         except ActionError as error:
             messages.error(request, str(error))
         return redirect(request.path)

@@ -1,6 +1,5 @@
 """The listing form: the essentials first, and the rest folded."""
 
-from django.forms import RadioSelect
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, HelpPanel, InlinePanel, MultiFieldPanel, ObjectList, Panel
 
 from localoffer.admin.check_access.panels import AccessLinksPanel
@@ -81,7 +80,6 @@ PARTS = [_SESSION_ROWS, _PRICE_ROWS, _CONTACT_ROWS, _PHONE_ROWS]
 
 _ESSENTIALS = [
     *section_panels("summary"),
-    FieldPanel("is_place_to_go", widget=RadioSelect(choices=[(True, "Yes"), (False, "No")])),
     FieldPanel("organization"),
     _SESSION_ROWS,
     WhatsOnPanel(),

@@ -8,6 +8,7 @@ from wagtail.admin.forms import WagtailAdminModelForm
 
 from localoffer.models import Frequency, Schedule
 from localoffer.models.fields import LinesFormField
+from localoffer.models.schedules import Purpose
 from localoffer.providers.editable_fields.schedules import (
     TIMES,
     WEEKS,
@@ -55,6 +56,12 @@ class SessionForm(WagtailAdminModelForm):
     price = PROVIDER_FIELDS["price"]
     price_description = PROVIDER_FIELDS["price_description"]
     is_online = PROVIDER_FIELDS["is_online"]
+    purpose = forms.ChoiceField(
+        label="Opening hours or a session?",
+        choices=[*Purpose.choices, ("", "Work it out from the times and description")],
+        widget=forms.RadioSelect,
+        required=False,
+    )
 
     dtstart = DayField(
         label="Date of the first session", help_text="Needed if it skips weeks or months.", required=False
@@ -70,7 +77,18 @@ class SessionForm(WagtailAdminModelForm):
 
     class Meta(WagtailAdminModelForm.Meta):
         model = Schedule
-        fields = ["byday", "weeks", "day", "opens_at", "closes_at", "overnight", "season", *LIMIT_FIELDS, *MORE_OPTIONS]
+        fields = [
+            "byday",
+            "weeks",
+            "day",
+            "opens_at",
+            "closes_at",
+            "overnight",
+            "season",
+            "purpose",
+            *LIMIT_FIELDS,
+            *MORE_OPTIONS,
+        ]
         labels = {"interval": "Every how many weeks or months?", "schedule_link": "Link to a timetable"}
         help_texts = {"interval": "Enter 2 for a fortnightly session.", "bymonthday": "For example, 1, 15"}
 
@@ -95,6 +113,12 @@ class SessionForm(WagtailAdminModelForm):
             # A form from release 4 does not have these inputs, and must not clear them.
             for name in (*DETAIL_FIELDS, *LIMIT_FIELDS):
                 self.fields[name].disabled = True
+
+    @property
+    def is_of_place_to_go(self) -> bool:
+        if venue := self.instance.service_at_location:
+            return bool(venue.service.is_place_to_go)
+        return bool(self.instance.service and self.instance.service.is_place_to_go)
 
     @property
     def more_options(self) -> list[forms.BoundField]:

@@ -15,6 +15,8 @@ from localoffer.imports.formats.table.entry import NOTES_HEADING, get_unpublishe
 from localoffer.imports.types import digest
 from localoffer.imports.values.access import tidy_question
 from localoffer.models import AccessFact, Answer, Location, LocationType, ServiceAtLocation, Status, Term
+from localoffer.models.locations import INDOORS
+from localoffer.taxonomy.sorts import is_usually_indoors
 
 
 class Quote(NamedTuple):
@@ -104,9 +106,19 @@ def gather_evidence(venues: QuerySet[Location]) -> dict[UUID, Evidence]:
             if quote.mention.code in codes:
                 evidence[key].quotes.setdefault(quote.mention.code, []).append(quote)
     places_to_go = get_current_places().filter(location__in=venues, service__is_place_to_go=True)
-    for key in places_to_go.values_list("location", flat=True):
+    for key, name, description in places_to_go.values_list("location", "service__name", "service__description"):
         evidence[key].has_place_to_go = True
+        if INDOORS in codes and is_usually_indoors(name, description):
+            _suggest_indoors(evidence[key], name)
     return evidence
+
+
+def _suggest_indoors(venue: Evidence, name: str) -> None:
+    """A saved answer comes first, and so does anything that the text says, such as “open air”."""
+    is_in_name = any(mention.code == INDOORS and mention.answer != Answer.YES for mention in find_mentions(name))
+    if is_in_name or INDOORS in venue.quotes or venue.get_saved_answer(INDOORS) != UNCLEAR:
+        return
+    venue.quotes[INDOORS] = [Quote(Mention(INDOORS, Answer.YES, name), "This sort of place is usually indoors")]
 
 
 def _quote_listings(venues: QuerySet[Location]) -> dict[UUID, list[Quote]]:

@@ -16,7 +16,7 @@ from django.utils import timezone
 from localoffer.imports.actions.consent import record_consent, record_consent_changes
 from localoffer.imports.diff import Difference
 from localoffer.imports.edits.base import Column
-from localoffer.imports.edits.columns import FieldColumn, TermsColumn, get_columns
+from localoffer.imports.edits.columns import FieldColumn, TermsColumn, TypeColumn, get_columns
 from localoffer.imports.edits.writer import EditWriter
 from localoffer.listings.change_log import record_changes
 from localoffer.listings.provenance import bulk_change_reason
@@ -76,12 +76,13 @@ def set_field(
     *, service_ids: Collection[UUID], name: str, value: Any, by: AbstractBaseUser, reason: str = ""
 ) -> ImportPlan | None:
     """Set a field, such as the type. `reason` replaces the plan's number in the history."""
-    column = FieldColumn(name)
+    column = TypeColumn(name) if name == "kind" else FieldColumn(name)
 
     def change(services: list[Service], plan_reason: str) -> Journals:
         writer = EditWriter()
         for service in services:
             column.save(value, service, writer)
+            writer.add_missing_topic(service)
         record_changes(writer.entries)
         return writer.write(reason=reason or plan_reason, by=by)
 

@@ -18,6 +18,7 @@ from localoffer.imports.edits.writer import EditWriter
 from localoffer.imports.values.phones import correct_phones
 from localoffer.listing_fields import BY_NAME, FIELDS
 from localoffer.models import Contact, CoverageRow, Phone, Service, ServiceTerm, Term
+from localoffer.models.services.choices import PLACE, PLACE_TO_GO, TYPE_CHOICES
 from signpost.tables.dates import parse_uk_date
 from signpost.tables.headings import heading_key
 
@@ -63,9 +64,12 @@ class FieldColumn(Column):
             raise ValidationError("This cannot be empty.", code="required")
         return model_field.get_default()
 
+    def _get_advice(self) -> str:
+        return f"Use: {'; '.join(self.field.choices.values())}."
+
     def _convert(self, text: str) -> Any:
         codes = {heading_key(label): code for code, label in self.field.choices.items()}
-        advice = f"Use: {'; '.join(self.field.choices.values())}."
+        advice = self._get_advice()
         match self.field.type:
             case "choice":
                 return choose(text, codes, advice)
@@ -88,6 +92,34 @@ class FieldColumn(Column):
     def save(self, value: Any, service: Service, writer: EditWriter) -> None:
         if value != getattr(service, self.key):
             writer.change(service, service, self.key, value)
+
+
+class TypeColumn(FieldColumn):
+    """The type as an editor chooses it, which may be Place to go."""
+
+    advice = f"One of: {'; '.join(label for _, label in TYPE_CHOICES)}"
+
+    def read(self, service: Service) -> str:
+        return service.type_name
+
+    def format(self, value: Any) -> str:
+        return str(dict(TYPE_CHOICES)[value])
+
+    def parse(self, text: str, service: Service) -> Any:
+        if heading_key(text) == heading_key(PLACE_TO_GO):
+            return PLACE
+        return super().parse(text, service)
+
+    def _get_advice(self) -> str:
+        return f"{self.advice}."
+
+    def save(self, value: Any, service: Service, writer: EditWriter) -> None:
+        for name, stored in service.get_type_changes(value).items():
+            writer.change(service, service, name, stored)
+
+
+class _PlaceTickColumn(FieldColumn):
+    is_exported = False
 
 
 class _StatusColumn(FieldColumn):
@@ -198,7 +230,7 @@ def get_columns() -> dict[str, Column]:
     first = [
         FieldColumn("name"),
         _ReadOnlyColumn("organization", "Organisation", lambda service: service.organization),
-        FieldColumn("kind", "Kind"),
+        TypeColumn("kind", "Kind"),
         _StatusColumn("status"),
         *(FieldColumn(field.name, headings.get(field.name, "")) for field in FIELDS if field.exported),
         _ReadOnlyColumn("checked_on", "Confirmed", lambda service: service.checked_on),
@@ -214,6 +246,7 @@ def get_columns() -> dict[str, Column]:
         *get_venue_columns(),
         FieldColumn("description"),
         _StatutoryColumn("statutory"),
+        _PlaceTickColumn("is_place_to_go", "Show in Places to go"),
     ]
     columns = {column.key: column for column in first}
     for field in FIELDS:

@@ -259,6 +259,8 @@ def apply_rows(plan: ImportPlan, rows: list[PlanRow], *, by: AbstractBaseUser | 
         except ValidationError as error:
             row.outcome = Outcome.REFUSED
             row.reason = " ".join(error.messages)
+    for service in services.values():
+        writer.add_missing_topic(service)
     journals = writer.write(reason=bulk_change_reason(plan.pk), by=by)
     for row in rows:
         if row.service_id in journals:

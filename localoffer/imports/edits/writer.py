@@ -9,7 +9,8 @@ from django.db.models import Model
 
 from localoffer.imports.writer.bulk_history import create_with_history, delete_with_history, update_with_history
 from localoffer.imports.writer.undo_log import Changed, Created, Entry, Removed
-from localoffer.models import Service
+from localoffer.models import Service, ServiceTerm
+from localoffer.models.services.place_topics import build_missing_topic
 
 
 class EditWriter:
@@ -35,6 +36,16 @@ class EditWriter:
         setattr(row, name, value)
         self.changed[type(row)].add(row)
         self.fields[type(row)].add(name)
+
+    def add_missing_topic(self, service: Service) -> None:
+        """Give a changed place to go the default topic, unless it has or is about to get one."""
+        if service.pk not in self.entries or not service.is_place_to_go:
+            return
+        links = [row for row in self.created.get(ServiceTerm, ()) if isinstance(row, ServiceTerm)]
+        if any(link.service_id == service.pk and link.term.vocabulary.code == "topic" for link in links):
+            return
+        if link := build_missing_topic(service):
+            self.create(service, link)
 
     def write(self, *, reason: str, by: AbstractBaseUser | None) -> dict[UUID, list[Any]]:
         """Save the changes, and return the undo log of each changed listing. Call inside a transaction."""

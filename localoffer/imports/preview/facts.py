@@ -15,8 +15,8 @@ from localoffer.models.services.choices import PUBLIC_STATUSES, Delivery
 from localoffer.schedules.descriptions import future_start
 from localoffer.schedules.holiday_schemes import can_be_holiday_scheme, is_holiday_only
 from localoffer.schedules.occurrences import last_day, occurrences_of
+from localoffer.schedules.opening_hours import select_sessions
 from localoffer.schedules.school_calendar import school_calendar
-from localoffer.taxonomy.opening_hours import drop_daily_hours
 from search.areas.current import area
 from search.geography import district_centroid
 from search.lib import dates
@@ -100,8 +100,9 @@ class FactFinder:
             facts.dates = self._describe_dates(timetable)
         has_sessions = bool(facts.dates)
         if facts.is_place_to_go:
-            has_sessions = has_sessions and bool(self._describe_dates(drop_daily_hours(timetable)))
-        if has_sessions and (kind in ACTIVITY_KINDS or self._is_holiday_scheme(listing, kind, timetable)):
+            has_sessions = has_sessions and bool(self._describe_dates(select_sessions(timetable)))
+        is_listed = facts.is_place_to_go or kind in ACTIVITY_KINDS
+        if has_sessions and (is_listed or self._is_holiday_scheme(listing, kind, timetable)):
             facts.is_in_whats_on = not self.area.codes or is_local(venues, self.area)
         facts.is_hidden_by_type = not facts.is_in_whats_on and is_hidden_by_type(listing)
         _add_contacts(facts, listing)

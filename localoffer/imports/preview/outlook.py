@@ -5,7 +5,7 @@ from localoffer.imports.writer.undo_log import parse_values
 from localoffer.listings.open_activities import ACTIVITY_KINDS
 from localoffer.models import Kind, Schedule, Season, Status
 from localoffer.schedules.holiday_schemes import can_be_holiday_scheme
-from localoffer.suggestions.kinds import are_sessions
+from localoffer.schedules.opening_hours import are_sessions
 
 
 def get_likely_schedules(listing: Listing) -> list[Values]:

@@ -10,9 +10,10 @@ from localoffer.listings.presenters.badges import Badge
 from localoffer.listings.presenters.places import Place
 from localoffer.listings.presenters.text import FoldedText, fold_text, normalise
 from localoffer.listings.presenters.wording import Wording, describe_ages, get_booking, is_about_danger
-from localoffer.models import Kind, Reach, Schedule, Service
-from localoffer.schedules.descriptions import describe_season, is_upcoming, one_off_day
+from localoffer.models import Kind, Reach, Service
+from localoffer.schedules.descriptions import is_upcoming, one_off_day
 from localoffer.schedules.details import get_details
+from localoffer.schedules.opening_hours import get_session_timetable
 
 # These types are often for parents, who might take the age limit as their own.
 _KINDS_FOR_PARENTS = (Kind.SUPPORT_GROUP, Kind.EVENT, Kind.HELPLINE)
@@ -43,7 +44,7 @@ def present_key_facts(service: Service, places: Sequence[Place], wording: Wordin
     has_one_other_cost = len(costs) == 1 and usual_cost not in costs
     return KeyFacts(
         leads_with_contact=service.kind == Kind.HELPLINE or is_about_danger(service),
-        leads_with_next_date=wording.has_sessions and _needs_next_date(service, schedules),
+        leads_with_next_date=wording.has_sessions and _needs_next_date(service, today),
         reach=_describe_reach(service),
         ages=_describe_audience(service),
         eligibility=fold_text(service.eligibility_description),
@@ -56,16 +57,10 @@ def present_key_facts(service: Service, places: Sequence[Place], wording: Wordin
     )
 
 
-def _needs_next_date(service: Service, schedules: Sequence[Schedule]) -> bool:
-    """Single dates, and a place's weekly opening hours, already say when to come."""
-    if service.is_place_to_go:
-        return all(map(_skips_weeks, schedules))
-    return not all(map(one_off_day, schedules))
-
-
-def _skips_weeks(schedule: Schedule) -> bool:
-    is_seasonal = bool(describe_season(schedule))
-    return is_seasonal or schedule.freq == "MONTHLY" or (schedule.interval or 1) > 1
+def _needs_next_date(service: Service, today: date) -> bool:
+    """Single dates already say when to come."""
+    sessions = [schedule for schedule, _ in get_session_timetable(service) if is_upcoming(schedule, today)]
+    return not all(map(one_off_day, sessions))
 
 
 def _describe_reach(service: Service) -> str:
@@ -81,7 +76,7 @@ def _describe_audience(service: Service) -> str:
     ages = describe_ages(service)
     if not ages:
         return "" if service.eligibility_description.strip() else "No age limits given"
-    if service.kind in _KINDS_FOR_PARENTS:
+    if service.public_kind in _KINDS_FOR_PARENTS:
         return f"{ages} (the child or young person)"
     return ages
 

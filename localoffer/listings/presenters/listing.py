@@ -36,6 +36,7 @@ from localoffer.models import Kind, LocationType, Service, ServiceAtLocation
 from localoffer.models.services.availability import get_availability
 from localoffer.privacy.masking import masked
 from localoffer.schedules.occurrences import SchoolCalendar, last_day
+from localoffer.schedules.opening_hours import get_session_timetable
 from localoffer.schedules.timetable import Cancellation, get_cancellations, get_timetable
 
 DATES_SHOWN_FIRST = 3
@@ -172,7 +173,8 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
     service, today = masked(service), now.date()
     places = [venue for venue in service.places.all() if venue.location.location_type == LocationType.PHYSICAL]
     times = get_timetable(service)
-    sessions = () if service.is_closed or service.has_ended else present_sessions(times, now, calendar)
+    has_stopped = service.is_closed or service.has_ended
+    sessions = () if has_stopped else present_sessions(get_session_timetable(service), now, calendar)
     # Details of physical venues are shown under each venue, and all others with the listing.
     parts: list[Service | ServiceAtLocation] = [
         service,

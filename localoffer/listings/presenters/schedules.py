@@ -17,8 +17,9 @@ from localoffer.schedules.descriptions import (
     one_off_day,
 )
 from localoffer.schedules.occurrences import SchoolCalendar, find_first_omitted_day, get_horizon, occurrences_of
+from localoffer.schedules.opening_hours import get_session_timetable
 from localoffer.schedules.session_notes import get_full_description, get_unsure_words
-from localoffer.schedules.timetable import Cancellation, get_timetable
+from localoffer.schedules.timetable import Cancellation
 from signpost.caching.expiry import has_passed
 from signpost.dates import format_hours, format_time
 
@@ -141,5 +142,5 @@ def present_sessions(
 def present_term_dates_notice(service: Service, today: date, calendar: SchoolCalendar) -> str:
     if service.is_closed or service.has_ended:
         return ""
-    schedules = [schedule for schedule, _ in get_timetable(service)]
+    schedules = [schedule for schedule, _ in get_session_timetable(service)]
     return describe_missing_terms(find_first_omitted_day(schedules, today, calendar))

@@ -10,6 +10,7 @@ from django.utils.text import get_text_list
 from localoffer.lib.formatting import format_age_range
 from localoffer.listings.facets import SESSION_KINDS, get_schedules, get_weekdays
 from localoffer.models import Booking, Carer, Delivery, Diagnosis, Kind, Plan, Referral, Sector, Service, Tier
+from localoffer.schedules.opening_hours import MAX_SESSION_DAYS, get_session_timetable
 from search.crisis.rules.phrases import is_crisis_service
 
 REFERRERS = {
@@ -28,8 +29,6 @@ CARERS: dict[str, str] = {
     Carer.MUST_STAY: "A parent or carer needs to stay.",
     Carer.NOT_NEEDED: "A parent or carer does not need to stay.",
 }
-# A service that runs on more days of the week than this has opening hours, not sessions.
-MAX_SESSION_DAYS = 3
 # The Local Offer covers children and young people from birth to this age.
 _LOCAL_OFFER_MAX_AGE = 25
 
@@ -55,13 +54,15 @@ def choose_wording(service: Service) -> Wording:
         _describe_not_needed(service),
         _describe_carer(service),
     )
-    is_club = service.kind == Kind.SERVICE and has_sessions and set(service.delivery) <= {Delivery.IN_PERSON}
+    is_club = service.public_kind == Kind.SERVICE and has_sessions and set(service.delivery) <= {Delivery.IN_PERSON}
     sector = service.organization.sector if service.organization else ""
     return Wording(
         conditions=" ".join(filter(None, sentences)),
         referral=_describe_referral(service),
         has_sessions=has_sessions,
-        looks_after_children=is_club or service.kind in (Kind.ACTIVITY, Kind.CHILDCARE) or bool(service.short_break),
+        looks_after_children=is_club
+        or service.public_kind in (Kind.ACTIVITY, Kind.CHILDCARE)
+        or bool(service.short_break),
         has_disclaimer=sector not in (Sector.COUNCIL, Sector.NHS, Sector.SCHOOL),
     )
 
@@ -117,7 +118,7 @@ def is_about_danger(service: Service) -> bool:
 
 def needs_no_reassurance(service: Service) -> bool:
     """Return whether "no diagnosis needed" goes without saying: on a helpline, or where people go to get one."""
-    return service.kind == Kind.HELPLINE or (service.tier == Tier.SPECIALIST and _is_assessment(service))
+    return service.public_kind == Kind.HELPLINE or (service.tier == Tier.SPECIALIST and _is_assessment(service))
 
 
 def _is_assessment(service: Service) -> bool:
@@ -126,6 +127,8 @@ def _is_assessment(service: Service) -> bool:
 
 def _has_sessions(service: Service) -> bool:
     """Return whether the times are dates to go to. "Service" is the default type, so it includes imported clubs."""
+    if service.is_place_to_go:
+        return bool(get_session_timetable(service))
     if service.kind != Kind.SERVICE:
         return service.kind in SESSION_KINDS
     is_by_appointment = service.tier == Tier.SPECIALIST or service.waiting_weeks
@@ -139,7 +142,7 @@ def _describe_specialist_support(service: Service) -> str:
     if service.tier != Tier.SPECIALIST or service.plan == Plan.NEEDED or needs_no_reassurance(service):
         return ""
     # A clinic or team does its own assessment, so a family should not go looking for one first.
-    is_team = service.kind == Kind.SERVICE and not service.short_break
+    is_team = service.public_kind == Kind.SERVICE and not service.short_break
     return "This is a specialist service." if is_team else "You need an assessment first."
 
 
@@ -156,10 +159,10 @@ def _describe_not_needed(service: Service) -> str:
 
 def _describe_carer(service: Service) -> str:
     is_remote = service.delivery and not {Delivery.IN_PERSON, Delivery.HOME_VISIT} & set(service.delivery)
-    if service.kind == Kind.HELPLINE or is_remote:
+    if service.public_kind == Kind.HELPLINE or is_remote:
         return ""
     # Elsewhere, providers give this answer to mean that the question does not apply.
-    if service.carer == Carer.NOT_NEEDED and service.kind not in (Kind.ACTIVITY, Kind.SUPPORT_GROUP):
+    if service.carer == Carer.NOT_NEEDED and service.public_kind not in (Kind.ACTIVITY, Kind.SUPPORT_GROUP):
         return ""
     return CARERS.get(service.carer, "")
 
@@ -170,9 +173,9 @@ def _describe_referral(service: Service) -> str:
         referrers = ", such as ".join(filter(None, ("a professional who knows you", referrers)))
     if Referral.SELF not in service.referral:
         return f"You need a referral from {referrers}." if referrers else ""
-    if service.kind == Kind.SETTING:
+    if service.public_kind == Kind.SETTING:
         return ""  # places are given through admissions
-    takes_referrals = service.kind == Kind.SERVICE and service.tier in (Tier.TARGETED, Tier.SPECIALIST)
+    takes_referrals = service.public_kind == Kind.SERVICE and service.tier in (Tier.TARGETED, Tier.SPECIALIST)
     if takes_referrals and not is_about_danger(service):
         return f"You can refer yourself, or ask {referrers}." if referrers else "You can refer yourself."
     return "You do not need a referral."

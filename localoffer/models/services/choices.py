@@ -24,8 +24,11 @@ class Kind(models.TextChoices):
     HELPLINE = "helpline", "Helpline"
 
 
-# Shown instead of the type.
+# Editors and families see a place to go as a type. It is stored as a flag beside one of PLACE_KINDS, which the API gives.
+PLACE = "place"
 PLACE_TO_GO = "Place to go"
+PLACE_KINDS = (Kind.ACTIVITY, Kind.SERVICE)
+TYPE_CHOICES = [Kind.choices[0], (PLACE, PLACE_TO_GO), *Kind.choices[1:]]
 
 
 class Tier(models.TextChoices):

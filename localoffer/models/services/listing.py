@@ -24,6 +24,8 @@ from localoffer.models.organisations import Organization
 from localoffer.models.services.availability import Availability, get_availability
 from localoffer.models.services.choices import (
     NO_DIAGNOSIS,
+    PLACE,
+    PLACE_KINDS,
     PLACE_TO_GO,
     PUBLIC_STATUSES,
     WITHOUT_DIAGNOSIS,
@@ -179,6 +181,12 @@ class ServiceQuerySet(PreDeleteQuerySet["Service"]):
     def of_kind(self, kind: str) -> "ServiceQuerySet":
         return self.filter(kind=kind)
 
+    def of_type(self, code: str) -> "ServiceQuerySet":
+        """Return listings with one of `TYPE_CHOICES`."""
+        if code == PLACE:
+            return self.filter(is_place_to_go=True)
+        return self.of_kind(code).exclude(is_place_to_go=True)
+
     def for_age(self, age: float) -> "ServiceQuerySet":
         """Return listings open to this age, including with an EHC plan. A missing limit is unbounded."""
         young_enough = models.Q(maximum_age__isnull=True) | models.Q(maximum_age__gte=age)
@@ -310,12 +318,10 @@ class Service(PreDeleteMixin, Tracked, ClusterableModel):
     )
     description = models.TextField(blank=True)
     is_place_to_go = models.BooleanField(
-        "show in Places to go",
+        "place to go",
         null=True,
         blank=True,
-        default=None,  # so that a form post without the field keeps the answer
-        help_text="For somewhere that a family can visit, such as a park, soft play, pool or museum. "
-        "Families see it labelled “Place to go”. Imports never change your answer.",
+        default=None,  # an import may suggest an answer until an editor gives one
     )
     url = models.URLField("website", max_length=500, blank=True)
     email = models.EmailField(blank=True)
@@ -519,6 +525,27 @@ class Service(PreDeleteMixin, Tracked, ClusterableModel):
     def type_name(self) -> str:
         """The label for its type. A place to go keeps its `kind`, which the API gives."""
         return PLACE_TO_GO if self.is_place_to_go else str(self.get_kind_display())
+
+    @property
+    def type_code(self) -> str:
+        """Its value among `TYPE_CHOICES`."""
+        return PLACE if self.is_place_to_go else self.kind
+
+    @property
+    def public_kind(self) -> str:
+        """The kind that it behaves as. Every place to go is an activity, however it is stored."""
+        return Kind.ACTIVITY if self.is_place_to_go else self.kind
+
+    def get_type_changes(self, code: str) -> dict[str, Any]:
+        """Return the field values that must change to give it one of `TYPE_CHOICES`."""
+        changes: dict[str, Any] = {}
+        if (code == PLACE) != bool(self.is_place_to_go):
+            changes["is_place_to_go"] = code == PLACE
+        if code not in (PLACE, self.kind):
+            changes["kind"] = code
+        elif changes.get("is_place_to_go") and self.kind not in PLACE_KINDS:
+            changes["kind"] = Kind.ACTIVITY.value
+        return changes
 
     @property
     def is_closed(self) -> bool:

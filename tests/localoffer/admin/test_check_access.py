@@ -127,7 +127,7 @@ def test_places_to_go_come_first_and_wait_without_suggestions(editor, load):
     assert editor.get(grid("Zoo")).context["skip_url"] == grid()
     seals = Service.objects.get(name="Seals")
 
-    assert answer(editor, {f"place-{seals.pk}": ""}, grid("Zoo")).url == grid()
+    assert answer(editor, {f"type-{seals.pk}": "service"}, grid("Zoo")).url == grid()
 
     latest = seals.history.first()
     assert (latest.is_place_to_go, latest.history_user_id) == (False, User.objects.get().pk)

@@ -34,7 +34,6 @@ def test_a_blank_form_shows_only_the_essentials(editor):
         "kind",
         "description",
         "booking",
-        "is_place_to_go",
         "minimum_age",
         "maximum_age",
         "url",

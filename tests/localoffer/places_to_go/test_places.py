@@ -36,7 +36,8 @@ EVERY_DAY = [{"freq": "WEEKLY", "byday": "MO,TU,WE,TH,FR,SA,SU", "opens_at": "09
 
 
 @pytest.fixture
-def sheet(tmp_path):
+def sheet(tmp_path, settings):
+    settings.TODAY = date(2026, 11, 24)
     for code, latitude in (("CV61AA", 52.43), ("CV13ES", 52.40), ("CV32NQ", 52.37)):
         Postcode.objects.create(code=code, latitude=latitude, longitude=-1.5)
     path = tmp_path / "directory.csv"
@@ -154,10 +155,10 @@ def test_the_distance_is_to_the_venue_that_has_the_access(client, sheet):
 
 
 def test_an_editors_answer_wins_and_survives_an_import(client, editor, sheet):
-    for name, before, answer in (("Abbey Park", "True", "False"), ("Museum Lego Club", None, "True")):
+    for name, before, answer in (("Abbey Park", "place", "service"), ("Museum Lego Club", "activity", "place")):
         url = reverse("service:edit", args=[Service.objects.get(name=name).pk])
-        assert form_of(editor, url).get("is_place_to_go") in (before, [before])
-        assert editor.post(url, form_of(editor, url) | {"is_place_to_go": answer}).status_code == 302
+        assert form_of(editor, url).get("kind") in (before, [before])
+        assert editor.post(url, form_of(editor, url) | {"kind": answer}).status_code == 302
     sheet.write_text(SHEET.replace("Swings", "Slides").replace("Build", "Play"))
     run("import_services", str(sheet), "--accept-suggestions")
     cards = get_cards(client)

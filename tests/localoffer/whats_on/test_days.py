@@ -57,6 +57,7 @@ def test_the_open_places_take_turns_to_be_named(client, near):
 
 def test_an_open_place_must_pass_the_filters_and_is_not_named_twice(client):
     add_places(("Farm", EVERY_DAY), ("Museum", EVERY_DAY), ("Weekend railway", "SA,SU"))
+    Schedule.objects.filter(byday="SA,SU").update(purpose="session")
     answer("Farm hall", "hoist", Answer.YES)
     answer("Weekend railway hall", "hoist", Answer.YES)
 

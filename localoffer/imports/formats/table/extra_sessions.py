@@ -2,12 +2,13 @@
 
 import re
 from dataclasses import replace
-from datetime import datetime, timedelta
+from datetime import time
 
 from django.utils.text import capfirst
 
 from localoffer.imports.formats.table.entry import NOTES_HEADING, Entry
 from localoffer.imports.formats.unsure import offer_session
+from localoffer.schedules.opening_hours import MAX_SESSION_DAYS, MAX_SESSION_HOURS, count_hours
 from localoffer.when.fitting import get_days
 from localoffer.when.reader import read_when
 from localoffer.when.types import Reading, Session
@@ -23,9 +24,6 @@ _NAME = re.compile(
 _SENTENCE_END = re.compile(r"(?<!\b[A-Z][a-z]{2})[.!] +(?=[A-Z])|[;\n]")
 _CLOSURE = re.compile(r"\b(?:closed|shut)\b", re.IGNORECASE)
 _DENIAL = re.compile(r"\bno $", re.IGNORECASE)
-# Longer or more frequent times are opening hours, which a note about one session does not limit.
-_LONGEST_SESSION = timedelta(hours=3)
-_MOST_SESSION_DAYS = 3
 
 
 def split_extra_sessions(entry: Entry, own: list[Session]) -> tuple[list[Session], Entry]:
@@ -70,7 +68,7 @@ def _is_separate(reading: Reading, own: list[Session]) -> bool:
     """Beside a club's “Sat 10-12”, “SEND session first Saturday only” is about the club itself."""
     starts = {session["opens_at"] for session in reading.sessions if "opens_at" in session}
     own_starts = {session["opens_at"] for session in own if "opens_at" in session}
-    if not own_starts or len(get_days(*own)) > _MOST_SESSION_DAYS or any(map(_is_long, own)):
+    if not own_starts or len(get_days(*own)) > MAX_SESSION_DAYS or any(map(_is_long, own)):
         return bool(starts or get_days(*reading.sessions))
     return reading.is_sure and bool(starts) and starts.isdisjoint(own_starts)
 
@@ -78,5 +76,5 @@ def _is_separate(reading: Reading, own: list[Session]) -> bool:
 def _is_long(session: Session) -> bool:
     if "closes_at" not in session:
         return False
-    opens, closes = (datetime.fromisoformat(f"2000-01-01 {session[name]}") for name in ("opens_at", "closes_at"))
-    return closes - opens > _LONGEST_SESSION
+    opens, closes = (time.fromisoformat(str(session[name])) for name in ("opens_at", "closes_at"))
+    return count_hours(opens, closes) > MAX_SESSION_HOURS
