@@ -42,7 +42,7 @@ _HISTORY = re.compile(r"\b(?:change history|comments area|comment respond)\b")
 
 _TOOL_TEXT = re.compile(
     r"(?:(?:go |back |return )to (?:the )?top|top of page|(?:print|share|email|listen to) this(?: page)?"
-    r"|skip to (?:main )?(?:content|navigation)|share on \w+|(?:you are here|home ?[>»›]).{0,150})\W*"
+    r"|skip to (?:main )?(?:content|navigation)|share on \w+|you are here.{0,150})\W*"
 )
 _FEEDBACK_TEXT = re.compile(
     r"(?:was|is|did you find) this (?:\w+ )?(?:useful|helpful)|did you find what you|rate this (?:page|information)"

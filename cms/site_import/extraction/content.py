@@ -8,7 +8,9 @@ from lxml.html import Element, HtmlElement, tostring
 
 from cms.site_import.extraction.areas import divide_page
 from cms.site_import.extraction.boilerplate import remove_boilerplate
+from cms.site_import.extraction.breadcrumbs import remove_breadcrumbs
 from cms.site_import.extraction.dates import read_metadata_date, take_label_date
+from cms.site_import.extraction.downloads import find_downloads, restore_downloads
 from cms.site_import.extraction.elements import TRUNCATED, contains, get_line, get_sample, get_text
 from cms.site_import.extraction.hidden import find_withdrawn, remove_withdrawn
 from cms.site_import.extraction.layout import Layout, read_layout
@@ -79,6 +81,8 @@ def read_candidates(
 def _remove_theme(layout: Layout, html: str) -> tuple[str, HtmlElement, list[str]]:
     """Return the title, the content and notes on what was left out."""
     withdrawn = find_withdrawn(layout, html)
+    remove_breadcrumbs(layout)
+    downloads = find_downloads(layout, withdrawn)
     pruned = remove_boilerplate(layout)
     title = ""
     if layout.heading is not None:
@@ -91,8 +95,11 @@ def _remove_theme(layout: Layout, html: str) -> tuple[str, HtmlElement, list[str
     make_absolute(content, layout.base, layout.url)
 
     notes = remove_withdrawn(content, withdrawn)
+    notes += restore_downloads(content, downloads)
     notes += [f"Left out as part of the old site’s layout: “{get_sample(part)}”" for part in pruned if get_text(part)]
-    notes += [f"Left out because it is outside the content area: “{get_sample(part)}”" for part in outside]
+    notes += [
+        f"Left out because it is outside the content area: “{get_sample(part)}”" for part in outside if get_text(part)
+    ]
     return title, content, notes
 
 

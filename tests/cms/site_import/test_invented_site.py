@@ -15,6 +15,7 @@ from wagtail.documents.models import Document
 from wagtail.images.models import Image
 from wagtail.models import Page, Revision
 
+from cms.downloads.presenters import build_outline
 from cms.models import OldPage
 
 DATA = Path(__file__).parent / "data"
@@ -93,3 +94,25 @@ def test_second_run_adds_nothing():
     before = [model.objects.count() for model in models]
     import_site()
     assert [model.objects.count() for model in models] == before
+
+
+def test_a_page_keeps_its_old_date_until_it_is_edited(client):
+    page = OldPage.objects.filter(url__endswith="/transport.html").last().page.specific
+
+    assert "Last updated: 14 April 2025" in client.get(page.url).text
+    assert f"{page.url}</loc><lastmod>2025-04-14<" in client.get("/sitemap.xml").text
+    assert "Last updated on 14 April 2025" in build_outline(page).standing
+
+    page.save_revision().publish()
+    page.refresh_from_db()
+    assert page.last_published_at > page.latest_revision_created_at
+
+
+def test_a_page_with_no_old_date_claims_none(client):
+    old_pages = OldPage.objects.filter(url__endswith="/transport.html")
+    old_pages.update(updated_on=None)
+    page = old_pages.last().page.specific
+    page.latest_revision.publish()
+
+    assert "Last updated" not in client.get(page.url).text
+    assert f"{page.url}</loc></url>" in client.get("/sitemap.xml").text
