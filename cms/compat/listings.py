@@ -11,10 +11,11 @@ from django.db.models import QuerySet
 from localoffer.listing_fields import BY_NAME
 from localoffer.listings.presenters.listing import PublicListing
 from localoffer.listings.sessions import ListingSession, find_slots, present_slots
-from localoffer.models import Carer, Diagnosis, Plan, Service, Tier, fields
+from localoffer.models import Carer, Diagnosis, GuidePage, Plan, Service, Tier, fields
 from localoffer.oruk.serializers import ServiceSerializer
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.schedules.slots import Slot
+from localoffer.usage.selectors import TOP, Period, Ranking, rank_listings, rank_pages
 from signpost import dates
 from signpost.dates import get_weekend_dates
 
@@ -96,3 +97,12 @@ class PublicListingMembers:
 class ColumnMembers:
     column = property(lambda column: column.field.model_field)
     choices = property(lambda column: list(column.field.choices.items()))
+
+
+def list_most_read_guides(period: Period) -> Ranking:
+    titles = set(GuidePage.objects.values_list("title", flat=True))
+    return [(row.title, row.views) for row in rank_pages(period, {}) if row.title in titles][:TOP]
+
+
+def list_most_read_listings(period: Period) -> Ranking:
+    return [(row.title, row.views) for row in rank_listings(period)]

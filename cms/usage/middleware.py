@@ -9,6 +9,7 @@ from django.conf import settings
 from django.http import HttpRequest, HttpResponseBase
 
 from cms.models import PrivacySettings
+from cms.usage import sections
 from localoffer.usage.actions import PageView, save_views
 from localoffer.usage.searches import SEARCH_NOTE, SearchNote
 from search.lib import dates
@@ -24,7 +25,7 @@ _NO_SEARCH = SearchNote()
 
 def _save_if_on(views: Counter[PageView]) -> None:
     if PrivacySettings.objects.filter(counts_usage=True).exists():
-        save_views(views)
+        save_views(views, sections.get_paths())
 
 
 _views = CountBuffer(_save_if_on)

@@ -4,12 +4,13 @@ from collections import Counter
 from collections.abc import Iterator
 from datetime import date, timedelta
 
+from cms.usage import sections
 from governance.indicators.charts import Panel, Trace, draw
 from governance.indicators.values import Unit
 from localoffer.models import Measure
 from localoffer.usage import selectors
 from localoffer.usage.presenters import present_totals
-from localoffer.usage.selectors import Month, Period, Ranking
+from localoffer.usage.selectors import Month, Period, Ranking, Readership
 from search.unmet_needs.disclosure_control import MIN_PUBLISHED_COUNT
 from signpost.dates import AcademicYear, format_date
 from signpost.exports.outline import Heading, Image, Outline, Paragraph, Part, Table
@@ -47,13 +48,13 @@ def _list_parts(period: Period) -> Iterator[Part]:
     step = "month" if isinstance(period, AcademicYear) else "day"
     rows = _group(views, selectors.count_by_day(Measure.SEARCHES, period), step)
     yield Heading("Totals")
-    yield from present_totals(period)
+    yield from present_totals(period, compare=True)
     yield _draw_chart(rows, step)
 
-    yield Heading("Most read guides")
-    yield _tabulate(selectors.list_most_read_guides(period), "Guides by views", ("Guide", "Views"))
+    yield Heading("Most read pages")
+    yield _compare(selectors.rank_pages(period, sections.TITLES), "Page", period)
     yield Heading("Most read listings")
-    yield _tabulate(selectors.list_most_read_listings(period), "Listings by views", ("Listing", "Views"))
+    yield _compare(selectors.rank_listings(period), "Listing", period)
 
     yield Heading("Searches that found nothing")
     yield Paragraph(
@@ -87,6 +88,27 @@ def _draw_chart(rows: list[tuple[str, int, int]], step: str) -> Image:
     panel = Panel(f"Views and searches by {step}", Unit.COUNT, tuple(enumerate(labels)), traces)
     alt = f"Line chart of page views and searches. Its figures are in the table under “Each {step}”."
     return Image(draw((panel,), "png"), alt, caption="")
+
+
+def _compare(rows: list[Readership], noun: str, period: Period) -> Part:
+    caption = f"{noun}s by views"
+    if all(row.views_before is None for row in rows):
+        return _tabulate([(row.title, row.views) for row in rows], caption, (noun, "Views"))
+    cells = []
+    for row in rows:
+        before = "Not counted" if row.views_before is None else f"{row.views_before:,}"
+        cells.append((row.title, f"{row.views:,}", before, _describe_change(row)))
+    return Table(caption, (noun, "Views", str(period.before), "Change"), tuple(cells))
+
+
+def _describe_change(row: Readership) -> str:
+    if row.views_before is None:
+        return "Not known"
+    change = row.views - row.views_before
+    if change == 0:
+        return "No change"
+    direction = "Up" if change > 0 else "Down"
+    return f"{direction} {abs(change):,}"
 
 
 def _tabulate(ranking: Ranking, caption: str, columns: tuple[str, str]) -> Part:

@@ -7,6 +7,7 @@ class Measure(models.TextChoices):
     VIEWS = "views"
     SEARCHES = "searches"
     GUIDE = "guide"  # the key is the guide's translation key
+    PAGE = "page"  # the key is any other page's translation key, or a section's URL name
     LISTING = "listing"  # the key is the listing's ID
     NOT_FOUND = "not_found"  # the key is the name of a topic or activity
 

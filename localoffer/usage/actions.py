@@ -1,15 +1,16 @@
 """Add to the daily totals."""
 
 from collections import Counter
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from datetime import date
 from urllib.parse import unquote
 
-from django.db.models import F
+from django.db.models import F, Q
+from wagtail.models import Page
 
 from localoffer.models import DailyTotal, GuidePage, Measure, Service
-from localoffer.usage.selectors import list_counted
+from localoffer.usage.selectors import list_counted, list_counted_pages
 from search.lib import dates
 from search.unmet_needs.actions import RETENTION_MONTHS, months_before
 
@@ -26,10 +27,13 @@ class PageView:
     not_found: tuple[str, ...] = ()
 
 
-def save_views(views: Counter[PageView]) -> None:
-    """Add the views to the totals, and delete those past the retention period. No path is stored."""
+def save_views(views: Counter[PageView], sections: Mapping[str, str] | None = None) -> None:
+    """Add the views to the totals, and delete those past the retention period. No path is stored.
+
+    `sections` has a key for each part of the site outside the page tree, by the path that it starts with.
+    """
     paths = {view.path for view in views}
-    subjects = _find_guides(paths) | _find_listings(paths)
+    subjects = _find_sections(paths, sections or {}) | _find_pages(paths) | _find_listings(paths)
     totals: Counter[tuple[date, Measure, str]] = Counter()
     for view, count in views.items():
         totals[view.day, Measure.VIEWS, ""] += count
@@ -50,17 +54,23 @@ def save_views(views: Counter[PageView]) -> None:
     DailyTotal.objects.filter(day__lt=months_before(dates.today(), RETENTION_MONTHS)).delete()
 
 
-def _find_guides(paths: Collection[str]) -> dict[str, _Subject]:
-    """A translation counts as its English guide, because a language may have one reader."""
-    guides = GuidePage.objects.defer_streamfields()
-    viewed = list(guides.live().filter(slug__in=_get_slugs(paths)))
-    versions = guides.filter(translation_key__in=[guide.translation_key for guide in viewed])
-    about_danger = {guide.translation_key for guide in versions if guide.needs_quick_exit}
+def _find_sections(paths: Collection[str], sections: Mapping[str, str]) -> dict[str, _Subject]:
     subjects = {}
-    for guide in viewed:
-        url_parts = guide.get_url_parts()
-        if url_parts and guide.translation_key not in about_danger:
-            subjects[unquote(url_parts[-1])] = (Measure.GUIDE, str(guide.translation_key))
+    for path in paths:
+        if start := max(filter(path.startswith, sections), key=len, default=""):
+            subjects[path] = (Measure.PAGE, sections[start])
+    return subjects
+
+
+def _find_pages(paths: Collection[str]) -> dict[str, _Subject]:
+    """A translation counts as its English page, because a language may have one reader."""
+    is_home = Q(sites_rooted_here__isnull=False)
+    viewed = Page.objects.live().filter(Q(slug__in=_get_slugs(paths)) | is_home)
+    subjects = {}
+    for page in list_counted_pages(viewed.values_list("translation_key", flat=True)):
+        if url_parts := page.get_url_parts():
+            measure = Measure.GUIDE if isinstance(page, GuidePage) else Measure.PAGE
+            subjects[unquote(url_parts[-1])] = (measure, str(page.translation_key))
     return subjects
 
 

@@ -8,7 +8,7 @@ from signpost.dates import format_date
 from signpost.exports.outline import Paragraph, Part, Table
 
 
-def present_totals(period: selectors.Period) -> Iterator[Part]:
+def present_totals(period: selectors.Period, *, compare: bool = False) -> Iterator[Part]:
     """Yield the numbers of views and searches, or nothing if none was counted."""
     views = selectors.count_by_day(Measure.VIEWS, period)
     if not views:
@@ -18,5 +18,12 @@ def present_totals(period: selectors.Period) -> Iterator[Part]:
         f"These figures run from {format_date(min(views))} to {format_date(max(views))}. They count views, not people. "
         "Signed-in staff and known robots are left out."
     )
-    rows = (("Page views", f"{views.total():,}"), ("Searches", f"{searches.total():,}"))
-    yield Table("Views and searches", ("Measure", "Total"), rows)
+    columns = ["Measure", "Total"]
+    view_cells = ["Page views", f"{views.total():,}"]
+    search_cells = ["Searches", f"{searches.total():,}"]
+    if compare and (earlier := selectors.count_by_day(Measure.VIEWS, period.before)):
+        yield Paragraph(f"They are compared with {format_date(min(earlier))} to {format_date(max(earlier))}.")
+        columns.append(str(period.before))
+        view_cells.append(f"{earlier.total():,}")
+        search_cells.append(f"{selectors.count_by_day(Measure.SEARCHES, period.before).total():,}")
+    yield Table("Views and searches", tuple(columns), (tuple(view_cells), tuple(search_cells)))

@@ -1,20 +1,27 @@
 """Read the daily totals for a period."""
 
 from collections import Counter, defaultdict
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import date, timedelta
+from uuid import UUID
 
+from django.conf import settings
 from django.db.models import Min, QuerySet, Sum
 from django.db.models.functions import TruncMonth
+from wagtail.models import Page
 
 from localoffer.listings.presenters.wording import is_about_danger
 from localoffer.models import DailyTotal, GuidePage, Measure, Service
 from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.privacy.masking import get_text_masker
+from search.crisis.rules.phrases import is_crisis_service
 from search.unmet_needs.disclosure_control import MIN_PUBLISHED_COUNT
 from signpost.dates import AcademicYear, first_of_month
+from signpost.pages.base import BasePage
 
 TOP = 10
+TOP_PAGES = 20
 
 Ranking = list[tuple[str, int]]
 
@@ -46,6 +53,15 @@ class Month:
 Period = Month | AcademicYear
 
 
+@dataclass(frozen=True, slots=True)
+class Readership:
+    """`views_before` is for the period before, or None if nothing of this kind was counted then."""
+
+    title: str
+    views: int
+    views_before: int | None
+
+
 def find_first_day() -> date | None:
     first: date | None = DailyTotal.objects.aggregate(first=Min("day"))["first"]
     return first
@@ -55,20 +71,38 @@ def count_by_day(measure: Measure, period: Period) -> Counter[date]:
     return Counter(dict(_select(measure, period).values_list("day").annotate(Sum("count"))))
 
 
-def list_most_read_guides(period: Period) -> Ranking:
-    views = _count_by_key(Measure.GUIDE, period)
-    guides = GuidePage.objects.in_english().defer_streamfields().filter(translation_key__in=views)
-    return _rank([(guide.title, views[str(guide.translation_key)]) for guide in guides if not guide.needs_quick_exit])
+def rank_pages(period: Period, sections: Mapping[str, str]) -> list[Readership]:
+    """Return the most read pages of every type. `sections` has the titles of those outside the page tree."""
+    rows = []
+    for measure in (Measure.GUIDE, Measure.PAGE):
+        keys = [key for key in _count_by_key(measure, period) if key not in sections]
+        titles = dict(sections)
+        for page in list_counted_pages(keys):
+            if page.locale.language_code == settings.LANGUAGE_CODE:
+                titles[str(page.translation_key)] = page.title
+        rows += _compare(measure, period, titles)
+    return _rank_readership(rows)[:TOP_PAGES]
 
 
-def list_most_read_listings(period: Period) -> Ranking:
+def rank_listings(period: Period) -> list[Readership]:
     views = _count_by_key(Measure.LISTING, period)
     # More than are shown, because some may have been deleted or made confidential since.
     listings = Service.objects.with_secrets().filter(pk__in=[key for key, _ in views.most_common(2 * TOP)])
+    titles = {str(listing.pk): get_text_masker(listing)(listing.name) for listing in list_counted(listings)}
+    return _rank_readership(_compare(Measure.LISTING, period, titles))[:TOP]
+
+
+def _compare(measure: Measure, period: Period, titles: Mapping[str, str]) -> list[Readership]:
+    earlier = _count_by_key(measure, period.before)
     rows = []
-    for listing in list_counted(listings):
-        rows.append((get_text_masker(listing)(listing.name), views[str(listing.pk)]))
-    return _rank(rows)
+    for key, views in _count_by_key(measure, period).items():
+        if key in titles:
+            rows.append(Readership(titles[key], views, earlier[key] if earlier else None))
+    return rows
+
+
+def _rank_readership(rows: list[Readership]) -> list[Readership]:
+    return sorted(rows, key=lambda row: (-row.views, row.title))
 
 
 def list_not_found(period: Period) -> Ranking:
@@ -95,6 +129,20 @@ def list_counted(listings: ServiceQuerySet) -> list[Service]:
     """Return the listings that have their own total. One that a family may need to read in secret has none."""
     confidential = listings.with_confidential_venue().values("pk")
     return [listing for listing in listings.exclude(pk__in=confidential) if not is_about_danger(listing)]
+
+
+def list_counted_pages(translation_keys: Iterable[UUID | str]) -> list[Page]:
+    """Return these pages in every language, except any that a family may need to read in secret."""
+    pages = Page.objects.type(BasePage).filter(translation_key__in=translation_keys)
+    versions = list(pages.defer_streamfields().specific())
+    about_danger = {page.translation_key for page in versions if _is_about_danger(page)}
+    return [page for page in versions if page.translation_key not in about_danger]
+
+
+def _is_about_danger(page: Page) -> bool:
+    if isinstance(page, GuidePage):
+        return page.needs_quick_exit
+    return getattr(page, "is_about_danger", False) or is_crisis_service([page.title])
 
 
 def list_listing_views(listing: Service, today: date) -> list[tuple[Month, int]]:

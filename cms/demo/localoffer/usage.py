@@ -3,6 +3,8 @@
 import random
 from datetime import date, timedelta
 
+from wagtail.models import Page
+
 from localoffer.models import DailyTotal, GuidePage, Kind, Measure, Provider, Service
 from localoffer.usage.selectors import list_counted
 from signpost.dates import AcademicYear
@@ -10,6 +12,9 @@ from signpost.dates import AcademicYear
 # The chance that a search for each finds nothing on any one day.
 NOT_FOUND = {"Ice skating": 0.7, "Archery": 0.45, "Skiing": 0.3, "Fencing": 0.05}
 PAGES_READ_A_DAY = 8
+# The most views in a day.
+SECTIONS = {"localoffer:whats-on": 60, "localoffer:places-to-go": 30, "governance:documents": 8}
+HOME_VIEWS = 90
 
 
 def load(today: date) -> None:
@@ -24,6 +29,8 @@ def load(today: date) -> None:
         Measure.GUIDE: [str(guide.translation_key) for guide in guides if not guide.needs_quick_exit],
         Measure.LISTING: sorted(str(listing.pk) for listing in popular),
     }
+    home = Page.objects.get(sites_rooted_here__is_default_site=True)
+    busiest = SECTIONS | {str(home.translation_key): HOME_VIEWS}
     rows = []
     day = AcademicYear.containing(today).before.first
     while day < today:
@@ -34,6 +41,8 @@ def load(today: date) -> None:
         for measure, choices in keys.items():
             for key in dice.sample(choices, PAGES_READ_A_DAY):
                 rows.append(DailyTotal(day=day, measure=measure, key=key, count=dice.randint(1, 12)))
+        for key, most in busiest.items():
+            rows.append(DailyTotal(day=day, measure=Measure.PAGE, key=key, count=dice.randint(most // 2, most)))
         for name, chance in NOT_FOUND.items():
             if dice.random() < chance:
                 rows.append(DailyTotal(day=day, measure=Measure.NOT_FOUND, key=name, count=1))

@@ -12,7 +12,7 @@ from django.utils.http import urlencode
 from django.utils.text import capfirst
 
 from cms.bootstrap.site import create_home_page
-from cms.models import PrivacySettings
+from cms.models import HomePage, PrivacySettings, StandardPage
 from localoffer.models import DailyTotal, GuidePage, Location, Measure, Service
 from localoffer.usage import searches
 from search.parser.activities import load_activities
@@ -38,6 +38,26 @@ def get_totals():
     return {(row.measure, row.key): row.count for row in DailyTotal.objects.filter(day=TODAY)}
 
 
+def get_home_key():
+    return str(HomePage.objects.get().translation_key)
+
+
+def test_every_page_and_section_has_a_total_unless_it_is_about_danger(family):
+    home = HomePage.objects.get()
+    buses = home.add_child(instance=StandardPage(title="School buses"))
+    flagged = home.add_child(instance=StandardPage(title="Worried", is_about_danger=True))
+    named = home.add_child(instance=StandardPage(title="Domestic abuse"))
+
+    for url in (buses.url, flagged.url, named.url, "/local-offer/whats-on/?day=monday"):
+        family.get(url)
+
+    assert get_totals() == {
+        VIEWS: 4,
+        (Measure.PAGE, str(buses.translation_key)): 1,
+        (Measure.PAGE, "localoffer:whats-on"): 1,
+    }
+
+
 def test_views_of_guides_and_listings_add_up_across_saves(family):
     guide = GuidePage.objects.get(title="Sleep")
     listing = Service.objects.get(name="Sleep clinic")
@@ -48,6 +68,7 @@ def test_views_of_guides_and_listings_add_up_across_saves(family):
 
     assert get_totals() == {
         VIEWS: 4,
+        (Measure.PAGE, get_home_key()): 1,
         (Measure.GUIDE, str(guide.translation_key)): 1,
         (Measure.LISTING, str(listing.pk)): 2,
     }
@@ -63,7 +84,7 @@ def test_a_cached_page_counts_without_a_write_and_stays_cached(family, settings)
         assert family.get("/", headers={"if-none-match": etag}).status_code == 304
 
     assert all(query["sql"].startswith("SELECT") for query in queries)
-    assert get_totals() == {VIEWS: 4}
+    assert get_totals() == {VIEWS: 4, (Measure.PAGE, get_home_key()): 4}
     assert "Cache-Status" in family.get("/")
 
 
@@ -153,7 +174,7 @@ def test_totals_are_deleted_after_three_years(family):
     family.get("/")
     flush_all()
 
-    assert list(DailyTotal.objects.values_list("day", flat=True)) == [TODAY]
+    assert set(DailyTotal.objects.values_list("day", flat=True)) == {TODAY}
 
 
 def test_an_upgraded_site_counts_nothing_until_an_administrator_turns_it_on(family):
@@ -171,4 +192,4 @@ def test_an_upgraded_site_counts_nothing_until_an_administrator_turns_it_on(fami
         assert PrivacySettings.objects.get().counts_usage == is_allowed
 
     assert heading in family.get("/privacy/").text
-    assert get_totals() == {VIEWS: 1}
+    assert get_totals()[VIEWS] == 1

@@ -7,7 +7,7 @@ from datetime import date
 import docx
 import pytest
 
-from cms.models import PrivacySettings
+from cms.models import HomePage, PrivacySettings, StandardPage
 from localoffer.models import DailyTotal, GuidePage, Measure, Provider, ProviderAccess, Service
 from localoffer.reports.annual_report import build_annual_report
 from localoffer.reports.exports import as_csv
@@ -60,6 +60,23 @@ def test_an_editor_downloads_last_months_figures(clinic):
         assert "Archery" not in shown
     assert screen.select_one("img[alt]")
     assert word.inline_shapes
+
+
+def test_every_page_is_ranked_against_the_month_before(clinic):
+    buses = HomePage.objects.get().add_child(instance=StandardPage(title="School buses"))
+    add(OCTOBER, Measure.PAGE, 90, buses.translation_key)
+    add(SEPTEMBER, Measure.PAGE, 6, buses.translation_key)
+    add(OCTOBER, Measure.PAGE, 40, "localoffer:whats-on")
+    add(SEPTEMBER, Measure.LISTING, 25, clinic.pk)
+    editor = signed_in("Editor")
+
+    screen = text(page(editor, REPORT).main)
+    sheet = editor.get(REPORT, {"download": "csv"}).text
+
+    assert "School buses 90 6 Up 84 What’s on 40 0 Up 40 Sleep 31 Not counted" in screen
+    assert "Sleep clinic 22 25 Down 3" in screen
+    assert "Page views 1,200 7" in screen
+    assert "Most read pages,School buses,September 2026,6" in sheet
 
 
 def test_a_year_is_shown_by_month(clinic):
