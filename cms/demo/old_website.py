@@ -1,4 +1,4 @@
-"""A finished import of an invented old website, with a PDF that search finds by "time capsule"."""
+"""An import of an invented old website, with one page still to decide and a PDF that search finds by "time capsule"."""
 
 from io import BytesIO
 from zipfile import ZipFile
@@ -7,9 +7,9 @@ from django.core.files.base import ContentFile
 from django.db.models import F
 
 from cms.models import HomePage, OldPage, SiteImport
-from cms.site_import import stored_copies, tasks
+from cms.site_import import actions, stored_copies, tasks
 from cms.site_import.progress import Progress
-from localoffer.models import Term
+from localoffer.models import GuidePage, Term
 from localoffer.suggestions.kinds import FAMILIES
 from signpost.exports.formats import FORMATS
 from signpost.exports.letterhead import Letterhead
@@ -18,7 +18,7 @@ from signpost.exports.outline import Outline, Paragraph
 THEME = """<!doctype html><meta charset="utf-8"><title>{title} | Old website</title>
 <nav><a href="/newsletters/">Newsletters</a></nav>
 <main><p class="alert">Bin collections are a day late this week.</p>
-<h1>{title}</h1>{body}<p>Back issues are free of charge.</p></main>
+<h1>{title}</h1>{body}<p>Our advice is free of charge.</p></main>
 <footer>Invented for the demonstration</footer>"""
 ARCHIVE = """<p>These invented newsletters were imported from the previous website.</p>
 <table><tr><th>Issue</th><th>Theme</th></tr>
@@ -29,6 +29,12 @@ ISSUE = """<p>This invented issue marked the newsletter’s tenth anniversary.</
 <details><summary>Who wrote it?</summary><p>Our readers chose every story.</p></details>
 <p><a href="{file_name}">Anniversary newsletter</a></p>
 <p><a href="https://files.example.org/poster.pdf">Anniversary poster</a></p>"""
+UNDECIDED = "Sleep clinic"
+CLINIC = """<p>This invented clinic helps children who find it hard to settle at night.</p>
+<p>A regular bedtime routine helps most children to sleep.</p>
+<table><tr><th>Place</th><th>Day</th></tr><tr><td>Heron House</td><td>Tuesday</td></tr></table>
+<p>To book, call 01632 960704. Parents wrote about it in <a href="issue-12.html">our anniversary issue</a>.</p>"""
+FORUM = """<p>The forum helps to write each issue of our invented <a href="index.html">newsletter</a>.</p>"""
 NEWSLETTER = Outline(
     "Anniversary newsletter", "Invented for the demonstration", (Paragraph("Our readers buried a time capsule."),)
 )
@@ -39,8 +45,10 @@ def load() -> None:
     site_import = SiteImport(source="old-newsletters.zip", is_upload=True, parent=home)
     stored_copies.save_upload(site_import, ContentFile(_build_zip(), name=site_import.source))
     _run_step(site_import, SiteImport.Status.READING)
-    similar = site_import.pages.exclude(suggestion=None)
-    similar.update(choice=OldPage.Choice.REDIRECT, redirect_to=F("suggestion"))
+    site_import.pages.exclude(title=UNDECIDED).update(needs_decision=False)
+    forum = site_import.pages.filter(title="Parent carer forum", suggestion__in=GuidePage.objects.all())
+    forum.update(choice=OldPage.Choice.ADD, redirect_to=F("suggestion"))
+    actions.redirect_undecided(site_import=site_import)
     topic = Term.objects.of("topic").filter(code=FAMILIES).first()
     site_import.pages.filter(title="Newsletter archive").update(topic=topic, is_topic_chosen=True)
     _run_step(site_import, SiteImport.Status.IMPORTING)
@@ -59,7 +67,8 @@ def _build_zip() -> bytes:
     files: dict[str, str | bytes] = {
         "index.html": THEME.format(title="Newsletter archive", body=ARCHIVE),
         "issue-12.html": THEME.format(title="Anniversary issue", body=ISSUE.format(file_name=file_name)),
-        "forum.html": THEME.format(title="Parent carer forum", body="<p>The forum helps to write each issue.</p>"),
+        "forum.html": THEME.format(title="Parent carer forum", body=FORUM),
+        "sleep.html": THEME.format(title=UNDECIDED, body=CLINIC),
         file_name: FORMATS[extension].render(NEWSLETTER, Letterhead("")),
     }
     buffer = BytesIO()

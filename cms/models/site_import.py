@@ -112,10 +112,27 @@ class OldAddress(models.Model):
 
 class OldPage(OldAddress):
     class Choice(models.TextChoices):
-        PAGE = "page", "Import as a page"
-        GUIDE = "guide", "Import as a guide"
-        REDIRECT = "redirect", "Redirect to an existing page"
-        SKIP = "skip", "Skip"
+        ADD = "add", "Add to a guide"
+        PAGE = "page", "Keep as a page"
+        GUIDE = "guide", "Keep as a new guide"
+        REDIRECT = "redirect", "Redirect"
+        SKIP = "skip", "Redirect without its documents"
+
+    CHOICES_WITH_TARGET = (Choice.ADD, Choice.REDIRECT)
+    # These belong to the address, whichever import has it.
+    SHARED_FIELDS = (
+        "choice",
+        "needs_decision",
+        "redirect_to_id",
+        "page_id",
+        "revision_id",
+        "content_hash",
+        "topic_id",
+        "is_topic_chosen",
+        "unticked_parts",
+        "added_to_id",
+        "added_hash",
+    )
 
     site_import = models.ForeignKey(SiteImport, on_delete=models.CASCADE, related_name="pages")
     compressed_html = models.BinaryField(default=bytes)
@@ -125,8 +142,11 @@ class OldPage(OldAddress):
     # When the old site says that it was last updated.
     updated_on = models.DateField(null=True, blank=True)
     choice = models.CharField(max_length=10, choices=Choice, default=Choice.PAGE)
+    # True while `choice` is only a default.
+    needs_decision = models.BooleanField(default=False)
+    # The page to redirect to, or the guide to add the text to.
     redirect_to = models.ForeignKey(Page, null=True, blank=True, on_delete=models.SET_NULL, related_name="+")
-    # An existing page with a similar title.
+    # An existing guide or page on the same subject.
     suggestion = models.ForeignKey(Page, null=True, on_delete=models.SET_NULL, related_name="+")
     topic = models.ForeignKey("localoffer.Term", null=True, on_delete=models.SET_NULL, related_name="+")
     # False while the topic is only a suggestion.
@@ -136,6 +156,12 @@ class OldPage(OldAddress):
     # The latest revision that an import saved, and a hash of its content. The hash outlives a deleted page.
     revision = models.ForeignKey(Revision, null=True, on_delete=models.SET_NULL, related_name="+")
     content_hash = models.CharField(max_length=64, blank=True)
+    # The keys of the parts that the editor unticked, and the blocks that publishing will add to the guide.
+    unticked_parts = models.JSONField(default=list)
+    local_blocks = models.JSONField(default=list)
+    # The guide that has been given the text, and a hash of that text.
+    added_to = models.ForeignKey(Page, null=True, on_delete=models.SET_NULL, related_name="+")
+    added_hash = models.CharField(max_length=64, blank=True)
     # Sentences about what was left out or needs checking.
     notes = models.JSONField(default=list)
     # The reason that the last attempt to publish passed over it.
@@ -160,7 +186,14 @@ class OldPage(OldAddress):
     @property
     def destination(self) -> Page | None:
         """The page that links and redirects should lead to."""
-        return self.redirect_to if self.choice == self.Choice.REDIRECT else self.page
+        return self.redirect_to if self.choice in self.CHOICES_WITH_TARGET else self.page
+
+    @property
+    def is_added(self) -> bool:
+        """Whether the chosen guide has been given the text, which from then on is changed in the page editor."""
+        return (
+            self.choice == self.Choice.ADD and self.added_to_id is not None and self.added_to_id == self.redirect_to_id
+        )
 
     @property
     def has_draft(self) -> bool:
@@ -174,8 +207,7 @@ class OldPage(OldAddress):
 
     def share_with_other_imports(self) -> None:
         """Save what became of this address on every import that has it, including this one."""
-        names = ("choice", "redirect_to_id", "page_id", "revision_id", "content_hash", "topic_id", "is_topic_chosen")
-        OldPage.objects.filter(key=self.key).update(**{name: getattr(self, name) for name in names})
+        OldPage.objects.filter(key=self.key).update(**{name: getattr(self, name) for name in self.SHARED_FIELDS})
 
 
 class OldFile(OldAddress):

@@ -17,6 +17,7 @@ from cms.site_import.drafts import moving, placement, removal
 from cms.site_import.extraction import validate_selector
 from cms.site_import.old_urls import clean_address, clean_title
 from cms.site_import.review import linked_pages, repeated_text
+from cms.site_import.review.nearest import NearestPages
 from localoffer.models import Term
 
 
@@ -75,16 +76,18 @@ def set_content_area(*, site_import: SiteImport, area: str, remove: str, by: Any
 
 @transaction.atomic
 def set_choices(*, site_import: SiteImport, choices: Mapping[int, tuple[str, Page | None]], by: Any) -> None:
-    """Save a choice and a page to redirect to, by OldPage ID. `create_drafts` applies them."""
+    """Save a choice and a page to redirect or add to, by OldPage ID. `create_drafts` applies them."""
     check_can_change(site_import)
     for old_page in selectors.get_read_pages(site_import):
         if old_page.pk not in choices:
             continue
         choice, redirect_to = choices[old_page.pk]
         validate_choice(old_page, choice, redirect_to, by)
-        redirect_to_id = redirect_to.pk if redirect_to and choice == OldPage.Choice.REDIRECT else None
+        redirect_to_id = redirect_to.pk if redirect_to and choice in OldPage.CHOICES_WITH_TARGET else None
+        site_import.pages.filter(pk=old_page.pk).update(needs_decision=False)
         if (choice, redirect_to_id) == (old_page.choice, old_page.redirect_to_id):
             continue
+        old_page.needs_decision = False
         old_page.choice = choice
         old_page.redirect_to_id = redirect_to_id
         old_page.notes = []
@@ -94,6 +97,30 @@ def set_choices(*, site_import: SiteImport, choices: Mapping[int, tuple[str, Pag
         site_import.status = SiteImport.Status.REVIEW
         site_import.error = ""
     site_import.save(update_fields=["status", "error", "updated_at"])
+
+
+@transaction.atomic
+def add_to_guide(*, old_page: OldPage, guide: Page, unticked_parts: Collection[str], by: Any) -> None:
+    """Choose to add an old page's text to a guide, without some parts. The guide changes on publishing."""
+    site_import = old_page.site_import
+    set_choices(site_import=site_import, choices={old_page.pk: (OldPage.Choice.ADD, guide)}, by=by)
+    is_trimmed_again = set(unticked_parts) != set(old_page.unticked_parts)
+    if is_trimmed_again and old_page.added_to_id != guide.pk:
+        site_import.pages.filter(pk=old_page.pk).update(unticked_parts=sorted(unticked_parts))
+        site_import.status = SiteImport.Status.REVIEW
+        site_import.save(update_fields=["status", "updated_at"])
+
+
+@transaction.atomic
+def redirect_undecided(*, site_import: SiteImport) -> None:
+    """Make the nearest guide or topic the default for each undecided page. It can still be decided later."""
+    check_can_change(site_import)
+    nearest = NearestPages()
+    for old_page in selectors.get_read_pages(site_import):
+        if old_page.needs_decision:
+            old_page.choice = OldPage.Choice.REDIRECT
+            old_page.redirect_to = nearest.find(old_page)
+            old_page.save(update_fields=["choice", "redirect_to"])
 
 
 @transaction.atomic
@@ -125,10 +152,19 @@ def validate_choice(old_page: OldPage, choice: str, redirect_to: Page | None, by
             raise ValidationError("Choose the page to redirect to.", code="no_destination")
         if redirect_to.pk == old_page.page_id:
             raise ValidationError("Choose a page other than the one imported from this address.", code="same_page")
+    if choice == OldPage.Choice.ADD:
+        _validate_guide(old_page, redirect_to, by)
     if choice == OldPage.Choice.GUIDE and choice != old_page.choice:
         placement.get_guide_index(by)
     if removal.is_replaced_by(old_page, choice):
         removal.validate_removal(old_page, by)
+
+
+def _validate_guide(old_page: OldPage, guide: Page | None, by: Any) -> None:
+    if guide is None or not selectors.get_guides(old_page).filter(pk=guide.pk).exists():
+        raise ValidationError("Choose the guide to add this page to.", code="no_guide")
+    if by and not guide.permissions_for_user(by).can_edit():
+        raise ValidationError("You do not have permission to edit that guide.", code="permission")
 
 
 def create_drafts(*, site_import: SiteImport, by: Any) -> None:
@@ -166,7 +202,7 @@ def replace_file(*, old_file: OldFile, document: Any, by: Any) -> None:
 
 
 def publish(*, site_import: SiteImport, by: Any) -> None:
-    """Publish the unedited drafts, or submit them if pages need approval."""
+    """Publish the unedited drafts and local text, or submit them for approval, and answer every old address."""
     _check_idle(site_import)
     if site_import.status not in (SiteImport.Status.DONE, SiteImport.Status.PUBLISHING):
         raise ValidationError("Create the drafts first, so that they match your choices.", code="no_drafts")

@@ -1,4 +1,4 @@
-"""Publish an import's drafts and redirects."""
+"""Publish an import's drafts, local text and redirects."""
 
 from typing import Any
 
@@ -6,7 +6,7 @@ from django.core.exceptions import ValidationError
 from wagtail.models import Page
 
 from cms.models import OldPage, SiteImport
-from cms.site_import import redirects, selectors
+from cms.site_import import answers, local_text, redirects, selectors
 from cms.site_import.progress import Progress
 from signpost.pages.indexing import skip_wagtail_indexing
 from signpost.transactions import batch_transaction
@@ -14,8 +14,9 @@ from signpost.transactions import batch_transaction
 
 def publish_pages(site_import: SiteImport, progress: Progress, by: Any) -> None:
     """Record the reason for each page that stays a draft."""
-    old_pages = [page for page, _ in selectors.get_tree(site_import) if page.choice != OldPage.Choice.SKIP]
     site_import.pages.update(publish_note="")
+    local_text.add_to_guides(site_import, progress, by)
+    old_pages = [page for page, _ in selectors.get_tree(site_import) if page.choice != OldPage.Choice.SKIP]
     progress.start(len(old_pages))
     # A redirect may lead to one of the drafts, so those go first.
     for old_page in sorted(old_pages, key=lambda page: not page.is_to_import):
@@ -23,9 +24,10 @@ def publish_pages(site_import: SiteImport, progress: Progress, by: Any) -> None:
             with batch_transaction():
                 _publish(old_page, by)
         except ValidationError as error:
-            old_page.publish_note = " ".join(error.messages)
+            old_page.publish_note = old_page.publish_note or " ".join(error.messages)
             old_page.save(update_fields=["publish_note"])
         progress.advance()
+    answers.answer_remaining(site_import, progress)
 
 
 def _publish(old_page: OldPage, by: Any) -> None:
@@ -47,7 +49,7 @@ def _publish(old_page: OldPage, by: Any) -> None:
         redirects.validate_file_permission(old_page, page, by)
         redirects.add_redirects(old_page, page)
     else:
-        raise ValidationError(f"The redirect will start when “{page.title}” is published.", code="not_live")
+        raise ValidationError(f"The old address will lead to “{page.title}” when that is published.", code="not_live")
 
 
 def _publish_or_submit(page: Page, by: Any) -> None:

@@ -35,17 +35,7 @@ _SET_BY_READING = (
     "seconds_reading",
 )
 _SET_BY_DESCRIBING = ("title", "word_count", "updated_on", "links", "topic", "suggestion", "error", "error_code")
-_INHERITED = (
-    "title",
-    "choice",
-    "redirect_to_id",
-    "page_id",
-    "revision_id",
-    "content_hash",
-    "redirects",
-    "topic_id",
-    "is_topic_chosen",
-)
+_INHERITED = ("title", "redirects", *OldPage.SHARED_FIELDS)
 _TITLE = re.compile(r"<title\b[^<>]*>([^<]*)", re.IGNORECASE)
 
 logger = logging.getLogger(__name__)
@@ -147,6 +137,7 @@ def _store_page(site_import: SiteImport, resource: Resource, pk: int | None) -> 
     keys = [_identify(url, html) for url in (resource.url, *resource.aliases)]
     old_page = OldPage(pk=pk, site_import=site_import, url=resource.url, key=keys[0], aliases=list(resource.aliases))
     old_page.html = html
+    old_page.needs_decision = True
     old_page.title = clean_title(unquote(urlsplit(resource.url).path)) or "/"
 
     matches = OldPage.objects.filter(key__in=keys).exclude(site_import=site_import).select_related("site_import")
@@ -157,6 +148,8 @@ def _store_page(site_import: SiteImport, resource: Resource, pk: int | None) -> 
         site_import.area = site_import.area or earlier.site_import.area
         site_import.remove = site_import.remove or earlier.site_import.remove
         old_page.skip_if_deleted()
+    elif unread := OldPage.objects.filter(url=resource.url, key="").exclude(redirects={}).first():
+        old_page.redirects = unread.redirects
     old_page.save()
     return int(old_page.pk)
 

@@ -41,19 +41,25 @@ def is_due(old_page: OldPage) -> bool:
 
 def validate_file_permission(old_page: OldPage, page: Page, by: Any) -> None:
     """Redirecting a page makes its documents public."""
-    if by and old_page.redirect_to_id and _get_documents(old_page) and not has_publish_permission(page, by):
+    is_redirected = old_page.choice == OldPage.Choice.REDIRECT
+    if by and is_redirected and _get_documents(old_page) and not has_publish_permission(page, by):
         raise ValidationError("You do not have permission to publish this page’s documents.", code="permission")
 
 
 def add_redirects(old_page: OldPage, page: Page) -> None:
     """Redirect the addresses of an old page and of the documents that it links to."""
-    paths = {get_old_path(url) for url in (old_page.url, *old_page.aliases)}
-    _set_redirects(old_page, paths, page.pk, new_path=_get_new_path(page))
+    redirect_address(old_page, page, is_permanent=not old_page.needs_decision)
     for old_file, document in _get_documents(old_page).items():
         file_paths = _get_file_paths(old_file, document.file_extension)
         _set_redirects(old_file, file_paths, document.url, new_path=document.url)
     for download_page in old_page.files.exclude(file_links=[]):
         _redirect_download_page(download_page, old_page, page)
+
+
+def redirect_address(old_page: OldPage, page: Page, *, is_permanent: bool) -> None:
+    """Browsers remember a permanent redirect, so it is only for a destination that will not change."""
+    paths = {get_old_path(url) for url in (old_page.url, *old_page.aliases)}
+    _set_redirects(old_page, paths, page.pk, new_path=_get_new_path(page), is_permanent=is_permanent)
 
 
 def _get_documents(old_page: OldPage) -> dict[OldFile, Document]:
@@ -103,7 +109,9 @@ def is_delivery_query(query: str) -> bool:
     return parse_qs(query, keep_blank_values=True).keys() <= _DELIVERY_PARAMETERS
 
 
-def _set_redirects(old: OldPage | OldFile, paths: set[str], target: int | str, *, new_path: str) -> None:
+def _set_redirects(
+    old: OldPage | OldFile, paths: set[str], target: int | str, *, new_path: str, is_permanent: bool = True
+) -> None:
     """Point the paths at a page's ID or a URL. Each is set once, so that an editor can change or delete it."""
     for path in sorted(paths):
         previous = old.redirects.get(path)
@@ -111,11 +119,17 @@ def _set_redirects(old: OldPage | OldFile, paths: set[str], target: int | str, *
             continue
         old.redirects[path] = target
         old.save(update_fields=["redirects"])
-        if path in (new_path, "/") or _is_unusable(path):
+        if path == "/" or _is_unusable(path):
             continue
         redirect = _find_redirect(path) or Redirect(old_path=path)
         if redirect.pk and _get_target(redirect) != previous:
             continue
+        if path == new_path:
+            if redirect.pk:
+                log(redirect, "wagtail.delete")
+                redirect.delete()
+            continue
+        redirect.is_permanent = is_permanent
         action = "wagtail.edit" if redirect.pk else "wagtail.create"
         redirect.redirect_page_id = target if isinstance(target, int) else None
         redirect.redirect_link = target if isinstance(target, str) else ""
@@ -124,8 +138,12 @@ def _set_redirects(old: OldPage | OldFile, paths: set[str], target: int | str, *
 
 
 def remove_redirects(old_page: OldPage) -> None:
-    """Remove the redirects of a page with no destination, and of the files that no other page has."""
+    """Remove the redirects of a page, and of the files that no other page has."""
     _delete_redirects(old_page)
+    remove_file_redirects(old_page)
+
+
+def remove_file_redirects(old_page: OldPage) -> None:
     for old_file in old_page.files.all():
         if not OldPage.objects.filter(files__key=old_file.key).exclude(key=old_page.key).exists():
             _delete_redirects(old_file)

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from cms.models import SiteImport
+from cms.site_import.answers import count_answers
 from cms.site_import.drafts.moving import describe_pages_elsewhere
 from cms.site_import.files.selectors import get_files_by_host, get_unattached
 from cms.site_import.old_urls import format_url
@@ -28,6 +29,10 @@ def iter_report(site_import: SiteImport) -> Iterator[str]:
     if elsewhere := describe_pages_elsewhere(site_import):
         yield f"{elsewhere} To move them, open this import in the admin and select Change parent."
     yield from _iter_file_steps(site_import)
+
+    if site_import.pages.exclude(redirects={}).exists():
+        places = ", ".join(f"{place}: {count}" for place, count in count_answers(site_import))
+        yield f"Where the old addresses lead. {places}."
 
     summary = _summarise(site_import)
     if linked_pages:

@@ -1,10 +1,10 @@
 """Queries about an import and its old pages."""
 
-import re
 from datetime import timedelta
+from typing import cast
 
 from django.conf import settings
-from django.db.models import F
+from django.db.models import F, QuerySet
 from django.utils import timezone
 from django_tasks import TaskResultStatus
 from django_tasks_db.models import DBTaskResult
@@ -14,24 +14,27 @@ from cms.models import OldPage, SiteImport, StandardPage
 from cms.site_import import redirects
 from cms.site_import.extraction import Content, extract_content
 from cms.site_import.old_urls import format_url, walk_tree
-from localoffer.models import GuidePage, GuideTerm
+from localoffer.models import GuidePage
 
 PAGE_TYPES: dict[str, type[Page]] = {OldPage.Choice.PAGE: StandardPage, OldPage.Choice.GUIDE: GuidePage}
 # The command has no task in the queue, so only its progress shows that it is running.
 STOPPED_AFTER = timedelta(minutes=5)
-MIN_SHARE_OF_WORDS = 0.6
-_SAME_TOPIC_BOOST = 0.15
-_COMMON_WORDS = re.compile(r"\b(?:a|about|an|and|for|how|in|is|of|or|our|send|the|to|what|with|your)\b")
 
 
 def get_read_pages(site_import: SiteImport) -> list[OldPage]:
     pages = site_import.pages.exclude(title="").defer("compressed_html")
-    return list(pages.select_related("page", "redirect_to", "suggestion", "topic"))
+    return list(pages.select_related("page", "redirect_to", "suggestion", "topic", "added_to"))
 
 
 def get_tree(site_import: SiteImport) -> list[tuple[OldPage, int]]:
     """Return the pages that were read, each before its children, with its depth from 0."""
     return [(page, len(ancestors)) for page, ancestors in walk_tree(get_read_pages(site_import))]
+
+
+def get_guides(old_page: OldPage) -> QuerySet[Page]:
+    """Return the guides that an old page can be added to, including drafts."""
+    guides = Page.objects.type(GuidePage).filter(locale__language_code=settings.LANGUAGE_CODE, alias_of=None)
+    return cast("QuerySet[Page]", guides.exclude(pk=old_page.page_id).order_by("draft_title"))
 
 
 def get_failures(site_import: SiteImport) -> list[OldPage]:
@@ -50,16 +53,21 @@ def get_related_imports(site_import: SiteImport) -> list[SiteImport]:
 
 
 def get_publishable(site_import: SiteImport) -> list[OldPage]:
-    """Return the drafts and redirects that publishing would act on."""
+    """Return the drafts, local text and redirects that publishing would act on."""
     publishable = []
     for old_page in get_read_pages(site_import):
-        if old_page.choice == OldPage.Choice.REDIRECT:
-            is_ready = redirects.is_due(old_page)
+        if old_page.choice in OldPage.CHOICES_WITH_TARGET:
+            is_ready = has_text_to_add(old_page) or redirects.is_due(old_page)
         else:
             is_ready = old_page.has_draft and not explain_unpublishable(old_page)
         if is_ready:
             publishable.append(old_page)
     return publishable
+
+
+def has_text_to_add(old_page: OldPage) -> bool:
+    is_chosen = old_page.choice == OldPage.Choice.ADD and old_page.redirect_to_id is not None
+    return is_chosen and bool(old_page.local_blocks) and not (old_page.is_added or old_page.error)
 
 
 def explain_unpublishable(old_page: OldPage) -> str:
@@ -125,38 +133,3 @@ def describe_similar_pages(site_import: SiteImport) -> list[str]:
         for page in get_read_pages(site_import)
         if page.is_new and page.suggestion
     ]
-
-
-class SimilarPages:
-    """The names of the guides and standard pages that did not come from an import."""
-
-    def __init__(self) -> None:
-        imported = OldPage.objects.exclude(page=None).values("page")
-        pages = Page.objects.filter(locale__language_code=settings.LANGUAGE_CODE).exclude(pk__in=imported)
-        names = list(pages.type(StandardPage, GuidePage).values_list("pk", "title"))
-        for guide in GuidePage.objects.filter(pk__in=pages).defer("body"):
-            names += [(guide.pk, name) for name in (guide.slug, *guide.also_called)]
-        self._words = [(pk, _get_words(name)) for pk, name in names]
-        self._tags = set(GuideTerm.objects.values_list("page", "term"))
-
-    def find(self, title: str, topic_id: int | None = None) -> int | None:
-        """Return the ID of the page whose name shares the most words with the title, if it shares enough.
-
-        A guide on the same topic needs fewer.
-        """
-        wanted = _get_words(title)
-        if not wanted:
-            return None
-        shares = []
-        for pk, words in self._words:
-            share = len(wanted & words) / len(wanted | words)
-            if (pk, topic_id) in self._tags:
-                share += _SAME_TOPIC_BOOST
-            shares.append((share, pk))
-        share, pk = max(shares, key=lambda pair: pair[0], default=(0, None))
-        return pk if share >= MIN_SHARE_OF_WORDS else None
-
-
-def _get_words(title: str) -> set[str]:
-    words = re.findall(r"\w{2,}", _COMMON_WORDS.sub("", title.casefold()))
-    return {word.removesuffix("s") for word in words}

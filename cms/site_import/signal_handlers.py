@@ -33,7 +33,10 @@ def _keep_old_date(instance: Page, revision: Revision | None = None, **kwargs: A
 
 def _redirect_to_page(instance: Page, **kwargs: Any) -> None:
     is_chosen = Q(choice=OldPage.Choice.REDIRECT, redirect_to=instance, site_import__status=SiteImport.Status.DONE)
-    for old_page in OldPage.objects.filter(Q(page=instance) | is_chosen).defer("compressed_html"):
+    is_added = Q(choice=OldPage.Choice.ADD, redirect_to=instance, added_to=instance)
+    old_pages = OldPage.objects.filter(Q(page=instance) | is_chosen | is_added)
+    # A default takes effect only once the import has been published.
+    for old_page in old_pages.exclude(needs_decision=True, redirects={}).defer("compressed_html"):
         from cms.site_import.redirects import add_redirects  # noqa: PLC0415 (slow to import)
 
         add_redirects(old_page, instance)

@@ -125,12 +125,12 @@ def add_local_text(page: Page, blocks: list[Block], *, by: Any) -> None:
     Raise ValidationError if the page is awaiting approval, locked or scheduled.
     """
     page = Page.objects.get(pk=page.pk).specific
-    if not page.permissions_for_user(by).can_edit():
+    if by and not page.permissions_for_user(by).can_edit():
         raise PermissionDenied
     if page.workflow_in_progress:
         raise ValidationError(f"“{page.draft_title}” is awaiting approval.", code="awaiting_approval")
     lock = page.get_lock()
-    if lock and lock.for_user(by):
+    if lock and (by is None or lock.for_user(by)):
         raise ValidationError(f"“{page.draft_title}” is locked or scheduled.", code="locked")
     save_local_change(page, lambda body: local_section.add_blocks(body, blocks), by=by)
 

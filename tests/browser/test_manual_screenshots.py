@@ -121,8 +121,9 @@ def test_editors(sign_in: SignIn, save: Save) -> None:
     save("word-import.png", crop(heading(editor, "Import preview"), editor.get_by_text("Training is free.")))
 
     open_entry(editor, "Settings > Local Offer settings > Import old website", "old-newsletters.zip")
-    select(editor, "Change choices")
-    save("old-website.png", crop(heading(editor, "Choose what to import"), editor.locator("main table")))
+    select(editor, "Change decisions")
+    select(editor, "Decide pages")
+    save("old-website.png", crop(editor.locator("main h1"), editor.locator(".site-import-pair")))
 
     open_entry(editor, "Local Offer > Listings", "Add listing")
     editor.get_by_role("button", name="Add session").click()

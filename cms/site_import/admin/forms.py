@@ -1,7 +1,5 @@
 """The forms of a website import."""
 
-from collections.abc import Iterable
-from dataclasses import dataclass
 from typing import Any
 
 from django import forms
@@ -12,12 +10,10 @@ from wagtail.documents.widgets import AdminDocumentChooser
 from wagtail.models import Page
 from wagtail.permissions import policy_registry
 
-from cms.models import HomePage, OldPage, SiteImport, StandardPage
-from cms.site_import import actions
+from cms.models import HomePage, SiteImport, StandardPage
 from cms.site_import.address_list import parse_addresses
 from cms.site_import.drafts.moving import find_top_pages
 from cms.site_import.extraction import Area, validate_selector
-from localoffer.models import Term
 from signpost.inputs import limits
 from signpost.inputs.uploads import FileSizeValidator
 
@@ -89,73 +85,6 @@ class ParentForm(forms.Form):
             required=False,
             widget=forms.CheckboxSelectMultiple,
         )
-
-
-@dataclass(frozen=True)
-class Row:
-    old_page: OldPage
-    depth: int
-    choice: forms.BoundField
-    target: forms.BoundField
-    topic: forms.BoundField | None = None
-
-
-class ChoicesForm(forms.Form):
-    """A choice and a topic for each page. Only changed rows are saved, so that two editors can share the work."""
-
-    include_descendants = forms.BooleanField(required=False)
-
-    def __init__(self, *, tree: Iterable[tuple[OldPage, int]], user: Any, **kwargs: Any) -> None:
-        super().__init__(**kwargs)
-        self.user = user
-        self._topics = {topic.code: topic for topic in Term.objects.of("topic")}
-        self.rows = [self._add_row(old_page, depth) for old_page, depth in tree]
-        self.changes: dict[int, tuple[str, Page | None]] = {}
-        self.topic_changes: dict[int, Term | None] = {}
-
-    def _add_row(self, old_page: OldPage, depth: int) -> Row:
-        choice = f"choice_{old_page.pk}"
-        target = f"target_{old_page.pk}"
-        self.fields[choice] = forms.ChoiceField(
-            choices=OldPage.Choice.choices, label=old_page.title, initial=old_page.choice, show_hidden_initial=True
-        )
-        self.fields[target] = forms.ModelChoiceField(
-            Page.objects.all(),
-            label=old_page.title,
-            required=False,
-            initial=old_page.redirect_to_id or old_page.suggestion_id,
-            show_hidden_initial=True,
-            widget=AdminPageChooser(show_edit_link=False, show_clear_link=False),
-        )
-        return Row(old_page, depth, self[choice], self[target], self._add_topic(old_page))
-
-    def _add_topic(self, old_page: OldPage) -> forms.BoundField:
-        name = f"topic_{old_page.pk}"
-        self.fields[name] = forms.ChoiceField(
-            choices=[("", "No topic"), *self._topics.items()],
-            label=old_page.title,
-            required=False,
-            initial=old_page.topic.current.code if old_page.topic else "",
-            show_hidden_initial=True,
-        )
-        return self[name]
-
-    def clean(self) -> None:
-        for row in self.rows:
-            if row.topic and row.topic.name in self.changed_data:
-                self.topic_changes[row.old_page.pk] = self._topics.get(row.topic.data)
-            if row.choice.errors or row.target.errors:
-                continue
-            if {row.choice.name, row.target.name, "include_descendants"}.isdisjoint(self.changed_data):
-                continue
-            choice = self.cleaned_data[row.choice.name]
-            target = self.cleaned_data[row.target.name] if choice == OldPage.Choice.REDIRECT else None
-            try:
-                actions.validate_choice(row.old_page, choice, target, self.user)
-            except ValidationError as error:
-                self.add_error(row.choice.name, error)
-            else:
-                self.changes[row.old_page.pk] = (choice, target)
 
 
 class AreaForm(forms.Form):

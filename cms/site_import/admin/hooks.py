@@ -7,7 +7,8 @@ from wagtail.admin.menu import MenuItem
 from cms.site_import.admin import files, repeats, review, views
 from cms.site_import.admin.base import TITLE
 from cms.site_import.admin.linked_pages import LinkedPagesView
-from cms.site_import.admin.similar import SimilarPagesView
+from cms.site_import.admin.overview import OverviewView
+from cms.site_import.admin.queue import QueueView
 from cms.starter.permissions import can_manage
 
 
@@ -16,13 +17,13 @@ def get_admin_urls() -> list[URLResolver]:
         path("", views.StartView.as_view(), name="index"),
         path("<int:pk>/", views.StatusView.as_view(), name="status"),
         path("<int:pk>/linked-pages/", LinkedPagesView.as_view(), name="linked_pages"),
-        path("<int:pk>/pages/", review.TreeView.as_view(), name="tree"),
-        path("<int:pk>/pages/<int:old_page_pk>/", review.PreviewView.as_view(), name="preview"),
+        path("<int:pk>/pages/", OverviewView.as_view(), name="tree"),
+        path("<int:pk>/pages/<int:old_page_pk>/", QueueView.as_view(), name="preview"),
         path("<int:pk>/pages/<int:old_page_pk>/area/", review.AreaView.as_view(), name="area"),
         path("<int:pk>/files/<int:file_pk>/", views.FileView.as_view(), name="file"),
         path("<int:pk>/files/hosts/", files.HostsView.as_view(), name="hosts"),
         path("<int:pk>/files/attach/", files.AttachView.as_view(), name="attach"),
-        path("<int:pk>/similar/", SimilarPagesView.as_view(), name="similar"),
+        path("<int:pk>/similar/", OverviewView.as_view(), name="similar"),
         path("<int:pk>/repeated-text/", repeats.RepeatsView.as_view(), name="repeats"),
         path("<int:pk>/parent/", views.ParentView.as_view(), name="parent"),
         path("<int:pk>/publish/", views.PublishView.as_view(), name="publish"),

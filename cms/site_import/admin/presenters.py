@@ -8,10 +8,12 @@ from django.utils.safestring import SafeString
 from wagtail.models import WorkflowState
 
 from cms.models import OldPage, SiteImport
-from cms.site_import import redirects, selectors
+from cms.site_import import answers, redirects, selectors
 from cms.site_import.conversion import convert, render_preview
 from cms.site_import.drafts.moving import describe_pages_elsewhere
 from cms.site_import.files.selectors import get_files_by_host, get_unattached
+from cms.site_import.local_text import list_parts
+from cms.word.parts import Part
 
 
 @dataclass(frozen=True)
@@ -19,12 +21,14 @@ class Preview:
     title: str
     html: SafeString
     notes: list[str]
+    parts: dict[str, Part]
 
 
 def build_preview(old_page: OldPage) -> Preview:
     content = selectors.get_content(old_page)
     conversion = convert(content.body)
-    return Preview(content.title, render_preview(conversion.parts), [*content.notes, *conversion.left_out])
+    notes = [*content.notes, *conversion.left_out]
+    return Preview(content.title, render_preview(conversion.parts), notes, list_parts(old_page.title, conversion.parts))
 
 
 def build_result(site_import: SiteImport, *, only_noted: bool = False) -> dict[str, Any]:
@@ -47,7 +51,9 @@ def build_result(site_import: SiteImport, *, only_noted: bool = False) -> dict[s
         "documents": files.exclude(document=None).select_related("document"),
         "failures": selectors.get_failures(site_import),
         "failed_files": files.exclude(error=""),
-        "can_publish": bool(publishable),
+        "can_publish": bool(publishable) or bool(answers.get_unanswered(site_import)),
+        "answers": answers.count_answers(site_import) if site_import.pages.exclude(redirects={}).exists() else [],
+        "undecided_count": site_import.pages.filter(needs_decision=True).count(),
         **count_file_questions(site_import),
     }
 
@@ -62,6 +68,8 @@ def count_file_questions(site_import: SiteImport) -> dict[str, int]:
 def _describe_status(old_page: OldPage, *, is_awaiting_approval: bool) -> str:
     if old_page.choice == OldPage.Choice.SKIP:
         return "Skipped"
+    if old_page.choice == OldPage.Choice.ADD:
+        return "Added" if old_page.is_added else "Not yet added"
     if old_page.choice == OldPage.Choice.REDIRECT:
         is_redirected = old_page.redirects and not redirects.is_due(old_page)
         return "Redirected" if is_redirected else "Not yet redirected"

@@ -128,11 +128,15 @@ class PublishView(ImportScreen):
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         publishable = selectors.get_publishable(self.site_import)
         drafts = [old_page.page for old_page in publishable if old_page.is_to_import]
+        additions = [old_page for old_page in publishable if selectors.has_text_to_add(old_page)]
+        changed = [*drafts, *(old_page.redirect_to for old_page in additions)]
         return super().get_context_data(
             noted_count=selectors.count_pages_with_notes(self.site_import),
             draft_count=len(drafts),
-            redirect_count=len(publishable) - len(drafts),
-            needs_approval=bool(drafts) and needs_approval(drafts[0]),
+            redirect_count=len(publishable) - len(changed),
+            addition_count=len(additions),
+            undecided_count=self.site_import.pages.filter(needs_decision=True).count(),
+            needs_approval=bool(changed) and needs_approval(changed[0]),
             **presenters.count_file_questions(self.site_import),
             **kwargs,
         )

@@ -9,6 +9,7 @@ from django.utils.html import strip_tags
 
 from cms.models import OldPage
 from cms.site_import.conversion import convert
+from cms.site_import.local_text import list_parts
 from cms.site_import.reading import read_content
 from cms.site_import.review.topics import is_advice
 from cms.word.parts import Part
@@ -27,6 +28,11 @@ def prepare_draft(old_page: OldPage) -> Draft:
     conversion = convert(content.body)
     notes = [*content.notes, *conversion.left_out]
     fields: dict[str, Any] = {"title": old_page.title}
+    if old_page.choice == OldPage.Choice.ADD:
+        parts_by_key = list_parts(old_page.title, conversion.parts)
+        ticked = [part for key, part in parts_by_key.items() if key not in old_page.unticked_parts]
+        return Draft(fields, ticked, notes, conversion.anchors)
+
     summary = " ".join(content.summary.split())
     opening, parts = _split_opening(summary, conversion.parts)
 

@@ -10,7 +10,7 @@ from uuid import uuid4
 from wagtail.models import Page, Site
 
 from cms.models import OldPage, SiteImport, StandardPage
-from cms.site_import import redirects, selectors, stored_copies
+from cms.site_import import local_text, redirects, selectors, stored_copies
 from cms.site_import.conversion import build_blocks
 from cms.site_import.drafts import placement, removal
 from cms.site_import.drafts.content import Draft, prepare_draft
@@ -55,6 +55,8 @@ class DraftWriter:
             with record_failure(old_page):
                 if old_page.is_to_import:
                     self._write(old_page, draft, PageLinks(site_links))
+                elif old_page.choice == OldPage.Choice.ADD:
+                    _prepare_local_text(old_page, draft, PageLinks(site_links))
                 else:
                     _keep_files(old_page, draft, PageLinks(site_links))
             progress.advance()
@@ -67,8 +69,8 @@ class DraftWriter:
             if draft and old_page.is_to_import and old_page.page is None:
                 self._add_page(old_page, draft, placement.find_parent(old_page, ancestors, self.by))
             elif old_page.destination is None:
-                redirects.remove_redirects(old_page)
-            elif old_page.choice == OldPage.Choice.REDIRECT:
+                redirects.remove_file_redirects(old_page)
+            elif old_page.choice in OldPage.CHOICES_WITH_TARGET:
                 old_page.notes = redirects.check_old_address(old_page, self.home)
             old_page.publish_note = ""
             old_page.save()
@@ -89,6 +91,7 @@ class DraftWriter:
             parent.add_child(instance=page)
         old_page.page = page
         old_page.is_new = True
+        old_page.needs_decision = False
         old_page.share_with_other_imports()
 
     def _write(self, old_page: OldPage, draft: Draft, links: PageLinks) -> None:
@@ -144,6 +147,18 @@ def _list_under_topic(page: Page, topic: Term | None) -> None:
         page.is_listed = True
     else:
         page.terms = [GuideTerm(term=topic)] if topic else []
+
+
+def _prepare_local_text(old_page: OldPage, draft: Draft, links: PageLinks) -> None:
+    """Copy the files and keep the blocks for publishing, because a guide may be public already."""
+    blocks = build_blocks(links.list_downloads(draft.parts), links.resolve_link, links.resolve_image)
+    notes = [*draft.notes, *links.notes, *old_page.notes]
+    if old_page.is_added and local_text.hash_blocks(blocks) != old_page.added_hash:
+        notes.insert(0, "The text, links or files have changed since they were added. Update the guide yourself.")
+    old_page.notes = list(dict.fromkeys(notes))
+    old_page.local_blocks = [] if old_page.is_added else blocks
+    old_page.save(update_fields=["notes", "local_blocks"])
+    old_page.files.set(links.files)
 
 
 def _keep_files(old_page: OldPage, draft: Draft, links: PageLinks) -> None:

@@ -93,7 +93,8 @@ class Slugs:
         raise ValidationError("No address is free under the parent page. Choose another parent.", code="no_slug")
 
     def _is_free(self, path: str, old_page: OldPage) -> bool:
-        if path in self._taken or is_reserved(path) or self._old_paths.get(path, old_page) != old_page:
+        is_taken = path in self._taken and path not in old_page.redirects
+        if is_taken or is_reserved(path) or self._old_paths.get(path, old_page) != old_page:
             return False
         route = is_valid_path(f"{path}/")
         return not route or route.url_name == "wagtail_serve"

@@ -12,7 +12,7 @@ from wagtail.log_actions import log
 from wagtail.models import Page, ReferenceIndex
 
 from cms.models import OldPage, SiteImport
-from cms.site_import import selectors, stored_copies
+from cms.site_import import redirects, selectors, stored_copies
 from cms.site_import.drafts.placement import amend_page
 from cms.site_import.files.selectors import get_pages_replacing, is_attached
 from cms.site_import.old_urls import hash_key
@@ -76,12 +76,11 @@ def remove_page(old_page: OldPage, by: Any) -> None:
             if parent.is_site_root():
                 amend_page(child, "show_in_menus", value=False)
         page.refresh_from_db()
+        redirects.remove_redirects(old_page)
         DeletePageAction(page, by).execute(skip_permission_checks=True)
         old_page.page = None
         old_page.revision = None
         old_page.content_hash = ""
-        old_page.redirects = {}
-        old_page.files.clear()
         old_page.share_with_other_imports()
 
 
@@ -119,7 +118,7 @@ def discard_drafts(site_import: SiteImport, progress: Progress, by: Any) -> None
 
     has_redirected_files = False
     # An edited draft's files are not all in the reference index, so keep any that a remaining page had.
-    for old_file in site_import.files.exclude(used_on__page__isnull=False):
+    for old_file in site_import.files.exclude(used_on__page__isnull=False).exclude(used_on__added_to__isnull=False):
         document = old_file.document
         if document and (get_pages_replacing(document) or is_attached(document)):
             has_redirected_files = True
@@ -134,7 +133,8 @@ def discard_drafts(site_import: SiteImport, progress: Progress, by: Any) -> None
                 item.delete()
             old_file.delete()
 
-    if not (added.exists() or has_redirected_files):
+    has_local_text = site_import.pages.exclude(added_to=None).exists()
+    if not (added.exists() or has_redirected_files or has_local_text):
         stored_copies.delete_upload(site_import)
         SiteImport.objects.filter(pk=site_import.pk).delete()
 

@@ -44,7 +44,7 @@ def describe_dropped(site_import: SiteImport) -> list[str]:
         if repeat.key in dropped:
             lines.append(f"Repeated text left out: “{repeat}”")
     if lines:
-        lines.append("To keep any of it, open this import in the admin and select Change choices.")
+        lines.append("To keep any of it, open this import in the admin and select Change decisions.")
     return lines
 
 

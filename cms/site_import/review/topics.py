@@ -5,7 +5,7 @@ import re
 from cms.models import OldPage
 from cms.site_import.extraction import Content
 from cms.site_import.old_urls import get_segments
-from cms.site_import.selectors import SimilarPages
+from cms.site_import.review.similar import SimilarPages
 from localoffer.models import GuideTerm, Kind, Term
 from localoffer.suggestions.suggester import Suggester
 from localoffer.suggestions.types import Evidence
@@ -30,8 +30,9 @@ class PageSuggester:
 
     def suggest(self, old_page: OldPage, content: Content) -> None:
         """Set the similar page, and the topic unless the editor chose it, without saving them."""
-        topic_id = self._find_topic_id(old_page.title, content)
-        old_page.suggestion_id = self._similar_pages.find(old_page.title, topic_id)
+        text = " ".join(content.body.get_text(" ").split())
+        topic_id = self._find_topic_id(old_page.title, text)
+        old_page.suggestion_id = self._similar_pages.find(old_page.title, topic_id, text)
         if old_page.is_topic_chosen or not is_advice(old_page):
             return
         if topic_id is None and old_page.suggestion_id:
@@ -39,7 +40,6 @@ class PageSuggester:
             topic_id = tags.values_list("term", flat=True).first()
         old_page.topic_id = topic_id
 
-    def _find_topic_id(self, title: str, content: Content) -> int | None:
-        text = " ".join(content.body.get_text(" ").split())
+    def _find_topic_id(self, title: str, text: str) -> int | None:
         codes = self._suggester.suggest(Evidence(title, text, Kind.SERVICE)).topics
         return self._topics.get(code=codes[0]).pk if codes else None

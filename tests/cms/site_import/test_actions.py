@@ -176,13 +176,14 @@ def test_redirect_to_a_suggested_draft_waits_for_it_and_can_be_undone(editor, cl
     assert (old_page.choice, old_page.suggestion_id) == ("page", existing.pk)
     choose(site_import, "School buses", "redirect", existing)
     publish(site_import)
-    assert not Redirect.objects.exists()
+    stand_in = client.get("/send/buses.html")
+    assert (stand_in.status_code, stand_in.url) == (302, "/local-offer/")
     existing.save_revision().publish()
     assert client.get("/send/buses.html").url == existing.url
     assert existing.url in str(get_page("Support").body)
     assert selectors.get_publishable(site_import) == []
     choose(site_import, "School buses", "skip")
-    assert not Redirect.objects.exists()
+    assert [redirect.old_path for redirect in Redirect.objects.all()] == ["/send/buses.html"]
 
 
 def test_new_addresses_avoid_those_in_use(editor):
@@ -210,13 +211,14 @@ def test_crawl_keeps_later_aliases_and_lists_failures(editor, client, monkeypatc
         Failure("https://old.example.org/send/gone/", "It was not found.", "not_found"),
         Resource("https://old.example.org/send/", html, aliases=("https://old.example.org/sen",)),
     ]
-    source = SimpleNamespace(iter_pages=lambda: results, is_own=lambda url: True)
+    source = SimpleNamespace(iter_pages=lambda: results, is_own=lambda url: True, get_sitemap_date=lambda urls: None)
     monkeypatch.setattr(stored_copies, "open_source", lambda site_import, wait=None: source)
     site_import = read(editor)
     actions.create_drafts(site_import=site_import, by=editor)
     publish(site_import)
     assert [page.error_code for page in site_import.pages.all()] == ["", "not_found"]
     assert client.get("/sen").url == "/send/"
+    assert client.get("/send/gone/").url == "/local-offer/"
     assert "href" not in str(get_page("Support").body)
 
 

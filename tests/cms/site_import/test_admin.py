@@ -1,14 +1,13 @@
 """The admin screens of a website import. tests/browser/editors/test_site_import.py follows a whole import."""
 
 import pytest
-from bs4 import BeautifulSoup
 from django.contrib.auth.models import Group
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from cms.demo import old_website
 from cms.models import OldPage, SiteImport, User
-from cms.site_import.admin import hooks, review
+from cms.site_import.admin import hooks, overview
 from cms.site_import.admin.forms import AreaForm, StartForm
 from cms.site_import.sources.addresses import UNKNOWN_ORIGIN
 from cms.templatetags.site_import_tags import format_link
@@ -42,12 +41,6 @@ def url_of(screen, site_import, *args):
     return reverse(f"site_import:{screen}", args=[site_import.pk, *args])
 
 
-def read_form(response):
-    form = BeautifulSoup(response.content, "lxml").select_one("form.site-import")
-    data = {field["name"]: field.get("value", "") for field in form.select("input[type=hidden]")}
-    return data | {option.parent["name"]: option["value"] for option in form.select("option[selected]")}
-
-
 def get_choices():
     return list(OldPage.objects.values_list("choice", flat=True))
 
@@ -75,27 +68,23 @@ def test_start_needs_an_address_or_a_zip_or_both(home):
     assert StartForm({"parent": home.pk}).has_error("address", "required")
 
 
-def test_moving_on_saves_choices_and_keeps_a_colleagues(client, site_import, ids, monkeypatch):
-    monkeypatch.setattr(review, "ROWS_PER_SCREEN", 2)
-    url = url_of("tree", site_import)
-    data = read_form(client.get(url))
+def test_a_long_list_is_shown_in_parts(client, site_import, monkeypatch):
+    monkeypatch.setattr(overview, "ROWS_PER_SCREEN", 2)
+
+    rows = client.get(url_of("tree", site_import), {"p": 2}).context["rows"]
+
+    assert [old_page.title for old_page, _, _ in rows] == ["Travel"]
+
+
+@pytest.mark.parametrize("screen", ["tree", "similar"])
+def test_an_earlier_releases_fields_are_saved_and_keep_a_colleagues_choice(client, site_import, ids, home, screen):
+    data = {f"{prefix}choice_{pk}": "page" for pk in ids.values() for prefix in ("", "initial-")}
+    data |= {f"choice_{ids['News']}": "skip", f"choice_{ids['Travel']}": "redirect", f"target_{ids['Travel']}": home.pk}
     OldPage.objects.filter(title="Spring").update(choice="guide")
 
-    response = client.post(url, data | {f"choice_{ids['News']}": "skip", "next": f"{url}?p=2"}, follow=True)
+    client.post(url_of(screen, site_import), data)
 
-    assert get_choices() == ["skip", "guide", "page"]
-    assert [row.old_page.title for row in response.context["form"].rows] == ["Travel"]
-
-
-def test_an_error_loses_no_choice(client, site_import, ids, home):
-    url = url_of("tree", site_import)
-    choices = {f"choice_{ids['News']}": "skip", f"choice_{ids['Travel']}": "redirect"}
-
-    response = client.post(url, read_form(client.get(url)) | choices)
-    assert list(response.context["form"].errors) == [f"choice_{ids['Travel']}"]
-    client.post(url, read_form(response) | {f"target_{ids['Travel']}": home.pk})
-
-    assert get_choices() == ["skip", "page", "redirect"]
+    assert get_choices() == ["skip", "guide", "redirect"]
 
 
 def test_one_choice_for_a_section(client, site_import, ids):
@@ -165,7 +154,8 @@ def test_the_demo_has_a_finished_import(client, home):
 
     result = client.get(url_of("status", SiteImport.objects.get())).context
 
-    assert result["totals"] == [("Published", 3)]
+    assert result["totals"] == [("Published", 3), ("Redirected", 1)]
+    assert result["undecided_count"] == 1
     assert result["document_count"] == 1
     assert "Anniversary newsletter" in client.get("/newsletters/issue-12.html", follow=True).text
 

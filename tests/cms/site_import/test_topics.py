@@ -101,15 +101,11 @@ def test_stub_follows_the_starter_guide(import_site, starter_guide, client):
     assert [result["title"] for result in results[:2]] == [starter_guide.title, "School transport"]
 
 
-def test_command_and_screen_ask_about_a_similar_page(import_site, starter_guide, editor, capsys):
-    site_import = import_site(publish=False)
-    url = reverse("site_import:similar", args=[site_import.pk])
-    assert starter_guide.title in capsys.readouterr().out
-    assert url in editor.get(reverse("site_import:tree", args=[site_import.pk])).text
+def test_command_keeps_a_similar_page_and_names_the_guide(import_site, starter_guide, capsys):
+    import_site(publish=False)
 
-    (row,) = editor.get(url).context["form"].rows
-    editor.post(url, {row.choice.name: "redirect", row.target.name: row.target.initial})
-    assert OldPage.objects.get(title="School transport").destination.pk == starter_guide.pk
+    assert starter_guide.title in capsys.readouterr().out
+    assert OldPage.objects.get(title="School transport").page
 
 
 @pytest.mark.parametrize(("choice", "code"), [("page", MONEY), ("guide", MONEY), ("page", "")])

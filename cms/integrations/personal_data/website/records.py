@@ -180,7 +180,7 @@ def _iter_page_tables() -> Iterator[_Table]:
     yield _Table(entries, ("label", "data"), "page history", PAGE, "page_id", "timestamp")
     previews = FormState.objects.filter(content_type__in=content_types)
     yield _Table(previews, ("data",), "editor’s preview", PAGE, "object_id", "last_updated_at", is_disposable=True)
-    imported_columns = ("title", "url", "aliases", "redirects", "links", "notes")
+    imported_columns = ("title", "url", "aliases", "redirects", "links", "notes", "local_blocks")
     yield _Table(OldPage.objects, imported_columns, "import of the old website", PAGE, "page")
 
 

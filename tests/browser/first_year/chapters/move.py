@@ -60,13 +60,17 @@ def import_old_website(council, page):
     fill(page, {"Addresses of the old pages": old_website.ADDRESS})
     fill(page, {"ZIP file of saved pages": old_website.write(council.files / "send.zip")})
     select(page, "Read pages")
-    row = page.get_by_role("row").filter(has_text="/families/send/parking.html")
-    row.get_by_label("What to do with").select_option("redirect")
-    assert PARKING_GUIDE in row.inner_text()
+    select(page, "Blue Badge")
+    assert PARKING_GUIDE in page.get_by_role("region", name="Guide").inner_text()
+    select(page, "Add to this guide")
+    select(page, "Return to list")
+    for title in ("Local schemes for families", "Max Card"):
+        page.get_by_role("checkbox", name=title).check()
+    select(page, "Keep ticked pages")
     select(page, "Create drafts")
     select(page, "Publish pages")
     select(page, "Publish pages")
-    page.get_by_text("Published: 2. Redirected: 1.").wait_for()
+    page.get_by_text("Published: 2. Added: 1.").wait_for()
 
 
 def follow_old_links(council):
@@ -78,6 +82,7 @@ def follow_old_links(council):
     select(phone, "our other schemes")
     select(phone, "Disabled parking")
     assert CONTACTS["Blue Badge team"] in read(phone)
+    assert "Collect a Blue Badge form from the library" in read(phone)
     assert PARKING_GUIDE in read(council.visitor("/families/send/parking.html"))
 
 
