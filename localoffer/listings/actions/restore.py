@@ -19,6 +19,7 @@ from localoffer.exceptions import ActionError
 from localoffer.lib import clusters
 from localoffer.lib.contacts import is_personal_name
 from localoffer.lib.values.prices import is_price, read_price
+from localoffer.listings.history import Save, find_changes
 from localoffer.models import (
     AccessFact,
     Contact,
@@ -65,7 +66,7 @@ RESTORED = "Restored as it was on "
 
 @dataclass(frozen=True, slots=True)
 class Revision:
-    """A change to a listing: its time, user ID, reason and the types of record changed."""
+    """A change to a listing: its time, user ID, reason and the names of what changed."""
 
     at: datetime
     by: int | None
@@ -90,14 +91,12 @@ def list_revisions(service: Service) -> list[Revision]:
 
 def group_revisions(histories: Iterable[tuple[type[models.Model], Any]]) -> list[Revision]:
     """Return revisions from each model's history rows, newest first, grouped by second, user and reason."""
-    changes: dict[tuple[datetime, int | None, str], dict[str, None]] = {}
+    changes: dict[Save, list[str]] = {}
     for model, rows in histories:
-        entries = rows.order_by("-history_date").values_list("history_date", "history_user_id", "history_change_reason")
-        for at, by, reason in entries[:MAX_REVISIONS]:
-            key = (at.replace(microsecond=0), by, reason or "")
-            changes.setdefault(key, {})[str(model._meta.verbose_name)] = None
-    ordered = sorted(changes, key=lambda key: key[0], reverse=True)[:MAX_REVISIONS]
-    return [Revision(at, by, reason, tuple(changes[at, by, reason])) for at, by, reason in ordered]
+        for save, names in find_changes(model, rows):
+            changes.setdefault(save, []).extend(names)
+    revisions = [Revision(*save, what=tuple(dict.fromkeys(names))) for save, names in changes.items() if names]
+    return sorted(revisions, key=lambda revision: revision.at, reverse=True)[:MAX_REVISIONS]
 
 
 def version_at(service: Service, at: datetime) -> Version:

@@ -1,13 +1,19 @@
 """The History screens, which include changes that were not made in the admin's forms."""
 
+from datetime import timedelta
+
 import pytest
 from bs4 import BeautifulSoup
+from django.apps import apps
+from django.db.models import F
 from django.urls import reverse
 
+from localoffer.listings.actions.restore import list_revisions
 from localoffer.models import AccessFact, Location, Organization, Service, ServiceAtLocation
+from localoffer.providers.editable_fields import load_listing, save_values
 from tests.localoffer.imports.support import import_csv
 from tests.localoffer.support.council import access_term
-from tests.localoffer.support.editors import signed_in
+from tests.localoffer.support.editors import form_of, signed_in
 
 
 @pytest.fixture(autouse=True)
@@ -44,3 +50,49 @@ def test_a_venues_history_includes_its_accessibility(editor):
     AccessFact.objects.create(location=venue, point=access_term("hoist"), answer="yes")
 
     assert "accessibility feature" in " ".join(read_rows(editor, "location:history", venue))
+
+
+SHEET = (
+    "ID,Name,Description,When,Cost,Phone,Venue,Postcode\n"
+    "7,Otter Swim,{description},Saturdays 10am to 11am,{cost},01632 960123,Pool,SY8 2PG\n"
+)
+
+
+@pytest.fixture
+def swim():
+    """A listing with times, a price and a phone number, imported an hour ago."""
+    import_csv(SHEET.format(description="Quiet lanes.", cost="£3"))
+    for model in apps.get_app_config("localoffer").get_models():
+        if hasattr(model, "history_date"):
+            model.objects.update(history_date=F("history_date") - timedelta(hours=1))
+    service = Service.objects.get(name="Otter Swim")
+    assert {"schedule", "price", "phone"} <= set(list_changes(service, since=0))
+    return service
+
+
+def list_changes(service, since=1):
+    """Return what changed after the first `since` revisions."""
+    return [name for revision in list_revisions(service)[::-1][since:] for name in revision.what]
+
+
+@pytest.mark.parametrize("way", ["form", "provider", "import"])
+def test_history_lists_only_what_changed(editor, swim, way):
+    earlier = len(list_revisions(swim))
+
+    if way == "form":
+        url = reverse("service:edit", args=[swim.pk])
+        editor.post(url, form_of(editor, url) | {"description": "Warm water."})
+    elif way == "provider":
+        save_values(load_listing(swim.pk), {"description": "Warm water."}, by=None, reason="Changed by the provider")
+    else:
+        import_csv(SHEET.format(description="Warm water.", cost="£3"))
+
+    assert list_changes(swim, earlier) == ["description"]
+
+
+def test_history_lists_a_changed_price(swim):
+    earlier = len(list_revisions(swim))
+
+    import_csv(SHEET.format(description="Quiet lanes.", cost="£4"))
+
+    assert list_changes(swim, earlier) == ["price"]
