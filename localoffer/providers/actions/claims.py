@@ -122,6 +122,7 @@ def accept(
     if version not in (None, locked.version):
         raise ActionError("The provider has changed this since you opened it. Check it again.", code="claim_changed")
     provider, _ = Provider.objects.get_or_create(email=locked.email, defaults={"joined_on": dates.today()})
+    _record_agreement(locked, provider)
     if locked.is_new:
         locked.organization = organization or locked.organization
         if locked.organization is None:
@@ -156,6 +157,13 @@ def reject(*, claim: Claim, by: AbstractBaseUser, reason: str) -> None:
         raise ActionError("Enter a reason. We will email it to the provider.", code="reason_required")
     _decide(locked, ClaimState.REFUSED, reason, by)
     emails.send_claim_rejected(locked)
+
+
+def _record_agreement(claim: Claim, provider: Provider) -> None:
+    """A full proposal cannot be sent without agreeing to the terms, so its sender is not asked again."""
+    if claim.details and provider.terms_accepted_on is None:
+        provider.terms_accepted_on = claim.received_on
+        provider.save(update_fields=["terms_accepted_on"])
 
 
 def _merge_text(before: str, new: str) -> str:

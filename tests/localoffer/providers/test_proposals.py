@@ -10,7 +10,7 @@ from django.core import mail
 from django.test import Client
 from django.urls import reverse
 
-from localoffer.models import Claim, OfferSettings, Schedule
+from localoffer.models import Claim, OfferSettings, Provider, Schedule
 from localoffer.providers.actions import claims
 from localoffer.providers.editable_fields.schedules import TIMES
 from localoffer.schedules.occurrences import rule_days
@@ -68,6 +68,15 @@ def test_the_essentials_fit_short_pages_and_reach_whats_on_and_search(
 
     assert "Knot club" in client.get("/local-offer/whats-on/").text
     assert "Knot club" in client.get("/local-offer/search.json?q=knots").text
+
+
+def test_terms_agreed_in_a_proposal_are_not_asked_again(moderator_client: Client) -> None:
+    fill_pages(ABOUT, WHERE, JOINING, TERMS)
+    review = moderator_client.get(reverse("claims:detail", args=[Claim.objects.get().pk]), follow=True)
+
+    answer(review, {"publish": ""})
+
+    assert Provider.objects.get(email=SENDER["email"]).terms_accepted_on == TODAY
 
 
 @pytest.mark.parametrize(
