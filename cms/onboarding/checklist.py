@@ -42,6 +42,8 @@ class Step:
     can_open: bool = True
     # The pages to edit.
     pages: Sequence[PageNode] = ()
+    # The site is doing the rest by itself.
+    is_in_progress: bool = False
 
 
 class ChecklistPanel(Component):

@@ -18,6 +18,7 @@ from localoffer.admin.queues import ACCESS
 from localoffer.coverage.selectors import REPORT_ROWS, STATEMENT_ROWS, CoverageStatus, get_checklist
 from localoffer.feedback.safeguarding import has_safeguarding_mailbox
 from localoffer.models import ReviewSettings, Service
+from localoffer.reviews.first_checks import get_first_checks
 from localoffer.schedules.unsure import count_unsure_listings
 from localoffer.schools.selectors import has_schools
 from localoffer.shared_contacts.selectors import get_missing_contacts
@@ -277,13 +278,28 @@ def _get_statutory_steps(user: User) -> list[Step]:
 
 
 def _get_review_step(user: User) -> Step:
+    label = "Ask providers to check their listings"
+    if not ReviewSettings.objects.filter(is_on=True).exists():
+        return Step(
+            "review_emails",
+            label,
+            "Turn on the review emails once providers can reach this site. Each gets a link to confirm their own details.",
+            reverse("wagtailsettings:edit", args=["localoffer", "reviewsettings"]),
+            is_done=False,
+            can_open=user.has_perm("localoffer.change_reviewsettings"),
+        )
+    checks = get_first_checks(today=dates.today())
+    counts = f"{checks.asked} of {checks.total} asked, {checks.answered} answered"
+    if checks.without_address:
+        counts += f", {len(checks.without_address)} with no email address"
     return Step(
         "review_emails",
-        "Ask providers to check their listings",
-        "Turn on the review emails once providers can reach this site. Each gets a link to confirm their own details.",
-        reverse("wagtailsettings:edit", args=["localoffer", "reviewsettings"]),
-        is_done=ReviewSettings.objects.filter(is_on=True).exists(),
-        can_open=user.has_perm("localoffer.change_reviewsettings"),
+        f"{label} ({counts})" if checks.total else label,
+        f"{checks.outlook} You can launch meanwhile: families see these listings marked as not checked.",
+        reverse("reviews:overview"),
+        is_done=not checks.waiting,
+        can_open=user.has_perm("localoffer.view_reviewrequest"),
+        is_in_progress=True,
     )
 
 

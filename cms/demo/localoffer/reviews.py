@@ -43,6 +43,7 @@ REVIEW_REQUESTS = (
     ("", 2, 6),
     ("", 1, 3),
 )
+ANSWERED_REQUESTS = 5
 
 
 def load(day: date) -> None:
@@ -61,6 +62,7 @@ def load(day: date) -> None:
         request = open_request(party=party, today=opened)
         new_link(request, today=sent)
         ReviewRequest.objects.filter(pk=request.pk).update(mails_sent=mails, last_sent_on=sent, call_reason=reason)
+    _add_answered_requests()
     _flag_listing(day)
     SavedView.objects.create(url_name="service:index", name="Overdue clubs", query="kind=activity&to_do=unconfirmed")
     suspend(
@@ -68,6 +70,22 @@ def load(day: date) -> None:
         reason="The club's insurance has run out, but it is still running. We rang on Monday and are waiting for the new certificate.",
         by=User.objects.get(email="moderator@example.org"),
     )
+
+
+def _add_answered_requests() -> None:
+    """Add the requests that led to the latest confirmations by email link."""
+    for confirmation in Confirmation.objects.filter(way=Way.LINK, service__isnull=False)[:ANSWERED_REQUESTS]:
+        service = Service.objects.get(confirmations=confirmation)
+        sent = confirmation.on - timedelta(days=2)
+        request = ReviewRequest.objects.create(
+            organization=service.organization,
+            service=None if service.organization else service,
+            opened_on=sent,
+            mails_sent=1,
+            last_sent_on=sent,
+            closed_on=confirmation.on,
+        )
+        request.listings.add(service)
 
 
 def _set_sectors() -> None:

@@ -1,8 +1,8 @@
 """Ask providers whether their listings are still accurate: one email for each organisation, two reminders, then a call.
 
-Nothing is sent unless the council has turned this on. Organisations are spread over the sending days, starting with the
-one confirmed longest ago. No email goes out at weekends, on bank holidays or in school holidays, when clubs are
-closed."""
+Nothing is sent unless the council has turned this on. Listings that were never confirmed are asked about within a
+fortnight. The rest are spread over the sending days, starting with the one confirmed longest ago. No email goes out at
+weekends, on bank holidays or in school holidays, when clubs are closed."""
 
 import logging
 from collections.abc import Collection, Iterable, Iterator
@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from math import ceil
 from smtplib import SMTPException
+from time import sleep
 from urllib.parse import urlsplit
 
 from django.conf import settings
@@ -26,7 +27,7 @@ from localoffer.schedules.school_calendar import load_bank_holidays, school_brea
 from search.areas.current import area
 from signpost import mail
 from signpost.background import mail_errors
-from signpost.background.mail import get_delivery_connection
+from signpost.background.mail import describe_missing_server, get_delivery_connection
 from signpost.transactions import batch_transaction
 
 SATURDAY = 5
@@ -52,6 +53,13 @@ class SendingDays:
         """Count the sending days from `first` to `last` inclusive."""
         return sum(self.holds(day) for day in _days(first, last))
 
+    def after(self, day: date, count: int) -> date:
+        """Return the sending day that is `count` sending days after `day`."""
+        while count:
+            day += timedelta(days=1)
+            count -= self.holds(day)
+        return day
+
 
 def sending_days(settings: ReviewSettings) -> SendingDays:
     """Build the calendar from the settings. No school holidays are known after the last stored term."""
@@ -70,6 +78,9 @@ def _days(first: date, last: date) -> Iterator[date]:
 
 MAX_EMAILS = 3  # the first and two reminders
 LOOKAHEAD_DAYS = 60  # listings due within this period are included in the same email
+FORTNIGHT_SENDING_DAYS = 7  # the fewest weekdays in a fortnight, at Christmas
+EMAILS_A_MINUTE = 25  # Microsoft 365 accepts 30 from one mailbox, which the site's other emails share
+MAX_NEW_CALLS = 20  # providers who have never confirmed join the call list only while fewer than this await a call
 
 _log = logging.getLogger(__name__)
 
@@ -92,10 +103,23 @@ class RunSummary:
 
 @dataclass(frozen=True, slots=True)
 class Recipient:
-    """An organisation, or a listing that has none, and the listings to ask about."""
+    """An organisation, or an email address for listings that have none, and the listings to ask about."""
 
     organization: Organization | None
     listings: tuple[Service, ...]
+
+    @property
+    def has_address(self) -> bool:
+        own = self.organization.email if self.organization else ""
+        return bool(own) or any(service.email for service in self.listings)
+
+    @property
+    def has_unconfirmed(self) -> bool:
+        return any(service.checked_on is None for service in self.listings)
+
+    @property
+    def has_confirmed(self) -> bool:
+        return any(service.checked_on for service in self.listings)
 
 
 def send_review_requests(*, today: date) -> RunSummary:
@@ -107,11 +131,14 @@ def send_review_requests(*, today: date) -> RunSummary:
         return run
     review_rules = load_rules()
     _extend_open_requests(review_rules, today)
+    _resume_addressed_requests()
     _remind(run, campaign, today)
     recipients = list(get_due_recipients(review_rules, today))
+    paced = [recipient for recipient in recipients if recipient.has_address or recipient.has_confirmed]
     limit = campaign.most_a_day or get_daily_quota(days, review_rules, today)
-    for recipient in recipients[:limit]:
-        _open_and_send(recipient, run, today)
+    for recipient in paced[:limit]:
+        _send_paced(open_request(party=recipient, today=today), run, today)
+    _fill_call_list(run, campaign, recipients, today)
     return run
 
 
@@ -128,17 +155,19 @@ def close_answered(*, today: date) -> int:
 def get_due_recipients(held: Rules, today: date) -> Iterator[Recipient]:
     """Yield recipients with a due or unconfirmed listing and no open request, least recently confirmed first."""
     open_requests = ReviewRequest.objects.open()
+    without_organization = open_requests.filter(organization=None)
     listings = (
         _get_reviewable_listings(today)
         .exclude(organization__in=open_requests.exclude(organization=None).values("organization"))
-        .exclude(pk__in=open_requests.exclude(service=None).values("service"))
+        .exclude(pk__in=without_organization.values("service"))
+        .exclude(organization=None, review_requests__in=without_organization)
         .select_related("organization")
     )
     soon = _due(held, today + timedelta(days=LOOKAHEAD_DAYS))
     due = set(listings.filter(_due(held, today)).values_list("pk", flat=True))
     grouped: dict[object, list[Service]] = {}
     for service in listings.filter(soon).order_by(F("checked_on").asc(nulls_first=True), "name", "pk"):
-        grouped.setdefault(service.organization_id or service.pk, []).append(service)
+        grouped.setdefault(service.organization_id or service.email.lower() or service.pk, []).append(service)
     for services in grouped.values():
         if any(service.pk in due for service in services):
             yield Recipient(services[0].organization, tuple(services))
@@ -155,13 +184,24 @@ def _due(review_rules: Rules, on: date) -> Q:
 
 
 def get_daily_quota(days: SendingDays, held: Rules, today: date) -> int:
-    """Return how many recipients to email each day, so that all are asked between due and overdue."""
+    """Return how many recipients to email each day.
+
+    That is enough to ask about unconfirmed listings within a fortnight, and about the rest between due and overdue.
+    """
     window = min((held.of(kind).days_to_overdue - held.of(kind).days_to_due for kind in held.by_kind), default=182)
     sending = days.between(today, today + timedelta(days=window))
+    recipients = _count_recipients(today)
+    routine = ceil(recipients / max(1, sending))
+    waiting = sum(party.has_unconfirmed and party.has_address for party in get_due_recipients(held, today))
+    # A share of everyone, because a share of those still waiting would shrink each day.
+    unconfirmed = min(waiting, ceil(recipients / FORTNIGHT_SENDING_DAYS))
+    return max(1, routine, unconfirmed)
+
+
+def _count_recipients(today: date) -> int:
     running = Service.objects.subject_to_review(today)
-    recipients = running.exclude(organization=None).values("organization").distinct().count()
-    recipients += running.filter(organization=None).count()
-    return max(1, ceil(recipients / max(1, sending)))
+    organizations = running.exclude(organization=None).values("organization").distinct().count()
+    return organizations + running.filter(organization=None).count()
 
 
 @batch_transaction()
@@ -258,25 +298,56 @@ def _extend_open_requests(review_rules: Rules, today: date) -> None:
             requests[listing.organization_id].listings.add(listing)
 
 
+def _resume_addressed_requests() -> None:
+    """Take requests off the call list once an editor has added an email address."""
+    for request in ReviewRequest.objects.open().filter(call_reason=CallReason.NO_ADDRESS):
+        if request.addresses:
+            request.call_reason = ""
+            with batch_transaction():
+                request.save(update_fields=["call_reason"])
+
+
 def _remind(run: RunSummary, campaign: ReviewSettings, today: date) -> None:
-    """Send reminders, or move requests to the call list after the last one."""
+    """Retry first emails that failed, then send reminders. Those that pile up over a holiday take several days."""
     cutoff = today - timedelta(days=campaign.days_between)
-    for request in ReviewRequest.objects.awaiting_reply():
-        if request.last_sent_on is None:
-            run.opened += send(request, today=today)  # retry a first email that failed
-        elif request.last_sent_on > cutoff:
-            continue
-        elif request.mails_sent < MAX_EMAILS:
-            run.reminded += send(request, today=today)
-        else:
-            request.call_reason = CallReason.NO_ANSWER
-            request.save(update_fields=["call_reason"])
-            run.to_call += 1
+    due = ReviewRequest.objects.awaiting_reply().filter(mails_sent__lt=MAX_EMAILS).exclude(last_sent_on__gt=cutoff)
+    limit = max(EMAILS_A_MINUTE, ceil(_count_recipients(today) / FORTNIGHT_SENDING_DAYS))
+    for request in due.order_by(F("last_sent_on").asc(nulls_first=True), "pk")[:limit]:
+        _send_paced(request, run, today)
 
 
-def _open_and_send(party: Recipient, run: RunSummary, today: date) -> None:
-    request = open_request(party=party, today=today)
+def _send_paced(request: ReviewRequest, run: RunSummary, today: date) -> None:
+    """Send the request's next email and count it, waiting after each batch so that the mail server refuses none."""
     if request.call_reason:
         run.to_call += 1
+        return
+    if not send(request, today=today):
+        return
+    if request.last_sent_on:
+        run.reminded += 1
     else:
-        run.opened += send(request, today=today)
+        run.opened += 1
+    if (run.opened + run.reminded) % EMAILS_A_MINUTE == 0 and not describe_missing_server():
+        sleep(60)
+
+
+def _fill_call_list(run: RunSummary, campaign: ReviewSettings, recipients: list[Recipient], today: date) -> None:
+    """Add those who ignored the last reminder or have no address.
+
+    Hundreds may have never confirmed. No rule hides their listings, so they can wait until the list has room.
+    """
+    cutoff = today - timedelta(days=campaign.days_between)
+    room = MAX_NEW_CALLS - ReviewRequest.objects.to_call().filter(called_on=None).count()
+    ignored = ReviewRequest.objects.awaiting_reply().filter(mails_sent__gte=MAX_EMAILS, last_sent_on__lte=cutoff)
+    lapsed = set(ignored.filter(listings__checked_on__lt=F("opened_on")))
+    for request in ignored:
+        if room > 0 or request in lapsed:
+            request.call_reason = CallReason.NO_ANSWER
+            with batch_transaction():
+                request.save(update_fields=["call_reason"])
+            run.to_call += 1
+            room -= 1
+    unreachable = [party for party in recipients if not party.has_address and not party.has_confirmed]
+    for party in unreachable[: max(0, room)]:
+        open_request(party=party, today=today)
+        run.to_call += 1

@@ -27,7 +27,8 @@ from localoffer.listings.presenters.listing import present_listing
 from localoffer.models import ReviewRequest, ReviewSettings, Service
 from localoffer.reviews.actions import call
 from localoffer.reviews.actions.confirm import get_last_provider_role
-from localoffer.reviews.actions.request import sending_days
+from localoffer.reviews.actions.request import MAX_NEW_CALLS, sending_days
+from localoffer.reviews.first_checks import get_first_checks
 from localoffer.reviews.selectors import forecast, summarise_freshness
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.schedules.school_calendar import school_calendar
@@ -106,10 +107,14 @@ class ReviewsView(BaseReviewView, TemplateView):
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         today, review_rules, campaign = dates.today(), load_rules(), ReviewSettings.load()
+        first_checks = get_first_checks(today=today)
         return super().get_context_data(
             standing=summarise_freshness(review_rules, today=today),
             forecast=forecast(review_rules, today=today),
             campaign=campaign,
+            first_checks=first_checks,
+            address_links=self._get_address_links(first_checks.without_address),
+            max_new_calls=MAX_NEW_CALLS,
             is_paused=not sending_days(campaign).holds(today),
             asked=ReviewRequest.objects.awaiting_reply().count(),
             to_call=ReviewRequest.objects.to_call().count(),
@@ -117,6 +122,15 @@ class ReviewsView(BaseReviewView, TemplateView):
             calls_url=reverse(self.calls_url_name),
             **kwargs,
         )
+
+    def _get_address_links(self, listings: list[Service]) -> list[tuple[Service, str]]:
+        """Pair each listing with the page that takes its address. After a bounce, only the call page resends."""
+        if not self.request.user.has_perms(["localoffer.change_service", "localoffer.change_reviewrequest"]):
+            return [(listing, "") for listing in listings]
+        bounced = ReviewRequest.objects.bounced().values_list("listings", "pk")
+        urls = {listing.pk: reverse("service:edit", args=[listing.pk]) for listing in listings}
+        urls |= {key: reverse("reviews:call", args=[request]) for key, request in bounced}
+        return [(listing, urls[listing.pk]) for listing in listings]
 
 
 class CallListView(generic.IndexView):

@@ -18,10 +18,12 @@ from governance.exceptions import ActionError
 from governance.models import Appointment, LedgerEntry
 from localoffer.bootstrap import set_up_coverage
 from localoffer.models import CoverageRow, Organization, ReviewSettings, Service
+from localoffer.reviews.actions.request import send_review_requests
 from search.models import UnmetNeed
 from search.query import Hit
 from tests.cms.onboarding.support import assert_opens
 from tests.errors import raises_code
+from tests.localoffer.reviews.support import MONDAY, create_listing
 
 pytestmark = pytest.mark.django_db
 
@@ -142,7 +144,7 @@ def test_waiting_times_are_a_step_until_each_has_been_checked(settings, tmp_path
     assert get_step().is_done
 
 
-def test_asking_providers_is_done_once_review_emails_are_on(settings, tmp_path):
+def test_asking_providers_is_in_progress_until_all_have_been_asked(settings, tmp_path):
     settings.DATA_DIR = tmp_path
     editor = sign_in("Editor")
 
@@ -152,4 +154,15 @@ def test_asking_providers_is_done_once_review_emails_are_on(settings, tmp_path):
     assert not get_step().is_done
     ReviewSettings.load()
     ReviewSettings.objects.update(is_on=True)
-    assert get_step().is_done
+    settings.TODAY = MONDAY
+    create_listing("One", days=None)
+    create_listing("Silent", days=None, organization=None)
+
+    page = editor.get(URL).text
+    assert "In progress" in page
+    assert "The last will be asked on 10 November 2026." in page
+
+    send_review_requests(today=MONDAY)
+    step = get_step()
+    assert step.is_done
+    assert "1 of 2 asked, 0 answered, 1 with no email address" in step.label
