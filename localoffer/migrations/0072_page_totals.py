@@ -6,7 +6,7 @@ from django.db import migrations, models
 class Migration(migrations.Migration):
 
     dependencies = [
-        ('localoffer', '0070_other_names_help'),
+        ('localoffer', '0071_place_sessions_and_topics'),
     ]
 
     operations = [
