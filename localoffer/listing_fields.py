@@ -141,7 +141,7 @@ FIELDS = (
     ListingField("is_place_to_go", None, api=None),
     ListingField("drawing", None, api=None),
     ListingField(
-        "description", "summary", api=STANDARD, columns=("description", "about", "details", "summary", "what we do", "what happens there"),
+        "description", "summary", api=STANDARD, columns=("description", "about", "details", "summary", "what we do", "what they do", "what it does", "what you do", "what happens there"),
         question=Question("about", "Description", "Describe it as you would to a parent on the phone. Short sentences are best."),
     ),
     ListingField(

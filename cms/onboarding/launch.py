@@ -216,7 +216,7 @@ def _get_access_step(user: User) -> Step:
     return Step(
         "access",
         ACCESS.title,
-        f"Venues to check: {waiting}. Families see no suggested facility until you confirm it.",
+        f"Venues and listings to check: {waiting}. Families see no suggestion until you confirm it.",
         reverse(ACCESS.start_url_name if waiting else "check_times:index"),
         is_done=not waiting,
         can_open=user.has_perm(ACCESS.permission),

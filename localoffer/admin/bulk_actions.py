@@ -80,7 +80,7 @@ class ConsentForm(forms.Form):
         max_length=MAX_BASIS_LENGTH,
         help_text="For example, “Each agreed to publication on the directory’s sign-up form”. This is not published.",
     )
-    on = DayField(label="Date of consent", initial=dates.today, widget=AdminDateInput)
+    on = DayField(label="Date of consent", initial=dates.today, may_be_past=True, widget=AdminDateInput)
 
 
 class BulkConfirmForm(ConfirmerForm):

@@ -8,5 +8,6 @@ from localoffer.providers.form_fields import DayField
 
 
 def register_date_field() -> None:
-    """Use `DayField` for every model's dates, in all admin forms."""
-    register_form_field_override(models.DateField, override={"form_class": DayField, "widget": AdminDateInput})
+    """Use `DayField` for every model's dates, in all admin forms. Many record the past, such as a decision's date."""
+    override = {"form_class": DayField, "widget": AdminDateInput, "may_be_past": True}
+    register_form_field_override(models.DateField, override=override)

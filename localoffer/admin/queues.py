@@ -30,6 +30,7 @@ class Queue:
     question_url_name: str
     count: Callable[..., int]
     find_next: Callable[..., Any]
+    plural: str = "listings"
 
     def get_question_url(self, key: Any) -> str:
         return reverse(self.question_url_name, args=[key])
@@ -56,15 +57,16 @@ TIMES = Queue(
     find_next=find_next_session,
 )
 ACCESS = Queue(
-    title="Check access",
+    title="Check access and booking",
     icon="site",
-    noun="venue",
-    summary="access to check. Families see no suggestion until you confirm it.",
+    noun="venue or listing",
+    summary="access or booking to check. Families see no suggestion until you confirm it.",
     permission="localoffer.change_location",
     start_url_name="check_times:start_access",
     question_url_name="check_times:access",
     count=count_waiting_venues,
     find_next=find_next_venue,
+    plural="venues or listings",
 )
 QUEUES = (TIMES, ACCESS)
 
@@ -90,9 +92,9 @@ class QuestionView(WagtailAdminTemplateMixin, TemplateView):
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         return super().get_context_data(waiting=self.queue.count(), skip_url=self.get_next_url(), **kwargs)
 
-    def report_saved(self, message: str, *, key: Any, edit_url: str) -> None:
+    def report_saved(self, message: str, *, key: Any, edit_url: str, noun: str = "listing") -> None:
         buttons = [
             messages.button(self.queue.get_question_url(key), "Change answer"),
-            messages.button(edit_url, f"Edit {self.queue.noun}"),
+            messages.button(edit_url, f"Edit {noun}"),
         ]
         messages.success(self.request, message, buttons=buttons)

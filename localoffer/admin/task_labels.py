@@ -32,7 +32,7 @@ LABELS = {
     "listing:danger": (Group.URGENT, "Identify crisis services", "Check listings"),
     "listing:flagged": (Group.DUE_SOON, "Check reported problems", "Check listings"),
     "listing:times": (Group.DUE_SOON, "Give clubs their dates", "Check times"),
-    "listing:access": (Group.DUE_SOON, "Confirm venues’ facilities", "Check access"),
+    "listing:access": (Group.DUE_SOON, "Confirm access and booking", "Check answers"),
     "listing:links": (Group.HOUSEKEEPING, "Fix links in listings", "Fix links"),
     "listing:hidden": (Group.LATE, "Restore hidden listings", "Check listings"),
     "listing:unconfirmed": (Group.LATE, "Recheck older listings", "Check listings"),

@@ -8,7 +8,7 @@ from django.db.models import Count, Exists, F, Min, OuterRef, Q, QuerySet
 from wagtail.models import PageLogEntry
 
 from localoffer.feedback.actions.respond import CONTACT_RETENTION_DAYS
-from localoffer.imports.access.selectors import match_unchecked_places_to_go
+from localoffer.imports.access.selectors import match_unchecked_joining, match_unchecked_places_to_go
 from localoffer.listings import text_checks
 from localoffer.listings.freshness import load_rules
 from localoffer.listings.link_checker import guides_with_broken_links, listings_with_broken_links
@@ -96,9 +96,9 @@ LISTINGS = (
     ),
     TaskType(
         "access",
-        "Access to check",
-        "in Places to go with access to confirm",
-        lambda today: match_unchecked_places_to_go(),
+        "Access or booking to check",
+        "with access, booking or spaces to confirm",
+        lambda today: match_unchecked_places_to_go() | match_unchecked_joining(),
         url_name="check_times:start_access",
     ),
     TaskType(

@@ -1,6 +1,7 @@
 """Lenient form fields for dates, times, ages and money."""
 
 import re
+from contextlib import suppress
 from datetime import date, time
 from typing import Any
 
@@ -19,7 +20,10 @@ INVALID_PRICE = "Enter the price as a number, such as 4 or 4.50."
 
 
 class DayField(forms.DateField):
-    """A date field that accepts what an import does, such as 28/11/2026 and Saturday 28 November."""
+    """A date field that accepts what an import does, such as 28/11/2026 and Saturday 28 November.
+
+    “8 Jan” is the next 8 January. A field that `may_be_past` asks for the year instead.
+    """
 
     default_error_messages = {
         "invalid": "Enter a date, such as 28/11/2026.",
@@ -27,10 +31,21 @@ class DayField(forms.DateField):
         "wrong_weekday": "The day of the week does not match the date. Check both, and include the year.",
     }
 
+    def __init__(self, *, may_be_past: bool = False, **kwargs: Any) -> None:
+        super().__init__(**kwargs)
+        self.may_be_past = may_be_past
+
+    def prepare_value(self, value: Any) -> Any:
+        """Show the year that was assumed."""
+        if isinstance(value, str) and read_date(value.strip())[1] == Doubt.NO_YEAR:
+            with suppress(forms.ValidationError):
+                return self.to_python(value)
+        return value
+
     def to_python(self, value: Any) -> date | None:
         if not isinstance(value, str) or not value:
             return super().to_python(value)
-        day, doubt = read_date(value.strip())
+        day, doubt = read_date(value.strip(), is_upcoming=not self.may_be_past)
         if doubt:
             code = _DATE_ERRORS.get(doubt, "invalid")
             raise forms.ValidationError(self.error_messages[code], code=code)

@@ -41,6 +41,13 @@ def resolve_dates(
     return days, None if is_confirmed else Doubt.NO_YEAR
 
 
+def add_next_year(written: WrittenDate) -> WrittenDate:
+    """Return the date with the year in which it next comes, counting today."""
+    now = today()
+    has_passed = (written.month, written.day) < (now.month, now.day)
+    return written._replace(year=now.year + has_passed)
+
+
 def list_months(first: int, last: int) -> list[int]:
     """Return a range of months, which may span New Year, in calendar order."""
     length = (last - first) % 12

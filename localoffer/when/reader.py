@@ -6,7 +6,7 @@ from datetime import date, time
 
 from django.utils.text import capfirst
 
-from localoffer.when.dates import resolve_dates
+from localoffer.when.dates import add_next_year, resolve_dates
 from localoffer.when.grammar import find_parts, get_clocks
 from localoffer.when.groups import group_cells, select
 from localoffer.when.hours import list_times
@@ -59,14 +59,20 @@ def parse_days(text: str) -> tuple[str, str] | None:
     return None
 
 
-def read_date(text: str) -> tuple[date | None, Doubt | None]:
-    """Read a field that holds one date, such as “2 Jan 2027” or “Saturday 30 January”. Return it, or else a doubt."""
+def read_date(text: str, *, is_upcoming: bool = False) -> tuple[date | None, Doubt | None]:
+    """Read a field that holds one date, such as “2 Jan 2027” or “Saturday 30 January”. Return it, or else a doubt.
+
+    “8 Jan” is in doubt, unless the date `is_upcoming`.
+    """
     with suppress(ValueError):
         return parse_uk_date(text), None
     parts = find_parts(text[:MAX_LENGTH].removesuffix("."))
     if len(parts) != 1 or parts[0].kind != Kind.DATES or len(parts[0].value) != 1:
         return None, Doubt.UNREAD
-    days, doubt = resolve_dates(parts[0].value)
+    (written,) = parts[0].value
+    if is_upcoming and not written.year and not written.weekday:
+        written = add_next_year(written)
+    days, doubt = resolve_dates([written])
     if doubt:
         return None, doubt
     return days[0], None

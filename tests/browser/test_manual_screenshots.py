@@ -152,7 +152,7 @@ def test_check_times(sign_in: SignIn, save: Save) -> None:
 def test_check_access(sign_in: SignIn, save: Save) -> None:
     editor = sign_in("editor")
     menu(editor, "Settings > Import settings > Check times and access")
-    select(editor, "Check access")
+    select(editor, "Check access and booking")
     while not heading(editor, "Cogwheel Transport Museum").count():
         select(editor, "Skip")
     expect(editor.get_by_text("A quiet room is planned.”")).to_be_visible()

@@ -1,1 +1,1 @@
-"""Check access: a venue’s accessibility on one grid, with suggestions from its listings’ text."""
+"""Check access and booking: a venue’s accessibility and how to join its listings, suggested from their text."""

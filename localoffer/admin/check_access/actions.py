@@ -1,14 +1,21 @@
-"""Save a venue's grid."""
+"""Save a venue's grid, and a listing's booking, spaces and referral."""
+
+from typing import Any
 
 from django.contrib.auth.base_user import AbstractBaseUser
 from django.db import transaction
 
 from localoffer.admin.check_access.forms import AccessForm, Row
+from localoffer.admin.check_access.joining_forms import JoiningForm
+from localoffer.imports.access.joining import AVAILABLE, BOOKING, FULL, REFERRAL, WAITING_LIST
+from localoffer.imports.access.joining_evidence import WAITING_LIST_TEXT
 from localoffer.models import Service
 from localoffer.models.base import Tracked
 from localoffer.models.services.place_topics import build_missing_topic
+from search.lib import dates
 
-_REASON = "Access checked"
+_REASON = "Access and booking checked"
+_HAS_SPACES = {AVAILABLE: True, FULL: False}
 
 
 @transaction.atomic
@@ -29,19 +36,58 @@ def save_access(*, form: AccessForm, by: AbstractBaseUser) -> None:
     for listing in form.possible_places:
         _save_type(listing, form.get_chosen_type(listing), by)
 
+    for joining_form in form.joining_forms:
+        # The history copies the whole listing, whose type may just have changed.
+        joining_form.listing.refresh_from_db()
+        save_joining(form=joining_form, by=by)
+
     if form.venue.access_read != form.evidence.keys:
         form.venue.access_read = form.evidence.keys
         _save(form.venue, by, update_fields=["access_read"])
 
 
+def save_joining(*, form: JoiningForm, by: AbstractBaseUser) -> None:
+    """Write the answers that changed, and remember the sentences so that they are not asked about again."""
+    listing = form.listing
+    changes: dict[str, Any] = {}
+    for row in form.rows:
+        if row.answer != row.question.saved:
+            changes |= _convert_answer(listing, row.question.code, row.answer)
+    read = {row.question.code: row.question.keys for row in form.rows}
+    if read and read != listing.joining_read:
+        changes["joining_read"] = read
+    _save_changes(listing, changes, by)
+
+
 def _save_type(listing: Service, code: str, by: AbstractBaseUser) -> None:
     changes = listing.get_type_changes(code)
+    _save_changes(listing, changes, by)
+    if topic := build_missing_topic(listing):
+        _save(topic, by)
+
+
+def _save_changes(listing: Service, changes: dict[str, Any], by: AbstractBaseUser) -> None:
     for name, value in changes.items():
         setattr(listing, name, value)
     if changes:
         _save(listing, by, update_fields=list(changes))
-    if topic := build_missing_topic(listing):
-        _save(topic, by)
+
+
+def _convert_answer(listing: Service, question: str, answer: tuple[str, ...]) -> dict[str, Any]:
+    """Return the listing's values for an answer."""
+    if question == REFERRAL:
+        return {"referral": list(answer)}
+    choice = next(iter(answer), "")
+    if question == BOOKING:
+        return {"booking": choice}
+
+    values: dict[str, Any] = {"waiting_open": _HAS_SPACES.get(choice)}
+    values["waiting_as_of"] = dates.today() if choice else None
+    if choice not in (FULL, WAITING_LIST):
+        values["waiting_weeks"] = None
+    if listing.wait_time in ("", WAITING_LIST_TEXT):
+        values["wait_time"] = WAITING_LIST_TEXT if choice == WAITING_LIST else ""
+    return values
 
 
 def _save_row(row: Row, answer: str, by: AbstractBaseUser) -> None:

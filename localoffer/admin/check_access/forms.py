@@ -6,6 +6,7 @@ from typing import Any
 from django import forms
 from django.db.models import Q
 
+from localoffer.admin.check_access.joining_forms import build_joining_forms
 from localoffer.imports.access.evidence import Quote, gather_evidence, get_current_places
 from localoffer.imports.diff import field_values
 from localoffer.imports.types import digest
@@ -66,7 +67,9 @@ class AccessForm(forms.Form):
         self.possible_places = self._list_possible_places() if can_change_listings else []
         facts = list(AccessFact.objects.filter(location=venue))
         types = [(listing.pk, listing.type_code) for listing in self.possible_places]
-        self.version = digest([[field_values(fact) for fact in facts], types, self.evidence.keys])
+        self.joining_forms = build_joining_forms(data, self.listings) if can_change_listings else []
+        joining = [form.version for form in self.joining_forms]
+        self.version = digest([[field_values(fact) for fact in facts], types, self.evidence.keys, joining])
 
         self.rows = [self._build_row(term, facts, data) for term in Term.objects.of("access")]
         self.other_texts = [FactTextForm(data, fact) for fact in facts if fact.point_id is None]
@@ -82,7 +85,7 @@ class AccessForm(forms.Form):
 
     def is_valid(self) -> bool:
         texts = [*self.other_texts, *(text for row in self.rows for text in row.texts)]
-        return super().is_valid() and all(text.is_valid() for text in texts)
+        return super().is_valid() and all(form.is_valid() for form in (*texts, *self.joining_forms))
 
     def _list_possible_places(self) -> list[Service]:
         could_be_one = Q(is_place_to_go=True)

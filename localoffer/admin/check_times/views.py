@@ -16,7 +16,7 @@ from wagtail.admin.views.generic import WagtailAdminTemplateMixin
 from wagtail.admin.viewsets.base import ViewSet
 
 from localoffer.admin.bulk_actions import report_change
-from localoffer.admin.check_access.views import AccessView
+from localoffer.admin.check_access.views import show_question
 from localoffer.admin.check_times.actions import save_answer
 from localoffer.admin.check_times.clubs import find_clubs, list_possible_clubs
 from localoffer.admin.check_times.forms import AnswerFormSet
@@ -126,5 +126,5 @@ class CheckTimesViewSet(ViewSet):
             path("listing/<uuid:listing_id>/", for_editors(TIMES.start), name="listing"),
             path("<int:pk>/", for_editors(_QuestionView.as_view()), name="question"),
             path("access/", for_venue_editors(ACCESS.start), name="start_access"),
-            path("access/<uuid:pk>/", for_venue_editors(AccessView.as_view()), name="access"),
+            path("access/<uuid:pk>/", for_venue_editors(show_question), name="access"),
         ]

@@ -25,7 +25,9 @@ class WaitingTimeForm(forms.Form):
         error_messages={"invalid": _NOT_WEEKS, "min_value": _NOT_WEEKS},
     )
     is_full = forms.BooleanField(label="Currently full", required=False)
-    waiting_as_of = DayField(label="Date checked", required=False, widget=forms.DateInput(format="%d/%m/%Y"))
+    waiting_as_of = DayField(
+        label="Date checked", may_be_past=True, required=False, widget=forms.DateInput(format="%d/%m/%Y")
+    )
     is_checked_today = forms.BooleanField(label="Checked today", required=False)
     waiting_meanwhile = forms.CharField(
         label="Support while waiting", required=False, widget=forms.Textarea({"rows": 3})

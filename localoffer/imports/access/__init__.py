@@ -1,1 +1,1 @@
-"""Suggest a venue’s access from its listings’ text. Suggestions are worked out when needed, and are never public."""
+"""Suggest access, booking, spaces and referral from listings’ text. Suggestions are worked out when needed, and private."""

@@ -43,7 +43,7 @@ from signpost.dates import format_date, format_time
 UNVERSIONED_FIELDS = {
     "id", "slug", "status", "is_about_danger", "checked_on", "checked_by", "checked_role", "flagged_on", "hidden_on", "suspended_on",
     "waiting_open", "waiting_weeks", "waiting_as_of", "assured_date", "assurer_email", "source", "source_id", "source_modified_at", "unmapped_terms", "extra",
-    "merged_into_id", "merged_sources",
+    "merged_into_id", "merged_sources", "joining_read",
     # An image may have been deleted since, or removed because consent was withdrawn.
     "photo_id", "photo_alt", "logo_id",
 }  # fmt: skip

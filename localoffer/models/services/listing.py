@@ -440,6 +440,8 @@ class Service(PreDeleteMixin, Tracked, ClusterableModel):
     # Imported categories with no mapping, each with the keys vocabulary and name.
     unmapped_terms = models.JSONField(default=list, blank=True, editable=False)
     extra = models.JSONField("what a source says besides", default=dict, blank=True, editable=False)
+    # Hashes of the sentences about booking, spaces and referral that an editor has answered, by question.
+    joining_read = models.JSONField("booking checked", null=True, blank=True, editable=False)
 
     objects = ServiceQuerySet.as_manager()
     history = History()

@@ -60,7 +60,7 @@ class Column(Field):
             case "integer":
                 field = column.formfield(min_value=self.field.limits[0], max_value=self.field.limits[1], **options)
             case "date":
-                field = DayField(**options)
+                field = DayField(may_be_past=True, **options)
             case "boolean":
                 field = forms.TypedChoiceField(
                     choices=YES_NO, coerce=column.to_python, empty_value=None, widget=forms.RadioSelect, **options

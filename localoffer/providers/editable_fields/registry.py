@@ -21,7 +21,7 @@ PAGES = (
     ("topics", "Topics and needs"),
     ("photo", "Photo"),
     ("for", "Who it is for"),
-    ("asking", "Referrals and waiting times"),
+    ("asking", "Booking, referrals and waiting times"),
     ("where", "Where it is"),
     ("times", "Days and times"),
     ("cost", "What it costs"),

@@ -27,6 +27,7 @@ DETAIL_LABELS = {
     "place-new": "Venue",
     "schedule-new": "Days and times",
     "price-new": "Price",
+    "booking": "Do families need to book?",
     "email": "Email address for families",
     "url": "Website",
     "phone-new": "Phone",

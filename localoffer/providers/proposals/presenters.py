@@ -36,12 +36,12 @@ def summarise_answers(form: ProposeForm, details: DetailsForm) -> list[Section]:
 
     where = describe("place-new", otherwise="Not given")
     where += describe("schedule-new", otherwise="Not given, so it will not appear in What’s on")
-    joining = describe("minimum_age", "maximum_age", "price-new", "email", "phone-new", "url")
+    joining = describe("minimum_age", "maximum_age", "price-new", "booking", "email", "phone-new", "url")
     topics = describe("topic", otherwise="We will choose one") + describe("need", otherwise="All needs")
     sections = [
         Section(steps.ABOUT, "About it and you", "Change these details", _describe_proposal(form)),
         Section(steps.WHERE, steps.WHERE.title, "Change venue or times", where),
-        Section(steps.JOINING, steps.JOINING.title, "Change ages, price or contact", joining),
+        Section(steps.JOINING, steps.JOINING.title, "Change ages, price, booking or contact", joining),
         Section(steps.TOPICS, steps.TOPICS.title, "Change topics or needs", topics),
     ]
     if venue:

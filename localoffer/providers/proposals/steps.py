@@ -49,6 +49,7 @@ _TIMES = Group(
 )
 _AGES = Group("Ages", ("minimum_age", "maximum_age"))
 _PRICE = Group("Price (optional)", ("price-new-amount", "price-new-per"))
+_BOOKING = Group("", ("booking",))
 _CONTACT = Group(
     "How can families contact you?",
     ("email", "phone-new-number", "url"),
@@ -58,7 +59,7 @@ _PHOTO = Group("", ("photo-stored", "photo-file", "photo-alt", "photo-agreed", "
 
 ABOUT = Step("about", "Add a service or activity")  # its inputs are those of `ProposeForm`
 WHERE = Step("where", "Where and when", (_VENUE, _TIMES))
-JOINING = Step("joining", "Ages, price and contact details", (_AGES, _PRICE, _CONTACT))
+JOINING = Step("joining", "Ages, price, booking and contact", (_AGES, _PRICE, _BOOKING, _CONTACT))
 CHECK = Step("check", "Check and send", (Group("", ("terms",)),))
 TOPICS = Step("topics", "Topics and needs", (Group("", ("topic", "need")),))
 ACCESS = Step("access", "Accessibility at your venue", (Group("", ("place-new-access",)),))

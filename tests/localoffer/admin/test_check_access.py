@@ -13,6 +13,7 @@ from localoffer.imports.actions.run import import_services
 from localoffer.imports.sources import rows
 from localoffer.models import AccessFact, CheckedBy, ImportPlan, Location, Service, ServiceAtLocation, Term, Way
 from localoffer.reviews.actions.confirm import Confirmer, confirm_access
+from localoffer.waiting_times.presenters import get_waits
 from search.pipeline.parameters import read_parameters
 from tests.localoffer.support.editors import dashboard_links, form_of, signed_in
 
@@ -237,3 +238,76 @@ def test_checking_access_is_a_launch_step(editor, load):
 
     answer(editor)
     assert get_step().is_done
+
+
+NO_VENUE = {"Venue": "", "Postcode": ""}
+
+
+def joining_url():
+    return reverse("check_times:access", args=[Service.objects.get().pk])
+
+
+def joining():
+    return Service.objects.values_list("booking", "waiting_open", "referral").get()
+
+
+def test_booking_and_waiting_reach_families_only_when_confirmed(editor, client, load, search_index):
+    load({"When": "Mon-Sat 4pm-5pm", "Notes": "Booking essential. Waiting list at present, ask Zebedee."})
+    assert joining() == ("", None, [])
+    assert START in editor.get(reverse("imports:plan", args=[ImportPlan.objects.get().pk])).text
+    assert START in editor.get("/admin/").text
+    assert "“Waiting list at present, ask Zebedee.”" in editor.get(START, follow=True).text
+
+    assert answer(editor, url=joining_url()).url == INDEX
+
+    for url in (Service.objects.get().get_absolute_url(), "/local-offer/whats-on/"):
+        page = client.get(url).text
+        assert "Book first" in page
+        assert "Currently full" in page
+        assert "Zebedee" not in page
+    assert START not in editor.get("/admin/").text
+
+
+def test_clinic_with_no_venue_has_a_waiting_list_but_is_not_full(editor, load):
+    clinic = {"Name": "Speech therapy", "Type": "Service", "Notes": "Waiting list at present", "Referral needed?": "Y"}
+    load(NO_VENUE | clinic)
+    assert editor.get(START).url == joining_url()
+
+    answer(editor, url=joining_url())
+
+    (wait,) = get_waits()
+    assert wait.text == "There is a waiting list."
+    assert wait.referral == "You need a referral from a professional who knows you."
+
+
+def test_listing_is_asked_on_the_screen_of_its_waiting_venue(editor, load):
+    load({"What they do": "There is a hoist. No need to book. No referral needed."})
+    assert count_waiting_venues() == 1
+
+    answer(editor)
+
+    assert (joining(), stored()) == (("turn_up", None, ["self"]), {"hoist": "yes"})
+    assert count_waiting_venues() == 0
+
+
+def test_booking_is_asked_again_only_when_the_words_change(editor, load):
+    load(NO_VENUE | {"Notes": "Booking essential. Fully booked."})
+    answer(editor, {f"joining-{Service.objects.get().pk}-booking": ""}, joining_url())
+
+    load(NO_VENUE | {"Notes": "Bring socks. Booking essential. Fully booked."})
+    assert (joining(), count_waiting_venues()) == (("", False, []), 0)
+
+    for notes in ("Booking essential. No waiting list.", "Booking essential."):
+        load(NO_VENUE | {"Notes": notes})
+        assert "Check the saved answer" in editor.get(START, follow=True).text
+        answer(editor, url=joining_url())
+        assert (joining(), count_waiting_venues()) == (("", False, []), 0)
+
+
+def test_note_on_one_of_several_sessions_is_asked_but_not_selected(editor, load):
+    load({"When": "Mondays 4pm-5pm", "Notes": "Bring socks"}, {"When": "Fridays 6pm-7pm", "Notes": "Waiting list"})
+    assert "only one of its sessions" in editor.get(START, follow=True).text
+
+    answer(editor, url=joining_url())
+
+    assert joining() == ("", None, [])

@@ -7,6 +7,9 @@ from wagtail.admin.widgets import AdminDateInput
 
 from localoffer.models import SchoolTerm
 from localoffer.providers.form_fields import DayField
+from localoffer.when.reader import read_when
+from localoffer.when.types import Doubt
+from tests.errors import raises_code
 from tests.localoffer.support.editors import signed_in
 
 
@@ -25,7 +28,6 @@ def test_date_is_read_as_an_import_reads_it(text):
     [
         ("Friday 30 January", "wrong_weekday"),
         ("Friday 30 January 2027", "wrong_weekday"),
-        ("30 January", "no_year"),
         ("30 February 2027", "invalid"),
         ("9 and 16 January 2027", "invalid"),
     ],
@@ -37,6 +39,20 @@ def test_unclear_date_is_an_error(text, code):
     assert raised.value.code == code
 
 
+@pytest.mark.parametrize(
+    ("text", "day"), [("8 Jan", date(2027, 1, 8)), ("2 Nov", date(2026, 11, 2)), ("1st November", date(2027, 11, 1))]
+)
+def test_date_with_no_year_is_the_next_one_and_is_shown_back_with_its_year(text, day):
+    assert DayField().clean(text) == day
+    assert DayField().prepare_value(text) == day
+
+
+def test_import_and_date_that_may_be_past_still_ask_for_the_year():
+    assert Doubt.NO_YEAR in read_when("8 Jan 10am-12pm").doubts
+    with raises_code(ValidationError, "no_year"):
+        DayField(may_be_past=True).clean("30 October")
+
+
 @pytest.mark.django_db
 def test_admin_forms_use_the_field():
     editor = signed_in("Editor")
@@ -46,4 +62,4 @@ def test_admin_forms_use_the_field():
 
     assert SchoolTerm.objects.get(name="Test").starts_on == date(2027, 1, 4)
     field = editor.get(reverse("service:add")).context["form"].fields["waiting_as_of"]
-    assert (type(field), type(field.widget)) == (DayField, AdminDateInput)
+    assert (type(field), type(field.widget), field.may_be_past) == (DayField, AdminDateInput, True)

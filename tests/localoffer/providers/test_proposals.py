@@ -55,7 +55,7 @@ def test_the_essentials_fit_short_pages_and_reach_whats_on_and_search(
     client: Client, moderator_client: Client, search_index: None, django_capture_on_commit_callbacks: Any
 ) -> None:
     shown = fill_pages(ABOUT)
-    for values in (WHERE, JOINING, TERMS):
+    for values in (WHERE, JOINING | {"listing-booking": "book_first"}, TERMS):
         inputs = [each["name"] for each in select(shown, "input:not([type=hidden], [name=website]), main select")]
         assert set(values) <= set(inputs)
         assert len(inputs) <= 25
@@ -67,6 +67,7 @@ def test_the_essentials_fit_short_pages_and_reach_whats_on_and_search(
         answer(review, {"publish": ""})
 
     assert "Knot club" in client.get("/local-offer/whats-on/").text
+    assert Service.objects.get(name="Knot club").booking == "book_first"
     assert "Knot club" in client.get("/local-offer/search.json?q=knots").text
 
 

@@ -14,7 +14,7 @@ from localoffer.imports.formats.table import cells
 from localoffer.imports.formats.table.access import build_facts, find_own_statements
 from localoffer.imports.formats.table.columns import PLAIN_FIELDS, SESSION
 from localoffer.imports.formats.table.dates import is_short_run
-from localoffer.imports.formats.table.entry import AGES, PLACE, Entry
+from localoffer.imports.formats.table.entry import AGES, NOTES_HEADING, PLACE, Entry
 from localoffer.imports.formats.table.schedules import read_schedules
 from localoffer.imports.formats.table.status import select_by_status
 from localoffer.imports.formats.table.venues import Address
@@ -111,7 +111,17 @@ def _build_service(entries: list[Entry], source: str, status: str) -> TableRow:
         service["languages"] = [{"name": language} for language in languages]
     for entry in reversed(entries):
         service |= entry.rest
+    service |= _join_notes(entries)
     return service
+
+
+def _join_notes(entries: list[Entry]) -> dict[str, str]:
+    """Return the notes of all a listing's rows, since any of them may say that a session is full."""
+    notes: dict[str, list[str]] = {}
+    for entry in entries:
+        for heading in filter(NOTES_HEADING.search, entry.rest):
+            notes.setdefault(heading, []).append(entry.rest[heading])
+    return {heading: "\n".join(dict.fromkeys(texts)) for heading, texts in notes.items()}
 
 
 def _has_only_short_runs(service: TableRow) -> bool:

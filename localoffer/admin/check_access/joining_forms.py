@@ -1,0 +1,80 @@
+"""The questions about booking, spaces and referral."""
+
+from dataclasses import dataclass
+from typing import Any
+
+from django import forms
+
+from localoffer.imports.access.joining import AVAILABLE, BOOKING, FULL, REFERRAL, SPACES, WAITING_LIST
+from localoffer.imports.access.joining_evidence import JoiningQuestion, gather_joining
+from localoffer.imports.types import digest
+from localoffer.models import Booking, Referral, Service
+from localoffer.models.services.listing import ServiceQuerySet
+
+_NOT_KNOWN = ("", "Not known")
+
+
+@dataclass(frozen=True, slots=True)
+class JoiningRow:
+    field: forms.BoundField
+    question: JoiningQuestion
+
+    @property
+    def status(self) -> str:
+        if not self.question.is_asked:
+            return ""
+        if self.question.saved:
+            return "Check the saved answer"
+        return "Suggested" if self.question.suggestion else "Unclear: you decide"
+
+    @property
+    def answer(self) -> tuple[str, ...]:
+        """The editor's answer, once the form is valid."""
+        value = self.field.form.cleaned_data[self.field.name]
+        if isinstance(value, list):
+            return tuple(value)
+        return (value,) if value else ()
+
+
+class JoiningForm(forms.Form):
+    """One listing's questions. Those that its text does not mention are left to the listing's own form."""
+
+    def __init__(self, data: Any, listing: Service, questions: list[JoiningQuestion]) -> None:
+        super().__init__(data, prefix=f"joining-{listing.pk}")
+        self.listing = listing
+        self.rows = [self._add_row(question) for question in questions if question.quotes or question.is_asked]
+        self.version = digest([[row.question.saved, row.question.keys] for row in self.rows])
+
+    def _add_row(self, question: JoiningQuestion) -> JoiningRow:
+        self.fields[question.code] = _build_field(question)
+        return JoiningRow(self[question.code], question)
+
+
+def build_joining_forms(data: Any, listings: ServiceQuerySet) -> list[JoiningForm]:
+    """Return a form for each listing with something to show. Answered ones are included, so that a slip can be undone."""
+    joining = gather_joining(listings)
+    mentioned = listings.filter(pk__in=list(joining)).order_by("name", "pk")
+    built = [JoiningForm(data, listing, joining[listing.pk].questions) for listing in mentioned]
+    return [form for form in built if form.rows]
+
+
+def _build_field(question: JoiningQuestion) -> forms.Field:
+    if question.code == REFERRAL:
+        return forms.MultipleChoiceField(
+            label="Referral",
+            choices=Referral.choices,
+            widget=forms.CheckboxSelectMultiple,
+            initial=list(question.suggestion),
+            required=False,
+        )
+    spaces = [(AVAILABLE, "Spaces available"), (FULL, "Currently full")]
+    if question.is_clinical or question.saved == (WAITING_LIST,):
+        spaces.append((WAITING_LIST, "Waiting list"))
+    choices = {BOOKING: Booking.choices, SPACES: spaces}
+    return forms.ChoiceField(
+        label=question.code.capitalize(),
+        choices=[*choices[question.code], _NOT_KNOWN],
+        widget=forms.RadioSelect,
+        initial=next(iter(question.suggestion), ""),
+        required=False,
+    )
