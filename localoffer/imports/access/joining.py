@@ -38,7 +38,7 @@ _FROM = rf"(?: (?:from|by|via|through) {_WHO})?"
 _A_REFERRAL = rf"(?:{_WHO} )?referrals?{_FROM}"
 # The first that fits a question wins, so a denial comes before the words that it denies.
 _WORDINGS = (
-    (BOOKING, Booking.TURN_UP, rf"no {_A_BOOKING}(?: {_NEEDED})?|{_A_BOOKING} {_NOT_NEEDED}|{_NO_NEED} to {_TO_BOOK}"),
+    (BOOKING, Booking.TURN_UP, rf"no {_A_BOOKING}(?: {_NEEDED})?|{_A_BOOKING} {_NOT_NEEDED}|{_NO_NEED} to {_TO_BOOK}(?: just turn up)?"),
     (BOOKING, Booking.BOOK_FIRST, rf"{_A_BOOKING} (?:{_NEEDED}|only)|(?:must|need to|have to|please) {_TO_BOOK}"),
     (BOOKING, Booking.BOOK_FIRST, r"(?:must be (?:pre ?)?booked|pre ?book)(?: in advance)?|book (?:first|ahead|in advance)"),
     (BOOKING, Booking.TURN_UP, r"just (?:turn up|drop in)|^drop in$"),

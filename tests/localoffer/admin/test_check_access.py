@@ -251,7 +251,7 @@ def joining():
     return Service.objects.values_list("booking", "waiting_open", "referral").get()
 
 
-def test_booking_and_waiting_reach_families_only_when_confirmed(editor, client, load, search_index):
+def test_booking_and_waiting_reach_families_only_when_confirmed(editor, client, load):
     load({"When": "Mon-Sat 4pm-5pm", "Notes": "Booking essential. Waiting list at present, ask Zebedee."})
     assert joining() == ("", None, [])
     assert START in editor.get(reverse("imports:plan", args=[ImportPlan.objects.get().pk])).text

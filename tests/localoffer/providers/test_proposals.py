@@ -10,7 +10,7 @@ from django.core import mail
 from django.test import Client
 from django.urls import reverse
 
-from localoffer.models import Claim, OfferSettings, Provider, Schedule
+from localoffer.models import Claim, OfferSettings, Provider, Schedule, Service
 from localoffer.providers.actions import claims
 from localoffer.providers.editable_fields.schedules import TIMES
 from localoffer.schedules.occurrences import rule_days
