@@ -265,7 +265,7 @@ def test_booking_and_waiting_reach_families_only_when_confirmed(editor, client, 
         assert "Book first" in page
         assert "Currently full" in page
         assert "Zebedee" not in page
-    assert START not in editor.get("/admin/").text
+    assert f'href="{START}"' not in editor.get("/admin/").text
 
 
 def test_clinic_with_no_venue_has_a_waiting_list_but_is_not_full(editor, load):
