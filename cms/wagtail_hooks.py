@@ -44,6 +44,7 @@ from cms.safety_advice.actions import register_log_actions as register_safety_ad
 from cms.site_import.admin import hooks as site_import_hooks
 from cms.site_import.files.selectors import get_pages_replacing
 from cms.starter import admin as starter_admin
+from cms.starter.outlines import find_unfinished_outlines
 from cms.templating.page_links import LINK_RULE, CachedPageLinkHandler
 from cms.translations import admin as translation_admin
 from cms.translations import document_versions, routing
@@ -91,6 +92,7 @@ hooks.register("register_admin_urls", starter_admin.admin_urls)
 hooks.register("after_edit_page", starter_admin.return_after_edit, order=1000)
 hooks.register("register_settings_menu_item", starter_admin.menu_item)
 hooks.register(tasks.TASKS_HOOK, starter_admin.get_tasks)
+hooks.register("find_unfinished_outlines", find_unfinished_outlines)
 hooks.register("register_admin_urls", site_import_hooks.get_admin_urls)
 hooks.register("register_settings_menu_item", site_import_hooks.get_menu_item)
 hooks.register("register_admin_urls", legal_admin.admin_urls)

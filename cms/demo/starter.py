@@ -12,7 +12,7 @@ from wagtail.signal_handlers import disable_reference_index_auto_update
 
 from cms.demo.dates import resolve_text
 from cms.demo.images import illustration
-from cms.starter import actions, local_section
+from cms.starter import actions, local_section, outlines
 from cms.starter.files import StarterFile, read_files
 from cms.starter.local_details import answers
 from cms.starter.selectors import get_progress
@@ -26,6 +26,9 @@ OUTDATED_GUIDE = "blue-badge"
 # The other questions on the form for local details are left for the editor to try.
 LOCAL_DETAILS = {
     "Say how to reach health visitors.": "<p>Call 01632 960997 (invented), Monday to Friday.</p>",
+    "Say what SEND training you offer to staff in nurseries, schools and colleges, and how they get advice from specialists.": (
+        "<p>Our specialist teachers run free courses each term, and each school has one to ask for advice (invented).</p>"
+    ),
     "Say how to reach school nurses.": "<p>Ask your school’s office for its nurse, or call 01632 960417 (invented).</p>",
 }
 # As if from the council's old website, by the slug of the guide.
@@ -49,7 +52,8 @@ def publish_in_bulk(files: list[StarterFile], customise: Callable[[Page], None])
 
 def _publish_drafts() -> None:
     for starter in get_progress().to_read:
-        starter.page.latest_revision.publish()
+        if not outlines.needs_answers(starter):
+            starter.page.latest_revision.publish()
 
 
 def load_guides(today: date) -> None:

@@ -15,7 +15,7 @@ from cms.starter.permissions import can_manage as can_manage_pages
 from cms.starter.selectors import Progress, get_progress
 from localoffer.admin.check_times.clubs import find_clubs
 from localoffer.admin.queues import ACCESS
-from localoffer.coverage.selectors import REPORT_ROWS, STATEMENT_ROWS, CoverageStatus, get_checklist
+from localoffer.coverage.selectors import REPORT_ROWS, STATEMENT_ROWS, CoverageStatus, get_checklist, get_outlines
 from localoffer.feedback.safeguarding import has_safeguarding_mailbox
 from localoffer.models import ReviewSettings, Service
 from localoffer.reviews.first_checks import get_first_checks
@@ -256,7 +256,14 @@ def _get_questions_step(questions: list[Question], starter_step: Step) -> Step:
 def _get_statutory_steps(user: User) -> list[Step]:
     missing = [line.row for line in get_checklist(with_listings=False).of(CoverageStatus.MISSING)]
     # A new site has no annual report until its first year ends.
-    to_write = [row.plain_words for row in missing if row.code not in REPORT_ROWS + STATEMENT_ROWS]
+    to_write = {row.code: row.plain_words for row in missing if row.code not in REPORT_ROWS + STATEMENT_ROWS}
+    hint = f"No guide or listing is tagged with: {_summarise(list(to_write.values()))}."
+    url = reverse("coverage_rows:write_next")
+    outlines = [outline for outline in get_outlines() if to_write.keys() & outline.codes]
+    if outlines and to_write.keys() <= {code for outline in outlines for code in outline.codes}:
+        hint = f"Add your own facts to each outline: {_summarise([outline.title for outline in outlines])}."
+        if can_manage_pages(user):
+            url = outlines[0].admin_url
     return [
         Step(
             "short_breaks",
@@ -269,8 +276,8 @@ def _get_statutory_steps(user: User) -> list[Step]:
         Step(
             "coverage",
             "Publish something for each statutory requirement",
-            f"No guide or listing is tagged with: {_summarise(to_write)}.",
-            reverse("coverage_rows:write_next"),
+            hint,
+            url,
             is_done=not to_write,
             can_open=user.has_perm("localoffer.view_coveragerow"),
         ),

@@ -14,6 +14,7 @@ from cms.starter import builder, documents, local_section, permissions
 from cms.starter.files import LANGUAGE_HELP, StarterFile, read_age_guides
 from cms.starter.local_details.answers import copy_answers
 from cms.starter.local_section import Block
+from cms.starter.outlines import needs_answers
 from cms.starter.selectors import StarterPage, get_progress
 from localoffer.imports.term_mapping import Terms
 from localoffer.models import AgePage
@@ -82,6 +83,8 @@ def publish_untouched(starters: Iterable[StarterPage]) -> None:
         for starter in starters:
             if not starter.is_to_read or starter.is_edited or starter.page.first_published_at or starter.page.locked:
                 continue
+            if needs_answers(starter):
+                continue
             with batch_transaction():
                 if starter.has_update:
                     _save_update(starter, by=None)
@@ -94,6 +97,8 @@ def publish(starter: StarterPage, *, revision_id: str, by: Any) -> None:
     _check_unchanged(starter, revision_id, by)
     if not starter.page.has_unpublished_changes:
         return
+    if needs_answers(starter):
+        raise ValidationError("This page is an outline. Enter its local details before you publish it.", code="outline")
     publish_or_submit(starter.page.specific, by)
 
 

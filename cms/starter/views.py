@@ -12,7 +12,7 @@ from wagtail.admin.auth import user_passes_test
 from wagtail.models import Page
 
 from cms.admin.page_approval import warn_if_no_approver
-from cms.starter import actions, builder, permissions, presenters
+from cms.starter import actions, builder, outlines, permissions, presenters
 from cms.starter.files import KINDS, LANGUAGE_HELP, NOTICE, StarterFile
 from cms.starter.local_details.actions import save_answers
 from cms.starter.local_details.forms import LocalDetailsForm
@@ -122,6 +122,7 @@ def review(request: HttpRequest, pk: int) -> HttpResponse:
         progress,
         starter=starter,
         next_url=next_url,
+        needs_answers=outlines.needs_answers(starter),
         prompts=presenters.get_prompts(starter),
         needs_approval=permissions.needs_approval(starter.page),
         translations=progress.translations if starter.file.key == LANGUAGE_HELP else [],

@@ -182,7 +182,13 @@ def _coverage_lines(today: date) -> Iterator[_KeyedLine]:
     for status, count in _count_coverage(today).items():
         if count and status != CoverageStatus.COVERED:
             url = reverse("coverage_rows:write_next")
-            yield "coverage", count, "requirement", f"marked {status} on the coverage checklist", url
+            yield (
+                "coverage",
+                count,
+                "requirement",
+                f"marked {CoverageStatus(status).label.lower()} on the coverage checklist",
+                url,
+            )
 
 
 def _listing_lines(task_types: Sequence[todo.TaskType], today: date) -> Iterator[_KeyedLine]:

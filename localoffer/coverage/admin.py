@@ -2,16 +2,17 @@
 
 from typing import Any
 
+from django import forms
 from django.urls import URLPattern, path, reverse
 from django.views.generic import TemplateView
 from wagtail.admin.forms import WagtailAdminModelForm
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, ObjectList
-from wagtail.admin.ui.tables import Column
+from wagtail.admin.ui.tables import BooleanColumn, Column
 from wagtail.admin.viewsets.model import ModelViewSet
 from wagtail.admin.widgets.button import HeaderButton
 
 from localoffer.admin_base.views import BaseAdminView
-from localoffer.coverage.selectors import get_checklist
+from localoffer.coverage.selectors import get_checklist, get_outlines
 from localoffer.models import CoverageRow
 
 
@@ -32,17 +33,34 @@ class WriteNextView(BaseAdminView, TemplateView):
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         result = get_checklist()
         may_change = self.permission_policy.user_has_permission(self.request.user, "change")
+        outlines = {code: outline for outline in get_outlines() for code in outline.codes}
         context = {
             "lines": result.lines,
             "counts": result.counts,
-            "to_write": result.to_write,
+            "to_write": [(line, outlines.get(line.row.code)) for line in result.to_write],
             "may_change": may_change,
         }
         return super().get_context_data(**context, **kwargs)
 
 
+class _NeededInput(forms.CheckboxInput):
+    """A tick box for a field that is stored, and may be posted, as a number. Any number above 0 means "needed"."""
+
+    def __init__(self) -> None:
+        super().__init__(check_test=bool)
+
+    def format_value(self, value: Any) -> str:
+        return "1"
+
+    def value_from_datadict(self, data: Any, files: Any, name: str) -> int:
+        return int(data.get(name, "") not in ("", "0"))
+
+
 class RowForm(WagtailAdminModelForm):
     """Edit a requirement. Its code cannot change, because listings and guides refer to it."""
+
+    listings_needed = forms.IntegerField(label="Needs a listing", required=False, widget=_NeededInput)
+    guides_needed = forms.IntegerField(label="Needs a guide", required=False, widget=_NeededInput)
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -61,8 +79,8 @@ class CoverageViewSet(ModelViewSet):
         "code",
         Column("plain_words", label="Summary"),
         Column("get_duty_display", label="Duty", classname="on-wide-screens"),
-        Column("listings_needed", label="Listings"),
-        Column("guides_needed", label="Guides"),
+        BooleanColumn("listings_needed", label="Needs a listing"),
+        BooleanColumn("guides_needed", label="Needs a guide"),
     ]
     search_fields = ["code", "covers", "plain_words"]
     search_backend_name = None

@@ -11,8 +11,8 @@ from typing import Any
 
 from django.db.models import Count, Q, RowRange, TextField, Window
 from django.db.models.functions import Cast, RowNumber
-from django.template.defaultfilters import pluralize
 from django.urls import reverse
+from wagtail import hooks
 
 from localoffer.listings.link_lists import Link, build_links
 from localoffer.models import AnnualReport, CoverageRow, GuidePage, Service, ShortBreaksStatement
@@ -44,10 +44,29 @@ def get_generated_pages(today: date) -> Iterator[tuple[str, str, str]]:
         yield from ((code, str(statement), reverse("localoffer:short-breaks-statement")) for code in STATEMENT_ROWS)
 
 
+@dataclass(frozen=True, slots=True)
+class Outline:
+    """A guide that will count towards its rows once it is published with the council's own facts."""
+
+    title: str
+    codes: tuple[str, ...]
+    admin_url: str
+    page_id: int | None = None
+
+
+def get_outlines() -> list[Outline]:
+    """Return the unfinished outlines. They come through a hook, because the starter pages are in a higher layer."""
+    return [outline for find in hooks.get_hooks("find_unfinished_outlines") for outline in find()]
+
+
 class CoverageStatus(StrEnum):
     COVERED = "covered"
     THIN = "thin"
     MISSING = "missing"
+
+    @property
+    def label(self) -> str:
+        return "Partly covered" if self == CoverageStatus.THIN else self.capitalize()
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,12 +89,13 @@ class RowCoverage:
 
     @property
     def lacks(self) -> str:
-        """The shortfall, such as “2 more listings and 1 more guide”. Empty if the row is covered."""
-        short = (
-            (self.row.listings_needed - self.listing_count, "listing"),
-            (self.row.guides_needed - len(self.guides), "guide"),
-        )
-        return " and ".join(f"{count} more {noun}{pluralize(count)}" for count, noun in short if count > 0)
+        """What the row still needs, such as “a listing and a guide”. Empty if it is covered."""
+        needed = []
+        if self.row.listings_needed and not self.listing_count:
+            needed.append("a listing")
+        if self.row.guides_needed and not self.guides:
+            needed.append("a guide")
+        return " and ".join(needed)
 
 
 @dataclass(frozen=True, slots=True)
@@ -114,8 +134,8 @@ class Checklist:
 
 
 def get_coverage_status(*, listings: int, guides: int, listings_needed: int, guides_needed: int) -> CoverageStatus:
-    """Return COVERED if there are enough listings and guides, MISSING if there are none, and otherwise THIN."""
-    if listings >= listings_needed and guides >= guides_needed:
+    """Return COVERED if there is one of each kind that is needed, MISSING if there is nothing, and otherwise THIN."""
+    if (listings or not listings_needed) and (guides or not guides_needed):
         return CoverageStatus.COVERED
     return CoverageStatus.THIN if listings or guides else CoverageStatus.MISSING
 
@@ -190,7 +210,9 @@ def _get_links_by_row(candidates: Iterable[Any]) -> dict[str, tuple[Link, ...]]:
 def _get_guides_by_row(today: date) -> Mapping[str, Sequence[Link]]:
     """Return guides by row code. Generated pages count as guides."""
     items: dict[str, list[Link]] = defaultdict(list)
-    for guide in GuidePage.objects.in_english().live().public().exclude(statutory=[]).order_by("title", "pk"):
+    unfinished = [outline.page_id for outline in get_outlines() if outline.page_id]
+    guides = GuidePage.objects.in_english().live().public().exclude(statutory=[]).exclude(pk__in=unfinished)
+    for guide in guides.order_by("title", "pk"):
         for code in dict.fromkeys(guide.statutory):
             items[code].append(Link(guide.title, guide.address))
     for code, name, url in get_generated_pages(today):

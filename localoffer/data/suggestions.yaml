@@ -1,4 +1,4 @@
-# Subjects that a listing can be about. Each may imply a topic, a type and a statutory requirement.
+# Subjects that a listing can be about. Each may imply a topic, a type and statutory requirements.
 # Phrases under `text` count anywhere, those under `name` in a name or category, and those under `category` only in a
 # category. Plurals match, and the longest phrase wins. If subjects imply different types, the earlier one wins.
 helpline:
@@ -18,6 +18,9 @@ early years:
   topic: early-years-and-childcare
   category: under 5, under five, babies, toddler
   name: early years, playgroup, childrens centre
+portage:
+  topic: early-years-and-childcare
+  statutory: LO01
   text: portage
 support group:
   topic: parents-carers-and-siblings
@@ -55,6 +58,12 @@ health:
   category: health, healthcare, medical, nhs, therapy, therapies, doctor, hospital
   name: clinic, nurse, nursing, school nurse, school nursing, health visitor, health visiting, dentist, dental, optician,
     pharmacy, gp, hospice, paediatric, podiatry, medical centre, health centre, medical practice, health check
+accessible health care:
+  topic: health-and-therapies
+  kind: service
+  statutory: LO35
+  name: special care dentist, special care dental, special care dentistry, learning disability nurse,
+    learning disability liaison
 camhs:
   topic: mental-health-and-behaviour
   kind: service
@@ -147,7 +156,11 @@ school:
 education:
   topic: schools-and-colleges
   category: education, school, college, schooling
-  name: educational psychology, educational psychologist, specialist teaching, advisory teacher, school admission
+  name: school admission
+specialist teaching:
+  topic: schools-and-colleges
+  statutory: LO12
+  name: educational psychology, educational psychologist, specialist teaching, advisory teacher
 office:
   kind: service
   category: venue, faith, religion
@@ -160,16 +173,21 @@ leisure:
   statutory: LO44
   category: active, activity, activities, social, cultural, culture, creative, leisure, recreation, hobby, hobbies,
     exercise, outdoor, days out, whats on, entertainment, uniformed, youth, play, museum
-  name: club, fc, rfc, sport, fitness, gym, art, music, band, theatre, cinema, film, game, walk, walking, walkers, stroll,
-    running, runners, riding, cooking, cookery, gardening, camp, guides, rainbows, beavers, cubs, cadets, rhyme, climbing,
-    bowls, social group, toddler group, lunch club, quiz, surf, ski, stage school, acting
-  text: youth club, youth group, social club, swim, swimming, football, soccer, rugby, cricket, tennis, badminton, netball,
-    basketball, hockey, golf, athletics, gymnastics, trampoline, trampolining, boccia, archery, judo, karate, taekwondo,
-    martial arts, boxing, yoga, pilates, zumba, tai chi, dance, dancing, ballet, drama, performing arts, choir, singing,
-    orchestra, drumming, craft, pottery, knitting, crochet, sewing, lego, chess, gaming, minecraft, board game, bingo,
-    disco, bowling, skating, sailing, canoe, canoeing, kayaking, rowing, cycling, horse riding, scout, brownies, parkrun,
-    soft play, stay and play, messy play, playscheme, play scheme, forest school, storytime, story time, rhyme time,
-    multi sport, circus
+  name: club, cinema, film, game, walk, walking, walkers, stroll, cooking, cookery, gardening, camp, guides, rainbows,
+    beavers, cubs, cadets, rhyme, social group, toddler group, lunch club, quiz
+  text: youth club, youth group, social club, knitting, crochet, sewing, lego, chess, gaming, minecraft, board game, bingo,
+    disco, bowling, scout, brownies, soft play, stay and play, messy play, playscheme, play scheme, forest school,
+    storytime, story time, rhyme time
+sport and arts:
+  topic: things-to-do
+  kind: activity
+  statutory: LO30 LO44
+  name: fc, rfc, sport, fitness, gym, art, music, band, theatre, running, runners, riding, climbing, bowls, surf, ski,
+    stage school, acting
+  text: swim, swimming, football, soccer, rugby, cricket, tennis, badminton, netball, basketball, hockey, golf, athletics,
+    gymnastics, trampoline, trampolining, boccia, archery, judo, karate, taekwondo, martial arts, boxing, yoga, pilates,
+    zumba, tai chi, dance, dancing, ballet, drama, performing arts, choir, singing, orchestra, drumming, craft, pottery,
+    skating, sailing, canoe, canoeing, kayaking, rowing, cycling, horse riding, parkrun, multi sport, circus
 # These stop a shorter phrase from matching.
 nothing:
   text: sunday school, old school, driving school, school holiday, after school, out of school, school hall, school age,

@@ -76,6 +76,7 @@ class Listing:
     # Fields of `School`, if the listing is from the schools register.
     school: Values | None = None
     # Additions to `values` and `terms`, set by `Batch.compare()` if the import accepts suggestions.
+    # A school's come from its type in the register.
     suggestion: Suggestion = field(default_factory=Suggestion)
     # Values in its row that were not read, as “field: reason”. Set by `ListingReader`.
     warnings: list[str] = field(default_factory=list)

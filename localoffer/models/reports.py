@@ -48,6 +48,7 @@ class CoverageRow(Tracked):
         help_text="The Act or regulation, and the paragraph. Leave blank until you have checked the source.",
     )
     verified_on = models.DateField("date checked against legislation.gov.uk", null=True, blank=True)
+    # Any number above 0 means that one is needed.
     listings_needed = models.PositiveIntegerField("listings needed", default=1)
     guides_needed = models.PositiveIntegerField("guides needed", default=0)
     position = models.PositiveIntegerField("sort order", default=0)

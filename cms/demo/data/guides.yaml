@@ -1,4 +1,8 @@
 # The invented local details of each starter guide.
+accessibility-strategy:
+  services: []
+  reviewed_on: '@today-20'
+  owner: SEND team
 adopted-and-fostered-children:
   services: [straight-answers-free-independent-advice-about-send, early-help-at-family-hubs]
   reviewed_on: '@today-25'
@@ -88,6 +92,10 @@ ehc-plans-and-annual-reviews:
   services: [straight-answers-free-independent-advice-about-send, wrenvoice-someone-to-speak-up-with-you, roundwindow-mediation]
   reviewed_on: '@today-55'
   owner: SEND team
+eligibility-criteria:
+  services: []
+  reviewed_on: '@today-20'
+  owner: SEND team
 emergency-plans-wills-and-trusts:
   services: [ask-for-a-social-care-assessment-for-your-child-or-for-you-as-a-carer, childrens-disability-team]
   reviewed_on: '@today-25'
@@ -108,6 +116,10 @@ home-education:
   services: [straight-answers-free-independent-advice-about-send, education-otherwise-team-eotas, lanternroom-online-tutors]
   reviewed_on: '@today-10'
   owner: Inclusion team
+how-schools-are-funded:
+  services: []
+  reviewed_on: '@today-20'
+  owner: SEND team
 how-to-complain:
   services: [complaints-about-send-services, straight-answers-free-independent-advice-about-send, wrenvoice-someone-to-speak-up-with-you]
   reviewed_on: '@today-70'
@@ -143,6 +155,10 @@ moving-area-with-an-ehc-plan:
 moving-to-secondary-school:
   services: [straight-answers-free-independent-advice-about-send, help-with-travel-to-school]
   reviewed_on: '@today-30'
+  owner: SEND team
+ordinarily-available-provision:
+  services: []
+  reviewed_on: '@today-20'
   owner: SEND team
 parent-carer-forum:
   services: [six-bridges-parent-carer-forum, dads-down-the-shed, the-chai-circle-mothers-in-foleshill, kawa-i-rozmowa-polish-speaking-parents]
@@ -189,6 +205,10 @@ speech-and-language:
   services: [speech-and-language-therapy-for-children, finding-words-stay-and-play]
   reviewed_on: '@today-27'
   owner: Health partnership team
+staff-training-and-expertise:
+  services: []
+  reviewed_on: '@today-20'
+  owner: SEND team
 starting-primary-school:
   services: [straight-answers-free-independent-advice-about-send]
   reviewed_on: '@today-25'

@@ -5,7 +5,7 @@ from typing import Any
 from django.core.management.base import CommandError, CommandParser
 from tqdm import tqdm
 
-from cms.starter import actions
+from cms.starter import actions, outlines
 from cms.starter.files import NOTICE
 from cms.starter.selectors import get_progress
 from localoffer.models import GuideIndexPage
@@ -38,6 +38,8 @@ class Command(QuickStartCommand):
         published = sum(starter.page.live for starter in progress.pages)
         for file in progress.left_out:
             self.stdout.write(f"Left out “{file.fields['title']}”: it was deleted, or you have your own page.")
+        for starter in filter(outlines.needs_answers, progress.to_read):
+            self.stdout.write(f"“{starter.page.draft_title}” is an outline. Enter its local details, then publish it.")
         self.stdout.write(NOTICE)
         self.stdout.write(
             f"Starter pages added: {added}. Now published: {published}. Drafts: {len(progress.pages) - published}."

@@ -48,6 +48,11 @@
 "The council must publish its arrangements for people without the internet. Add your postal address, where families can get a printed copy, the formats and interpreters you offer, and how long they take.": Printed copies and other formats
 "Say who does young carers' assessments in your area, and name any sibling groups.": Young carers and sibling groups
 "Say how families can ask for an interpreter. Translate this page into the languages most used in your area.": Interpreters
+"Say what you have agreed that schools will pay for from their own budgets.": What schools pay for
+"Say how a nursery, school or college asks for top-up funding, who decides, and any bands that you use.": Top-up funding
+"Summarise the support that families can expect in local nurseries, schools and colleges, and name the council teams that visit them.": Support that you can expect
+"Say what SEND training you offer to staff in nurseries, schools and colleges, and how they get advice from specialists.": Training and advice for staff
+"List the council and NHS services that have eligibility criteria, such as social care, short breaks, transport and therapies. Give or link to the criteria for each.": Criteria for each service
 
 # These ask for a check, so there is no answer to publish.
 "Ask a clinician to approve the first aid on this page.": []

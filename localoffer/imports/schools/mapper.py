@@ -11,6 +11,8 @@ from localoffer.imports.types import Listing, PlaceRow, Values
 from localoffer.models import Kind, SchoolBase, SchoolNeed, SchoolPhase, SchoolType
 from localoffer.models.imports import SCHOOLS_SOURCE
 from localoffer.models.locations import format_postcode
+from localoffer.suggestions.statutory import suggest_for_school
+from localoffer.suggestions.types import Suggestion
 from search.areas.directory import convert_grid_reference
 from signpost.phones.numbering_plan import format_national, is_national
 from signpost.tables.headings import heading_key
@@ -49,6 +51,10 @@ def listing(value: Establishment) -> Listing:
     facts = _read_facts(row, ages)
     values = {"name": name, "kind": Kind.SETTING.value} | ages
     result = Listing(id=key, source_id=value["id"], values=values, school=facts)
+    if own_authority := value.get("own_authority"):
+        result.suggestion = Suggestion(
+            statutory=suggest_for_school(facts, is_local=facts["authority"] == own_authority)
+        )
     if "Town" in value and ages:
         values["description"] = _describe(row, facts)
     if "SchoolWebsite" in value:

@@ -24,7 +24,8 @@ PHASE_WORDS = frozenset({"primary", "secondary", "high", "nursery", "college"})
 class Matches:
     """An extract's rows, sorted by what they mean for the directory."""
 
-    # Each has the "id" of its source record, which stays the same when the URN changes.
+    # Each has the "id" of its source record, which stays the same when the URN changes, and the extract's
+    # "own_authority".
     open: list[Establishment] = field(default_factory=list)
     closed: list[SourceRecord] = field(default_factory=list)
     # Rows for a URN that a school no longer has.
@@ -62,7 +63,8 @@ class SchoolMatcher:
             if not record and (urn in former or any(other > urn for other in self._find_same_number(row))):
                 matches.outdated.append(row)
             elif urn not in replaced:
-                matches.open.append(row | {"id": record.source_id if record else str(urn or row["URN"])})
+                source_id = record.source_id if record else str(urn or row["URN"])
+                matches.open.append(row | {"id": source_id, "own_authority": self.extract.own_authority})
         for urn, record in self.records.items():
             if urn in replaced or (urn in hidden and urn not in self.statuses) or record.gone_on:
                 continue

@@ -24,14 +24,16 @@ def create_listing_for(code: str) -> Service:
 
 
 @given(SOME, SOME, SOME, SOME)
-def test_covered_needs_enough_listings_and_guides(listings: int, guides: int, wanted: int, wanted_guides: int) -> None:
+def test_one_of_each_kind_is_enough_whatever_number_is_stored(
+    listings: int, guides: int, wanted: int, wanted_guides: int
+) -> None:
     status = get_coverage_status(listings=listings, guides=guides, listings_needed=wanted, guides_needed=wanted_guides)
 
-    assert (status == CoverageStatus.COVERED) == (listings >= wanted and guides >= wanted_guides)
+    assert (status == CoverageStatus.COVERED) == (listings >= min(wanted, 1) and guides >= min(wanted_guides, 1))
 
 
 def test_some_is_thin_and_none_is_missing() -> None:
-    assert get_coverage_status(listings=1, guides=0, listings_needed=2, guides_needed=0) == CoverageStatus.THIN
+    assert get_coverage_status(listings=1, guides=0, listings_needed=1, guides_needed=1) == CoverageStatus.THIN
     assert get_coverage_status(listings=0, guides=1, listings_needed=2, guides_needed=0) == CoverageStatus.THIN
     assert get_coverage_status(listings=0, guides=0, listings_needed=2, guides_needed=0) == CoverageStatus.MISSING
 
@@ -123,7 +125,7 @@ def test_query_count_is_constant() -> None:
 
 @pytest.mark.usefixtures("directory")
 def test_missing_statutory_rows_come_first() -> None:
-    set_requirement("LO01", listings=2, guides=1)
+    set_requirement("LO01", listings=1, guides=1)
     create_listing_for("LO01")
     CoverageRow.objects.exclude(code__in=["LO01", "LO02", "LO47"]).delete()
     CoverageRow.objects.filter(code="LO47").update(duty=Duty.SHOULD)
@@ -131,5 +133,5 @@ def test_missing_statutory_rows_come_first() -> None:
     rows = get_checklist().to_write
 
     assert [each.row.code for each in rows] == ["LO02", "LO01", "LO47"]
-    assert rows[1].lacks == "1 more listing and 1 more guide"
+    assert [row.lacks for row in rows[:2]] == ["a listing and a guide", "a guide"]
     assert rows[2].row.duty == Duty.SHOULD

@@ -73,11 +73,11 @@ def test_editor_sees_gaps_and_edits_a_requirement(editor: Client) -> None:
     assert "Things to do" in html
     form = {name: getattr(row, name) for name in ("plain_words", "covers", "code", "group", "position", "duty")}
 
-    editor.post(f"/admin/coverage/edit/{row.pk}/", form | {"listings_needed": 7, "guides_needed": 0, "reference": ""})
+    editor.post(f"/admin/coverage/edit/{row.pk}/", form | {"listings_needed": 0, "guides_needed": 7, "reference": ""})
 
     row.refresh_from_db()
-    assert row.listings_needed == 7
-    assert "0 of 7" in editor.get("/admin/coverage/checklist/").content.decode()
+    assert (row.listings_needed, row.guides_needed) == (0, 1)
+    assert get_checklist_line("LO44").lacks == "a guide"
     assert row.history.count() == 2
 
 

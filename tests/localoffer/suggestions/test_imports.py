@@ -22,7 +22,7 @@ from search.lib import dates
 
 pytestmark = pytest.mark.usefixtures("council")
 MESSY = Path(__file__).parents[1] / "data" / "messy_directory"
-SUGGESTED = ("activity", {"things-to-do"}, ["LO44"])
+SUGGESTED = ("activity", {"things-to-do"}, ["LO30", "LO44"])
 EVENING = {"freq": "WEEKLY", "byday": "TU", "opens_at": "18:00", "closes_at": "19:00"}
 BARE: tuple[str, set[str], list[str]] = ("service", set(), [])
 
@@ -77,7 +77,7 @@ def test_suggestions_stay_until_the_source_states_its_own(accept: bool) -> None:
     assert _import(_row(), accept=accept).unchanged == 1
 
     _import(_row("Autism", name="Oaks"), accept=accept)
-    assert _stored() == ("activity", {"things-to-do", "autism"}, ["LO44"])
+    assert _stored() == ("activity", {"things-to-do", "autism"}, ["LO30", "LO44"])
 
     _import(_row(send={"kind": "service", "statutory": ["LO30"]}), accept=accept)
     assert _stored() == ("service", {"things-to-do"}, ["LO30"])

@@ -83,9 +83,17 @@ def test_short_breaks_must_be_breaks_from_caring() -> None:
 def test_only_listings_for_send_count_towards_a_requirement() -> None:
     suggester = Suggester()
 
-    assert suggester.suggest(Evidence("Judo club", "For autistic children")).statutory == ("LO44",)
+    assert suggester.suggest(Evidence("Judo club", "For autistic children")).statutory == ("LO30", "LO44")
+    assert suggester.suggest(Evidence("Gaming club", "For autistic teenagers")).statutory == ("LO41", "LO44")
     for description in ("Disabled parking", "Send us a message", "Not suitable for children with additional needs"):
         assert suggester.suggest(Evidence("Judo club", description)).statutory == ()
+
+
+def test_a_service_that_is_only_for_send_need_not_say_so() -> None:
+    assert Suggester().suggest(Evidence("Portage", "Home visits for under 5s")).statutory == ("LO01",)
+    assert Suggester().suggest(Evidence("Educational Psychology Service", "We work in schools")).statutory == ("LO12",)
+    assert Suggester().suggest(Evidence("Oak School", "A special school", "setting")).statutory == ("LO11",)
+    assert Suggester().suggest(Evidence("Elm School", "Has links with a special school", "setting")).statutory == ()
 
 
 def test_nothing_replaces_what_is_stated() -> None:

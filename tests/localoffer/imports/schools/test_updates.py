@@ -225,3 +225,15 @@ def test_hidden_schools_are_named_and_neither_added_nor_closed():
     assert "left out: 3 to 4." in plan.trouble
     assert "not in the file" not in plan.trouble
     assert not SchoolImport.objects.get(plan=plan).is_complete
+
+
+def test_a_school_counts_towards_the_requirements_for_its_type_and_area():
+    next_door = WITH_BASE | {"LA (code)": "333", "DistrictAdministrative (code)": ""}
+    special_next_door = next_door | {"URN": "900200", "TypeOfEstablishment (code)": "07"}
+
+    apply(plan=preview(as_csv(PRIMARY, ACADEMY, next_door, special_next_door), ["331", "333"]), by=None)
+
+    assert listing_of(PRIMARY).statutory == ["LO02", "LO10"]
+    assert listing_of(ACADEMY).statutory == ["LO03", "LO11"]
+    assert listing_of(next_door).statutory == []
+    assert listing_of(special_next_door).statutory == ["LO09"]
