@@ -116,7 +116,7 @@ class SavedSource(Source):
         for name in names[: limits.MAX_SITEMAPS]:
             sitemap = read_sitemap(self._peek(name, limits.MAX_SITEMAP_BYTES))
             if sitemap and not sitemap.is_index:
-                self._sitemap_dates |= sitemap.dates
+                self._sitemap_dates |= {addresses.get_key(url): day for url, day in sitemap.dates.items()}
                 yield from sitemap.urls
 
     def _find_redirects(self) -> dict[str, str]:

@@ -8,7 +8,6 @@ from datetime import date
 
 from cms.site_import.extraction import decode_html
 from cms.site_import.extraction.dates import read_timestamp
-from cms.site_import.sources.addresses import get_key
 from signpost.inputs import limits
 
 _ROOT = re.compile(r"<(\w+:|)(urlset|sitemapindex)[\s>/]")
@@ -23,7 +22,7 @@ class Sitemap:
 
     urls: list[str]
     is_index: bool
-    # The lastmod of each page that has one, by its URL's key.
+    # The lastmod of each page that has one, by its entry in `urls`.
     dates: dict[str, date] = field(default_factory=dict)
 
 
@@ -48,7 +47,7 @@ def read_sitemap(content: bytes) -> Sitemap | None:
         urls = _read_values(entry, f"{prefix}loc")
         stamps = _read_values(entry, f"{prefix}lastmod")
         if len(urls) == 1 and stamps and (day := read_timestamp(stamps[0])):
-            dates[get_key(urls[0])] = day
+            dates[urls[0]] = day
     return Sitemap(_read_values(text, f"{prefix}loc"), is_index=name == "sitemapindex", dates=dates)
 
 

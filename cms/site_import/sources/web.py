@@ -123,11 +123,12 @@ class WebSource(Source):
 
     def _list_urls(self, sitemap: Sitemap, visited: set[str]) -> Iterator[str | Failure]:
         """Yield the page URLs in a sitemap, or in each sitemap of an index."""
-        self._sitemap_dates |= sitemap.dates
         for location in sitemap.urls:
             url = addresses.resolve_url(self._url, location)
             if not url or url in visited:
                 continue
+            if location in sitemap.dates:
+                self._sitemap_dates[addresses.get_key(url)] = sitemap.dates[location]
             if not sitemap.is_index:
                 yield url
                 continue

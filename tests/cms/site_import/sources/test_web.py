@@ -163,3 +163,13 @@ def test_text_is_never_opened_as_a_folder(tmp_path):
         open_source(str(tmp_path))
 
     assert error.value.code == "invalid_url"
+
+
+def test_a_live_sitemap_gives_a_page_its_date(server):
+    dated = "<url><loc>/send/</loc><lastmod>2021-05-03T09:00:00Z</lastmod></url>"
+    server.bodies = {"/sitemap.xml": f"<urlset>{dated}</urlset>".encode(), "/send/": make_page("SEND")}
+    source = open_source(f"{server.address}/send/")
+
+    [page] = source.iter_pages()
+
+    assert str(source.get_sitemap_date([page.url])) == "2021-05-03"
