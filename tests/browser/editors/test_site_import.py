@@ -38,8 +38,7 @@ def test_import_a_zip_of_saved_pages(committed, desktop, tmp_path):
         check_and_press("Correct content area", "link")
         check_and_press("Apply to all pages")
         check_and_press("Return to list", "link")
-        for checkbox in page.locator("[name=pages]").all():
-            checkbox.check()
+        page.get_by_role("checkbox", name="Tick all").check()
         follow(page.get_by_role("button", name="Keep ticked pages"))
 
         follow(page.get_by_role("row").filter(has_text="/send/transport.html").get_by_role("link"))
