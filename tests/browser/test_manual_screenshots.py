@@ -16,7 +16,7 @@ from wagtail.documents.models import Document
 
 from cms.models import HomePage
 from tests.browser.first_year.steps import control, fill, menu, select
-from tests.browser.support.navigation import follow, visit
+from tests.browser.support.navigation import find_task, follow, visit
 from tests.browser.support.screenshots import SHOTS
 
 Save = Callable[[str, Image.Image], None]
@@ -286,5 +286,5 @@ def prepare_decision(clerk: Page) -> None:
 
 def open_task(page: Page) -> None:
     visit(page, "/admin/")
-    task = page.get_by_role("listitem").filter(has_text=STRATEGY)
+    task = find_task(page, STRATEGY)
     follow(task.locator("a[href*='/meetings/new/'], a[href$='/confirm/']"))

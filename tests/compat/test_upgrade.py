@@ -13,12 +13,12 @@ from django.db import connection
 from django.forms import BaseForm
 from django.test import Client, override_settings
 from django.urls import get_resolver, resolve
-from wagtail.models import Page, PageLogEntry
+from wagtail.models import Page, PageLogEntry, Workflow
 
 from cms.models import SiteSettings
 from cms.safety_advice.actions import CHECK_REQUESTED_ACTION
 from cms.starter.selectors import get_progress
-from governance.models import ReportingLink
+from governance.models import Passage, ReportingLink
 from localoffer.models import AgePage, CostOption, CoverageRow, GuidePage, Service, Term
 from search.areas import current
 from search.lib import data_files
@@ -66,6 +66,7 @@ MOVED_FACTS = {
     for table in ("localoffer_service", "localoffer_historicalservice")
     for column in ("fees", "is_place_to_go")
 }
+RENAMED_WORKFLOWS = {("wagtailcore_workflow", "name")}  # checked below
 RENAMED_TERMS = ("step_free", "bus_near")  # checked below
 RENAMED_FACILITIES = ("low_sensory_times", "secure_site")  # checked below
 DRAFT_SYNONYMS = "search_synonymgroup"  # checked below
@@ -112,7 +113,7 @@ NEEDS_A_PROVIDER = "/account/sso/"  # tested with single sign-on
 
 
 def columns_by_table(release):
-    converted = FROM_SETTINGS | CHILD_COUNTS | REINDEXED
+    converted = FROM_SETTINGS | CHILD_COUNTS | REINDEXED | RENAMED_WORKFLOWS
     if release == 1:
         converted |= CONVERTED_COLUMNS
     if release < 4:
@@ -228,6 +229,14 @@ def test_every_row_is_unchanged(upgraded, release):
 
     assert {table: found for table, found in lost.items() if found} == {}
     assert upgraded["governance_pin"][1].total() == {1: 3, 2: 5, 3: 8, 4: 9, 5: 10, 6: 11}[release]
+
+
+def test_each_approval_round_still_finds_its_workflow(upgraded):
+    names = {f"Draft {passage.edition_id}, submission {passage.number}" for passage in Passage.objects.all()}
+    stored = set(Workflow.objects.filter(name__regex=r"^\w+ \d+, ").values_list("name", flat=True))
+
+    assert stored
+    assert stored <= names
 
 
 def test_cost_details_stay_or_become_a_price_in_the_same_words(upgraded, cost_details):

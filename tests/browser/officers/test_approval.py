@@ -17,7 +17,7 @@ from governance.states import EditionState
 from tests.browser.conftest import SIZES
 from tests.browser.support import checks
 from tests.browser.support.keyboard import press, type_into
-from tests.browser.support.navigation import follow
+from tests.browser.support.navigation import find_task, follow
 from tests.factories.governance import member
 
 BOARD = "SEND and AP Partnership Board"
@@ -107,9 +107,7 @@ def submit(lead: Page) -> None:
 def add_to_agenda(clerk: Page) -> None:
     """Schedule a meeting that has just started, from the clerk's task list."""
     clerk.goto("/admin/")
-    press(
-        clerk.get_by_role("listitem").filter(has_text="Strategy for the browser").locator("a[href*='/meetings/new/']")
-    )
+    press(find_task(clerk, "Strategy for the browser").locator("a[href*='/meetings/new/']"))
     clerk.locator("#id_day").fill(f"{timezone.localdate():%Y-%m-%d}")
     clerk.get_by_label("Start time").fill("00:00")
     press(clerk.get_by_role("button", name="Schedule meeting"))

@@ -25,7 +25,7 @@ from governance.documents import implications
 from governance.models import Decision, Document, Edition
 from governance.states import EditionState
 from tests.browser.support import checks
-from tests.browser.support.navigation import follow
+from tests.browser.support.navigation import find_task, follow
 from tests.factories.governance import clock
 
 TITLE = "Every child belongs"
@@ -143,7 +143,7 @@ def submit(journey: Journey, lead: Page) -> None:
 
 
 def schedule_meeting(journey: Journey, clerk: Page) -> str:
-    task = clerk.get_by_role("listitem").filter(has_text=TITLE)
+    task = find_task(clerk, TITLE, journey.click)
     journey.follow(task.locator("a[href*='/meetings/new/']"))
     journey.fill(clerk.locator("#id_day"), (timezone.localdate() + NOTICE).isoformat())
     journey.fill(clerk.get_by_label("Start time"), "09:15")
@@ -180,7 +180,7 @@ def record_decision(journey: Journey, clerk: Page, meeting: str) -> None:
 
 
 def confirm_decision(journey: Journey, chair: Page) -> None:
-    task = chair.get_by_role("listitem").filter(has_text=TITLE)
+    task = find_task(chair, TITLE, journey.click)
     journey.follow(task.locator("a[href$='/confirm/']"))
     expect(chair.get_by_text(RECOMMENDATION)).to_be_visible()
     checks.assert_accessible_after_animation(chair)
