@@ -331,13 +331,13 @@ def test_dashboard_tasks_link_to_filtered_lists(editor: Client, sunbeams: Servic
 
     assert list(lines) == [
         "1 listing overdue for a check",
+        "1 guide overdue for review",
         "1 listing never confirmed",
         "1 listing with imported categories that are not mapped",
         "1 listing with no topic (found only by searching)",
         "1 listing removed from the source: check if still running",
-        "1 guide overdue for review",
     ]
-    expected = [other.name, sunbeams.name, sunbeams.name, sunbeams.name, other.name, "A guide 1"]
+    expected = [other.name, "A guide 1", sunbeams.name, sunbeams.name, sunbeams.name, other.name]
     for url, name in zip(lines.values(), expected, strict=True):
         rows = BeautifulSoup(editor.get(url).content, "html.parser").select("table.listing tbody tr")
         assert [name in row.text for row in rows] == [True], url
