@@ -6,7 +6,7 @@ from django.urls import reverse
 
 from cms.legal.selectors import get_legal_page_statuses
 from cms.links.reachability import find_unreachable_pages
-from cms.models import SiteSettings, User
+from cms.models import SiteImport, SiteSettings, User
 from cms.models.approval import get_editors
 from cms.onboarding.checklist import Step, get_council_step, get_urgent_steps
 from cms.onboarding.questions import Question
@@ -40,6 +40,7 @@ def get_launch_steps(request: Any, questions: list[Question]) -> list[Step]:
         *get_urgent_steps(user),
         _get_contacts_step(user, SiteSettings.for_request(request)),
         starter_step,
+        _get_old_website_step(user),
         _get_local_details_step(user, progress),
         _get_unreachable_step(request),
         *_get_legal_steps(user),
@@ -107,6 +108,18 @@ def _get_starter_step(user: User, progress: Progress) -> Step:
         " ".join(["Ready-made guides and topic pages.", *outstanding]),
         reverse("starter:index"),
         is_done=not outstanding,
+        can_open=can_manage_pages(user),
+    )
+
+
+def _get_old_website_step(user: User) -> Step:
+    return Step(
+        "old_website",
+        "Move your old website",
+        "Add the starter pages first, so that each old page can join the guide on its subject. "
+        "Skip this if you have no old website.",
+        reverse("site_import:index"),
+        is_done=SiteImport.objects.filter(status=SiteImport.Status.DONE).exists(),
         can_open=can_manage_pages(user),
     )
 

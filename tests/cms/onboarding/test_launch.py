@@ -57,6 +57,13 @@ def test_every_link_opens_for_its_reader(role, own, others, settings, tmp_path):
     assert not UnmetNeed.objects.exists()
 
 
+def test_the_old_website_is_moved_before_local_details_are_typed(settings, tmp_path):
+    settings.DATA_DIR = tmp_path
+    codes = [step.code for step in sign_in("Editor").get(URL).context["steps"]]
+
+    assert codes.index("starter_pages") < codes.index("old_website") < codes.index("local_details")
+
+
 def test_dashboard_runs_no_search_and_links_to_the_checklist_until_it_is_finished():
     editor = sign_in("Editor")
     link = f'href="{URL}"'
