@@ -5,7 +5,7 @@ from itertools import groupby, pairwise, takewhile
 
 from localoffer.when.grammar import find_parts, get_values
 from localoffer.when.remarks import is_harmless_remark
-from localoffer.when.types import DAY_KINDS, Doubt, Kind, Part, Repeat
+from localoffer.when.types import DAY_CODES, DAY_KINDS, Doubt, Kind, Part, Repeat
 from localoffer.when.words import BY_APPOINTMENT
 
 Group = list[Part]
@@ -68,7 +68,7 @@ def _group_cell(text: str, doubts: list[Doubt]) -> list[Group]:
             parts[at] = part._replace(kind=Kind.PERIOD, value=(None, part.value[-1]))
     if _may_limit_something_else(parts):
         doubts.append(Doubt.WHICH_SESSION)
-    groups = _split(parts)
+    groups = _split(_spell_out_daily(parts))
     if len(groups) > 1:
         _share_limits(groups, doubts)
         _share_days(groups, doubts)
@@ -119,11 +119,23 @@ def _join_prose(text: str, doubts: list[Doubt]) -> Iterator[Part]:
             doubts.append(Doubt.UNREAD)
         # The day in “Saturdays 10-12, book for Thursday” is no part of the guess.
         if is_about_time and not (has_hours and select(prose, Kind.REMARK)):
+            if has_hours:
+                yield from _find_name(prose, text)
             yield from (part for part in prose if part.kind not in _PROSE)
         else:
             is_place = prose[0].text in ("at", "@")
             kind = Kind.LABEL if is_place or select(prose, Kind.REMARK, Kind.LABEL) else Kind.WORD
             yield Part(kind, None, text[prose[0].start : prose[-1].end], prose[0].start, prose[-1].end)
+
+
+def _find_name(prose: Group, text: str) -> Iterator[Part]:
+    """Yield the words that introduce a later session's own days and hours, as in “quiet hour Saturdays 9-10am”."""
+    days = select(prose, *_DAYS_OR_DATES)
+    hours = select(prose, Kind.HOURS)
+    if days and hours:
+        start = prose[0].start
+        end = min(days[0].start, hours[0].start)
+        yield Part(Kind.WORD, None, text[start:end].strip(" :-–"), start, end)
 
 
 def _split(parts: Group) -> list[Group]:
@@ -149,6 +161,22 @@ def _find_end(group: Group) -> int:
         if separators := select(group[last:], kind):
             return group.index(separators[-1])
     return len(group)
+
+
+def _spell_out_daily(parts: Group) -> Group:
+    """Give “daily” its days, so that it does not take Friday from “daily 9-5; Fridays 6-8pm”."""
+    if len(select(parts, Kind.HOURS)) < 2 or not get_weekdays(parts) or select(parts, Kind.DATES, Kind.PERIOD):
+        return parts
+    spelled = []
+    for _, run in groupby(parts, lambda part: part.kind in _PUNCTUATION):
+        phrase = list(run)
+        lacks_days = select(phrase, Kind.HOURS) and not get_weekdays(phrase)
+        for part in phrase:
+            if lacks_days and part.kind == Kind.REPEAT and part.value == Repeat("day"):
+                spelled.append(part._replace(kind=Kind.DAYS, value=DAY_CODES))
+            else:
+                spelled.append(part)
+    return spelled
 
 
 def _share_limits(groups: list[Group], doubts: list[Doubt]) -> None:

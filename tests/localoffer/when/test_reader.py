@@ -204,3 +204,11 @@ def test_no_words_give_a_session_that_ends_before_it_starts(cells):
 
     for session in reading.sessions:
         assert not reading.is_sure or session.get("valid_from", "") <= session.get("valid_to", "9999")
+
+
+@pytest.mark.parametrize("opening", ["Every day 9am-6pm;", "Open daily 9am-6pm.", "Mon-Sun 9am-6pm,"])
+def test_a_named_session_after_opening_hours_keeps_its_name_and_its_own_day(opening):
+    hours, session = read_when(f"{opening} SEND night Fridays 6-8pm").sessions
+
+    assert (hours["byday"], hours["opens_at"], hours.get("description")) == ("MO,TU,WE,TH,FR,SA,SU", "09:00", None)
+    assert (session["byday"], session["opens_at"], session["description"]) == ("FR", "18:00", "SEND night")
