@@ -11,7 +11,8 @@ from localoffer.imports.types import digest
 from localoffer.models import Booking, Referral, Service
 from localoffer.models.services.listing import ServiceQuerySet
 
-_NOT_KNOWN = ("", "Not known")
+_NOT_KNOWN = "not_known"
+_NOT_KNOWN_CHOICE = (_NOT_KNOWN, "Not known")
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,9 +32,8 @@ class JoiningRow:
     def answer(self) -> tuple[str, ...]:
         """The editor's answer, once the form is valid."""
         value = self.field.form.cleaned_data[self.field.name]
-        if isinstance(value, list):
-            return tuple(value)
-        return (value,) if value else ()
+        chosen = value if isinstance(value, list) else [value]
+        return tuple(code for code in chosen if code not in ("", _NOT_KNOWN))
 
 
 class JoiningForm(forms.Form):
@@ -59,22 +59,28 @@ def build_joining_forms(data: Any, listings: ServiceQuerySet) -> list[JoiningFor
 
 
 def _build_field(question: JoiningQuestion) -> forms.Field:
+    """An unclear question must be answered, or one click would drop a fact that the source gives."""
+    is_unclear = question.is_asked and not question.suggestion and not question.saved
+    initial = list(question.suggestion)
+    options: dict[str, Any] = {
+        "label": question.code.capitalize(),
+        "required": is_unclear,
+        "error_messages": {"required": "Choose an answer, or “Not known”."},
+    }
     if question.code == REFERRAL:
+        referrers = [*Referral.choices, _NOT_KNOWN_CHOICE] if is_unclear else Referral.choices
         return forms.MultipleChoiceField(
-            label="Referral",
-            choices=Referral.choices,
-            widget=forms.CheckboxSelectMultiple,
-            initial=list(question.suggestion),
-            required=False,
+            choices=referrers, widget=forms.CheckboxSelectMultiple, initial=initial, **options
         )
+    if not initial and not is_unclear:
+        initial = [_NOT_KNOWN]
     spaces = [(AVAILABLE, "Spaces available"), (FULL, "Currently full")]
     if question.is_clinical or question.saved == (WAITING_LIST,):
         spaces.append((WAITING_LIST, "Waiting list"))
     choices = {BOOKING: Booking.choices, SPACES: spaces}
     return forms.ChoiceField(
-        label=question.code.capitalize(),
-        choices=[*choices[question.code], _NOT_KNOWN],
+        choices=[*choices[question.code], _NOT_KNOWN_CHOICE],
         widget=forms.RadioSelect,
-        initial=next(iter(question.suggestion), ""),
-        required=False,
+        initial=next(iter(initial), None),
+        **options,
     )

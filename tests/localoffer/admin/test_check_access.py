@@ -268,6 +268,18 @@ def test_booking_and_waiting_reach_families_only_when_confirmed(editor, client, 
     assert f'href="{START}"' not in editor.get("/admin/").text
 
 
+@pytest.mark.parametrize(
+    ("notes", "question"), [("Booking essential on Fridays", "booking"), ("Referral needed if under 5", "referral")]
+)
+def test_an_unclear_note_needs_an_answer(editor, load, notes, question):
+    load(NO_VENUE | {"Notes": notes})
+
+    assert "Choose an answer" in answer(editor, url=joining_url()).text
+    answer(editor, {f"joining-{Service.objects.get().pk}-{question}": "not_known"}, joining_url())
+
+    assert (joining(), count_waiting_venues()) == (("", None, []), 0)
+
+
 def test_clinic_with_no_venue_has_a_waiting_list_but_is_not_full(editor, load):
     clinic = {"Name": "Speech therapy", "Type": "Service", "Notes": "Waiting list at present", "Referral needed?": "Y"}
     load(NO_VENUE | clinic)
