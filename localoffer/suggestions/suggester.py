@@ -74,7 +74,8 @@ class Suggester:
         if is_place and kind not in PLACE_KINDS:
             kind = Kind.SERVICE.value
         topics = self._choose_topics(evidence, clues, kind)
-        if is_place and not topics and THINGS_TO_DO in self._current_codes:
+        # A place's words suggest its theme, such as travel for a transport museum, and not its topic.
+        if is_place and not clues.source_topics and THINGS_TO_DO in self._current_codes:
             topics = [self._current_codes[THINGS_TO_DO]]
         statutory = []
         if not evidence.statutory:

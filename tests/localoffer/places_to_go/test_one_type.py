@@ -158,7 +158,7 @@ def test_check_times_stores_that_a_parks_times_are_opening_hours(editor):
 
 
 def test_an_imported_place_has_a_topic_and_may_be_suggested_as_indoors():
-    indoors = ["Clock Museum", "Central Library", "Colliery Pool"]
+    indoors = ["Transport Museum", "Central Library", "Colliery Pool"]
     others = ["Abbey Park", "Sunny Lido", "Open Air Museum", "Outdoor Pool", "Zebedee Club"]
     import_sheet("".join(f"{name},Place to go,,CV{number} 1AA\n" for number, name in enumerate(indoors + others, 1)))
 
