@@ -14,7 +14,7 @@ from cms.models import OldPage, SiteImport, StandardPage
 from cms.site_import import redirects
 from cms.site_import.extraction import Content, extract_content
 from cms.site_import.old_urls import format_url, walk_tree
-from localoffer.models import GuidePage
+from localoffer.models import GuidePage, GuideTerm
 
 PAGE_TYPES: dict[str, type[Page]] = {OldPage.Choice.PAGE: StandardPage, OldPage.Choice.GUIDE: GuidePage}
 # The command has no task in the queue, so only its progress shows that it is running.
@@ -35,6 +35,11 @@ def get_guides(old_page: OldPage) -> QuerySet[Page]:
     """Return the guides that an old page can be added to, including drafts."""
     guides = Page.objects.type(GuidePage).filter(locale__language_code=settings.LANGUAGE_CODE, alias_of=None)
     return cast("QuerySet[Page]", guides.exclude(pk=old_page.page_id).order_by("draft_title"))
+
+
+def get_guides_on_topic(old_page: OldPage) -> QuerySet[Page]:
+    tagged = GuideTerm.objects.filter(term=old_page.topic_id).values("page")
+    return get_guides(old_page).filter(pk__in=tagged)
 
 
 def get_failures(site_import: SiteImport) -> list[OldPage]:

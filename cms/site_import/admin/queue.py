@@ -99,6 +99,8 @@ class QueueView(PageScreen):
             guide = selectors.get_guides(self.old_page).filter(pk=form.initial["guide"]).first()
         if guide:
             context["guide"] = guide.specific.get_latest_revision_as_object()
+        elif self.old_page.topic_id:
+            context["guides_on_topic"] = selectors.get_guides_on_topic(self.old_page)
         context["can_trim"] = guide is not None and guide.pk != self.old_page.added_to_id
         context["parts"] = [
             _describe_part(key, part, form["parts"].value()) for key, part in self.preview.parts.items()

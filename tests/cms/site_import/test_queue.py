@@ -17,7 +17,7 @@ from cms.models.settings_form import SiteSettingsForm
 from cms.site_import import actions
 from cms.starter.actions import add_drafts
 from cms.starter.files import read_files
-from localoffer.models import GuidePage
+from localoffer.models import GuidePage, GuideTerm
 
 TRAVEL = "School transport"
 TAXIS = "Taxis to school"
@@ -84,6 +84,17 @@ def finish(client, site_import):
 
 def read_draft(guide):
     return GuidePage.objects.get(pk=guide.pk).get_latest_revision_as_object().html
+
+
+def test_a_page_with_no_close_guide_names_those_on_its_topic(editor, guide, client):
+    site_import = read(editor)
+    site_import.pages.filter(title=OFFICE).update(
+        topic=GuideTerm.objects.filter(term__vocabulary__code="topic")[0].term
+    )
+
+    page = client.get(url_of("preview", site_import, OFFICE)).text
+
+    assert f"guides on its topic: “{guide.title}”." in page
 
 
 def test_main_buttons_add_to_the_guide_or_keep_the_page(editor, guide, client):
