@@ -59,7 +59,8 @@ def combine_emails() -> Iterator[_Notice]:
     if (notice := _notice.get()) is not None:
         yield notice
         return
-    notice, before = _Notice(), [officer.email for officer in get_monitoring_officers()]
+    notice = _Notice()
+    before = [officer.email for officer in get_monitoring_officers()]
     token = _notice.set(notice)
     try:
         yield notice
@@ -161,7 +162,8 @@ def watch_group(group: Group, *, by: User) -> Iterator[None]:
     """Report each member of the group, if the block gives it a permission that can show private content."""
     private = Permission.objects.filter(PRIVATE_PERMISSIONS, group=group)
     with transaction.atomic(), combine_emails():
-        before, officers = set(private.all()), get_monitoring_officers()
+        before = set(private.all())
+        officers = get_monitoring_officers()
         yield
         if set(private.all()) - before:
             for member in User.objects.filter(groups=group):

@@ -14,7 +14,8 @@ class RenamedMember:
     """A descriptor that forwards an old attribute to its new name, or to an adapter at `module:function`."""
 
     def __init__(self, old: str, new: str) -> None:
-        self.old, self.new = old, new
+        self.old = old
+        self.new = new
 
     def __get__(self, instance: Any, owner: type) -> Any:
         if instance is not None:  # Django inspects every attribute of some classes, which must not warn

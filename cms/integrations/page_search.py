@@ -86,7 +86,8 @@ def _as_guide(document: SearchDocument, topic: Term | None) -> SearchDocument:
 
 def build_definition_documents(pks: Collection[int] | None) -> Iterator[SearchDocument]:
     for page in _public_pages().type(GlossaryPage).filter(locale__language_code=settings.LANGUAGE_CODE):
-        entries, path = GlossaryEntry.objects.filter(page=page.pk), _get_path(page)
+        entries = GlossaryEntry.objects.filter(page=page.pk)
+        path = _get_path(page)
         for entry in entries if pks is None else entries.filter(pk__in=pks):
             yield SearchDocument(
                 id=f"{DEFINITION}:{entry.pk}",

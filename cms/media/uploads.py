@@ -47,5 +47,6 @@ class AccountView(account.AccountView):
         panels: list[Any] = super().get_panels()
         for panel in panels:
             if isinstance(panel, account.AvatarSettingsPanel):
-                panel.form_class, panel.template_name = AvatarForm, "wagtailadmin/account/avatar_with_errors.html"
+                panel.form_class = AvatarForm
+                panel.template_name = "wagtailadmin/account/avatar_with_errors.html"
         return panels

@@ -67,7 +67,8 @@ class PeopleField(forms.CharField):
 
     def clean(self, value: Any) -> list[NewPerson]:
         text = super().clean(value if value and value.strip() else "")
-        people, errors = [], []
+        people = []
+        errors = []
         for row in _read_rows(text) if text else []:
             source = f"{self.source} {row.line}"
             form = PersonForm(_get_form_data(row))

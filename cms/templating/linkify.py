@@ -20,7 +20,8 @@ _CALL_WORDS = ("call", "ring", "dial", "on")
 
 def linkify_contacts(html: str) -> SafeString:
     """Link each unlinked phone number and email address in `html`, which must already be safe."""
-    parts, previous_text = [], ""
+    parts = []
+    previous_text = ""
     for part in _MARKUP.split(str(html)):
         if part.startswith("<"):
             parts.append(part)

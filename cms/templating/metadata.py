@@ -41,7 +41,8 @@ class PageMetadata:
 @pass_context
 def page_metadata(context: Context, site: SiteSettings, title: Markup, head: Markup) -> PageMetadata:
     """Describe the page from its rendered `title` and `head` blocks."""
-    request, page = context.get("request"), context.get("page")
+    request = context.get("request")
+    page = context.get("page")
     page = page if isinstance(page, Page) else None
     image = urljoin(settings.SITE_URL, site.header_logo.url) if site.header_logo else ""
     if request is None or 'content="noindex"' in head or not _has_public_path(request, page):

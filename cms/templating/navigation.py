@@ -148,13 +148,16 @@ def _get_leisure_links() -> list[Link]:
 
 @cache_until_changed
 def _get_menu_pages(site: Site) -> dict[str, Link]:
-    tree, restricted = get_page_tree(), get_restricted_page_ids()
+    tree = get_page_tree()
+    restricted = get_restricted_page_ids()
     home = tree.by_pk[site.root_page_id]
-    links, nested = [], []
+    links = []
+    nested = []
     for node in tree.nodes:
         if not (node.live and node.show_in_menus and node.path.startswith(home.path)):
             continue
-        href, parent_path = f"/{node.slug}/", node.path[: -Page.steplen]
+        href = f"/{node.slug}/"
+        parent_path = node.path[: -Page.steplen]
         if node == home or tree.get_source(node).pk in restricted:
             continue
         if parent_path == home.path:
@@ -179,7 +182,8 @@ def _get_news_links() -> list[Link]:
 
 @cache_until_changed
 def _get_footer_links(site: Site) -> list[Link]:
-    tree, links = get_page_tree(), []
+    tree = get_page_tree()
+    links = []
     for child in _get_footer_blocks():
         value = child["value"]
         if child["type"] == "url":

@@ -30,7 +30,8 @@ class TranslatePageView(SubmitPageTranslationView):
 
     def get_form(self) -> forms.Form:
         form: Any = super().get_form()
-        locales, subtree = form.fields["locales"], form.fields["include_subtree"]
+        locales = form.fields["locales"]
+        subtree = form.fields["include_subtree"]
         locales.widget.disabled_values = []
         locales.label = "Languages"
         locales.help_text = "An administrator can add a language under Settings > Advanced > Locales."
@@ -40,7 +41,8 @@ class TranslatePageView(SubmitPageTranslationView):
 
     @transaction.atomic
     def post(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
-        form, parent = self.get_form(), self.object.get_parent().specific
+        form = self.get_form()
+        parent = self.object.get_parent().specific
         if form.is_valid():
             for locale in form.cleaned_data["locales"]:
                 if not parent.has_translation(locale):

@@ -52,7 +52,8 @@ def serve_page(request: HttpRequest, path: str) -> HttpResponse:
 
 
 def _find_english_page(request: HttpRequest, path: str) -> Page | None:
-    site, tree = find_site(request), get_page_tree()
+    site = find_site(request)
+    tree = get_page_tree()
     home = tree.by_pk.get(site.root_page_id) if site else None
     node = tree.by_url_path.get(home.url_path + path) if home else None
     return node.specific_class.objects.filter(pk=node.pk, live=True).first() if node else None

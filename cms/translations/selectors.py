@@ -86,7 +86,8 @@ def language_versions(page: object, request: HttpRequest | None) -> list[Version
 @cache_until_changed
 def pages_by_language() -> dict[Language, list[PageNode]]:
     """Return the public translations in each language that has any, with top-level pages first."""
-    tree, codes = get_page_tree(), get_language_codes()
+    tree = get_page_tree()
+    codes = get_language_codes()
     pages: dict[Language, list[PageNode]] = {}
     for node in sorted(tree.nodes, key=lambda node: len(node.path)):
         is_translation = codes[node.locale_id] != settings.LANGUAGE_CODE

@@ -33,12 +33,14 @@ def save_draft(page: Page, blocks: list[RawBlock], *, parent: Page | None = None
     page.body = _store_pictures(blocks, user)
     if parent is not None:
         page.slug = find_available_slug(parent, _make_slug(page.title))
-        page.live, page.owner = False, user
+        page.live = False
+        page.owner = user
         parent.add_child(instance=page)
     if isinstance(page, GovernedPage):
         comments.subscribe(page, user)
     for comment in get_displaced_comments(page, blocks):
-        comment.contentpath, comment.position = "title", ""
+        comment.contentpath = "title"
+        comment.position = ""
         comment.save(update_position=True)
     return page.save_revision(user=user, log_action=True)
 

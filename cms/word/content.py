@@ -24,7 +24,8 @@ class WordContent:
     """
 
     def __init__(self, html: str, block_ids: Collection[str] = (), *, has_easy_read: bool = True) -> None:
-        soup, notices = BeautifulSoup(html, "html.parser"), Notices()
+        soup = BeautifulSoup(html, "html.parser")
+        notices = Notices()
         self.is_download = soup.find("p", class_="status") is not None
         for cover in soup.select("[data-block]:has(~ p.title)"):  # from the council's template
             cover.decompose()

@@ -76,12 +76,15 @@ class ChoicesForm(forms.Form):
         return self[name]
 
     def _set_up_front_matter(self, page: Any, file_name: str, *, is_posted: bool) -> None:
-        title, summary, content = self.fields["title"], self.fields["summary"], self.content
+        title = self.fields["title"]
+        summary = self.fields["summary"]
+        content = self.content
         title.initial = page.title or content.title or title_from_file_name(file_name)
         if content.title not in ("", title.initial):
             title.help_text = format_html("The title in Word is “{}”. Type it here to use it.", content.title)
         model_field = page._meta.get_field(page.summary_field)
-        summary.label, summary.help_text = model_field.verbose_name.capitalize(), model_field.help_text
+        summary.label = model_field.verbose_name.capitalize()
+        summary.help_text = model_field.help_text
         summary.required = is_posted and not model_field.blank
         summary.initial = getattr(page, model_field.name)
         if content.is_download and content.summary.split() != summary.initial.split():

@@ -64,7 +64,8 @@ def _split_easy_read(table: Tag, notices: Notices, *, as_block: bool) -> list[Pa
 
 
 def _read_figure(figure: Tag) -> Part:
-    image, caption = figure.find_all("img")[0], figure.find("figcaption")
+    image = figure.find_all("img")[0]
+    caption = figure.find("figcaption")
     return Part(
         "image", {"image": image["src"], "alt": image["alt"], "caption": get_plain_text(caption) if caption else ""}
     )

@@ -14,7 +14,8 @@ MAX_PLAIN_LENGTH = 80
 
 
 def read_table(table: Tag) -> dict[str, Any]:
-    rows, caption = _read_grid(table), table.find("caption")
+    rows = _read_grid(table)
+    caption = table.find("caption")
     # A column heading is plain text, so one with a link or struck-out words stays in the body.
     has_headings = table.find("th") and not table.select_one("th a, th s")
     headings = rows.pop(0) if has_headings else [""] * len(rows[0])

@@ -104,7 +104,8 @@ class NewPageView(WordImportView):
 
 class RevisePageView(WordImportView):
     def get_blocking_errors(self) -> list[str]:
-        page, user = get_object_or_404(Page, pk=self.kwargs["page_id"], alias_of=None).specific, self.request.user
+        page = get_object_or_404(Page, pk=self.kwargs["page_id"], alias_of=None).specific
+        user = self.request.user
         if not get_option(type(page), "is_article"):
             raise Http404
         if not page.permissions_for_user(user).can_edit():

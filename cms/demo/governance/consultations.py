@@ -77,7 +77,8 @@ def load(today: date) -> None:
 
 
 def _load_closed(edition: Edition, lead: Person, today: date) -> None:
-    opens_on, closes_on = today - timedelta(weeks=5), today - timedelta(weeks=1)
+    opens_on = today - timedelta(weeks=5)
+    closes_on = today - timedelta(weeks=1)
     with as_of(moment(opens_on)):
         consultation = consultations.create_consultation(
             edition=edition,
@@ -104,7 +105,8 @@ def _load_closed(edition: Edition, lead: Person, today: date) -> None:
 
 
 def _load_open(strategy: Document, lead: Person, today: date) -> None:
-    opens_on, title = today - timedelta(weeks=1), "Travel to school and college plan"
+    opens_on = today - timedelta(weeks=1)
+    title = "Travel to school and college plan"
     body = _build_body(TRAVEL_PLAN)
     with as_of(moment(opens_on)):
         document = editions.create_document(

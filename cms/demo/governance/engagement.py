@@ -9,7 +9,8 @@ from governance.coproduction.comments import list_comments
 from governance.models import Edition, Engagement, FeedbackTheme, Person, StakeholderGroup
 from governance.plan import selectors as plan_selectors
 
-Method, Response = Engagement.Method, FeedbackTheme.ResponseType
+Method = Engagement.Method
+Response = FeedbackTheme.ResponseType
 
 GAP_REASON = "The session with care providers was postponed. It will be held before the strategy is published."
 # Group, method, weeks before the draft was submitted, number reached and what was heard.

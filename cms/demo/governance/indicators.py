@@ -18,7 +18,8 @@ from governance.ledger.actors import Command
 from governance.models import Indicator, Person, Reading
 from signpost.resources import package_path
 
-Frequency, Unit = Indicator.Frequency, Indicator.Unit
+Frequency = Indicator.Frequency
+Unit = Indicator.Unit
 Question = Indicator.Question
 Direction = Indicator.Direction
 

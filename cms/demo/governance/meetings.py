@@ -90,7 +90,8 @@ def load(today: date) -> None:
 
 def _describe_bodies() -> None:
     for body in Body.objects.filter(slug__in=ABOUT):
-        body.about, body.how_to_attend = ABOUT[body.slug], HOW_TO_ATTEND
+        body.about = ABOUT[body.slug]
+        body.how_to_attend = HOW_TO_ATTEND
         body.clerk_contact = "Governance Services, governance@example.org"
         registers.save_record(row=body, by=Command("demo"))
 

@@ -25,7 +25,8 @@ FILE = package_path("cms.demo", "data/last_year.json")
 
 def load(day: date) -> None:
     """Run after the guides, boards and accounts have been loaded."""
-    year, data = AcademicYear.containing(day).before, json.loads(FILE.read_text())
+    year = AcademicYear.containing(day).before
+    data = json.loads(FILE.read_text())
     for row in data["comments"]:
         _build_comment(row, year).save()
     for row in data["unmet_needs"]:
@@ -47,7 +48,8 @@ def load(day: date) -> None:
 
 
 def _build_comment(row: dict[str, Any], year: AcademicYear) -> Comment:
-    about, owner = get_subject(**row.pop("about")), OfferSettings.load().comments_owner
+    about = get_subject(**row.pop("about"))
+    owner = OfferSettings.load().comments_owner
     received, answered = (year.first + timedelta(days=row.pop(name)) for name in ("received", "answered"))
     days = {name: year.first + timedelta(days=row.pop(name)) for name in ("act_by", "changed_on") if name in row}
     return Comment(

@@ -54,7 +54,8 @@ def load(day: date) -> None:
     # The editor has already answered these. Their addresses are confidential only because they are homes.
     Service.objects.filter(name__contains="childminding").update(is_about_danger=False)
     settings = ReviewSettings.load()
-    settings.is_on, settings.reply_to = True, "send@example.org"
+    settings.is_on = True
+    settings.reply_to = "send@example.org"
     settings.save()
     for party, (reason, mails, days) in zip(get_due_recipients(load_rules(), day), REVIEW_REQUESTS, strict=False):
         sent = day - timedelta(days=days)

@@ -18,7 +18,8 @@ from localoffer.schools.sufficiency import add_up, list_specialist_schools
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 
-SLUG, TITLE = "specialist-places", "Specialist places"
+SLUG = "specialist-places"
+TITLE = "Specialist places"
 SOURCE = "Get Information About Schools"
 DEFINITION = (
     "Places in local special schools (including independent ones), specialist bases, alternative provision and "
@@ -42,7 +43,8 @@ class ProposedReading:
 
 
 def propose_reading(school_import: SchoolImport) -> ProposedReading:
-    indicator, day = _find_indicator(), school_import.as_of
+    indicator = _find_indicator()
+    day = school_import.as_of
     total = add_up(list_specialist_schools(school_import.authority))
     source = f"{SOURCE}, {format_date(day)}"
     if missing := total.without_places:
@@ -53,7 +55,8 @@ def propose_reading(school_import: SchoolImport) -> ProposedReading:
 
 
 def validate_reading(*, proposal: ProposedReading, by: Actor) -> list[str]:
-    indicator, council = proposal.indicator, get_council()
+    indicator = proposal.indicator
+    council = get_council()
     errors = actions.validate_reporter(indicator, by)
     if not proposal.is_complete:
         message = (
@@ -74,7 +77,8 @@ def validate_reading(*, proposal: ProposedReading, by: Actor) -> list[str]:
 def record_places(*, school_import: SchoolImport, shown: str, by: Actor) -> Reading:
     """Add the reading, and the indicator if needed. `shown` is the `summary` that the officer agreed to."""
     with chain.write_transaction():
-        proposal, council = propose_reading(school_import), get_council()
+        proposal = propose_reading(school_import)
+        council = get_council()
         errors = validate_reading(proposal=proposal, by=by)
         if shown != proposal.summary:
             errors.append(ErrorDetail("The figures have changed. Check them and try again.", code="figures_changed"))

@@ -50,7 +50,8 @@ def admin_urls() -> list[URLResolver]:
 @user_passes_test(can_view)
 @require_safe
 def index(request: HttpRequest) -> HttpResponse:
-    school_import, schools = SchoolImport.objects.current(), _list_schools()
+    school_import = SchoolImport.objects.current()
+    schools = _list_schools()
     total = sufficiency.add_up(schools)
     context: dict[str, Any] = {
         "header_title": actions.TITLE,
@@ -119,7 +120,8 @@ def download(request: HttpRequest) -> HttpResponse:
 
 @action_view
 def record(request: HttpRequest, by: Person) -> HttpResponse:
-    school_import, shown = SchoolImport.objects.current(), request.POST.get("shown", "")
+    school_import = SchoolImport.objects.current()
+    shown = request.POST.get("shown", "")
     reading = school_import and run_action(
         request, "Reading added.", lambda: actions.record_places(school_import=school_import, shown=shown, by=by)
     )

@@ -35,7 +35,8 @@ class Command(db_worker.Command):
         )
 
     def handle(self, *args: Any, **options: Any) -> None:
-        included, excluded = options["queue_name"] or DEFAULT, options["exclude_queues"] or ""
+        included = options["queue_name"] or DEFAULT
+        excluded = options["exclude_queues"] or ""
         worker = Worker(
             jobs=(),
             worker_id=options["worker_id"],

@@ -17,7 +17,8 @@ _HEADER_BYTES = 4096
 
 def dump(target: Path) -> list[tuple[str, str]]:
     """Write a snapshot of the database, read it back and return its applied migrations. Writers are not blocked."""
-    pg_dump, pg_restore = clients.find_matching("pg_dump"), clients.find_matching("pg_restore")
+    pg_dump = clients.find_matching("pg_dump")
+    pg_restore = clients.find_matching("pg_restore")
     with transaction.atomic(durable=True), connection.cursor() as cursor:
         cursor.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY")
         cursor.execute("SET LOCAL idle_in_transaction_session_timeout = 0")

@@ -54,7 +54,8 @@ def find_all(program: str) -> list[Client]:
 
 def find_matching(program: str) -> Client:
     """Return the program at the server's major version. A newer pg_dump writes SQL that the server rejects."""
-    client, server = find_all(program)[0], get_server_version()
+    client = find_all(program)[0]
+    server = get_server_version()
     if client.version != server:
         raise BackupError(
             f"{client.path} is version {client.version}, but the database server is version {server}. "

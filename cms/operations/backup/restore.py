@@ -130,7 +130,8 @@ def _rebuild_indexes(manifest: archive.Manifest) -> list[str]:
 def _remove_files_on_failure() -> Iterator[None]:
     """Put DATA_DIR and the secret key back as they were if the block fails."""
     before = set(_list_removable())
-    key_file, key_in_use = site_files.get_path(site_files.SECRET_KEY), settings.SECRET_KEY
+    key_file = site_files.get_path(site_files.SECRET_KEY)
+    key_in_use = settings.SECRET_KEY
     stored_key = key_file.read_bytes() if key_file.exists() else None
     try:
         yield

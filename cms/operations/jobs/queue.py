@@ -67,7 +67,8 @@ def finish(task: StoredTask, error: Exception | None) -> None:
         row.delete()
         return
     delays = RETRY_MINUTES.get(task.queue_name, DEFAULT_RETRY_MINUTES)
-    attempts, kind = len(task.worker_ids), type(error).__name__
+    attempts = len(task.worker_ids)
+    kind = type(error).__name__
     # A mail server's error may quote the recipient's address.
     cause, details = (mail_errors.describe(error), None) if isinstance(error, OSError) else (kind, error)
     if attempts <= len(delays) and not isinstance(error, PermanentTaskError):

@@ -20,7 +20,8 @@ def record_run(name: str) -> Iterator[JobRun]:
     run, _ = JobRun.objects.get_or_create(name=name)
     # Update named columns only, because a worker renews `locked_until` while the job runs.
     row = JobRun.objects.filter(pk=run.pk)
-    run.started_at, run.summary = timezone.now(), ""
+    run.started_at = timezone.now()
+    run.summary = ""
     row.update(started_at=run.started_at)
     try:
         yield run

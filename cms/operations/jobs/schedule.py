@@ -39,7 +39,8 @@ class Command:
     """A management command as a job. `summary` selects lines of its output, by default the last."""
 
     def __init__(self, *args: str, summary: slice = slice(-1, None)) -> None:
-        self.args, self.summary = args, summary
+        self.args = args
+        self.summary = summary
 
     def __call__(self) -> str:
         output = StringIO()

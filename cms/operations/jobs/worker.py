@@ -92,7 +92,8 @@ class Worker:
 
     def _run_until_stopped(self) -> None:
         """Wake at least once a second, so that a long interval delays neither the heartbeat nor stopping."""
-        was_available, next_poll = True, float("-inf")
+        was_available = True
+        next_poll = float("-inf")
         while not self._is_stopping:
             try:
                 if self._tasks_left and time.monotonic() < next_poll:

@@ -47,7 +47,8 @@ class OperatorEmailHandler(logging.Handler):
 
     def _is_due(self, record: logging.LogRecord) -> bool:
         """Return whether the limits allow an email about this record, and count it if so."""
-        now, kind = time.monotonic(), _identify(record)
+        now = time.monotonic()
+        kind = _identify(record)
         self._sent_at = {each: at for each, at in self._sent_at.items() if now - at < PERIOD_SECONDS}
         if kind in self._sent_at or len(self._sent_at) >= MAX_PER_PERIOD:
             return False

@@ -106,5 +106,6 @@ class _Logger(Logger):
 def remove_request_details(record: logging.LogRecord) -> bool:
     for message in ("Invalid request", "Error handling request"):
         if str(record.msg).startswith(message):
-            record.msg, record.args = message, ()
+            record.msg = message
+            record.args = ()
     return True

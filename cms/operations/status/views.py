@@ -32,7 +32,8 @@ def status(request: HttpRequest) -> HttpResponse:
         addresses = f"from {settings.DEFAULT_FROM_EMAIL} to {form.cleaned_data['to']}"
         messages.success(request, f"The mail server accepted a test email {addresses}. Check that it arrives.")
         return redirect("system-status")
-    site, jobs = report.get_site_statuses(), report.get_job_statuses()
+    site = report.get_site_statuses()
+    jobs = report.get_job_statuses()
     context = {
         "header_title": TITLE,
         "header_icon": "info-circle",

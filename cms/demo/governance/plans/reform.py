@@ -107,7 +107,8 @@ class Loader:
             self.rows[content.add_action(**self._read_action(row), by=self.lead)] = row
 
     def amend(self, quarter: int, added: dict[str, str]) -> None:
-        actions, by = {action.reference: action for action in self.rows}, self.lead
+        actions = {action.reference: action for action in self.rows}
+        by = self.lead
         if quarter == 2:
             reason = "The college has stopped offering the course."
             amendments.withdraw_action(action=actions["2.5"], reason=reason, by=by)
