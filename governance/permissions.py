@@ -24,7 +24,8 @@ _holders: ContextVar[dict[tuple[Post, int, date], list[Person]] | None] = Contex
 
 def holds(person: Person, *, post: Post, body: Body | None, on: date) -> bool:
     """Return whether `person` holds `post` at `body`, or council-wide, on the date."""
-    cache, key = _cache.get(), (person.pk, post, body.pk if body else None, on)
+    cache = _cache.get()
+    key = (person.pk, post, body.pk if body else None, on)
     if cache is None:
         return _holds(person, post=post, body=body, on=on)
     if key not in cache:

@@ -35,7 +35,9 @@ from urllib.parse import unquote_plus
 
 HASHED_FIELDS = ("version", "seq", "at", "actor", "action", "subject", "payload_digest", "previous")
 GENESIS_HASH = "0" * 64
-EXIT_OK, EXIT_INVALID, EXIT_UNREADABLE = 0, 1, 2
+EXIT_OK = 0
+EXIT_INVALID = 1
+EXIT_UNREADABLE = 2
 
 PACK_ACTION = "inspectionpack.made"
 PACK_LEDGER = "ledger.jsonl"
@@ -89,7 +91,8 @@ def main(arguments: list[str] | None = None) -> int:
     try:
         findings, verdict = run_checks(options)
     except UnreadableError as error:
-        findings, verdict = None, str(error)
+        findings = None
+        verdict = str(error)
     for line in (*(findings or ()), verdict):
         print_line(line)
     return EXIT_UNREADABLE if findings is None else EXIT_INVALID if findings else EXIT_OK
@@ -202,7 +205,8 @@ def check_entries(report: Report, lines: list[bytes], patterns: "LinePatterns") 
     A line that matches a learned pattern needs only a few byte comparisons and two hashes, which proves as much as
     parsing it. Other lines are parsed in full.
     """
-    hashing, head = hashlib.sha256, GENESIS_HASH.encode()
+    hashing = hashlib.sha256
+    head = GENESIS_HASH.encode()
     for number, line in enumerate(lines, start=1):
         if match := patterns.match(line):
             before, own, payload, after, payload_digest, previous, seq = match.groups()
@@ -375,7 +379,8 @@ class LinePatterns:
     DIGEST = r'"([0-9a-f]{64})"'
     # Learn a pattern after every EACH fully parsed lines of an action, up to MOST patterns. Compiling one takes as
     # long as parsing 20 lines.
-    EACH, MOST = 20, 400
+    EACH = 20
+    MOST = 400
 
     def __init__(self) -> None:
         self.known: dict[bytes, list[re.Pattern[bytes]]] = {}
@@ -642,7 +647,8 @@ def get_expected_fields(payload: dict[str, Any]) -> dict[str, Any]:
 
     `reads` holds the values behind the row's foreign keys. Older entries do not have it.
     """
-    row, related = payload.get("row"), payload.get("reads", {})
+    row = payload.get("row")
+    related = payload.get("reads", {})
     if not isinstance(row, dict) or not isinstance(related, dict):
         raise UnreadableError("The ledger’s entry of this decision holds no decision.")
     try:
@@ -779,10 +785,12 @@ def root_from_path(node: bytes, index: int, size: int, path: list[bytes]) -> byt
         if index % 2 or index == last:
             node = node_hash(sibling, node)
             while index and not index % 2:
-                index, last = index // 2, last // 2
+                index = index // 2
+                last = last // 2
         else:
             node = node_hash(node, sibling)
-        index, last = index // 2, last // 2
+        index = index // 2
+        last = last // 2
     return node if last == 0 else None
 
 
@@ -790,9 +798,11 @@ def is_consistent(old: int, old_root: bytes, new: int, new_root: bytes, path: li
     """Return whether the path proves that the new tree extends the old one (RFC 9162, 2.1.4.2)."""
     if old in (0, new):
         return not path and (old_root == new_root if old else old_root == merkle_root([]))
-    index, last = old - 1, new - 1
+    index = old - 1
+    last = new - 1
     while index % 2:
-        index, last = index // 2, last // 2
+        index = index // 2
+        last = last // 2
     path = path if index else [old_root, *path]
     if not path:
         return False
@@ -801,12 +811,15 @@ def is_consistent(old: int, old_root: bytes, new: int, new_root: bytes, path: li
         if last == 0:
             return False
         if index % 2 or index == last:
-            before, after = node_hash(sibling, before), node_hash(sibling, after)
+            before = node_hash(sibling, before)
+            after = node_hash(sibling, after)
             while index and not index % 2:
-                index, last = index // 2, last // 2
+                index = index // 2
+                last = last // 2
         else:
             after = node_hash(after, sibling)
-        index, last = index // 2, last // 2
+        index = index // 2
+        last = last // 2
     return last == 0 and before == old_root and after == new_root
 
 
@@ -847,7 +860,8 @@ class Key:
     It is an Ed25519 key for either a note's text or a witness's timestamped cosignature (C2SP tlog-cosignature).
     """
 
-    NOTE, COSIGNATURE = 1, 4
+    NOTE = 1
+    COSIGNATURE = 4
 
     def __init__(self, text: str) -> None:
         try:
@@ -873,7 +887,8 @@ class Key:
 
     def is_valid(self, signature: bytes, body: bytes) -> bool:
         if self.kind == self.COSIGNATURE:
-            time, signature = int.from_bytes(signature[:8], "big"), signature[8:]
+            time = int.from_bytes(signature[:8], "big")
+            signature = signature[8:]
             body = b"cosignature/v1\ntime %d\n%s" % (time, body)
         return ed25519_verify(self.public, body, signature)
 
@@ -910,20 +925,23 @@ Point = tuple[int, int, int, int]
 
 
 def ed25519_verify(public: bytes, message: bytes, signature: bytes) -> bool:
-    key, commitment = decode_point(public), decode_point(signature[:32])
+    key = decode_point(public)
+    commitment = decode_point(signature[:32])
     scalar = int.from_bytes(signature[32:], "little")
     if key is None or commitment is None or len(signature) != 64 or scalar >= ORDER:
         return False
     challenge = int.from_bytes(hashlib.sha512(signature[:32] + public + message).digest(), "little") % ORDER
     base = decode_point(BASE_Y.to_bytes(32, "little"))
-    left, right = point_multiply(scalar, base), point_add(commitment, point_multiply(challenge, key))
+    left = point_multiply(scalar, base)
+    right = point_add(commitment, point_multiply(challenge, key))
     return (left[0] * right[2] - right[0] * left[2]) % P == 0 and (left[1] * right[2] - right[1] * left[2]) % P == 0
 
 
 def decode_point(data: bytes) -> "Point | None":
     """Decode a point from y and the sign of x (RFC 8032, 5.1.3). Return None if it is invalid."""
     number = int.from_bytes(data, "little")
-    y, sign = number % 2**255, number >> 255
+    y = number % 2**255
+    sign = number >> 255
     if len(data) != 32 or y >= P:
         return None
     square = (y * y - 1) * pow(D * y * y + 1, -1, P) % P
@@ -937,9 +955,14 @@ def decode_point(data: bytes) -> "Point | None":
 
 
 def point_add(one: Point, other: Point) -> Point:
-    a, b = (one[1] - one[0]) * (other[1] - other[0]), (one[1] + one[0]) * (other[1] + other[0])
-    c, d = 2 * one[3] * other[3] * D, 2 * one[2] * other[2]
-    e, f, g, h = b - a, d - c, d + c, b + a
+    a = (one[1] - one[0]) * (other[1] - other[0])
+    b = (one[1] + one[0]) * (other[1] + other[0])
+    c = 2 * one[3] * other[3] * D
+    d = 2 * one[2] * other[2]
+    e = b - a
+    f = d - c
+    g = d + c
+    h = b + a
     return e * f % P, g * h % P, f * g % P, e * h % P
 
 
@@ -948,7 +971,8 @@ def point_multiply(scalar: int, point: "Point | None") -> Point:
     while scalar and point:
         if scalar % 2:
             total = point_add(total, point)
-        point, scalar = point_add(point, point), scalar // 2
+        point = point_add(point, point)
+        scalar = scalar // 2
     return total
 
 

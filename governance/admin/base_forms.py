@@ -38,7 +38,8 @@ class BaseActionForm(forms.Form):
 
     def __init__(self, *args: Any, about: Any, request: Any = None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.about, self.request = about, request
+        self.about = about
+        self.request = request
         self.configure(about)
 
     def configure(self, about: Any) -> None:
@@ -59,7 +60,8 @@ class OptimisticLockForm(BaseActionForm):
 
     def clean(self) -> dict[str, Any]:
         super().clean()  # a model form checks unique fields only if this is called
-        name, now = self.add_prefix("seen"), self.initial["seen"]
+        name = self.add_prefix("seen")
+        now = self.initial["seen"]
         if self.cleaned_data.pop("seen", now) != now and name in self.data:
             data: Any = copy(self.data)  # a QueryDict's copy is mutable, and keeps fields with several values
             data[name] = now

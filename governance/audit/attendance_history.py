@@ -16,7 +16,8 @@ def add_headcount_changes(meeting: Meeting, lines: list[Line]) -> list[Line]:
     present: dict[str, bool] = {}
     for seq, subject, text in entries.values_list("seq", "subject", "payload__canonical"):
         row = json.loads(text)["row"]
-        before, was_known = sum(present.values()), subject in present
+        before = sum(present.values())
+        was_known = subject in present
         present[subject] = _is_present(row)
         after = sum(present.values())
         if was_known and before != after:

@@ -69,10 +69,8 @@ def _changes(
     listed: list[LedgerEntry], history: dict[int, tuple[str, dict[str, Any]]]
 ) -> dict[int, tuple[FieldChange, ...]]:
     """Return the fields that each entry changed, keyed by entry number."""
-    listed_seqs, models = (
-        {entry.seq for entry in listed},
-        {str(each._meta.model_name): each for each in ledger_registry.recorded_models()},
-    )
+    listed_seqs = {entry.seq for entry in listed}
+    models = {str(each._meta.model_name): each for each in ledger_registry.recorded_models()}
     last: dict[str, dict[str, Any]] = {}
     pairs = {}
     for seq, (subject, payload) in history.items():

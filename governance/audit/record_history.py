@@ -24,7 +24,8 @@ def lines(row: Model) -> list[Line]:
     records = list(history.order_by("history_id"))
     columns = [field.attname for field in row._meta.concrete_fields if field.editable or field.primary_key]
     states = [{name: _serialize(getattr(record, name)) for name in columns} for record in records]
-    names, people = RelatedNames((type(row), state) for state in states), _user_names(records)
+    names = RelatedNames((type(row), state) for state in states)
+    people = _user_names(records)
     result = []
     for number, record in enumerate(records):
         changes = diff_rows(type(row), states[number - 1], states[number], names) if number else ()

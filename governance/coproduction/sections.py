@@ -25,12 +25,16 @@ class Section:
 def split_sections(markup: str, *, at_subheadings: bool = False) -> list[Section]:
     """Return the sections in order. Section 0 stands for the whole draft and holds any text before the first heading."""
     sections: list[Section] = []
-    heading, level, start = "The whole draft", 2, 0
+    heading = "The whole draft"
+    level = 2
+    start = 0
     for match in _HEADING.finditer(markup):
         body = markup[start : match.start()]
         if match[1] == "2" or (at_subheadings and not _ends_inside_block(body)):
             sections.append(Section(len(sections), heading, body, level))
-            heading, level, start = html.unescape(strip_tags(match[2])).strip(), int(match[1]), match.end()
+            heading = html.unescape(strip_tags(match[2])).strip()
+            level = int(match[1])
+            start = match.end()
     return [*sections, Section(len(sections), heading, markup[start:], level)]
 
 

@@ -69,7 +69,8 @@ def get_record(edition: Edition, *, as_at: date | None = None, with_private: boo
 
     With `as_at`, it has only the engagements held, themes answered and published, and reason given by that date.
     """
-    themes, gaps = get_themes(edition, with_private=with_private), edition.engagement_gaps.all()
+    themes = get_themes(edition, with_private=with_private)
+    gaps = edition.engagement_gaps.all()
     if as_at:
         themes = themes.filter(responded_on__lte=as_at).exclude(published_on__gt=as_at)
         gaps = gaps.filter(recorded_on__lte=as_at)

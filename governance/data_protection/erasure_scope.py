@@ -305,7 +305,8 @@ def find_pages_with_comments_repeating(taken: ErasureTarget) -> set[int]:
     """Return the IDs of pages whose editors' comments repeat the text. A shared name is left for an officer to review."""
     if namesakes(taken):
         return set()
-    matchers, within = build_matchers(taken), _get_scope(taken)
+    matchers = build_matchers(taken)
+    within = _get_scope(taken)
     comments = page_comments.find_comments()
     pages = {comment.page_id for comment in comments if any(matcher.is_in(comment.text) for matcher in matchers)}
     if within is None:

@@ -46,7 +46,8 @@ from signpost.errors import ErrorDetail
 SEARCH_HOOK = "find_subject_access_matches"
 
 # Labels for text that is not in the row's current columns.
-_EARLIER, _WHY = "in an earlier version", "why it was changed"
+_EARLIER = "in an earlier version"
+_WHY = "why it was changed"
 
 # The IDs, by model, that refer to a person: their own row, and the seats used for attendance, interests and votes.
 References: TypeAlias = Mapping[type[Model], set[int]]
@@ -278,7 +279,8 @@ def _rows_for_body(model: type[Model], body: Body | None) -> QuerySet:
     rows = model._base_manager.order_by("pk")
     if body is None:
         return rows
-    in_body, in_any_body = Q(pk__in=[]), Q(pk__in=[])
+    in_body = Q(pk__in=[])
+    in_any_body = Q(pk__in=[])
     kind = KINDS[str(model._meta.model_name)]
     for lookup in kind.searched_by or kind.read_by:
         in_body |= Q(pk__in=model._base_manager.filter(**{lookup: body.pk}).values("pk"))

@@ -55,7 +55,8 @@ def clear_logs(phrases: Iterable[str], *, but_of: Iterable[Person]) -> None:
     exempt_entries = {entry for namesake in but_of for entry in ModelLogEntry.objects.for_instance(namesake)}
     for log in (PageLogEntry, ModelLogEntry):
         for entry in log.objects.order_by("pk").iterator():
-            label, data = redact_json(entry.label, copies), redact_json(entry.data, copies)
+            label = redact_json(entry.label, copies)
+            data = redact_json(entry.data, copies)
             if entry not in exempt_entries and (label, data) != (entry.label, entry.data):
                 log.objects.filter(pk=entry.pk).update(label=label, data=data)
 

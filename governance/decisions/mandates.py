@@ -53,7 +53,8 @@ def validate_mandate(
 
     A decision is sufficient authority for discharging its own conditions and correcting errors in its text.
     """
-    basis, authority = Basis(mandate.basis), mandate.authorised_by
+    basis = Basis(mandate.basis)
+    authority = mandate.authorised_by
     if basis not in OUTSIDE_A_MEETING:
         return [
             ErrorDetail(f"“{basis.label}” is not a valid basis for a decision between meetings.", code="invalid_basis")
@@ -117,7 +118,8 @@ def _validate_lawful_basis(body: Body, basis: Basis, day: date) -> list[str]:
 
 
 def _validate_decision_maker(body: Body, mandate: Mandate, day: date, *, is_left_to_them: bool) -> list[str]:
-    basis, decided_by = mandate.basis, mandate.decided_by
+    basis = mandate.basis
+    decided_by = mandate.decided_by
     if basis == Basis.WRITTEN_PROCEDURE:
         return (
             [

@@ -105,7 +105,8 @@ def _find_late_papers(item: AgendaItem, meeting: Meeting) -> list[str]:
         if paper.published_at != agenda_at:
             published.append((f"Paper {paper.number} was", paper.published_at))
 
-    required, messages = papers.days_needed(meeting), []
+    required = papers.days_needed(meeting)
+    messages = []
     for subject, published_at in published:
         if published_at is None or published_at > meeting.starts_at:
             messages.append(f"{subject} not published on this website before the meeting.")

@@ -291,10 +291,12 @@ def get_public_access_by_edition(editions: Collection[Edition], on: date | None 
     # An edition without a snapshot has no text to keep private.
     pins = Pin.objects.filter(edition__in=adopted).order_by().distinct()
     levels = list(pins.values_list("edition", "edition__passages__submissions__access"))
-    pinned, private = {pk for pk, _ in levels}, {pk for pk, level in levels if level in CLOSED}
+    pinned = {pk for pk, _ in levels}
+    private = {pk for pk, level in levels if level in CLOSED}
     with chain.prefetch_payloads(adopted):
         for edition in adopted:
-            text, begun = accepted.text_of(edition), has_begun(edition, on)
+            text = accepted.text_of(edition)
+            begun = has_begun(edition, on)
             pin = text if begun and edition.pk not in private else None
             is_public = begun and (pin is not None or edition.pk not in pinned)
             access[edition.pk] = PublicAccess(edition, redacted(pin) if pin else None, is_public, text)

@@ -65,7 +65,8 @@ class DocumentPolicy(FilePolicy):
 
 def is_hidden_from_current_user(model: type[Model], pk: int) -> bool:
     """Return whether this is an admin request by a user who may not read the image or document."""
-    officer, model_policy = current_officer(), policy_registry.get_by_type(model, fallback=False)
+    officer = current_officer()
+    model_policy = policy_registry.get_by_type(model, fallback=False)
     return (
         officer is not None and isinstance(model_policy, FilePolicy) and pk in model_policy.get_hidden_ids(officer.user)
     )

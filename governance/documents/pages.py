@@ -176,7 +176,8 @@ class GovernedPage(Page):
         return {name: self._pinned_value(name) for name in self.pinned_fields}
 
     def _pinned_value(self, name: str) -> Any:
-        field, value = self._meta.get_field(name), getattr(self, name)
+        field = self._meta.get_field(name)
+        value = getattr(self, name)
         if isinstance(field, StreamField):
             return serializers.values(value.stream_block, value)
         return field.value_to_string(self) if value is not None else None
@@ -336,7 +337,8 @@ class GovernedPage(Page):
 
     def get_url_parts(self, request: HttpRequest | None = None) -> tuple[int, str, str] | None:
         """Use the edition's URL, which does not change when the page moves."""
-        parts, edition = super().get_url_parts(request), self.edition
+        parts = super().get_url_parts(request)
+        edition = self.edition
         return (parts[0], parts[1], edition.get_absolute_url()) if parts and edition else parts
 
     def serve(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:

@@ -53,7 +53,8 @@ def _get_workflow_name(passage: Passage) -> str:
 
 def _get_or_create_tasks(passage: Passage) -> list[BoardStageTask]:
     """Return an active task for each stage, in order."""
-    tasks, visits = [], Counter[int]()
+    tasks = []
+    visits = Counter[int]()
     for stage in passage.stages:
         visits[stage["body"]] += 1
         task, _ = BoardStageTask.objects.get_or_create(

@@ -82,7 +82,8 @@ def save_finding(
             errors.append(ErrorDetail("This needs assessment already has that finding.", code="duplicate_finding"))
         raise_if_errors(errors)
         row = edition.findings.get(pk=finding.pk) if finding else Finding(edition=edition, is_invented=is_invented)
-        row.title, row.detail = title, detail
+        row.title = title
+        row.detail = detail
         _save(row, by)
         links = {link.indicator: link for link in row.indicator_links.filter(is_removed=False)}
         for indicator in indicators:
@@ -234,7 +235,8 @@ def save_criterion(
         row = InspectionCriterion.objects.get(pk=criterion.pk) if criterion else InspectionCriterion()
         if row.pk and (row.number, row.title) != (number, title):
             _freeze_criterion(row, by)
-        row.number, row.title = number, title
+        row.number = number
+        row.title = title
         _save(row, by)
         return row
 
@@ -279,8 +281,11 @@ def save_national_document(
             errors.append(ErrorDetail("A document can only be superseded by a later one.", code="invalid_successor"))
         raise_if_errors(errors)
         row = NationalDocument.objects.get(pk=document.pk) if document else NationalDocument()
-        row.title, row.publisher, row.published_year = title, publisher, published_year
-        row.source_url, row.superseded_by = source_url, superseded_by
+        row.title = title
+        row.publisher = publisher
+        row.published_year = published_year
+        row.source_url = source_url
+        row.superseded_by = superseded_by
         _save(row, by)
         return row
 

@@ -75,12 +75,14 @@ def _describe_public(public: document_selectors.PublicEdition) -> str:
 
 
 def _build_outline(pin: Pin, status: str) -> Outline:
-    html, edition = _mark_parts(snapshot_html.with_embedded_images(pin), _read_content(pin)), pin.edition
+    html = _mark_parts(snapshot_html.with_embedded_images(pin), _read_content(pin))
+    edition = pin.edition
     for file in snapshot_html.list_attachments(pin) if approval_status.is_readable(pin) else ():
         if not file.is_withheld:
             url = reverse("governance:edition-file", args=[edition.document.slug, edition.slug, file.sha256, file.name])
             html = html.replace(f'href="#file-{file.sha256}"', format_html('href="{}"', url))
-    saved, today = format_date(timezone.localdate(pin.pinned_at)), format_date(timezone.localdate())
+    saved = format_date(timezone.localdate(pin.pinned_at))
+    today = format_date(timezone.localdate())
     return Outline(pin.title, "", (prepare_text(html),), f"{status} Text of {saved}, downloaded on {today}.")
 
 

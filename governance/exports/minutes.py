@@ -26,7 +26,8 @@ from governance.rules import exempt_information
 from signpost.exports.outline import Bullets, Outline, Paragraph, Part, as_text, paragraphs
 from signpost.exports.outline import parse_text as as_parts
 
-_DRAFT, _CONFIRMED = "Draft, not yet confirmed", "Confirmed at the meeting of "
+_DRAFT = "Draft, not yet confirmed"
+_CONFIRMED = "Confirmed at the meeting of "
 _MEETING_DETAILS = "Date, time or venue"
 _QUERIED = "Accuracy queried"
 # Releases 1 to 5 ended the minutes with this heading and label.

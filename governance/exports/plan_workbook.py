@@ -29,7 +29,8 @@ def for_plan(pk: int) -> tuple[str, bytes]:
     """Return the file's name and content."""
     with as_the_public():
         year = PlanYear.objects.get(pk=pk)
-        plan, is_approved = selectors.priorities_with_progress(year), approval_status.has_begun(year.edition)
+        plan = selectors.priorities_with_progress(year)
+        is_approved = approval_status.has_begun(year.edition)
         sheets = [_summary(plan), _progress(plan), _approved(plan, is_approved), _changes(year, plan)]
         return build_file(str(year), describe_position(year), [*sheets, _measures(plan, measures.for_plan(year))])
 

@@ -47,7 +47,8 @@ def extract_images(markup: str) -> tuple[str, dict[str, bytes]]:
         data = b64decode(embedded[2])
         sha256 = hashlib.sha256(data).hexdigest()
         images[f"image-{sha256[:12]}.{EXTENSIONS[embedded[1]]}"] = data
-        classes, alt = " ".join(attributes.get("class", ())), attributes.get("alt", "")
+        classes = " ".join(attributes.get("class", ()))
+        alt = attributes.get("alt", "")
         return format_html('<span data-image="{}" class="{}">Image: {}</span>', sha256, classes, alt)
 
     return _IMG.sub(extract, markup), images

@@ -96,7 +96,8 @@ def give_notice(
             )
         )
         planned.noticed_at = timezone.now()
-        planned.urgency, planned.urgency_reason = urgency, urgency_reason
+        planned.urgency = urgency
+        planned.urgency_reason = urgency_reason
         planned.urgency_agreed_by = urgency_agreed_by
         return chain.save_with_entry(planned, action="plan.noticed", by=by)
 
@@ -135,7 +136,8 @@ def reopen_entries(*, taken_by: Iterable[Decision], by: Actor, but: PlannedDecis
     """Reopen the entries linked to these decisions, except `but`. Their notice stays valid. Call in a transaction."""
     for planned in PlannedDecision.objects.filter(decision__in=taken_by):
         if planned != but:
-            planned.state, planned.decision = PlannedDecision.State.PLANNED, None
+            planned.state = PlannedDecision.State.PLANNED
+            planned.decision = None
             chain.save_with_entry(planned, action="plan.not_taken", by=by)
 
 
@@ -160,9 +162,11 @@ def _validate_notice_period(planned: PlannedDecision, urgency: Decision.Urgency 
     """
     if urgency == Decision.Urgency.SPECIAL_URGENCY or not (planned.is_key or planned.in_private):
         return []
-    clear, needed = notice_periods.FOR_KEY_DECISIONS, notice_periods.DAYS_FOR_A_KEY_DECISION
+    clear = notice_periods.FOR_KEY_DECISIONS
+    needed = notice_periods.DAYS_FOR_A_KEY_DECISION
     if urgency == Decision.Urgency.GENERAL_EXCEPTION and not planned.in_private:
-        clear, needed = notice_periods.ClearDays(), notice_periods.DAYS_FOR_A_GENERAL_EXCEPTION
+        clear = notice_periods.ClearDays()
+        needed = notice_periods.DAYS_FOR_A_GENERAL_EXCEPTION
     first = clear.earliest(timezone.now(), needed)
     if planned.decide_from >= first:
         return []
@@ -190,7 +194,8 @@ def move_decision(
     with chain.write_transaction():
         planned = PlannedDecision.objects.select_for_update().get(pk=planned.pk)
         raise_if_errors(validate_move(planned=planned, by=by, decide_from=decide_from, decide_to=decide_to))
-        planned.decide_from, planned.decide_to = decide_from, decide_to
+        planned.decide_from = decide_from
+        planned.decide_to = decide_to
         return chain.save_with_entry(planned, action="plan.moved", by=by)
 
 

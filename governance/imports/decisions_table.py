@@ -37,7 +37,9 @@ FIELD_BY_COLUMN = {
 }
 
 # Extra keys in a row: its line in the file, why it cannot be read, and whether the table's dates are month first.
-LINE, ERROR, MONTH_FIRST = "line of the table", "error in the row", "month first"
+LINE = "line of the table"
+ERROR = "error in the row"
+MONTH_FIRST = "month first"
 # The text of the source cell, such as "Minutes", when the link behind it is the source.
 SOURCE_LABEL = "label of the source"
 

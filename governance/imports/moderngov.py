@@ -107,7 +107,8 @@ def read(text: bytes) -> PublishedMeeting:
             code="meeting_list",
         )
     meeting = meetings[0] if meetings else root
-    number, day = _text(meeting, "meetingid"), _text(meeting, "meetingdate")
+    number = _text(meeting, "meetingid")
+    day = _text(meeting, "meetingdate")
     if _parse_id(number) is None or not day:
         raise UnreadableInputError(
             "The file contains no meeting: it needs a meetingid and a meetingdate.", code="no_meeting"
@@ -363,7 +364,9 @@ def _parse_time(text: str) -> time:
     match = _TIME.match(text.strip())
     if match is None:
         return time()
-    hour, minute, half = int(match[1]), int(match[2] or 0), (match[3] or "").lower()
+    hour = int(match[1])
+    minute = int(match[2] or 0)
+    half = (match[3] or "").lower()
     if half:
         hour = hour % 12 + (12 if half == "p" else 0)
     try:

@@ -224,7 +224,9 @@ def correct_reading(*, reading: Reading, value: Decimal, by: Actor) -> Reading:
         raise_if_errors(validate_reporter(indicator, by) + validate_value(value, indicator.unit))
         if value != reading.value:
             before = _describe(reading.value, reading.symbol, indicator)
-            reading.previous_value, reading.value, reading.symbol = reading.value, value, ""
+            reading.previous_value = reading.value
+            reading.value = value
+            reading.symbol = ""
             reading.release, reading.revised_on = LOCAL_RELEASE, timezone.localdate()
             reading.save()
             why = f"{reading}: from {before} to {_describe(value, '', indicator)}"
@@ -287,7 +289,8 @@ def import_readings(
                     update_fields=[*IMPORTED_FIELDS, "previous_value", "published_on", "revised_on"],
                 )
         if written:
-            indicator.import_column, indicator.import_filters = extract.column, extract.filters
+            indicator.import_column = extract.column
+            indicator.import_filters = extract.filters
             why = f"{release or extract.column}: {result}"
             chain.save_with_entry(indicator, action="indicator.imported", by=by, why=why)
     return result

@@ -221,7 +221,8 @@ def _plot(axes: "Axes", panel: Panel, layout: Layout) -> None:
         points = sorted([*trace.values, *((position, math.nan) for position in trace.gaps)])
         every = math.ceil(len(points) / MAX_MARKERS)
         axes.plot(*zip(*points, strict=True), markevery=every, **LINE_STYLES[trace.style])
-    first, last = panel.ticks[0][0], panel.ticks[-1][0]
+    first = panel.ticks[0][0]
+    last = panel.ticks[-1][0]
     span = last - first or 1
     ticks: dict[int, str] = {}
     for position, label in reversed(panel.ticks):

@@ -66,8 +66,10 @@ def _dump_point(point: Point) -> dict[str, Any]:
 
 
 def _load_point(stored: dict[str, Any], unit: str, public: bool) -> Point:
-    value, text = None if stored["value"] is None else Decimal(stored["value"]), stored["text"]
+    value = None if stored["value"] is None else Decimal(stored["value"])
+    text = stored["text"]
     if public and is_small_count(value, unit):
-        value, text = None, SYMBOLS[SUPPRESSED]
+        value = None
+        text = SYMBOLS[SUPPRESSED]
     period = Period(date.fromisoformat(stored["start"]), stored["period"])
     return Point(period, value, text, is_local=stored["is_local"])

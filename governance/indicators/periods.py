@@ -92,8 +92,10 @@ def parse_period(time_period: str, time_identifier: str) -> Period:
     match = YEAR.fullmatch(re.sub(r"[,\s]|\.0+$", "", time_period))
     if not match or (match[2] and int(match[2]) != (int(match[1]) + 1) % 100):
         raise ValueError(f"“{time_period[:40]}” is not a year such as 2024 or 2024/25.")
-    year, is_split = int(match[1]), bool(match[2])
-    label, identifier = _label_year(year, is_split=is_split), " ".join(time_identifier.lower().split())
+    year = int(match[1])
+    is_split = bool(match[2])
+    label = _label_year(year, is_split=is_split)
+    identifier = " ".join(time_identifier.lower().split())
     if not identifier or len(identifier) > 40:
         raise ValueError("The time_identifier must be a type of period, such as “Academic year”.")
     if identifier in CALENDAR_YEARS or identifier in MONTHS:

@@ -16,7 +16,9 @@ def as_published(readings: Iterable[Reading], day: date) -> Iterator[Reading]:
         if (reading.published_on or reading.period_start) > day:
             continue
         if reading.revised_on and reading.revised_on > day:
-            reading.value, reading.symbol, reading.previous_value = reading.previous_value, "", None
+            reading.value = reading.previous_value
+            reading.symbol = ""
+            reading.previous_value = None
         yield reading
 
 

@@ -48,7 +48,8 @@ def load_series(
     readings = Reading.objects.filter(indicator__in=list(visible), period_start__lte=as_at or date.max).order_by(
         "period_start", "period", F("release_period_start").asc(nulls_first=True), "pk"
     )
-    area, day = get_council(), published_by or date.max
+    area = get_council()
+    day = published_by or date.max
     lines = _load_lines(as_published(readings.filter(filter_own_areas(area)), day), visible, area, public)
     names = list_neighbours(area.dfe_code if area else "")
     neighbours = _load_neighbours(as_published(readings.filter(dfe_code__in=names), day), visible, names)
@@ -137,8 +138,10 @@ def _load_neighbours(
 
 def _make_point(reading: Reading, indicator: Indicator, public: bool) -> Point:
     unit = indicator.unit
-    value, symbol = reading.value, reading.symbol
-    previous, previous_symbol = reading.previous_value, ""
+    value = reading.value
+    symbol = reading.symbol
+    previous = reading.previous_value
+    previous_symbol = ""
     if public:
         value, symbol = suppress(value, symbol, unit)
         previous, previous_symbol = suppress(previous, "", unit)

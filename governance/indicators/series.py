@@ -104,7 +104,8 @@ class Series:
     @property
     def lines(self) -> list[Line]:
         """Every line in the indicator's unit. Neighbours' rates are averaged, but never their totals."""
-        lines, unit = [*self.own_lines, *self.benchmarks], self.indicator.unit
+        lines = [*self.own_lines, *self.benchmarks]
+        unit = self.indicator.unit
         if self.neighbours and unit not in TOTAL_UNITS:
             lines.append(_average_line(self.neighbours.label, list(self.neighbours.included.values()), unit))
         return lines
@@ -159,7 +160,8 @@ class Series:
         """One row for each period, newest first. A comparison adds the difference between the two indicators."""
         lines = self.lines
         if self.council and self.comparison:
-            own, other = self.council.known, self.comparison.known
+            own = self.council.known
+            other = self.comparison.known
             gaps = {period: own[period] - other[period] for period in own if period in other}
             points = (Point(period, gap, format_value(gap, self.indicator.unit)) for period, gap in gaps.items())
             lines.insert(2, Line("Difference", tuple(points)))

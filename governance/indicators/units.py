@@ -19,7 +19,8 @@ def guess_unit(extract: Extract) -> str:
     if extract.marked_unit:
         return extract.marked_unit
     heading = [word.lower() for word in WORD.findall(extract.column)]
-    words, values = set(heading), [each.value for each in extract.observations if each.value is not None]
+    words = set(heading)
+    values = [each.value for each in extract.observations if each.value is not None]
     fits_percent = all(0 <= value <= 100 for value in values)
     # The DfE starts percentages with “pt_”, but the letters can also mean part time.
     if words & PERCENT_WORDS or (heading[:1] == ["pt"] and fits_percent):

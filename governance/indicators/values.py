@@ -77,7 +77,8 @@ def format_value(value: Decimal | None, unit: str, symbol: str = "") -> str:
     """Format a value for reading: "3,477", "63.4%", "£1,200", or the meaning of its symbol."""
     if value is None:
         return SYMBOLS.get(symbol.lower().strip("[]"), NO_FIGURE)
-    sign, digits = "-" if value < 0 else "", f"{abs(value):,.2f}"
+    sign = "-" if value < 0 else ""
+    digits = f"{abs(value):,.2f}"
     if unit == Unit.POUNDS:
         return f"{sign}£{digits.removesuffix('.00')}"
     return f"{sign}{digits.rstrip('0').rstrip('.')}{'%' if unit == Unit.PERCENT else ''}"

@@ -197,7 +197,8 @@ def _latest_payloads(subjects: Iterable[str]) -> dict[str, str | None]:
 def _matches_payload(row: models.Model, payload: str | None) -> bool:
     if payload is None:
         return True
-    current, recorded = serialize_unredacted(row), json.loads(payload)["row"]
+    current = serialize_unredacted(row)
+    recorded = json.loads(payload)["row"]
     publishes = registry.get_policy(type(row)).publishes or recorded
     return not changed_columns(current, {name: value for name, value in recorded.items() if name in publishes})
 

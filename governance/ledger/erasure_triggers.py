@@ -21,8 +21,10 @@ from governance.models import Erasure, LedgerEntry, Pin
 from governance.models.redaction.columns import ERASED, text_columns
 
 # The triggers read the row and the text being erased from these.
-POSTGRESQL_SUBJECT, POSTGRESQL_WORDS = "governance.erasing", "governance.erased_words"
-SQLITE_SUBJECT, SQLITE_WORDS = "governance_erasing", "governance_erased_words"
+POSTGRESQL_SUBJECT = "governance.erasing"
+POSTGRESQL_WORDS = "governance.erased_words"
+SQLITE_SUBJECT = "governance_erasing"
+SQLITE_WORDS = "governance_erased_words"
 _subject: ContextVar[str | None] = ContextVar("governance_erasing", default=None)
 _words: ContextVar[str | None] = ContextVar("governance_erased_words", default=None)
 
@@ -33,7 +35,8 @@ _ERASURES, _ENTRIES, _PINS = (model._meta.db_table for model in (Erasure, Ledger
 def declare_erasure(subject: str, words: str = "") -> Iterator[None]:
     """Declare to the database that the text `words` is being erased from `subject` for the duration of the block."""
     before = _subject.get(), _words.get()
-    subject_token, words_token = _subject.set(subject), _words.set(words)
+    subject_token = _subject.set(subject)
+    words_token = _words.set(words)
     _declare(subject, words)
     try:
         yield
@@ -112,7 +115,8 @@ def _erasable() -> dict[str, ErasableTable]:
     for name, policy in registry.POLICIES.items():
         model = registry.get_model(name)
         history = getattr(model, "history", None)
-        kind, key = str(model._meta.model_name), str(model._meta.pk.column)
+        kind = str(model._meta.model_name)
+        key = str(model._meta.pk.column)
         columns = text_columns(model)
         if columns and policy.kept is registry.Mutability.APPEND_ONLY:
             tables[model._meta.db_table] = ErasableTable(kind, key, columns, is_history=False)

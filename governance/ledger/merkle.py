@@ -50,7 +50,9 @@ class Tree:
         size = self._check_size(size)
         if not 0 <= index < size:
             raise IndexError(index)
-        path, start, end = [], 0, size
+        path = []
+        start = 0
+        end = size
         while end - start > 1:
             middle = start + _left(end - start)
             if index < middle:
@@ -66,7 +68,9 @@ class Tree:
         size = self._check_size(size)
         if not 0 <= old <= size:
             raise IndexError(old)
-        path, start, end = [], 0, size
+        path = []
+        start = 0
+        end = size
         while start < old < end:
             middle = start + _left(end - start)
             if old <= middle:

@@ -210,7 +210,8 @@ def for_decided_item(item: AgendaItem) -> list[Paper]:
 
 def status_label(paper: Paper) -> str:
     """Return the label for a paper whose item has no decision."""
-    item, meeting = paper.agenda_item, paper.meeting
+    item = paper.agenda_item
+    meeting = paper.meeting
     if paper.is_withheld or (paper.file and public_file(paper) is None):
         return "Withheld"
     if meeting.state in CALLED_OFF:

@@ -155,10 +155,12 @@ class Trajectory:
         expected, comparison = self._expect(judged_on)
         if expected is None:
             return Verdict("Not assessed", f"{figure}. The baseline or target is too small to publish.")
-        is_met, reason = self._meets(latest.value, expected), f"{figure}. {comparison}"
+        is_met = self._meets(latest.value, expected)
+        reason = f"{figure}. {comparison}"
         label = "On course" if is_met else "Not on course"
         if period.end > as_at:
-            label, reason = f"{label} (provisional)", f"{reason} The period has not ended, so the figure may change."
+            label = f"{label} (provisional)"
+            reason = f"{reason} The period has not ended, so the figure may change."
         elif is_last:
             label = "Target met" if is_met else "Target missed"
             return Verdict(label, f"{reason} This is the last figure that the plan covers.", is_met, is_final=True)

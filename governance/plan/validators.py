@@ -60,7 +60,8 @@ def get_earliest_update_date(year: PlanYear) -> date:
 
 
 def validate_update_date(dated: date, year: PlanYear) -> list[str]:
-    today, earliest = timezone.localdate(), get_earliest_update_date(year)
+    today = timezone.localdate()
+    earliest = get_earliest_update_date(year)
     if dated > today:
         return [ErrorDetail("The date must be today or in the past.", code="date_in_future")]
     return (

@@ -164,7 +164,8 @@ def on_other_agendas(item: AgendaItem) -> list[AgendaItem]:
 
     Its title may have been different there.
     """
-    items, unseen = {item.pk: item}, [item]
+    items = {item.pk: item}
+    unseen = [item]
     while unseen:
         current = unseen.pop()
         of_meetings = models.Q(meeting__continued_as=current.meeting_id) | models.Q(

@@ -130,7 +130,8 @@ def _draft_pages(subjects: Collection[str]) -> frozenset[int]:
     """Return the IDs of the subjects' draft pages."""
     if not subjects:
         return frozenset()
-    numbers, hidden = by_kind(subjects), Q(pk__in=[])
+    numbers = by_kind(subjects)
+    hidden = Q(pk__in=[])
     for kind, lookup in _DRAFTED.items():
         hidden |= Q(**{f"{lookup}__in": numbers.get(kind, [])})
     return frozenset(Edition._base_manager.filter(hidden, page__isnull=False).values_list("page", flat=True))

@@ -48,7 +48,8 @@ def list_paragraphs(report: BoardReport, as_at: date) -> list[GeneratedParagraph
 
 
 def _parts(report: BoardReport, paragraphs: Sequence[GeneratedParagraph], as_at: date) -> Iterator[Part]:
-    body, prose = report.body.name_on(as_at), sections.prose
+    body = report.body.name_on(as_at)
+    prose = sections.prose
     generated: dict[str, list[Part]] = defaultdict(list)
     for each in paragraphs:
         generated[each.section] += each.parts

@@ -30,7 +30,8 @@ def build(report: BoardReport, as_at: date) -> Outline:
         current = ReportingRound.objects.get(pk=report.round_id) if report.round_id else None
         standing = ""
         if current and not current.closed_on:
-            standing, current.year = STILL_OPEN, plan_selectors.version_in_force(current.year)
+            standing = STILL_OPEN
+            current.year = plan_selectors.version_in_force(current.year)
         return Outline("Highlight report", report.title, tuple(_parts(report, current, as_at)), standing)
 
 
@@ -39,8 +40,10 @@ def _parts(report: BoardReport, current: ReportingRound | None, as_at: date) -> 
     if current:
         # A report dated for a coming meeting must not pick up what happens before then.
         read_on = current.closed_on or timezone.localdate()
-        as_at, dated = max(read_on, report.prepared_on or read_on), max(read_on, report.as_at)
-    body, versions = report.body.name_on(as_at), _list_versions(report, current, as_at)
+        as_at = max(read_on, report.prepared_on or read_on)
+        dated = max(read_on, report.as_at)
+    body = report.body.name_on(as_at)
+    versions = _list_versions(report, current, as_at)
     yield Paragraph(body, "To")
     yield Paragraph(format_date(dated), "Date")
     if versions:
@@ -107,7 +110,8 @@ def _plan(
 def _amendments(
     report: BoardReport, versions: Sequence[PlanYear], current: ReportingRound | None, as_at: date
 ) -> Sequence[Part]:
-    made, later = selectors.amendments(versions, as_at), []
+    made = selectors.amendments(versions, as_at)
+    later = []
     if current and current.closed_on:
         later = [each for each in made if current.last_amendment_id < each.pk <= report.last_amendment_id]
         made = [each for each in made if each.pk <= current.last_amendment_id]

@@ -61,7 +61,8 @@ def _summary(as_at: date) -> Iterator[Part]:
         yield Heading(outturn.get_title(results))
         yield Paragraph(outturn.summarise(results))
     yield Heading("Decisions, minutes and ledger")
-    decisions, meetings = len(selectors.public_decisions(as_at)), selectors.meetings_with_minutes(as_at).count()
+    decisions = len(selectors.public_decisions(as_at))
+    meetings = selectors.meetings_with_minutes(as_at).count()
     yield Paragraph(
         f"The pack has {decisions:,} decision{pluralize(decisions)} and the published minutes of "
         f"{meetings:,} meeting{pluralize(meetings)}."

@@ -19,10 +19,12 @@ def approval(versions: Sequence[PlanYear], as_at: date) -> Iterator[Part]:
         decided = sections.approvals(edition, as_at, is_frozen=True)
         if year.original_id:
             reason = year.revision_reason and f"Reason for the revision: {year.revision_reason}"
-            name, text = "revised plan", [f"A revised plan came into force{since}.", decided, reason]
+            name = "revised plan"
+            text = [f"A revised plan came into force{since}.", decided, reason]
         else:
             period = f"The action plan runs from {format_date(year.starts_on)} to {format_date(year.ends_on)}."
-            name, text = "action plan", [period, decided, since and f"It came into force{since}."]
+            name = "action plan"
+            text = [period, decided, since and f"It came into force{since}."]
         yield from sections.prose(sections.sentences(*text), {name: sections.url_of(edition)}, is_typed=False)
 
 
@@ -31,7 +33,8 @@ def amendments(caption: str, changes: Sequence[PlanAmendment]) -> Iterator[Table
     public = Decision.objects.open().select_related("body").in_bulk({each.decision_id for each in changes} - {None})
     rows = []
     for each in changes:
-        action, decision = each.action, public.get(each.decision_id)
+        action = each.action
+        decision = public.get(each.decision_id)
         due = f" (due: {each.due_text})" if each.kind == each.Kind.ADDED else ""
         rows.append(
             (

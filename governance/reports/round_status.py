@@ -37,7 +37,9 @@ class RoundStatus:
     def __init__(
         self, plan: Sequence[PriorityProgress], current: ReportingRound | None, previous: ReportingRound | None
     ) -> None:
-        self.plan, self.current, self.previous = plan, current, previous
+        self.plan = plan
+        self.current = current
+        self.previous = previous
         self.actions = [each for priority in plan for each in priority.actions]
 
     def overview(self, by_priority: ByPriority | None = None) -> Iterator[Part]:

@@ -50,7 +50,8 @@ def new_report(kind: BoardReport.Kind, as_at: date, author: Person | None = None
 
     A highlight report is on the current plans' most recently closed round, or else on the main plan.
     """
-    report, last = BoardReport(kind=kind, as_at=as_at), reports().filter(kind=kind).first()
+    report = BoardReport(kind=kind, as_at=as_at)
+    last = reports().filter(kind=kind).first()
     if kind == BoardReport.Kind.HIGHLIGHT and (plans := current_plans(as_at)):
         rounds = [each for year in plans if (each := previous_round(year, None, as_at))]
         report.round = max(rounds, key=lambda each: (each.closed_on, each.pk), default=None)

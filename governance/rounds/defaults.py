@@ -15,11 +15,13 @@ REPORTING_LAG = timedelta(days=45)
 
 def build_next_round(year: PlanYear) -> ReportingRound:
     """Return an unsaved round for the nearest quarter of the plan that no round has covered."""
-    today, last = timezone.localdate(), list_rounds(year).last()
+    today = timezone.localdate()
+    last = list_rounds(year).last()
     earliest = last.ends_on + timedelta(days=1) if last and last.ends_on < year.ends_on else year.starts_on
     day = min(max(today - REPORTING_LAG, earliest), year.ends_on)
     [quarter] = list_periods("quarterly", day, day)
-    starts_on, ends_on = max(quarter.start, earliest), min(quarter.end, year.ends_on)
+    starts_on = max(quarter.start, earliest)
+    ends_on = min(quarter.end, year.ends_on)
     return ReportingRound(year=year, starts_on=starts_on, ends_on=ends_on, due_on=today + TIME_TO_ANSWER)
 
 

@@ -27,7 +27,8 @@ def list_note_boards(person: Person | None) -> QuerySet[Body]:
     """Return the bodies whose private notes the person may read: those that they lead, chair or sit on today."""
     if person is None:
         return Body.objects.none()
-    today, posts = timezone.localdate(), (Post.LEAD_OFFICER, Post.CHAIR, Post.VICE_CHAIR)
+    today = timezone.localdate()
+    posts = (Post.LEAD_OFFICER, Post.CHAIR, Post.VICE_CHAIR)
     return Body.objects.filter(
         Q(pk__in=Appointment.objects.on(today).filter(person=person, post__in=posts).values("body"))
         | Q(pk__in=Membership.objects.on(today).filter(person=person).values("body"))

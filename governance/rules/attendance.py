@@ -23,7 +23,8 @@ from governance.models import (
 from governance.rules import terms_of_reference
 
 # A meeting that starts after noon may run past midnight, until NIGHT_ENDS at the latest.
-NOON, NIGHT_ENDS = time(12), time(6)
+NOON = time(12)
+NIGHT_ENDS = time(6)
 _NIGHT = timedelta(days=1)
 
 
@@ -179,7 +180,8 @@ def is_after(moment: datetime, decision: Decision) -> bool:
 
 def is_after_item(moment: datetime, item: AgendaItem) -> bool:
     """Return whether `moment` is after the item: after its time if recorded, otherwise after the meeting date."""
-    local, taken = timezone.localtime(moment).replace(tzinfo=None), taken_on(item)
+    local = timezone.localtime(moment).replace(tzinfo=None)
+    taken = taken_on(item)
     return local.date() > day_of(item.meeting) if taken is None else local > taken
 
 
@@ -371,7 +373,8 @@ def attendance_periods(attendance: Attendance) -> tuple[AttendancePeriod, ...]:
 
 
 def _parse_period(stretch: dict[str, str | None]) -> AttendancePeriod:
-    arrived, left = stretch["arrived"], stretch.get("left")
+    arrived = stretch["arrived"]
+    left = stretch.get("left")
     return AttendancePeriod(
         time.fromisoformat(arrived) if arrived else None,
         time.fromisoformat(left) if left else None,

@@ -53,7 +53,8 @@ def _grants(decision: Decision) -> bool:
 
 def validate_can_be_called_in(decision: Decision) -> list[str]:
     """Return the reasons why the decision can never be called in, or an empty list if it can be."""
-    grants, decision = _grants(decision), decision.original
+    grants = _grants(decision)
+    decision = decision.original
     rule = _terms(decision)
     if rule is None or not rule.call_in_days or not terms_of_reference.powers_of(rule).call_in:
         return [ErrorDetail(f"Decisions of the {decision.body} cannot be called in.", code="body_has_no_call_in")]

@@ -271,5 +271,6 @@ def describe_decision_quorum(decision: Decision) -> list[tuple[str, str]]:
 
 
 def _recorded(decision: Decision) -> list[str]:
-    who, sentences = attendance.decision_maker_name(decision), decision.quorum.get("sentences", [])
+    who = attendance.decision_maker_name(decision)
+    sentences = decision.quorum.get("sentences", [])
     return [f"{who} decided this.", *sentences] if who else sentences

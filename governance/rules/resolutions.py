@@ -116,7 +116,8 @@ def validate_delegation(resolution: Resolution) -> list[str]:
 
 def validate_conditions(resolution: Resolution) -> list[str]:
     """Validate the conditions. Each needs text, a due date, an owner and a different person or body to sign it off."""
-    outcome, conditions = Outcome(resolution.outcome), resolution.conditions
+    outcome = Outcome(resolution.outcome)
+    conditions = resolution.conditions
     if outcome == Outcome.APPROVED_WITH_CONDITIONS and not conditions:
         return [
             ErrorDetail("Enter the conditions: what must be done, by whom and by when.", code="conditions_required")
@@ -244,7 +245,8 @@ def _validate_notified_date(formalities: Formalities, decided_on: date) -> list[
 
 def publicity(formalities: Formalities) -> Publicity:
     """Return the notice given of a decision, from its forward plan entry and urgency."""
-    planned, agreed_by = formalities.planned, formalities.urgency_agreed_by
+    planned = formalities.planned
+    agreed_by = formalities.urgency_agreed_by
     if formalities.urgency == Decision.Urgency.SPECIAL_URGENCY:
         return Publicity(urgency_agreed_by=agreed_by)
     noticed_at = planned.noticed_at if planned else None
@@ -259,7 +261,8 @@ def validate_kind(resolution: Resolution, *, body: Body) -> list[str]:
     A rescission or correction is a new decision of the same body, and leaves the original unchanged. A discharge
     must name its condition.
     """
-    kind, concerns = resolution.kind, resolution.concerns
+    kind = resolution.kind
+    concerns = resolution.concerns
     if kind == Decision.Kind.DISCHARGE:
         return (
             _validate_date_order(concerns, resolution)

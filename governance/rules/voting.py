@@ -46,7 +46,8 @@ def validate_written_votes(*, body: Body, votes: Votes, outcome: Outcome, on: da
     in_force = terms_of_reference.in_force(body, on)
     decides = outcome not in OUTCOMES_WITHOUT_QUORUM
     errors = validate_vote_fields(votes, outcome=outcome if decides else None, terms_in_force=in_force)
-    answered, members = _total_votes(votes), count_voting_members(body, on)
+    answered = _total_votes(votes)
+    members = count_voting_members(body, on)
     if answered > members:
         errors.append(
             ErrorDetail(

@@ -29,7 +29,8 @@ def agree_terms(request: HttpRequest, by: Person | None, pk: int) -> HttpRespons
 @form_view
 def appoint(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     """Appoint a person to a post at a body."""
-    body, appointment_form = get_object_or_404(Body, pk=pk), AppointmentForm(request.POST or None)
+    body = get_object_or_404(Body, pk=pk)
+    appointment_form = AppointmentForm(request.POST or None)
     return _handle_form(
         request, by, body, appointment_form, f"New appointment to the {body}", partial(_appoint, request)
     )
@@ -38,7 +39,8 @@ def appoint(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
 @form_view
 def seat_member(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     """Add a member to a body."""
-    body, membership_form = get_object_or_404(Body, pk=pk), MembershipForm(request.POST or None)
+    body = get_object_or_404(Body, pk=pk)
+    membership_form = MembershipForm(request.POST or None)
     return _handle_form(request, by, body, membership_form, f"New member of the {body}", partial(_seat, request))
 
 

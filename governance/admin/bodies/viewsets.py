@@ -59,7 +59,8 @@ class BodyInspect(Inspect):
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         self.verbose_name = "committee and board"  # For the "Back to … list" link.
-        body, today = self.instance, timezone.localdate()
+        body = self.instance
+        today = timezone.localdate()
         by = Person.objects.filter(user=self.request.user).first()
         appointments = body.appointments.select_related("person__user").order_by("-valid_from", "post")
         return super().get_context_data(

@@ -132,7 +132,8 @@ class CirculationViewSet(LedgerViewSet):
         ]
 
     def detail(self, request: HttpRequest, pk: int) -> HttpResponse:
-        consultation, by = self.get_row(request, pk), get_current_person(request)
+        consultation = self.get_row(request, pk)
+        by = get_current_person(request)
         reviewers = consultation.reviewers.annotate(received=RECEIVED).order_by("pk")
         return render_admin(
             request,

@@ -51,7 +51,8 @@ class ConsultationForm(ActionModelForm):
         self.initial["topic_codes"] = [topic.code for topic in topics.find_topics(about.topic_codes)]
 
     def clean(self) -> dict[str, Any]:
-        data, saved = super().clean(), self.about if self.about.pk else None
+        data = super().clean()
+        saved = self.about if self.about.pk else None
         edition = saved.edition if saved else data.get("edition")
         if edition and "opens_on" in data and "closes_on" in data:
             errors = consultations.validate_dates(

@@ -110,8 +110,10 @@ class ConsultationViewSet(LedgerViewSet):
         ]
 
     def detail(self, request: HttpRequest, pk: int) -> HttpResponse:
-        consultation, by = self.get_row(request, pk), get_current_person(request)
-        listed, status = selectors.comments_for_officers(consultation), request.GET.get("status", "")
+        consultation = self.get_row(request, pk)
+        by = get_current_person(request)
+        listed = selectors.comments_for_officers(consultation)
+        status = request.GET.get("status", "")
         if status in Status.values:
             listed = listed.filter(status=status)
         page = Paginator(listed, COMMENTS_PER_PAGE).get_page(request.GET.get("p"))

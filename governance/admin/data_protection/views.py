@@ -89,7 +89,8 @@ def erase_page_comments(request: HttpRequest, by: Person | None, pk: int) -> Htt
     )
 
 
-Basis, State = ErasureRequest.Basis, ErasureRequest.State
+Basis = ErasureRequest.Basis
+State = ErasureRequest.State
 # The most rows that one person is asked to review at a time.
 BATCH_SIZE = 200
 
@@ -152,7 +153,8 @@ def _get_due() -> list[retention.DueForDisposal]:
 def _render_disposal(
     request: HttpRequest, by: Person | None, batch_form: DisposalBatchForm, *, status: int = 200
 ) -> HttpResponse:
-    ticked, lines = batch_form["rows"].value() or [], _get_due()
+    ticked = batch_form["rows"].value() or []
+    lines = _get_due()
     due = [
         (subject_of(line.row), line, get_record_url(line.row), subject_of(line.row) in ticked)
         for line in lines[:BATCH_SIZE]

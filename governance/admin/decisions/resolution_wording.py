@@ -120,7 +120,8 @@ def _describe_lost_motion(motion: str) -> str:
 
 def check_public_summary(form: forms.Form, earlier: Decision | None) -> None:
     """Refuse a private decision's public summary if it was written for another outcome. Call from `clean()`."""
-    outcome, summary = form.cleaned_data.get("outcome"), form.cleaned_data.get("public_wording", "")
+    outcome = form.cleaned_data.get("outcome")
+    summary = form.cleaned_data.get("public_wording", "")
     if earlier is None or not outcome or not summary or _normalise(summary) != _normalise(earlier.public_wording):
         return
     if outcome not in _find_outcomes_kept(summary, earlier):

@@ -124,7 +124,8 @@ class RequireImplicationForm(BaseActionForm):
 class ImplicationReviewForm(forms.Form):
     """The choice to confirm or renew one implication. It has no default, because either answer is published."""
 
-    CONFIRM, RENEW = "confirm", "renew"
+    CONFIRM = "confirm"
+    RENEW = "renew"
 
     answer = forms.ChoiceField(
         choices=[(CONFIRM, "Confirm: the changes do not affect it"), (RENEW, "Renew: it has been signed off again")],
@@ -149,7 +150,8 @@ class ImplicationReviewForm(forms.Form):
 
     def clean(self) -> dict[str, Any]:
         data = self.cleaned_data
-        day, earlier = data.get("signed_off_on"), self.line.said.signed_off_on if self.line.said else None
+        day = data.get("signed_off_on")
+        earlier = self.line.said.signed_off_on if self.line.said else None
         if data.get("answer") == self.CONFIRM and (data.get("text") or day):
             message = "You entered a new sign-off. Select Renew, or clear it."
             self.add_error("answer", forms.ValidationError(message, code="confirmed_and_renewed"))

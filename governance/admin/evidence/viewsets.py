@@ -146,7 +146,9 @@ class CriterionViewSet(EvidenceItemViewSet):
         "A self-evaluation records a judgement against each criterion. "
         "Check the list against the current inspection framework."
     )
-    index_path, add_path, edit_path = "criteria/", "criteria/new/", "criteria/<int:pk>/"
+    index_path = "criteria/"
+    add_path = "criteria/new/"
+    edit_path = "criteria/<int:pk>/"
     form_class = forms.CriterionForm
     list_display = list_export = ["title", "number"]
     search_fields = ["title"]
@@ -160,7 +162,9 @@ class NationalDocumentViewSet(EvidenceItemViewSet):
     model = NationalDocument
     name = "national_documents_admin"
     menu_label = "National documents"
-    index_path, add_path, edit_path = "national-documents/", "national-documents/new/", "national-documents/<int:pk>/"
+    index_path = "national-documents/"
+    add_path = "national-documents/new/"
+    edit_path = "national-documents/<int:pk>/"
     form_class = forms.NationalDocumentForm
     list_display = list_export = ["title", "publisher", "published_year", "superseded_by"]
     search_fields = ["title", "publisher"]

@@ -25,7 +25,8 @@ class IndicatorViewSet(LedgerViewSet):
     model = Indicator
     name = "indicators_admin"
     url_prefix = "indicators"
-    add_path, edit_path = "add/", "<int:pk>/edit/"
+    add_path = "add/"
+    edit_path = "<int:pk>/edit/"
     blocked_status = HTTPStatus.FORBIDDEN
     form_class = forms.IndicatorForm
     list_display = list_export = ["title", "latest", "is_public", "is_invented"]
@@ -80,7 +81,8 @@ class IndicatorViewSet(LedgerViewSet):
         ]
 
     def detail(self, request: HttpRequest, pk: int) -> HttpResponse:
-        indicator, council = self.get_row(request, pk), areas.get_council()
+        indicator = self.get_row(request, pk)
+        council = areas.get_council()
         readings = indicator.readings.filter(selectors.filter_own_areas(council)).order_by("-period_start", "area_code")
         return render_admin(
             request,

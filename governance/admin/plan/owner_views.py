@@ -50,7 +50,8 @@ def my_actions(request: HttpRequest) -> HttpResponse:
 @require_http_methods(["GET", "HEAD", "POST"])
 def update(request: HttpRequest, pk: int) -> HttpResponse:
     action = get_object_or_404(selectors.actions(), pk=pk)
-    year, by = action.priority.year, _reporter(request, action)
+    year = action.priority.year
+    by = _reporter(request, action)
     item = rounds.get_item(year, action, rounds.get_open_round(year))
     return process_update(request, item, by, _crumbs(action, by))
 

@@ -17,7 +17,8 @@ DRAFT_INTRO = "This creates a draft. The public sees the plan once the boards ha
 
 def _ask_for_board(form: BaseActionForm) -> None:
     """Add a choice of the boards whose lead officer is signed in."""
-    by, today = get_current_person(form.request), timezone.localdate()
+    by = get_current_person(form.request)
+    today = timezone.localdate()
     led = [body.pk for body in Body.objects.all() if by and holds(by, post=Post.LEAD_OFFICER, body=body, on=today)]
     form.fields["overseen_by"] = forms.ModelChoiceField(
         Body.objects.filter(pk__in=led),

@@ -85,10 +85,8 @@ def priority(request: HttpRequest, pk: int) -> HttpResponse:
 
 @read_only_view
 def action(request: HttpRequest, pk: int) -> HttpResponse:
-    plan_action, by = (
-        get_object_or_404(selectors.actions().select_related("priority__year__edition"), pk=pk),
-        get_current_person(request),
-    )
+    plan_action = get_object_or_404(selectors.actions().select_related("priority__year__edition"), pk=pk)
+    by = get_current_person(request)
     return render_admin(
         request,
         "plan/action",

@@ -223,7 +223,8 @@ class ItemViewSet(PlanViewSet):
         return content.edit_item(item=row, changes=changes, by=values["by"])
 
     def remove(self, request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
-        title, success = f"Remove {self.noun}", f"{self.noun.capitalize()} removed."
+        title = f"Remove {self.noun}"
+        success = f"{self.noun.capitalize()} removed."
         screen = FormScreen(
             "",
             "",

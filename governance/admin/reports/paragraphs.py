@@ -47,7 +47,8 @@ class ParagraphForm(OptimisticLockForm):
 
     def clean(self) -> dict[str, Any]:
         data = super().clean()
-        use, text = data.get("use"), data.get("text")
+        use = data.get("use")
+        text = data.get("text")
         if use == "own" and text == "" and self.about.text:
             self.add_error(
                 "text", forms.ValidationError("Enter your wording, or choose to leave it out.", code="required")
@@ -73,7 +74,8 @@ def index(request: HttpRequest, pk: int) -> HttpResponse:
 
 @base.form_view
 def edit(request: HttpRequest, by: Person | None, pk: int, code: str) -> HttpResponse:
-    report, index_url = _get_note(pk), reverse("governance_reports:paragraphs", args=[pk])
+    report = _get_note(pk)
+    index_url = reverse("governance_reports:paragraphs", args=[pk])
     paragraph = next((each for each in briefing_note.list_paragraphs(report, report.as_at) if each.code == code), None)
     errors = base.get_blocking_errors(permissions.validate_partnership_officer, by=by)
     if paragraph is None:

@@ -24,7 +24,8 @@ class ReportViewSet(LedgerViewSet):
     url_prefix = "board-reports"
     menu_label = "Board reports"
     noun = row_argument = "report"
-    add_path, edit_path = "new/<slug:kind>/", "<int:pk>/edit/"
+    add_path = "new/<slug:kind>/"
+    edit_path = "<int:pk>/edit/"
     blocked_status = HTTPStatus.FORBIDDEN
     form_class = ReportForm
     list_display = list_export = ["title", "kind", "body", "as_at", "round"]

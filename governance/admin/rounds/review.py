@@ -139,6 +139,7 @@ def _load(request: HttpRequest, pk: int, by: Person) -> tuple[SubmittedUpdate, l
     """Return the update, and breadcrumbs that end at the lead's place in the list."""
     update = get_object_or_404(SubmittedUpdate, pk=pk)
     _require_lead(update.year, by)
-    page, row = request.GET.get("page", "1"), request.GET.get("row", "1")
+    page = request.GET.get("page", "1")
+    row = request.GET.get("row", "1")
     url = reverse("rounds_admin:review", args=[update.year_id], query={"page": page}, fragment=f"row-{row}")
     return update, [*crumbs_to(update.open_round), (TITLE, url)]

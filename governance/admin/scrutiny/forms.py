@@ -37,7 +37,8 @@ class QuestionForm(ActionModelForm):
 
     def clean_due_on(self) -> date | None:
         due_on: date | None = self.cleaned_data["due_on"]
-        item, response = self.about.agenda_item, self.cleaned_data.get("response", "")
+        item = self.about.agenda_item
+        response = self.cleaned_data.get("response", "")
         raise_errors(questions.validate_deadline(agenda_item=item, due_on=due_on, response=response), code="deadline")
         return due_on
 

@@ -279,7 +279,8 @@ def _decision_order(edition: Edition) -> tuple[date, datetime] | None:
 
     Return None if no date is known.
     """
-    passage, accepted = edition.latest_passage, _approving_decisions(edition)
+    passage = edition.latest_passage
+    accepted = _approving_decisions(edition)
     met = [each.discharge for decision in accepted for each in decision.conditions.all() if each.suspensive]
     days = [each.original.decided_on for each in (*accepted, *filter(None, met)) if each.original.decided_on]
     return (max(days), passage.ended_at) if days and passage and passage.ended_at else None

@@ -40,7 +40,9 @@ def plan_workshop(
         errors = find_field_errors(held_on=held_on, draft_due_on=draft_due_on)
         raise_if_errors([*validate_planning(edition=edition, by=by), *errors.values()])
         workshop = _get_or_build(edition, route)
-        workshop.held_on, workshop.venue, workshop.draft_due_on = held_on, venue, draft_due_on
+        workshop.held_on = held_on
+        workshop.venue = venue
+        workshop.draft_due_on = draft_due_on
         return chain.save_with_entry(workshop, action="workshop.updated" if workshop.pk else "workshop.planned", by=by)
 
 
@@ -72,7 +74,9 @@ def complete_workshop(
         if not workshop.is_completed:
             workshop.pin = snapshots.pin_unfinished_draft(edition=edition, by=by)
         workshop.state = Workshop.State.COMPLETED
-        workshop.held_on, workshop.venue, workshop.draft_due_on = held_on, venue, draft_due_on
+        workshop.held_on = held_on
+        workshop.venue = venue
+        workshop.draft_due_on = draft_due_on
         earlier_priorities = workshop.priority_list
         workshop.organisations, workshop.shared_priorities = _tidy(organisations), _tidy(shared_priorities)
         renumber_priorities(workshop=workshop, before=earlier_priorities, by=by)
@@ -177,7 +181,8 @@ def _get_or_build(edition: Edition, route: Route | None) -> Workshop:
     if stage is None:
         raise ActionError([NO_WORKSHOP_ROUTE])
     workshop = workshop or Workshop(edition=edition)
-    workshop.route, workshop.body = stage.route, stage.body
+    workshop.route = stage.route
+    workshop.body = stage.body
     return workshop
 
 

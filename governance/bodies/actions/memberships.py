@@ -77,7 +77,8 @@ def default_public_form(person: Person, seat: Seat) -> Membership.PublicForm:
 
 def validate_not_self_membership(membership: Membership, by: Actor) -> list[str]:
     """Stop another body's clerk from adding themselves, which would give them access to this body's private items."""
-    today, body = timezone.localdate(), membership.body
+    today = timezone.localdate()
+    body = membership.body
     if membership.person != by or permissions.holds(membership.person, post=Post.CLERK, body=body, on=today):
         return []
     return [
@@ -96,7 +97,8 @@ def amend_member(
     with chain.write_transaction():
         membership = Membership.objects.select_for_update().get(pk=membership.pk)
         raise_if_errors(validate_member_amendment(membership=membership, public_form=public_form, by=by))
-        membership.public_form, membership.post_title = public_form, post_title
+        membership.public_form = public_form
+        membership.post_title = post_title
         chain.save_with_entry(membership, action="membership.amended", by=by)
         for pk in membership.body.decisions.order_by("pk").values_list("pk", flat=True):
             record_changed.send(sender=Decision, pk=pk)
@@ -131,7 +133,8 @@ def amend_vote(*, membership: Membership, voting: bool, substitute: bool, by: Pe
     with chain.write_transaction():
         membership = Membership.objects.select_for_update().get(pk=membership.pk)
         raise_if_errors(validate_vote_amendment(membership=membership, by=by))
-        membership.voting, membership.substitute = voting, substitute
+        membership.voting = voting
+        membership.substitute = substitute
         chain.save_with_entry(membership, action="membership.vote_amended", by=by)
         if not substitute:
             for attendance in membership.attendance.filter(in_place_of__isnull=False):

@@ -53,7 +53,8 @@ def _link_account(person: Person, *, by: Actor, why: str) -> Person:
 
 def _store_former_name(body: Body) -> None:
     """Store the old name as valid until today, because today's business was put to the body under that name."""
-    before, today = Body.objects.filter(pk=body.pk).first(), timezone.localdate().isoformat()
+    before = Body.objects.filter(pk=body.pk).first()
+    today = timezone.localdate().isoformat()
     if before is None or before.name == body.name or any(former["until"] == today for former in before.former_names):
         return
     body.former_names = [*before.former_names, {"name": before.name, "until": today}]

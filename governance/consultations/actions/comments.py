@@ -103,7 +103,9 @@ def approve_comment(*, comment: ConsultationComment, public_text: str, by: Perso
         raise_if_errors([*validate_moderate(comment=comment, by=by), *validate_public_text(public_text=public_text)])
         if get_screening().has_unread_alert(source=str(comment)):
             raise_if_errors([UNREAD])
-        comment.status, comment.public_text, comment.rejection_reason = Status.APPROVED, public_text, ""
+        comment.status = Status.APPROVED
+        comment.public_text = public_text
+        comment.rejection_reason = ""
         _save(comment, "approved", by)
 
 
@@ -118,7 +120,9 @@ def reject_comment(*, comment: ConsultationComment, reason: str, by: Person) -> 
                 *([] if is_known else [ErrorDetail("Select a reason.", code="reason_required")]),
             ]
         )
-        comment.status, comment.public_text, comment.rejection_reason = Status.REJECTED, "", reason
+        comment.status = Status.REJECTED
+        comment.public_text = ""
+        comment.rejection_reason = reason
         _save(comment, "rejected", by)
 
 
@@ -169,7 +173,8 @@ def release_comment(*, comment: ConsultationComment, by: Any, keep_alert: bool =
 
     `by` is a user account, because moderators need not be in the register of people. Wagtail's log names them."""
     with chain.write_transaction():
-        comment, screening = _lock(comment), get_screening()
+        comment = _lock(comment)
+        screening = get_screening()
         if not screening.is_safeguarding_reader(by):
             raise_if_errors([ErrorDetail("Only a moderator can release a comment.", code="not_moderator")])
         if comment.status != Status.HELD:

@@ -66,8 +66,10 @@ def update_consultation(
         current = Consultation.objects.get(pk=consultation.pk)
         dates = validate_dates(edition=current.edition, opens_on=opens_on, closes_on=closes_on, consultation=current)
         raise_if_errors([*validate_update(consultation=current, by=by), *dates.values()])
-        current.title, current.introduction = title, introduction
-        current.opens_on, current.closes_on = opens_on, closes_on
+        current.title = title
+        current.introduction = introduction
+        current.opens_on = opens_on
+        current.closes_on = closes_on
         if topic_codes is not None:
             current.topic_codes = sorted(topic_codes)
         return chain.save_with_entry(current, action="consultation.updated", by=by)

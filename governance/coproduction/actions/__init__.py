@@ -46,7 +46,8 @@ def save_group(
     with chain.write_transaction():
         raise_if_errors(permissions.validate_partnership_officer(by) + validate_group_name(name=name, group=group))
         row = StakeholderGroup.objects.get(pk=group.pk) if group else StakeholderGroup()
-        row.name, row.is_active = name.strip(), is_active
+        row.name = name.strip()
+        row.is_active = is_active
         return chain.save_with_entry(
             row, action="stakeholdergroup.updated" if group else "stakeholdergroup.created", by=by
         )
@@ -95,7 +96,9 @@ def save_engagement(
         if row.is_linked and (group, method, held_on) != (row.group, row.method, row.held_on):
             errors.append(LINKED_ENGAGEMENT)
         raise_if_errors(errors)
-        row.group, row.method, row.held_on = group, method, held_on
+        row.group = group
+        row.method = method
+        row.held_on = held_on
         row.number_reached, row.summary = number_reached, summary.strip()
         return chain.save_with_entry(row, action="engagement.updated" if engagement else "engagement.logged", by=by)
 
@@ -222,7 +225,8 @@ def respond_to_theme(
         elif due_on or action:
             row.due_on = due_on
         row.response_type, row.response, row.responded_on = response_type, response.strip(), timezone.localdate()
-        row.section, row.action = section.strip(), action
+        row.section = section.strip()
+        row.action = action
         return chain.save_with_entry(row, action="feedbacktheme.responded", by=by)
 
 

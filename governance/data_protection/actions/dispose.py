@@ -45,7 +45,8 @@ def change_rule(
         raise_if_errors(
             validate_rule_change(retention_rule=rule, months=months, authority=authority, reason=reason, by=by)
         )
-        rule.months, rule.authority = months, authority
+        rule.months = months
+        rule.authority = authority
         return chain.save_with_entry(rule, action="retention.changed", by=by, why=reason)
 
 

@@ -74,7 +74,8 @@ def _update_forward_plan(decision: Decision, planned: PlannedDecision | None, *,
     if decision.replaces:
         forward_plan_actions.reopen_entries(taken_by=[decision.replaces], but=planned, by=by)
     if planned:
-        planned.state, planned.decision = PlannedDecision.State.TAKEN, decision
+        planned.state = PlannedDecision.State.TAKEN
+        planned.decision = decision
         chain.save_with_entry(planned, action="plan.taken", by=by)
 
 
@@ -214,7 +215,8 @@ def validate_submitted_text(submission: Submission) -> list[str]:
 
 def mark_decided(*, submission: Submission, by: Person, basis: Basis = Basis.MEETING) -> None:
     """Mark the submission as decided. Call inside a transaction."""
-    submission.state, submission.basis = SubmissionState.DECIDED, basis
+    submission.state = SubmissionState.DECIDED
+    submission.basis = basis
     chain.save_with_entry(submission, action="submission.decided", by=by)
 
 

@@ -75,7 +75,8 @@ def discharge_condition(
                 unchanged_reason=unchanged_reason,
             )
         )
-        condition.evidence, condition.evidence_file = evidence, evidence_file
+        condition.evidence = evidence
+        condition.evidence_file = evidence_file
         original = condition.decision
         if is_unchanged and amendments.get_latest_decided_version(original) == original.pin:
             amended = None  # The version that the body approved goes forward, not a copy of it.

@@ -262,7 +262,8 @@ def validate_delegated_decision(
 
 
 def _validate_votes(body: Body, mandate: Mandate, resolution: Resolution) -> list[str]:
-    votes, outcome = resolution.votes, Outcome(resolution.outcome)
+    votes = resolution.votes
+    outcome = Outcome(resolution.outcome)
     if mandate.basis == Basis.WRITTEN_PROCEDURE:
         return voting.validate_written_votes(body=body, votes=votes, outcome=outcome, on=resolution.decided_on)
     return (

@@ -111,7 +111,8 @@ def validate_decision(
     replaces: Decision | None = None,
 ) -> list[str]:
     """Validate a decision. Omit `resolution` to run only the checks that apply before the form is filled in."""
-    item, body = agenda_item, agenda_item.meeting.body
+    item = agenda_item
+    body = agenda_item.meeting.body
     amended = resolution.amended if resolution else None
     errors = agenda.validate_on_agenda(item) + _validate_meeting_held(item)
     errors += permissions.validate_post(by, post=Post.CLERK, body=body, on=timezone.localdate())

@@ -73,8 +73,10 @@ def amend_document(
     with chain.write_transaction():
         document = Document.objects.select_for_update().get(pk=document.pk)
         raise_if_errors(validate_amend_document(document=document, by=by, overseen_by=overseen_by))
-        document.title, document.summary = title, summary
-        document.overseen_by, document.review_months = overseen_by, review_months
+        document.title = title
+        document.summary = summary
+        document.overseen_by = overseen_by
+        document.review_months = review_months
         chain.save_with_entry(document, action="document.amended", by=by)
         for pk in document.editions.order_by("pk").values_list("pk", flat=True):
             record_changed.send(sender=Edition, pk=pk)
@@ -285,7 +287,9 @@ def amend_edition(*, edition: Edition, title: str, period: str, by: Person, peri
     with chain.write_transaction():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
         raise_if_errors(validate_amend_edition(edition=edition, title=title, by=by))
-        edition.title, edition.period, edition.period_ends = title, period, period_ends
+        edition.title = title
+        edition.period = period
+        edition.period_ends = period_ends
         chain.save_with_entry(edition, action="edition.amended", by=by)
         record_changed.send(sender=Edition, pk=edition.pk)
         return edition
@@ -329,7 +333,8 @@ def _slugify_period(period: str) -> str:
 
 def _get_available_slug(document: Document, period: str) -> str:
     """Return the period's slug, with a numeric suffix if a withdrawn or rejected edition already has it."""
-    slug, number = _slugify_period(period), 1
+    slug = _slugify_period(period)
+    number = 1
     abandoned = document.editions.filter(state__in=[EditionState.WITHDRAWN, EditionState.REJECTED])
     taken = set(abandoned.values_list("slug", flat=True))
     while (candidate := slug if number == 1 else f"{slug}-{number}") in taken:

@@ -82,7 +82,8 @@ def record_implication(
             implication = edition.implications.filter(kind=item).first() or Implication(edition=edition, kind=item)
             implication.text, implication.none_needed_because, implication.signed_off_by_post = values
             implication.signed_off_on = signed_off_on
-            implication.predates_text, implication.confirmed_on = False, None
+            implication.predates_text = False
+            implication.confirmed_on = None
             saved.append(chain.save_with_entry(implication, action="implication.set_out", by=by))
         return saved[0]
 
@@ -136,7 +137,8 @@ def flag_earlier_sign_offs(*, previous: Submission, pin: Pin, by: Actor) -> None
     for implication in edition.implications.all():
         is_flagged = implication.predates_text and implication.confirmed_on is None
         if not is_flagged and not implication.history.filter(history_date__gt=changed_at).exists():
-            implication.predates_text, implication.confirmed_on = True, None
+            implication.predates_text = True
+            implication.confirmed_on = None
             chain.save_with_entry(implication, action="implication.outdated", by=by)
 
 

@@ -40,7 +40,8 @@ def end_review(*, edition: Edition, review_by: date, reason: str, by: Person) ->
     with chain.write_transaction():
         edition = Edition.objects.select_for_update().get(pk=edition.pk)
         raise_if_errors(validate_end_review(edition=edition, by=by, review_by=review_by, reason=reason))
-        edition.under_review_since, edition.review_by = None, review_by
+        edition.under_review_since = None
+        edition.review_by = review_by
         chain.save_with_entry(edition, action="edition.reviewed", by=by, why=reason)
         record_changed.send(sender=Edition, pk=edition.pk)
         return edition

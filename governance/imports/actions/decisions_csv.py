@@ -97,7 +97,8 @@ def import_decisions(
     An interrupted import keeps its finished batches, and running it again imports the rest. `say` is called with one
     line for each rejected row, and `progress` wraps the row iterator. A `dry_run` saves nothing.
     """
-    result, seen = ImportResult(), dict[tuple[Any, ...], tuple[int, Row]]()
+    result = ImportResult()
+    seen = dict[tuple[Any, ...], tuple[int, Row]]()
     numbered = (
         (int(values.get(LINE) or number), values) for number, values in enumerate(progress(list(table)), start=2)
     )
@@ -276,7 +277,8 @@ def _match_key(name: str) -> str:
 def _find_body(name: str) -> Body | None:
     if body := registers.find_body(name):
         return body
-    key, bodies = _match_key(name), list(Body.objects.all())
+    key = _match_key(name)
+    bodies = list(Body.objects.all())
     matches = [body for body in bodies if _match_key(body.name) == key] or [
         body for body in bodies if key in map(_match_key, body.folded_former_names)
     ]

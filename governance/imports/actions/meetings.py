@@ -412,7 +412,8 @@ def _update_item(item: AgendaItem, number: int, published: moderngov.PublishedIt
     item.number = number
     item.modern_gov_id = published.id
     if published.is_restricted and item.access not in CLOSED:
-        item.access, item.closed_reason = Access.EXEMPT, "The item is restricted in the official record."
+        item.access = Access.EXEMPT
+        item.closed_reason = "The item is restricted in the official record."
     return chain.save_with_entry(item, action="item.imported", by=by)
 
 

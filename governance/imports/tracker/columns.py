@@ -68,7 +68,8 @@ def open_tracker(file: IO[bytes]) -> list[Sheet]:
 def guess_columns(sheets: list[Sheet]) -> dict[str, str]:
     """Return the field for each heading, or "" if it is not recognised or would publish a hidden column."""
     known = {heading_key(heading): name for heading, name in HEADINGS.items()}
-    columns, hidden = {}, find_hidden_columns(sheets)
+    columns = {}
+    hidden = find_hidden_columns(sheets)
     for sheet in sheets:
         for heading in sheet.headings:
             name = known.get(heading_key(BRACKETS.sub("", heading).replace("#", "no")), "")

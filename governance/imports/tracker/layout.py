@@ -65,19 +65,22 @@ def find_actions(
     for row, reference in zip(sheet.rows, references, strict=True):
         cells = {name: row.cells[heading] for name, heading in headings.items() if name != "priority"}
         filled = [cell for cell in row.cells.values() if cell]
-        text, reason = " ".join(filled), "is not an action"
+        text = " ".join(filled)
+        reason = "is not an action"
         named = " ".join(cell for heading, cell in row.cells.items() if cell and columns.get(heading) == "priority")
         is_parent = reference.removesuffix(".0") in parents and filled == [reference, cells["title"]]
         is_bare = not cells["due_on"] and len(filled) <= 2  # a number and a title
         if _is_note(row, filled) or (is_key_row(filled) and not re.search(r"\d", cells["due_on"])):
             reason = "is a heading or note"
         elif is_bare and BANNER.match(text) and not named:
-            priority, names_priorities = text, True
+            priority = text
+            names_priorities = True
         elif is_bare and (is_parent or not cells["title"]):
             is_subheading = names_priorities or re.match(r"\w+\.[1-9]", text) or not any(list(row.cells.values())[:2])
             priority = named or (priority if is_subheading else text)
         elif row.is_hidden or headings["title"] in row.struck_out:
-            priority, reason = named or priority, "is hidden or filtered out" if row.is_hidden else "is crossed out"
+            priority = named or priority
+            reason = "is hidden or filtered out" if row.is_hidden else "is crossed out"
         else:
             priority = named or priority
             _add(actions, _build_row(sheet, row, headings, place=f"{prefix} {row.line}", priority=priority))

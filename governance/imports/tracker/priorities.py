@@ -21,7 +21,9 @@ LEADING_NUMBER = re.compile(r"[a-z]{0,3} ?([1-9]\d?)\.\d", re.IGNORECASE)
 
 class PriorityMatcher:
     def __init__(self, year: PlanYear, actions: list[PlanAction], preview: Preview) -> None:
-        self.year, self.actions, self.preview = year, actions, preview
+        self.year = year
+        self.actions = actions
+        self.preview = preview
         self.priorities = list(selectors.priorities(year))
 
     def match(self, rows: list[TrackerRow]) -> dict[str, Priority]:

@@ -35,7 +35,8 @@ def suggest_timescale(text: str) -> str:
 def _end_of_range(text: str, plan_end: date, parse_date: Callable[[str], date]) -> Due | None:
     text = " ".join(text.lower().split()).removeprefix("from ")
     for separator in RANGE_SEPARATOR.finditer(text):
-        start, end = text[: separator.start()], text[separator.end() :]
+        start = text[: separator.start()]
+        end = text[separator.end() :]
         with suppress(ValueError):
             due = parse_due(end, plan_end, parse_date)
             # The start can leave its year to the end, as in "Jan - Mar 2028". In "Sep-27-Mar-28", 27 is not a day.

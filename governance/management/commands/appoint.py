@@ -44,7 +44,8 @@ class Command(QuickStartCommand):
             return
         person = registers.get_or_create_person(user=user, by=by)
         board = registers.get_or_create_body(name=body, by=by) if body else None
-        today, where = timezone.localdate(), f"the {board}" if board else "the council"
+        today = timezone.localdate()
+        where = f"the {board}" if board else "the council"
         if permissions.holds(person, post=selected_post, body=board, on=today):
             self.stdout.write(f"{person} is {selected_post.label.lower()} of {where} already.")
             return

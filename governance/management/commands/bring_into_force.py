@@ -13,7 +13,8 @@ class Command(QuickStartCommand):
 
     def handle(self, *args: Any, **options: Any) -> None:
         by = Actor("bring_into_force")
-        editions, reviews = adopt.bring_due_into_force(by=by), review_actions.begin_due_reviews(by=by)
+        editions = adopt.bring_due_into_force(by=by)
+        reviews = review_actions.begin_due_reviews(by=by)
         for edition in editions:
             self.stdout.write(f"in force: {edition.document}, {edition}")
         for edition in reviews:

@@ -48,7 +48,8 @@ class Command(QuickStartCommand):
                 saved = Indicator.objects.filter(slug=options["indicator"]).exclude(import_column="").first()
                 if saved is None:
                     raise CommandError("This indicator has no saved column. Give --column.", returncode=2)
-                column, filters = saved.import_column, saved.import_filters | filters
+                column = saved.import_column
+                filters = saved.import_filters | filters
             with file.open("rb") as source:
                 extract = dfe.read_extract(
                     source,

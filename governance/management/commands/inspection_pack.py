@@ -23,7 +23,8 @@ class Command(QuickStartCommand):
         parser.add_argument("--as-at", type=iso_date, metavar="DATE", help="YYYY-MM-DD. Default: today.")
 
     def handle(self, *args: Any, output: Path, as_at: date | None, **options: Any) -> None:
-        output, as_at = Path(output), as_at or timezone.localdate()
+        output = Path(output)
+        as_at = as_at or timezone.localdate()
         if output.suffix.lower() != ".zip":
             raise CommandError("The file name must end in .zip.", returncode=2)
         # An interrupted run must not replace an earlier pack with half of a new one.

@@ -94,7 +94,8 @@ def close_action(
     with chain.write_transaction():
         action = MeetingAction.objects.select_for_update().get(pk=action.pk)
         raise_if_errors(validate_close(action=action, state=state, at_meeting=at_meeting, progress=progress, by=by))
-        action.state, action.closed_at_meeting = state, at_meeting
+        action.state = state
+        action.closed_at_meeting = at_meeting
         action.progress = progress or action.progress
         return chain.save_with_entry(action, action=f"action.{MeetingAction.State(state).value}", by=by)
 

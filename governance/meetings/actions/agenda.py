@@ -191,8 +191,10 @@ def amend_item(
             number = _find_standing_position(item)
         if number and number != item.number:
             _move_to(item, number, by=by)
-        item.title, item.recommendation = title, recommendation
-        item.purpose, item.presented_by = purpose, presented_by
+        item.title = title
+        item.recommendation = recommendation
+        item.purpose = purpose
+        item.presented_by = presented_by
         return chain.save_with_entry(item, action="item.amended", by=by)
 
 

@@ -56,8 +56,10 @@ def record_attendance(
         attendance = (
             Attendance.objects.select_for_update().filter(meeting=meeting, membership=membership).first()
         ) or Attendance(meeting=meeting, membership=membership)
-        attendance.state, attendance.mode = state, mode
-        attendance.arrived_at, attendance.left_at = arrived_at, left_at
+        attendance.state = state
+        attendance.mode = mode
+        attendance.arrived_at = arrived_at
+        attendance.left_at = left_at
         attendance.came_back = [_serialize_stretch(stretch) for stretch in came_back]
         attendance.in_place_of = in_place_of
         saved = chain.save_with_entry(attendance, action=embargo.get_attendance_action(attendance.meeting), by=by)
@@ -160,9 +162,12 @@ def declare_interest(
         interest = (
             Interest.objects.select_for_update().filter(agenda_item=agenda_item, membership=membership).first()
         ) or Interest(agenda_item=agenda_item, membership=membership)
-        interest.nature, interest.left_room, interest.kind = nature, left_room, kind
+        interest.nature = nature
+        interest.left_room = left_room
+        interest.kind = kind
         interest.taken_back_on = None
-        interest.dispensation, interest.dispensation_by = dispensation, dispensation_by
+        interest.dispensation = dispensation
+        interest.dispensation_by = dispensation_by
         return chain.save_with_entry(interest, action="interest.declared", by=by)
 
 

@@ -111,8 +111,10 @@ def confirm_minutes(
     with chain.write_transaction():
         minutes = Minutes.objects.select_for_update().get(pk=minutes.pk)
         raise_if_errors(validate_confirmation(minutes=minutes, at_meeting=at_meeting, signed=signed, by=by))
-        minutes.state, minutes.is_unpublished = Minutes.State.CONFIRMED, False
-        minutes.confirmed_at_meeting, minutes.correction = at_meeting, correction
+        minutes.state = Minutes.State.CONFIRMED
+        minutes.is_unpublished = False
+        minutes.confirmed_at_meeting = at_meeting
+        minutes.correction = correction
         minutes.signed = signed or minutes.signed
         return chain.save_with_entry(minutes, action="minutes.confirmed", by=by, why=correction)
 
@@ -206,7 +208,8 @@ def file_official_record(*, meeting: Meeting, by: Person, address: str = "", sig
             chain.save_with_entry(meeting, action="meeting.filed_elsewhere", by=by)
         if signed:
             minutes = latest(meeting) or Minutes(meeting=meeting, written_at=timezone.now())
-            minutes.signed, minutes.state = signed, Minutes.State.CONFIRMED
+            minutes.signed = signed
+            minutes.state = Minutes.State.CONFIRMED
             chain.save_with_entry(minutes, action="minutes.signed", by=by)
         return meeting
 
@@ -263,7 +266,8 @@ def describe_stale_draft(minutes: Minutes) -> str:
 
 def later_change_exists() -> Q:
     """Return an expression that is true of the minutes for which `describe_stale_draft()` may name a change."""
-    meeting, written_at = OuterRef("meeting"), OuterRef("written_at")
+    meeting = OuterRef("meeting")
+    written_at = OuterRef("written_at")
     return Q(
         Exists(Decision.objects.exclude_replaced().filter(agenda_item__meeting=meeting, recorded_at__gt=written_at))
         | Exists(visibility.minutes_revealing_private_items().filter(id=OuterRef("pk"), written_at=written_at))

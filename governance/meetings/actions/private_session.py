@@ -50,8 +50,10 @@ def make_item_private(
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
         raise_if_errors(validate_not_already_public(agenda_item=item))
         copies = _copies_on_other_agendas(item)
-        item.access, item.exempt_paragraph = access, exempt_paragraph
-        item.public_title, item.closed_reason = public_title, closed_reason
+        item.access = access
+        item.exempt_paragraph = exempt_paragraph
+        item.public_title = public_title
+        item.closed_reason = closed_reason
         raise_if_errors(validate_private_item(agenda_item=item, by=by))
         for copy in (item, *copies):
             _copy_privacy(copy, like=item, by=by)
@@ -252,14 +254,13 @@ def restore_text_privacy(*, mistake: Decision, by: Actor) -> None:
         return
     while first.replaces is not None:
         first = first.replaces
-    before, closed = (
-        exempt_information.privacy_fields(submission.history.as_of(first.recorded_at)),
-        exempt_information.privacy_fields(submission),
-    )
+    before = exempt_information.privacy_fields(submission.history.as_of(first.recorded_at))
+    closed = exempt_information.privacy_fields(submission)
     if before == closed:
         return
     edition = submission.passage.edition
-    to_restore, inherited = [submission], [closed]
+    to_restore = [submission]
+    inherited = [closed]
     for affected in _private_submissions(edition).filter(pk__gt=submission.pk):
         if exempt_information.privacy_fields(affected.history.earliest("history_id")) in inherited:
             inherited.append(exempt_information.privacy_fields(affected))
@@ -369,7 +370,8 @@ def summarise_item(
     """
     with chain.write_transaction():
         item = AgendaItem.objects.select_for_update().get(pk=agenda_item.pk)
-        item.public_summary, item.exclusion_resolution = public_summary, exclusion_resolution
+        item.public_summary = public_summary
+        item.exclusion_resolution = exclusion_resolution
         raise_if_errors(validate_summary(agenda_item=item, by=by))
         return chain.save_with_entry(item, action="item.summarised", by=by)
 

@@ -143,7 +143,8 @@ def _copy_item(item: AgendaItem, onto: Meeting, *, by: Person) -> AgendaItem:
     redaction_actions.copy_redactions(came_from=item, onto=moved, by=by)
     papers.carry_papers(item=item, onto=moved, by=by)
     if work_item := getattr(item, "work_item", None):
-        work_item.agenda_item, work_item.meeting = moved, onto
+        work_item.agenda_item = moved
+        work_item.meeting = onto
         chain.save_with_entry(work_item, action="work.listed", by=by)
     return moved
 

@@ -126,7 +126,8 @@ def add_to_agenda(*, work_item: WorkItem, meeting: Meeting, by: Person, recommen
             redaction_actions.copy_redactions(came_from=last, onto=item, by=by)
         if source and is_repeat and source.decisions.filter(outcome=Outcome.DEFERRED).exists():
             papers.carry_papers(item=source, onto=item, by=by)
-        planned.agenda_item, planned.meeting = item, meeting
+        planned.agenda_item = item
+        planned.meeting = meeting
         planned.state = WorkItem.State.LISTED
         chain.save_with_entry(planned, action="work.listed", by=by)
         return item

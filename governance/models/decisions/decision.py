@@ -486,7 +486,8 @@ class Decision(AppendOnly):
     @property
     def resolved(self) -> str:
         """A short lower-case description of the outcome, or of its effect on an earlier decision."""
-        outcome, was = self.get_outcome_display().lower(), "" if self.outcome in GRANTING else "not "
+        outcome = self.get_outcome_display().lower()
+        was = "" if self.outcome in GRANTING else "not "
         if self.is_text_correction:
             return f"a clerical correction {was}accepted"
         match self.original.kind:

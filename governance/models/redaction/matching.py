@@ -14,7 +14,9 @@ from governance.models.redaction.columns import ERASED
 from signpost.exports.rich_text import linkify
 
 # Minimum lengths of text, names and document paragraphs that are distinctive enough to search for.
-_SHORTEST, _SHORTEST_NAME, _SHORTEST_PARAGRAPH = 8, 5, 24
+_SHORTEST = 8
+_SHORTEST_NAME = 5
+_SHORTEST_PARAGRAPH = 24
 # A briefing note replaces this opening with the priority's number.
 ORIGIN_OPENING = "This priority "
 
@@ -163,7 +165,8 @@ class TextMatcher:
         """
         characters = list(text)
         for places in self._match_positions(text):
-            first, last = places[0], places[-1]
+            first = places[0]
+            last = places[-1]
             before = ("\n" if first <= _LOOKBEHIND else "") + text[max(0, first - _LOOKBEHIND) : first]
             begins = _SENTENCE_START.search(before)
             is_within = self.notice.endswith(".") and not (begins and _SENTENCE_END.match(text, last + 1))

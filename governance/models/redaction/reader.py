@@ -56,7 +56,8 @@ class Redactor:
 
     def address(self, row: Any) -> str:
         """Return the row's slug, or a neutral one if it would reveal withheld text."""
-        slug, parts = str(stored_value(row, SLUG_COLUMN)), self.hidden.parts.get(f"{row._meta.model_name}:{row.pk}", {})
+        slug = str(stored_value(row, SLUG_COLUMN))
+        parts = self.hidden.parts.get(f"{row._meta.model_name}:{row.pk}", {})
         is_withheld = any(part in parts for part in ("", "title", SLUG_COLUMN))
         is_withheld = is_withheld or any(
             matcher.is_in_slug(slug, lambda: _cached_scopes(row)) for matcher in self.hidden.copies
@@ -113,7 +114,8 @@ def set_redacted(row: Any, column: str, read: Any) -> None:
 @contextmanager
 def as_officer(reading: Any) -> Iterator[None]:
     """Redact every row loaded in this block according to an officer's rights."""
-    token, editor = _officer.set(reading), _editor.set(reading)
+    token = _officer.set(reading)
+    editor = _editor.set(reading)
     try:
         yield
     finally:
@@ -176,7 +178,8 @@ def as_the_public(reading: Redactor | None = None) -> Iterator[Redactor]:
 @contextmanager
 def unredacted() -> Iterator[None]:
     """Load rows unredacted in this block, even during a public request. Use it in code that acts on them."""
-    before, officer = _reader.set(None), _officer.set(None)
+    before = _reader.set(None)
+    officer = _officer.set(None)
     try:
         yield
     finally:

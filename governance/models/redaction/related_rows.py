@@ -174,7 +174,8 @@ def _dependency_graph(subjects: Iterable[str], load: _Loader = _load_targets) ->
 
 
 def _reachable(subject: str, above: dict[str, frozenset[str]]) -> frozenset[str]:
-    seen, unseen = {subject}, [subject]
+    seen = {subject}
+    unseen = [subject]
     while unseen:
         new = above[unseen.pop()] - seen
         seen |= new

@@ -98,7 +98,8 @@ def _merge(
     cover = content.cover
     merger = Merger(title=cover.full_title, author=content.letterhead.name)
     for key, first in _first_pages(allotted).items():
-        source, section = rendered[key], sections.get(key)
+        source = rendered[key]
+        section = sections.get(key)
         numbers = number_pages(first, allotted[key], source.pages)
         footers = [f"{cover.title}: {section.label}" if section else cover.title] * source.pages
         if source.pages < allotted[key]:

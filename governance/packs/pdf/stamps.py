@@ -6,7 +6,10 @@ from pypdf.generic import ArrayObject, FloatObject, NameObject
 from governance.packs.pdf.objects import add_resource, as_list, entries, format_operands, wrap_content
 
 # In points on an A4 page. Everything is scaled in proportion on other sizes.
-A4_WIDTH, BAND, MARGIN, BASELINE = 595, 28, 57, 15
+A4_WIDTH = 595
+BAND = 28
+MARGIN = 57
+BASELINE = 15
 
 
 def stamp(writer: PdfWriter, page: PageObject, *, header: str, footer: str, number: str, shrink: bool) -> None:
@@ -14,7 +17,8 @@ def stamp(writer: PdfWriter, page: PageObject, *, header: str, footer: str, numb
     # The middle two edges bound the overlap of the two boxes, which is what a viewer shows.
     edges = [float(each) for each in (*page.mediabox, *page.cropbox)]
     (left, right), (bottom, top) = sorted(edges[0::2])[1:3], sorted(edges[1::2])[1:3]
-    size, centre = (right - left, top - bottom), ((left + right) / 2, (bottom + top) / 2)
+    size = (right - left, top - bottom)
+    centre = ((left + right) / 2, (bottom + top) / 2)
     unit = min(size) / A4_WIDTH
     width, height = (each / unit for each in (size[::-1] if page.rotation % 180 else size))
     upright = Transformation().translate(-width / 2, -height / 2).scale(unit).rotate(page.rotation).translate(*centre)

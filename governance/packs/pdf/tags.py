@@ -86,7 +86,8 @@ class TagTree:
             copy.update(entries(StructParent=self._register(parent.indirect_reference)))
             yield entries(Type=NameObject("/OBJR"), Obj=copy.indirect_reference, Pg=page)
         elif isinstance(content_id, NumberObject) and content_id < _MAX_CONTENT_ID:
-            reference, holder = entries(Type=NameObject("/MCR"), MCID=content_id, Pg=page), page
+            reference = entries(Type=NameObject("/MCR"), MCID=content_id, Pg=page)
+            holder = page
             if form := lookup(source, "/Stm"):
                 holder = form.clone(self._writer).indirect_reference
                 reference.update(entries(Stm=holder))

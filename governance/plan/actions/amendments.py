@@ -144,7 +144,8 @@ def _amend(
     with chain.write_transaction():
         action = selectors.actions().get(pk=action.pk)
         raise_if_errors(validate_amendment(action=action, kind=kind, by=by))
-        year, previous = action.priority.year, selectors.action_progress(action).due
+        year = action.priority.year
+        previous = selectors.action_progress(action).due
         amendment = PlanAmendment(
             action=action,
             kind=kind,

@@ -73,7 +73,8 @@ def _copy_priority(source: selectors.PriorityProgress, revised: PlanYear, by: Ac
 
 def _copy(source: Row, by: Actor, **changes: Any) -> Row:
     row = copy(source)
-    row.pk, row._state.adding = None, True
+    row.pk = None
+    row._state.adding = True
     if isinstance(source, Versioned):
         changes["original_id"] = source.key
     for name, value in changes.items():

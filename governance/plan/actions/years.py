@@ -210,8 +210,11 @@ def edit_year(
     with chain.write_transaction():
         year = PlanYear.objects.get(pk=year.pk)
         raise_if_errors(validate_plan_editor(edition=year.edition, by=by))
-        old_title, old_dates, old_label = year.title, (year.starts_on, year.ends_on), year.label
-        year.summary, year.update_interval_days = summary, update_interval_days
+        old_title = year.title
+        old_dates = (year.starts_on, year.ends_on)
+        old_label = year.label
+        year.summary = summary
+        year.update_interval_days = update_interval_days
         year.revision_reason = revision_reason or year.revision_reason
         if not year.is_annual:
             year.title = title or year.title

@@ -309,7 +309,8 @@ def _binds_nobody(decision: Decision) -> bool:
 
 def describe_status(status: FollowUp) -> list[str]:
     """Return the notices of the JSON record, with an effective date that has passed in the past tense."""
-    notices, day = follow_up.describe(status), status.effective_on
+    notices = follow_up.describe(status)
+    day = status.effective_on
     if day is None or day >= timezone.localdate():
         return notices
     future = follow_up.describe_effective_date(day)

@@ -72,7 +72,8 @@ def public_decisions() -> DecisionQuerySet:
 
 def build_page(params: Mapping[str, str]) -> RegisterPage:
     """Return the requested page. An unknown filter value matches nothing, and an out-of-range page is clamped."""
-    choices, chosen = _choices(), _selected_filters(params)
+    choices = _choices()
+    chosen = _selected_filters(params)
     matches = _find_matches(**chosen) if _are_known(chosen, choices) else _Matches()
     # The two lists share one page number.
     shown = Paginator(range(max(len(matches.public), len(matches.in_part))), PAGE_SIZE).get_page(params.get("page", 1))

@@ -110,7 +110,8 @@ def _call_ins_heard(meeting: Meeting) -> tuple[CallIn, ...]:
 
 
 def _items(meeting: Meeting) -> list[PublicItem]:
-    readable, current_papers = list(papers.public(meeting)), list(papers.current_papers(meeting))
+    readable = list(papers.public(meeting))
+    current_papers = list(papers.current_papers(meeting))
     public_decisions = (
         Decision.objects.open().exclude_replaced().with_later_status().filter(agenda_item__meeting=meeting)
     )

@@ -35,7 +35,8 @@ LINK_ENDED = "This link no longer works. Copy your comments and email them to th
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def review(request: HttpRequest, token: LinkKey) -> HttpResponse:
-    reviewer, screening = get_object_or_404(Reviewer, token=token), get_screening()
+    reviewer = get_object_or_404(Reviewer, token=token)
+    screening = get_screening()
     if is_post := request.method == "POST":
         check_origin(request)
     boxes = (str(text).strip() for name, text in request.POST.items() if name.startswith(ReviewForm.PREFIX))

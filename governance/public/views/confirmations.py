@@ -31,7 +31,8 @@ def confirm(request: HttpRequest, number: int) -> HttpResponse:
     """Ask for the code, then show the meeting's decisions to confirm or query."""
     if request.method != "POST":
         return _render_noindex(request, "governance/decisions/confirm_code.html", {"blocking_errors": []})
-    code, ip_address = request.POST.get("code", ""), request.META.get("REMOTE_ADDR", "")
+    code = request.POST.get("code", "")
+    ip_address = request.META.get("REMOTE_ADDR", "")
     if throttle_errors := throttling.validate_not_locked_out(ip_address):
         return _render_noindex(
             request,

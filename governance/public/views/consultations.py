@@ -84,7 +84,8 @@ def comment(request: HttpRequest, pk: int) -> HttpResponse:
     headings = section_headings(consultation.pin)
     form = CommentForm(request, headings)
     if form.is_valid():
-        section, text = form.cleaned_data["section"], form.cleaned_data["text"]
+        section = form.cleaned_data["section"]
+        text = form.cleaned_data["text"]
         token = screening.record_submission(request, f"{section}\n{text}")
         saved = comments.submit_comment(
             consultation=consultation,
@@ -111,7 +112,8 @@ def comment(request: HttpRequest, pk: int) -> HttpResponse:
 @require_http_methods(["GET", "HEAD", "POST"])
 def agreement(request: HttpRequest, pk: int) -> HttpResponse:
     """Ask whether the visitor agrees with each section, or with the whole draft if it has no headings."""
-    consultation, screening = _get_consultation(pk), get_screening()
+    consultation = _get_consultation(pk)
+    screening = get_screening()
     if not consultation.asks_agreement:
         raise Http404
     if request.method == "POST":

@@ -132,7 +132,8 @@ def decision_json(request: HttpRequest, pk: int) -> JsonResponse:
     """Return the record with a proof against the latest checkpoint, or the one whose size is given in
     `?checkpoint=`.
     """
-    size, in_part = request.GET.get("checkpoint", ""), _get_partly_public(pk)
+    size = request.GET.get("checkpoint", "")
+    in_part = _get_partly_public(pk)
     record = decision_presenters.build_verifiable_record(
         in_part or _get_public_or_404(pk),
         in_part=in_part is not None,

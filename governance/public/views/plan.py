@@ -39,7 +39,8 @@ def year(request: HttpRequest, year: str) -> HttpResponse:
 def priority(request: HttpRequest, year: str, number: int) -> HttpResponse:
     today = timezone.localdate()
     context = _load_priority_context(year, number, today)
-    plan_year, progress = context["year"], selectors.priority_progress(context["priority"])
+    plan_year = context["year"]
+    progress = selectors.priority_progress(context["priority"])
     priority_measures = _load_measures(plan_year, today).get(progress.priority.pk, [])
     context = context | {
         **_build_plan_context(plan_year, today),
@@ -153,7 +154,8 @@ def _build_plan_context(year: PlanYear, today: date) -> dict[str, Any]:
 
 def _render_year(request: HttpRequest, year: PlanYear, years: list[PlanYear]) -> HttpResponse:
     today = timezone.localdate()
-    plan, rounds = _load_progress(year, today), _load_rounds(year)
+    plan = _load_progress(year, today)
+    rounds = _load_rounds(year)
     others = [each for each in years if each != year]
     running = [each for each in others if each.starts_on <= today <= each.ends_on]
     previous = next((each for each in years if each.key == year.follows_id), None)

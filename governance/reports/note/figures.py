@@ -46,7 +46,8 @@ def _trend(series: Series) -> str:
         return ""
     own, *others = lines
     points = [point for point in own.points if point.value is not None]
-    first, last = points[0], points[-1]
+    first = points[0]
+    last = points[-1]
     invented = " (invented example data)" if series.indicator.is_invented else ""
     text = f"{series.indicator.title}{invented}: {last.marked_text} for {own.label} in {last.period.label}"
     earlier = f"{first.marked_text} in {first.period.label}"

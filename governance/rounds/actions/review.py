@@ -57,7 +57,8 @@ def return_update(*, update: SubmittedUpdate, reason: str, by: Actor) -> None:
     with chain.write_transaction():
         update = SubmittedUpdate.objects.get(pk=update.pk)
         raise_if_errors(validate_return(update=update, by=by))
-        update.state, update.return_reason = State.RETURNED, reason
+        update.state = State.RETURNED
+        update.return_reason = reason
         update.save()
         item = selectors.get_item_of(update)
         chain.append_row(item.subject, action="update.returned", by=by)

@@ -35,7 +35,10 @@ def edit_round(
 ) -> ReportingRound:
     with chain.write_transaction():
         round = _load_open(round, by)
-        round.name, round.starts_on, round.ends_on, round.due_on = name, starts_on, ends_on, due_on
+        round.name = name
+        round.starts_on = starts_on
+        round.ends_on = ends_on
+        round.due_on = due_on
         raise_if_errors(validate_details(round))
         return chain.save_with_entry(round, action="reportinground.changed", by=by)
 
@@ -46,7 +49,8 @@ def email_owners(*, round: ReportingRound, by: Actor, owner: Person | None = Non
     An owner with no address still gets a link, for the lead to pass on.
     """
     with chain.write_transaction():
-        round, sent = _load_open(round, by), 0
+        round = _load_open(round, by)
+        sent = 0
         for group in selectors.group_by_owner(round):
             if group.owner is None or not (group.owner == owner if owner else group.outstanding):
                 continue
@@ -56,7 +60,8 @@ def email_owners(*, round: ReportingRound, by: Actor, owner: Person | None = Non
             if group.can_be_emailed:
                 is_reminder = bool(group.outstanding) and not group.not_asked
                 emails.send_request(link, group.outstanding or group.items, by, is_reminder=is_reminder)
-                link.emailed_on, link.asked_for = timezone.localdate(), [item.key for item in group.items]
+                link.emailed_on = timezone.localdate()
+                link.asked_for = [item.key for item in group.items]
                 link.save(update_fields=["emailed_on", "asked_for"])
                 sent += 1
         if sent:

@@ -138,7 +138,9 @@ def answer_call_in(*, call_in: CallIn, state: CallInState, heard_at: Meeting, an
     with chain.write_transaction():
         call_in = CallIn.objects.select_for_update().get(pk=call_in.pk)
         raise_if_errors(validate_hearing(call_in=call_in, by=by, state=state, heard_at=heard_at, answer=answer))
-        call_in.state, call_in.heard_at, call_in.answer = state, heard_at, answer
+        call_in.state = state
+        call_in.heard_at = heard_at
+        call_in.answer = answer
         _save(call_in, f"call_in.{state.value}", by=by)
         if state == CallInState.REFERRED_BACK:
             rounds.resubmit_after_call_in(decision=call_in.decision, by=by, why=answer)
@@ -327,7 +329,8 @@ def _close_without_hearing(
     with chain.write_transaction():
         call_in = CallIn.objects.select_for_update().get(pk=call_in.pk)
         raise_if_errors(validate(call_in=call_in, by=by, reason=reason))
-        call_in.state, call_in.answer = state, reason
+        call_in.state = state
+        call_in.answer = reason
         return _save(call_in, action, by=by)
 
 

@@ -33,7 +33,8 @@ def record_question(
         )
         if response.strip():
             question.answer, question.answered_on = response, timezone.localdate(meeting.starts_at)
-            question.state, question.closed_at_meeting = MeetingAction.State.DONE, meeting
+            question.state = MeetingAction.State.DONE
+            question.closed_at_meeting = meeting
         raise_if_errors(double_submit.validate_not_duplicate(question))
         chain.save_with_entry(question, action="action.asked", by=by)
         chain.save_with_entry(
@@ -79,7 +80,8 @@ def record_response(*, question: MeetingAction, answer: str, answered_on: date, 
             or validate_response_date(question=question, answered_on=answered_on)
             or ([] if answer.strip() else [ErrorDetail("Enter the response.", code="response_required")])
         )
-        question.answer, question.answered_on = answer, answered_on
+        question.answer = answer
+        question.answered_on = answered_on
         return chain.save_with_entry(question, action="action.answered", by=by)
 
 

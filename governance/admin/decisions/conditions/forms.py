@@ -294,7 +294,8 @@ class RerecordDischargeForm(DischargeForm):
 
     def clean(self) -> dict[str, Any]:
         super().clean()
-        recorded, evidence = self.about.discharge, self.cleaned_data.get("evidence")
+        recorded = self.about.discharge
+        evidence = self.cleaned_data.get("evidence")
         is_reversed = recorded is not None and self.cleaned_data.get("is_met", recorded.outcome) != recorded.outcome
         if is_reversed and evidence and evidence == self.about.evidence:
             message = "This was written for the opposite answer. Rewrite it to match."

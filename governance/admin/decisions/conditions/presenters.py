@@ -63,14 +63,14 @@ def _get_confirmation_step(condition: Condition, discharge: Decision, by: Person
     finding = "met" if discharge.outcome in GRANTING else "not met"
     status = f"The clerk has recorded it as {finding}. That record is awaiting confirmation."
     if not get_blocking_errors(confirm.validate_confirmation, decision=discharge, by=by):
-        label, url = "Confirm decision", reverse("governance_admin:decision-confirm", args=[discharge.pk])
+        label = "Confirm decision"
+        url = reverse("governance_admin:decision-confirm", args=[discharge.pk])
     elif not get_blocking_errors(conditions.validate_rerecord_discharge, condition=condition, by=by):
-        label, url = (
-            "Correct",
-            reverse("governance_admin:act", args=["condition", condition.pk, "re-record"]),
-        )
+        label = "Correct"
+        url = reverse("governance_admin:act", args=["condition", condition.pk, "re-record"])
     else:
-        label, url = "View decision", reverse("governance_decisions_modeladmin_inspect", args=[discharge.pk])
+        label = "View decision"
+        url = reverse("governance_decisions_modeladmin_inspect", args=[discharge.pk])
     return NextStep(condition, status, label, url)
 
 

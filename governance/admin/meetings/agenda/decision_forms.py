@@ -127,7 +127,8 @@ class DecisionForm(forms.Form):
         **kwargs: Any,
     ) -> None:
         super().__init__(*args, **kwargs)
-        outcomes, earlier = tuple(outcomes), _earlier_decisions(item.meeting.body, replaces)
+        outcomes = tuple(outcomes)
+        earlier = _earlier_decisions(item.meeting.body, replaces)
         for name in self._unused_fields(item, earlier):
             del self.fields[name]
         self.shortfalls = shortfalls.find_for_item(item)
@@ -378,7 +379,8 @@ class ItemForms:
     def _build_decision_forms(
         self, data: Any, initial: Mapping[str, Any], conditions: list[dict[str, Any]], more: int = 1
     ) -> None:
-        item, prefix = self.item, self.prefix
+        item = self.item
+        prefix = self.prefix
         self.decision = DecisionForm(
             data, prefix=prefix, item=item, outcomes=self.outcomes, replaces=self.replaces, initial=dict(initial)
         )

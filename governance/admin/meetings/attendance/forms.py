@@ -62,7 +62,8 @@ class AttendanceForm(forms.Form):
         if sent_apologies:
             initial.setdefault("state", Attendance.State.APOLOGIES)
         super().__init__(data, prefix=f"member-{membership.pk}", initial=initial)
-        self.membership, self.begins = membership, begins
+        self.membership = membership
+        self.begins = begins
         # No attendance has been recorded for this member yet.
         self.is_first = recorded is None
         self.later = later
@@ -74,7 +75,8 @@ class AttendanceForm(forms.Form):
             self.fields[name].widget.attrs["aria-label"] = f"{membership.person}: {label}"
 
     def clean(self) -> dict[str, Any]:
-        arrived, left = self.cleaned_data.get("arrived_at"), self.cleaned_data.get("left_at")
+        arrived = self.cleaned_data.get("arrived_at")
+        left = self.cleaned_data.get("left_at")
         if arrived and left and self._since_start(left) <= self._since_start(arrived):
             self.add_error(
                 "left_at",
@@ -123,7 +125,8 @@ class AttendanceForm(forms.Form):
         preserved.
         """
         values = dict(self.cleaned_data)
-        back, left_again = values.pop("back_at"), values.pop("left_again_at")
+        back = values.pop("back_at")
+        left_again = values.pop("left_again_at")
         online = values["mode"] == Attendance.Mode.ONLINE
         first = (attendance.AttendancePeriod(back, left_again, online),) if back else ()
         return values | {"came_back": (*first, *self.later[1:])}

@@ -31,7 +31,8 @@ from governance.models.redaction.reader import stored_value
 from governance.scrutiny import selectors as scrutiny_selectors
 from governance.scrutiny.actions import recommendations
 
-PAPERS, ACTIONS = "governance.view_paper", "governance.view_meetingaction"
+PAPERS = "governance.view_paper"
+ACTIONS = "governance.view_meetingaction"
 # The page title for users who can read papers, and for users who only have actions.
 TITLES = {PAPERS: "Your papers", ACTIONS: "Your actions"}
 SHOWN_FOR = timedelta(days=365)

@@ -28,7 +28,8 @@ def resubmit_after_call_in(*, decision: Decision, by: Actor, why: str) -> None:
     passage = find_dependent_round(decision)
     if passage is None or passage.edition.state not in (EditionState.IN_GOVERNANCE, EditionState.ADOPTED):
         return
-    pin, submission = get_current_snapshot(passage), decision.submission
+    pin = get_current_snapshot(passage)
+    submission = decision.submission
     if submission and submission.passage == passage and pin == decision.pin:
         pin = submission.pin  # The body's own amendments fall with its decision.
     if pin:
