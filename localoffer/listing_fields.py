@@ -22,7 +22,10 @@ Section = Literal[
 ]  # fmt: skip
 Page = Literal["about", "for", "asking", "where", "times", "cost", "access", "contact", "questions"]
 # Risk ranks for a wrong value, highest first. They order the moderators' queue.
-CLOSED, COST, SAFETY, OTHER = 1, 2, 3, 4
+CLOSED = 1
+COST = 2
+SAFETY = 3
+OTHER = 4
 TYPES = {
     models.CharField: "text",
     models.TextField: "long_text",

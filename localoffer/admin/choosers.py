@@ -61,7 +61,8 @@ class BaseChooseView(chooser.BaseChooseView):
     @property
     def columns(self) -> list[Column]:
         title = self.title_column
-        title.label, title.accessor = "Name", lambda row: row.name or "No name"
+        title.label = "Name"
+        title.accessor = lambda row: row.name or "No name"
         return [title, *self.detail_columns]
 
 

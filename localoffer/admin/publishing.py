@@ -115,7 +115,8 @@ def _rows(form: ListingForm, relation: str) -> list[Any]:
 
 
 def _has_contact(form: ListingForm) -> bool:
-    phones, contacts = _rows(form, "phones"), _rows(form, "contacts")
+    phones = _rows(form, "phones")
+    contacts = _rows(form, "contacts")
     for place in _rows(form, "places"):
         phones += place.phones.all()
         contacts += place.contacts.all()

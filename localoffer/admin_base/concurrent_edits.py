@@ -62,7 +62,8 @@ class ConcurrentEditForm(WagtailAdminModelForm):
                 continue
             original = seen[key]
             for column, stored in self.stored_values[key].items():
-                submitted, current = _serialize(column.value_from_object(form.instance)), _serialize(stored)
+                submitted = _serialize(column.value_from_object(form.instance))
+                current = _serialize(stored)
                 if current in (submitted, original.get(column.name)):
                     continue
                 if submitted == original.get(column.name):

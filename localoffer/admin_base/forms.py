@@ -160,7 +160,9 @@ class ListingForm(ConcurrentEditForm, TermsForm):
         cleaned = super().clean() or self.cleaned_data
         seen = (cleaned.get("seen") or {}).get("terms", {})
         for name in set(seen) & set(cleaned):
-            original, current, submitted = set(seen[name]), set(self.initial[name]), {term.pk for term in cleaned[name]}
+            original = set(seen[name])
+            current = set(self.initial[name])
+            submitted = {term.pk for term in cleaned[name]}
             merged = submitted - (original - current) | (current - original)
             cleaned[name] = list(self.fields[name].queryset.filter(pk__in=merged))
         if "kind" in cleaned:
@@ -245,7 +247,8 @@ class TermForm(WagtailAdminModelForm):
 
     def clean(self) -> dict[str, Any]:
         cleaned = super().clean() or self.cleaned_data
-        parent, vocabulary = cleaned.get("parent"), cleaned.get("vocabulary")
+        parent = cleaned.get("parent")
+        vocabulary = cleaned.get("vocabulary")
         if parent and vocabulary and parent.vocabulary_id != vocabulary.pk:
             self.add_error(
                 "parent", forms.ValidationError(f"Choose a category from “{vocabulary}”.", code="wrong_vocabulary")

@@ -63,7 +63,8 @@ class SavedViewForm(forms.Form):
 
     def clean(self) -> dict[str, Any]:
         cleaned = {"is_shared": False} | self.cleaned_data
-        query, name = get_filter_query(self.listing), cleaned.get("name", "")
+        query = get_filter_query(self.listing)
+        name = cleaned.get("name", "")
         if not query:
             raise ValidationError("Filter, search or sort the list before you save a view.", code="no_filters")
         if identifiers := find_personal_data(f"{name} {self.listing.search_query}"):

@@ -61,10 +61,12 @@ class Usage:
 
     def __getitem__(self, part: slice) -> list[tuple[Any, tuple[()]]]:
         rows: list[Any] = []
-        start, stop = part.start, part.stop
+        start = part.start
+        stop = part.stop
         for queryset in self.read:
             rows += queryset[max(start, 0) : max(stop, 0)]
-            start, stop = start - queryset.count(), stop - queryset.count()
+            start = start - queryset.count()
+            stop = stop - queryset.count()
         rows += (source for source, _ in self.rest[max(start, 0) : max(stop, 0)])
         return [(row, ()) for row in rows]
 

@@ -151,7 +151,8 @@ def get_checklist(*, with_listings: bool = True) -> Checklist:
         counts = _count_by_row((listing.statutory, listing.group_size) for listing in first if listing.position == 1)
         listings = _get_links_by_row(first)
     else:
-        counts, listings = _count_by_row(tagged.values_list("statutory").annotate(Count("pk"))), {}
+        counts = _count_by_row(tagged.values_list("statutory").annotate(Count("pk")))
+        listings = {}
     return Checklist(
         tuple(
             RowCoverage(row, counts[row.code], listings.get(row.code, ()), tuple(guides.get(row.code, ())))

@@ -87,7 +87,9 @@ class BodyReader(MarkdownConverter):
         return self.rich_text(strip_control_characters(text))
 
     def _table(self, block: TypedTableBlock, data: dict[str, Any]) -> dict[str, Any]:
-        text, columns, cells = block.child_blocks["text"], [], []
+        text = block.child_blocks["text"]
+        columns = []
+        cells = []
         for column in data["columns"]:
             if not isinstance(column, dict) or str(column.get("type")) not in block.child_blocks:
                 raise ValueError(f"each column needs a heading and a type ({', '.join(block.child_blocks)})")

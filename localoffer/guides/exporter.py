@@ -20,11 +20,13 @@ def export_guides(folder: Path, *, say: Callable[[str], None] = lambda line: Non
     Files for guides that no longer exist are reported but not deleted. Raises OSError if `folder` is not writable.
     """
     folder.mkdir(parents=True, exist_ok=True)
-    outcome, written = ImportCounts(), set()
+    outcome = ImportCounts()
+    written = set()
     for guide in (
         GuidePage.objects.in_english().live().public().order_by("slug").prefetch_related("terms__term__vocabulary")
     ):
-        path, text = folder / f"{guide.slug}.md", render_guide_file(guide, partial(_copy, folder, guide, say))
+        path = folder / f"{guide.slug}.md"
+        text = render_guide_file(guide, partial(_copy, folder, guide, say))
         before = path.read_bytes() if path.exists() else None
         status = "added" if before is None else "unchanged" if before == text.encode() else "changed"
         if status != "unchanged":

@@ -97,7 +97,8 @@ def fingerprint(item: Any) -> str:
 
 def export_path(item: Any) -> str:
     """Return the path of an image or document in an export. Different files never share a path."""
-    suffix, digest = Path(item.file.name).suffix.lower(), fingerprint(item)[:8]
+    suffix = Path(item.file.name).suffix.lower()
+    digest = fingerprint(item)[:8]
     if isinstance(item, AbstractImage):
         return f"images/{slugify(item.title)[:40].strip('-') or 'image'}-{digest}{suffix}"
     # An imported document takes its title, which readers see, from its file name.

@@ -92,7 +92,8 @@ def import_guides(folder: Path, *, say: Callable[[str], None] = lambda line: Non
     index_page = GuideIndexPage.objects.live().order_by("path").first()
     if index_page is None:
         raise MissingIndexPageError("There is no guide index page. Run `signpost set_up` first.", code="no_index_page")
-    terms, outcome = Terms(), ImportCounts()
+    terms = Terms()
+    outcome = ImportCounts()
     saved_slugs = []
     for path in _list_files(folder):
         try:

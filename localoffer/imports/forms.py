@@ -77,7 +77,8 @@ class NewImportForm(forms.Form):
 
     def clean(self) -> dict[str, Any]:
         values = self.cleaned_data
-        file, source = values.get("file"), values.get("source")
+        file = values.get("file")
+        source = values.get("source")
         if file and not file.name.lower().endswith(ALLOWED_EXTENSIONS):
             self.add_error(
                 "file",

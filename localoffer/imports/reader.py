@@ -80,7 +80,8 @@ class ListingReader:
         return self.is_incomplete or source_id in self.seen or source_id in self.unread
 
     def _read(self) -> Iterator[ParsedRow]:
-        rows, warnings = iter(self.rows), ImportWarnings()
+        rows = iter(self.rows)
+        warnings = ImportWarnings()
         for position in count(1):
             # The block must not contain a `yield`, or it would also collect the caller's warnings.
             with warnings:

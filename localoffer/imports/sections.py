@@ -86,7 +86,8 @@ def describe_outcomes(plan: ImportPlan) -> list[str]:
 
 def summarize_schools(plan: ImportPlan) -> str:
     """Return the counts for a schools import, such as "2 new, 1 changed, 0 converted, 1 closed, 90 unchanged"."""
-    listed, converted = plan.rows.probable_duplicates().count(), plan.rows.conversions().count()
+    listed = plan.rows.probable_duplicates().count()
+    converted = plan.rows.conversions().count()
     counts = [
         f"{plan.added - listed} new",
         f"{listed} matching an existing listing" if listed else "",

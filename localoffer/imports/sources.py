@@ -123,7 +123,8 @@ def _read_saved_page(file: IO[bytes], prefix: str) -> Iterator[Any]:
     start = file.tell()
     envelope = read_envelope(file)
     file.seek(start)
-    count, has_only_summaries = 0, True
+    count = 0
+    has_only_summaries = True
     for row in bounded_json.read_records(file, prefix):
         count += 1
         has_only_summaries = has_only_summaries and is_summary(row)

@@ -20,7 +20,8 @@ MAX_LENGTH = 300
 
 def summarize_listing(listing: Listing, *, today: date) -> Iterator[tuple[str, str]]:
     """Yield (label, text) for each non-empty field."""
-    values, places = listing.values, listing.places or []
+    values = listing.values
+    places = listing.places or []
     status = Status(values.get("status", Status.ACTIVE))
     stated_price = get_stated_price(listing)
     fields = _summarize_school(listing.school or {}) | {

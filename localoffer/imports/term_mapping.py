@@ -54,7 +54,8 @@ class _TermIndex:
     def _add_merged_terms(self) -> None:
         """Resolve a merged term's old code and name to the term it was merged into."""
         for term in Term.everything.filter(merged_into__isnull=False).select_related("vocabulary", "merged_into"):
-            vocabulary, now = term.vocabulary.code, term.current
+            vocabulary = term.vocabulary.code
+            now = term.current
             self.ids[vocabulary, term.code] = now.pk
             self.parents[vocabulary, term.code] = self.parents.get((vocabulary, now.code))
             for name in (term.name, term.code):

@@ -38,7 +38,8 @@ def _format_age(age: float) -> str:
     if age < 0.5 and abs(age * 12 - round(age * 12)) > 0.05:
         return _count(round(age * 52), "week")
     # 4.99 means “under 5”, so it must not round up to 5 years.
-    years, months = int(age), min(round(age % 1 * 12), 11)
+    years = int(age)
+    months = min(round(age % 1 * 12), 11)
     if years < 2:
         return _count(years * 12 + months, "month")
     return f"{years} years {_count(months, 'month')}" if months else f"{years} years"

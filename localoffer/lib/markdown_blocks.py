@@ -98,7 +98,8 @@ def _top_level(soup: BeautifulSoup) -> list[Tag]:
 
 def _keep_reference(image: Tag) -> None:
     """Replace an image with a link to it, or with text if its path would not work as a link."""
-    src, alt = str(image.get("src", "")), str(image.get("alt", ""))
+    src = str(image.get("src", ""))
+    alt = str(image.get("alt", ""))
     if src.startswith(("http://", "https://", "/")) and not image.find_parent("a"):
         image.replace_with(_tag("a", alt or src, href=src))
     else:

@@ -121,7 +121,8 @@ def check_links(*, today: date, sleep: Callable[[float], None] = time.sleep) -> 
         | Q(failures__gt=0, checked_on__lt=today)
     )
     links = WebLink.objects.filter(due).order_by(F("checked_on").asc(nulls_first=True), "pk")[:MAX_LINKS_PER_RUN]
-    checker, summary = _Checker(sleep), CheckSummary()
+    checker = _Checker(sleep)
+    summary = CheckSummary()
     for link in _interleave_by_host(links):
         try:
             result = checker.check_link(link)

@@ -194,7 +194,8 @@ def _get_page_query() -> CombinedQuery:
 
 def _link_summaries(rows: Rows) -> list[Service]:
     """Link the rows of `_get_summary_parts()` to each other, and return the wanted listings."""
-    services, places = [*rows["confidential"], *rows["services"]], rows["places"]
+    services = [*rows["confidential"], *rows["services"]]
+    places = rows["places"]
     locations = {location.pk: location for location in (*rows["left_locations"], *rows["locations"])}
     for place in places:
         place.location = locations[place.location_id]

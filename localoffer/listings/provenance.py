@@ -9,7 +9,8 @@ from django.db import models
 from localoffer.models import Schedule
 from localoffer.taxonomy.actions import MERGED
 
-IMPORTED, UNDONE = "Imported from ", "Import undone: "
+IMPORTED = "Imported from "
+UNDONE = "Import undone: "
 _BULK_UNDONE = "Undone: "
 # Providers are not Django users, so the change reason identifies their edits.
 BY_PROVIDER = "By the provider"
@@ -87,7 +88,8 @@ def get_manually_edited_fields(
         else:
             changed = {name for name in names if entry[name] != before[name]}
         changed = {WHOLE} if whole and changed else changed
-        key, change_reason = entry[owner], entry["history_change_reason"] or ""
+        key = entry[owner]
+        change_reason = entry["history_change_reason"] or ""
         if change_reason.startswith(UNDONE):
             edited[key] |= replaced[key] & changed
         elif change_reason.startswith(BY_PROVIDER) or (

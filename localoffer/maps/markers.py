@@ -47,7 +47,8 @@ def build_markers(
                 continue
             if near and miles is not None and miles_between(near.point, point) > miles:
                 continue
-            name, address = mask(location.public_name), mask(", ".join(location.public_address))
+            name = mask(location.public_name)
+            address = mask(", ".join(location.public_address))
             marker = markers.setdefault((point, name, address), Marker(point.latitude, point.longitude, name, address))
             if listing not in marker.listings:
                 marker.listings.append(listing)

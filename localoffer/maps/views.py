@@ -54,7 +54,8 @@ def search_map(request: HttpRequest) -> JsonResponse:
 @request_cache_scope()
 def whats_on_map(request: HttpRequest) -> JsonResponse:
     parsed = parse_selection(request.GET, today=dates.today(), breaks=school_breaks())
-    span, filters = parsed.span, parsed.narrowed
+    span = parsed.span
+    filters = parsed.narrowed
     venues: defaultdict[UUID, set[UUID]] = defaultdict(set)
     for slot in find_slots(
         span.first, span.last, now=dates.now(), calendar=school_calendar(), with_places=False, narrowed=filters
@@ -84,7 +85,8 @@ def places_to_go_map(request: HttpRequest) -> JsonResponse:
 @request_cache_scope()
 def schools_map(request: HttpRequest) -> JsonResponse:
     filters = parse_filters(request.GET)
-    schools, query = find_schools(filters).schools, filters.search.request
+    schools = find_schools(filters).schools
+    query = filters.search.request
     services = load_services(school.id for school in schools[:MAX_LISTINGS])
     markers = build_markers(services, near=query.near, miles=query.miles)
     # "3 places" would read as vacancies.

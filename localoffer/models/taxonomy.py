@@ -107,7 +107,8 @@ class Term(Tracked):
         number = 2
         code = base
         while code in used:
-            code, number = f"{base}-{number}", number + 1
+            code = f"{base}-{number}"
+            number = number + 1
         return code
 
     @property

@@ -108,7 +108,8 @@ def service_at_location(key: UUID) -> Values | None:
 
 def organization_list(params: Parameters) -> ResultSet:
     """List organisations with public listings, and placeholders for listings that have no organisation."""
-    queryset, placeholders = organizations(), without_organization()
+    queryset = organizations()
+    placeholders = without_organization()
     if params.search:
         for word in params.search.split():
             queryset = queryset.filter(Q(name__icontains=word) | Q(description__icontains=word))

@@ -19,7 +19,8 @@ PER_PAGE = 50
 MAX_PER_PAGE = 500
 MAX_PAGE = 10**9
 MAX_SEARCH_LENGTH = 200
-JSON, NDJSON = "json", "ndjson"
+JSON = "json"
+NDJSON = "ndjson"
 NDJSON_TYPES = ("application/x-ndjson", "application/ndjson", "application/jsonl")
 TIME = re.compile(r"([01]?\d|2[0-3]):([0-5]\d)(?::[0-5]\d)?")
 

@@ -36,7 +36,8 @@ class PackForm(forms.Form):
     large = forms.BooleanField(label="Use large print", required=False)
 
     def __init__(self, data: QueryDict) -> None:
-        data, terms = data.copy(), {name: registry.vocabulary(name) for name in CHOICES}
+        data = data.copy()
+        terms = {name: registry.vocabulary(name) for name in CHOICES}
         for name in CHOICES:
             merged = {old_code: term.code for term in terms[name] for old_code in term.formerly}
             code = data.get(name, "")

@@ -56,7 +56,8 @@ def redact_former_contacts(
     services = _listings(secrets_by_owner)
     for service in services:
         if service.runs and service.pk not in leaving:
-            owner, public_details = _owner_key(service), " \n ".join(public_contact_details(service))
+            owner = _owner_key(service)
+            public_details = " \n ".join(public_contact_details(service))
             secrets_by_owner[owner] = [
                 secret for secret in secrets_by_owner[owner] if not secret.pattern.search(public_details)
             ]
@@ -93,7 +94,8 @@ def withdraw_consent(contact: Contact) -> None:
         details = list(contact_secrets(Contact(**{name: getattr(contact, name)})))
         if details and all(detail.pattern.search(published) for detail in details):
             setattr(contact, name, "")
-    contact.agreed_on, contact.agreed_with = None, ""
+    contact.agreed_on = None
+    contact.agreed_with = ""
     changed = ("phone", "email", "agreed_on", "agreed_with")
     Contact.objects.filter(pk=contact.pk).update(**{name: getattr(contact, name) for name in changed})
 
@@ -114,7 +116,8 @@ def would_reveal_address(*, now: Iterable[Any], then: Iterable[Any]) -> bool:
 
     Both are often the same address, from before and after it was made confidential.
     """
-    vacated, restored = set(now) - set(then), set(then) - set(now)
+    vacated = set(now) - set(then)
+    restored = set(then) - set(now)
     public = Location.objects.filter(pk__in=restored, mask_exact_address=False)
     return public.exists() and Location.objects.secret().filter(pk__in=vacated).exists()
 
@@ -153,7 +156,8 @@ def retain_former_address(before: Location, now: Location) -> None:
     if not before.mask_exact_address or set(location_secrets(before, ())) <= set(location_secrets(now, ())):
         return
     former = copy(before)
-    former.pk, former._state.adding = uuid4(), True
+    former.pk = uuid4()
+    former._state.adding = True
     former.description = "Previous address. It is kept so that it can be hidden wherever older text mentions it."
     former.save()
     for service in Service.objects.filter(places__location=before.pk).distinct():

@@ -30,7 +30,8 @@ from localoffer.models.fields import Lines
 from signpost.database.compiled import cache_sql, fetch_rows
 from signpost.phones.recogniser import build_number_pattern
 
-ADDRESS_MASK, CONTACT_MASK = "(address kept secret)", "(kept private)"
+ADDRESS_MASK = "(address kept secret)"
+CONTACT_MASK = "(kept private)"
 # Street types and their abbreviations.
 _STREETS = (
     ("road", "rd"), ("street", "st"), ("avenue", "ave", "av"), ("lane", "ln"), ("close", "cl"), ("drive", "dr"),
@@ -348,7 +349,8 @@ def location_secrets(place: Location, names: Iterable[str]) -> Iterator[Secret]:
     organisation's) is not masked.
     """
     if written := _POSTCODE.match(place.postal_code):
-        outward, inward = written[1].upper(), written[2].upper()
+        outward = written[1].upper()
+        inward = written[2].upper()
         yield _secret(rf"{outward}{_GAP}{inward}", outward, "the postcode of a confidential address")
     for line in filterfalse(_GENERIC_VENUE.fullmatch, _street_lines(place.address_1)):
         yield _secret(_phrase_pattern(line), ADDRESS_MASK, "the street of a confidential address")

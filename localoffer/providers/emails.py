@@ -28,7 +28,8 @@ def send_claim_receipt(claim: Claim, due_on: date) -> None:
 
 def send_claim_accepted(claim: Claim, service: Service, edited: Sequence[str]) -> None:
     """`edited` has the keys of the fields that the moderator changed."""
-    subject, task = f"You can now manage {claim.name}", "To keep your listing up to date"
+    subject = f"You can now manage {claim.name}"
+    task = "To keep your listing up to date"
     if not claim.is_new:
         news = f"We have accepted your request to manage “{claim.name}” in the Local Offer."
     elif service.is_public:
@@ -48,7 +49,8 @@ def send_claim_accepted(claim: Claim, service: Service, edited: Sequence[str]) -
 
 
 def send_claim_rejected(claim: Claim) -> None:
-    name, verb = claim.name, "list" if claim.is_new else "manage"
+    name = claim.name
+    verb = "list" if claim.is_new else "manage"
     if claim.service_id:  # a rejected claimant must not see confidential details
         name = get_text_masker(Service.objects.with_secrets().get(pk=claim.service_id))(name)
     message = _join(

@@ -39,7 +39,8 @@ def store_photo(file: IO[bytes], *, provider: Provider | None, network: str) -> 
 def approve_photo(image: Image, *, title: str, description: str) -> None:
     """Add a pending photo to the image library."""
     if PendingPhoto.objects.filter(image=image).delete()[0]:
-        image.title, image.description = title, description
+        image.title = title
+        image.description = description
         image.save()
 
 

@@ -44,7 +44,8 @@ def get_upcoming_dates(service: Service, *, now: datetime, calendar: SchoolCalen
 def get_cancellation_values(service: Service, date: UpcomingDate, *, is_on: bool = False) -> dict[str, Value]:
     """Return the values that cancel `date`, or reinstate it with `is_on`. Idempotent, in case of a double tap."""
     schedule = next(row for row in TIMES.parts(service) if row.pk == date.schedule)
-    day, others = date.starts.date().isoformat(), set(schedule.except_dates or [])
+    day = date.starts.date().isoformat()
+    others = set(schedule.except_dates or [])
     return {f"dates-{date.schedule}": sorted(others - {day} if is_on else others | {day})}
 
 

@@ -205,7 +205,9 @@ def _diff_row(row: PatchRow) -> list[Piece]:
 def still_right(request: HttpRequest, provider: Provider, slug: str) -> HttpResponse:
     service = _get_listing(provider, slug)
     _check_is_active(service)
-    role, access, error = provider.role_for(service), "access" in request.POST, ""
+    role = provider.role_for(service)
+    access = "access" in request.POST
+    error = ""
     questions = AccessQuestions([editable_fields.load_listing(service.pk)], request.POST)
     if request.method == "POST":
         role = request.POST.get("role", "")

@@ -152,7 +152,9 @@ def _infer_kinds_by_listing(services: QuerySet[Service]) -> defaultdict[UUID, se
 
 def infer_break_kinds(schedule: Schedule) -> Iterator[str]:
     """Yield the types of break that one schedule implies."""
-    begins, ends, days = schedule.opens_at, schedule.closes_at, schedule.byday.split(",")
+    begins = schedule.opens_at
+    ends = schedule.closes_at
+    days = schedule.byday.split(",")
     is_on_weekends = any(day.strip().endswith(WEEKEND) for day in days)
     if schedule.season == Season.SCHOOL_HOLIDAYS:
         yield ShortBreakKind.HOLIDAY

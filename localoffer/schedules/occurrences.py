@@ -218,7 +218,8 @@ def _later(day: date, days: int) -> date:
 
 def _session(schedule: Timetable, day: date, *, is_cancelled: bool = False) -> Occurrence:
     """Combine `day` with the schedule's wall-clock times, so that they are correct in summer time."""
-    opens, closes = schedule.opens_at, schedule.closes_at
+    opens = schedule.opens_at
+    closes = schedule.closes_at
     assert opens is not None
     starts = datetime.combine(day, opens, LONDON)
     if closes is None or day == date.max:
@@ -330,7 +331,8 @@ def _nth_weekdays(byday: str) -> frozenset[tuple[int, int]]:
     """
     pairs = set()
     for part in (byday or "").upper().replace(";", ",").split(","):
-        number, name = part.strip()[:-2].strip(), part.strip()[-2:]
+        number = part.strip()[:-2].strip()
+        name = part.strip()[-2:]
         if name in DAYS and (not number or number.lstrip("+-").isdecimal()) and len(number) < 4:
             pairs.add((int(number or 0), DAYS.index(name)))
     return frozenset(pairs)

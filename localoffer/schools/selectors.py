@@ -63,7 +63,8 @@ def get_recorded_needs() -> set[str]:
 
 def find_schools(filters: SchoolFilters) -> Matches:
     """Return the matching schools, nearest first if there is a place, and otherwise by name."""
-    near, radius = filters.search.request.near, filters.search.request.miles
+    near = filters.search.request.near
+    radius = filters.search.request.miles
     candidates = _filter_by_age_and_type(filters)
     ids = set(candidates.values_list("pk", flat=True))
     schools = [school for school in _load_schools(dates.today()) if school.id in ids]

@@ -62,7 +62,8 @@ from search.pipeline.browsing import FOCUS_FACETS, Subject, get_described_need_c
 from search.semantic import listing_kind
 from signpost.caching.lookups import cache_until_changed
 
-SERVICE, GUIDE = "service", "guide"
+SERVICE = "service"
+GUIDE = "guide"
 NamedTerms = Mapping[str, tuple[registry.Term, ...]]
 CHUNK_SIZE = 200
 MAX_OCCURRENCES = 200
@@ -177,7 +178,8 @@ def _build_service_documents(services: ServiceQuerySet) -> Iterator[SearchDocume
     keys = list(services.published().not_over(dates.today()).values_list("pk", flat=True))
     if not keys:
         return
-    calendar, terms = load_school_calendar(), _named_terms()
+    calendar = load_school_calendar()
+    terms = _named_terms()
     for service in load_in_batches(Service.objects.published(), keys):
         yield build_service_document(service, calendar, terms)
 
@@ -198,7 +200,8 @@ def build_service_document(service: Service, calendar: SchoolCalendar, terms: Na
 
     For a confidential address, only the postcode district is indexed.
     """
-    service, today = masked(service), dates.today()
+    service = masked(service)
+    today = dates.today()
     facet_codes = get_facet_codes(service, on=today, calendar=calendar)
     places = tuple(_places(service, today, calendar))
     sessions = _sessions(service, get_schedules(service), today, calendar)

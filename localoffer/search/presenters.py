@@ -160,7 +160,9 @@ def build_results(
     unconfirmed: Iterable[Unconfirmed] = (),
 ) -> Results:
     """Return the results page for a parsed query and its search result."""
-    query_string, request, result = QueryString.of(asked), answer.request, answer.result
+    query_string = QueryString.of(asked)
+    request = answer.request
+    result = answer.result
     terms = {facet: {term.code: term for term in registry.vocabulary(facet)} for facet in ("kind", "cost")}
     review_rules = load_rules()
     is_guess = bool(request.cutoff and request.cutoff.is_guess) and not answer.unlisted

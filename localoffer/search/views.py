@@ -111,7 +111,9 @@ def search_openapi(request: HttpRequest) -> JsonResponse:
 
 
 # Outcomes of the "could not find" form, and the anchor where the page shows them.
-RECORDED, TRY_AGAIN, TRY_LATER = "yes", "again", "later"
+RECORDED = "yes"
+TRY_AGAIN = "again"
+TRY_LATER = "later"
 ANCHOR = "could-not-find"
 
 

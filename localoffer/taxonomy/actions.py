@@ -58,7 +58,8 @@ def validate_merge(*, term: Term, into: Term) -> list[str]:
 
 
 def preview(*, term: Term, into: Term) -> Preview:
-    services, guides = _links(ServiceTerm, term, into), _links(GuideTerm, term, into)
+    services = _links(ServiceTerm, term, into)
+    guides = _links(GuideTerm, term, into)
     places = Location.objects.filter(accessibility__point=term).distinct()
     return Preview(
         listings=len(services.moved),
@@ -77,10 +78,12 @@ def preview(*, term: Term, into: Term) -> Preview:
 def merge(*, term: Term, into: Term, by: AbstractBaseUser) -> TermMerge:
     """Move everything that refers to `term` to `into`. Raises ActionError."""
     locked = {row.pk: row for row in _locked([term.pk, into.pk])}
-    term, into = locked[term.pk], locked[into.pk]
+    term = locked[term.pk]
+    into = locked[into.pk]
     if errors := validate_merge(term=term, into=into):
         raise ActionError.from_errors(errors)
-    services, guides = _links(ServiceTerm, term, into), _links(GuideTerm, term, into)
+    services = _links(ServiceTerm, term, into)
+    guides = _links(GuideTerm, term, into)
     facts = AccessFact.objects.filter(point=term)
     children = list(term.children.all())
     names = _new_names(term, into)
@@ -136,7 +139,9 @@ def undo(*, merged: TermMerge, by: AbstractBaseUser) -> None:
     if term_merge.undone_at:
         raise ActionError("This merge has already been undone.", code="already_undone")
     terms = {row.pk: row for row in _locked([term_merge.term_id, term_merge.into_id])}
-    term, into, moved = terms[term_merge.term_id], terms[term_merge.into_id], term_merge.moved
+    term = terms[term_merge.term_id]
+    into = terms[term_merge.into_id]
+    moved = term_merge.moved
     if into.merged_into_id:
         raise ActionError(
             f"“{into}” has since been merged into “{into.current}”. Undo that merge first.", code="merged_again"
@@ -161,7 +166,8 @@ def undo(*, merged: TermMerge, by: AbstractBaseUser) -> None:
     for part in Term.everything.filter(pk__in=moved["parts"], parent=into):
         part.parent = term
         _with_history(part, by).save()
-    term_merge.undone_at, term_merge.undone_by = timezone.now(), by.pk
+    term_merge.undone_at = timezone.now()
+    term_merge.undone_by = by.pk
     term_merge.save()
 
 

@@ -11,7 +11,8 @@ from localoffer.models.services.choices import NO_DIAGNOSIS
 from search.lib import analysis
 
 # Of the four broad areas of need in the SEND Code of Practice.
-MIN_AREAS, MIN_AREAS_IF_UNIVERSAL = 3, 2
+MIN_AREAS = 3
+MIN_AREAS_IF_UNIVERSAL = 2
 _OPEN_TO_ALL = re.compile(
     r"\bpan.disability|\b(?:any|all|every) (?:disabled (?:child|young)|disabilit|additional need)", re.IGNORECASE
 )

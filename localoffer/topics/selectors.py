@@ -37,8 +37,10 @@ from signpost.caching.dependencies import depend_on_result
 from signpost.caching.lookups import cache_until_changed
 from signpost.caching.page_tree import get_page_tree
 
-MAX_OTHER_GUIDES, MAX_OTHER_SERVICES = 6, 6
-MAX_NEW_SERVICES, NEW_FOR = 5, timedelta(days=30)
+MAX_OTHER_GUIDES = 6
+MAX_OTHER_SERVICES = 6
+MAX_NEW_SERVICES = 5
+NEW_FOR = timedelta(days=30)
 SECTIONS = {
     "topics": TopicIndexPage,
     "guides": GuideIndexPage,
@@ -144,7 +146,8 @@ def get_section_links() -> dict[str, Entry]:
 
 @request_cache_scope()
 def get_topic_content(page: TopicPage) -> TopicContent:
-    guides, services = get_key_guides(page), get_key_services(page) or []
+    guides = get_key_guides(page)
+    services = get_key_services(page) or []
     filters = page.get_search_filters()
     if not filters:
         return TopicContent(guides, services, [], [], [], "")

@@ -65,9 +65,11 @@ def _load_waits(today: date) -> list[Wait]:
         if is_stated and not checked_on:
             checked_on = service.checked_on
         if not is_stated:
-            state, text = State.UNKNOWN, "We do not know the wait. Ask the service."
+            state = State.UNKNOWN
+            text = "We do not know the wait. Ask the service."
         elif is_too_old(checked_on, today):
-            state, text = State.UNKNOWN, "Our information is out of date. Ask the service about the wait."
+            state = State.UNKNOWN
+            text = "Our information is out of date. Ask the service about the wait."
         else:
             state, text = _describe_stated_wait(service)
         waits.append(Wait(service, service.pk in clinical_ids, state, text, checked_on))

@@ -23,7 +23,8 @@ from localoffer.webhooks.signatures import build_headers
 RETRY_DELAYS = tuple(timedelta(minutes=minutes) for minutes in (1, 5, 30, 120, 300, 600, 840, 1200, 1440))
 LEASE = timedelta(minutes=10)
 # Limits for each webhook in one run, so that a slow receiver or a backlog does not hold up the others.
-MAX_MESSAGES_PER_RUN, MAX_SECONDS_PER_RUN = 500, 60
+MAX_MESSAGES_PER_RUN = 500
+MAX_SECONDS_PER_RUN = 60
 
 
 @dataclass
@@ -81,7 +82,8 @@ def build_payload(message: WebhookMessage) -> bytes:
 
 def send(message: WebhookMessage) -> None:
     """Send a claimed message and record the result."""
-    body, now = build_payload(message), timezone.now()
+    body = build_payload(message)
+    now = timezone.now()
     signed = build_headers(
         message.webhook.secret, key=f"msg_{message.key.hex}", timestamp=int(now.timestamp()), body=body
     )
@@ -97,7 +99,8 @@ def send(message: WebhookMessage) -> None:
 @transaction.atomic
 def _record_attempt(message: WebhookMessage, status: int, result: str, now: datetime) -> None:
     message.attempts += 1
-    message.last_tried_at, message.answered = now, result[:255]
+    message.last_tried_at = now
+    message.answered = result[:255]
     if 200 <= status < 300:
         message.state = MessageState.DELIVERED
     elif status == HTTPStatus.GONE:

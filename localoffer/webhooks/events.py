@@ -26,8 +26,10 @@ from localoffer.oruk.serializers import ServiceSerializer
 from signpost.transactions import batch_transaction, delete_in_batches
 
 BATCH_SIZE = 50
-MAX_LISTINGS_PER_REQUEST, MAX_ENTRIES_PER_REQUEST = 10, 500
-MESSAGE_RETENTION_DAYS, CHANGE_RETENTION_DAYS = 90, 400
+MAX_LISTINGS_PER_REQUEST = 10
+MAX_ENTRIES_PER_REQUEST = 500
+MESSAGE_RETENTION_DAYS = 90
+CHANGE_RETENTION_DAYS = 400
 
 
 def process_queued_changes() -> int:
@@ -92,7 +94,8 @@ def _changes(
     changed_at: Mapping[UUID, datetime], previous: Mapping[UUID, str], digests: Mapping[UUID, str], known: set[UUID]
 ) -> Iterable[ListingChange]:
     for key, moment in changed_at.items():
-        before, now = previous.get(key), digests.get(key)
+        before = previous.get(key)
+        now = digests.get(key)
         if before == now or (before is None and key in known):
             continue
         kind = ChangeKind.ADDED if before is None else ChangeKind.GONE if now is None else ChangeKind.CHANGED

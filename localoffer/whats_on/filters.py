@@ -205,7 +205,8 @@ def _parse_custom_range(parameters: QueryDict, today: date, problems: list[Probl
     Raises _NoDatesError if the dates have passed.
     """
     days = {name: _parse_date(name, parameters.get(name, "").strip(), problems) for name in ("from", "to")}
-    first, last = days["from"], days["to"]
+    first = days["from"]
+    last = days["to"]
     if first is None and last is None:
         return None
     first = first or min(today, last or today)

@@ -58,7 +58,8 @@ def whats_on_calendar(request: HttpRequest) -> HttpResponse:
     if parsed.date_notice:
         # A phone keeps fetching a subscription, and would add sessions on dates that nobody chose.
         return _render_calendar("What's on", (), parsed.date_notice)
-    first, last = parsed.span.first, parsed.span.last
+    first = parsed.span.first
+    last = parsed.span.last
     calendar = school_calendar()
     slots = find_slots(
         first,

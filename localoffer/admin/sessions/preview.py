@@ -34,7 +34,8 @@ def preview_session(request: HttpRequest) -> HttpResponse:
 def present_preview(form: SessionForm) -> dict[str, Any]:
     if form.errors:
         return {"problems": [error for errors in form.errors.values() for error in errors]}
-    schedule, calendar = form.instance, school_calendar()
+    schedule = form.instance
+    calendar = school_calendar()
     hours = format_hours(schedule.opens_at, schedule.closes_at)
     sessions = planned_occurrences(schedule, on=dates.today(), calendar=calendar, days=366)
     sessions = [session for session in sessions if session.starts.date() >= dates.today()]

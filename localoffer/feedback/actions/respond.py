@@ -87,7 +87,10 @@ def answer(
     locked = _lock_and_validate(
         comment, "answer", by, validate_publication(public_words=public_words, response=response, action=action)
     )
-    locked.public_words, locked.response, locked.action, locked.act_by = public_words, response, action, act_by
+    locked.public_words = public_words
+    locked.response = response
+    locked.action = action
+    locked.act_by = act_by
     locked.ground = ""
     _save_decision(locked, CommentState.ANSWERED, by)
 
@@ -102,7 +105,8 @@ def decline(*, comment: Comment, ground: Ground, response: str, by: AbstractBase
         [] if response.strip() else [ErrorDetail("Enter a response to the sender.", code="response_required")],
     )
     _unpublish(locked)
-    locked.ground, locked.response = ground, response
+    locked.ground = ground
+    locked.response = response
     _save_decision(locked, CommentState.NOT_PUBLISHED, by)
 
 
@@ -121,7 +125,9 @@ def record_change(*, comment: Comment, changed: str, changed_address: str, by: A
     if changed.strip():
         locked.changed, locked.changed_address, locked.changed_on = changed, changed_address, dates.today()
     elif locked.changed:
-        locked.changed, locked.changed_address, locked.changed_on = "", "", None
+        locked.changed = ""
+        locked.changed_address = ""
+        locked.changed_on = None
     else:
         raise ActionError("Enter what changed.", code="change_required")
     _save_and_log(locked, "change", by)
@@ -147,7 +153,8 @@ def assign(*, comment: Comment, owner: AbstractBaseUser, by: AbstractBaseUser) -
 @transaction.atomic
 def refer(*, comment: Comment, by: AbstractBaseUser) -> None:
     """Refer the comment to the safeguarding team and hide it from everyone else. Raises ActionError."""
-    locked, rules = _lock_and_validate(comment, "refer", by), OfferSettings.load()
+    locked = _lock_and_validate(comment, "refer", by)
+    rules = OfferSettings.load()
     _unpublish(locked)
     if locked.state != CommentState.WAITING:
         locked.due_on = dates.today() + timedelta(days=rules.days_to_answer)  # it needs a new response
@@ -208,8 +215,10 @@ def _unpublish(comment: Comment) -> None:
 def _save_decision(comment: Comment, state: CommentState, by: AbstractBaseUser) -> None:
     state_changed = comment.state != state  # rewording a response does not notify the sender again
     if state_changed:
-        comment.answered_on, comment.rung_on = dates.today(), None
-    comment.state, comment.decided_by = state, by.pk
+        comment.answered_on = dates.today()
+        comment.rung_on = None
+    comment.state = state
+    comment.decided_by = by.pk
     _save_and_log(comment, "answer" if comment.is_public else "decline", by)
     if state_changed and "@" in comment.contact:
         notify(comment.contact, "We have responded to your comment", "You can read it here:", comment.get_own_url())

@@ -210,7 +210,8 @@ class _PlanApplier:
 
     def _add_school(self, row: PlanRow, listing: Listing, record: SourceRecord) -> None:
         """Add a school's facts to the listing that it was linked to, and fill in that listing's blanks."""
-        service, blank = record.service, Service()
+        service = record.service
+        blank = Service()
         wanted = {name for name in listing.values if getattr(service, name) == getattr(blank, name)}
         wanted |= {"school", "places"}
         record.said = {name: digest for name, digest in record.said.items() if name not in wanted}
@@ -253,14 +254,16 @@ def get_review_choices(row: PlanRow) -> ReviewChoices:
 
 
 def _reject(row: PlanRow, message: str) -> None:
-    row.outcome, row.reason = Outcome.REFUSED, message
+    row.outcome = Outcome.REFUSED
+    row.reason = message
 
 
 def _save_rows(rows: Iterable[PlanRow]) -> None:
     at = timezone.now()
     for row in rows:
         # The source data may include personal details and is no longer needed.
-        row.row, row.done_at = None, at
+        row.row = None
+        row.done_at = at
         row.warnings = []
     names = ["outcome", "reason", "row", "warnings", "done_at", "journal", "service_id"]
     PlanRow.objects.bulk_update(rows, names, batch_size=100)

@@ -140,7 +140,8 @@ class _PlanUndoer:
             rows = list(done.order_by("-pk")[:CHUNK_SIZE])
             changed = self._changed_since(rows)
             for row in rows:
-                row.outcome, row.reason = Outcome.NOT_UNDONE, ""
+                row.outcome = Outcome.NOT_UNDONE
+                row.reason = ""
             adds = [row for row in rows if row.kind == RowKind.ADD and _creates_listing(row)]
             self._delete_added([row for row in adds if self._can_undo(row, changed)])
             for row in rows:
@@ -230,7 +231,8 @@ class _PlanUndoer:
         except ProtectedError:
             for row in rows:
                 if row.service_id in deletable:
-                    row.outcome, row.reason = Outcome.NOT_UNDONE, "Another record refers to one of these listings."
+                    row.outcome = Outcome.NOT_UNDONE
+                    row.reason = "Another record refers to one of these listings."
 
     def restore(self, row: PlanRow) -> None:
         """Revert one row's changes in a savepoint, recording the reason if that fails."""

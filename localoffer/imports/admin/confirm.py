@@ -55,7 +55,8 @@ class ApplyView(PlanActionView):
         ]
         guarded = sum(any(difference["guard"] for difference in differences) for differences in taken)
         if self.object.is_for_schools:
-            linked, gone = "will be linked to the schools register", "will be hidden, because the school has closed"
+            linked = "will be linked to the schools register"
+            gone = "will be hidden, because the school has closed"
         else:
             linked = "will be linked to an existing listing, which will not change"
             gone = "will be marked as removed from the source"

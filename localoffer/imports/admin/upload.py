@@ -44,7 +44,8 @@ class NewImportView(BaseImportView, FormView):
         return {"source": self.request.GET.get("source")}
 
     def form_valid(self, form: forms.Form) -> HttpResponse:
-        source, file = form.cleaned_data["source"], form.cleaned_data["file"]
+        source = form.cleaned_data["source"]
+        file = form.cleaned_data["file"]
         if file and _is_own_export(file):
             return _load_edited_spreadsheet(self, file)
         place = file.name if file else source.feed

@@ -104,7 +104,9 @@ class _Download:
 
     def _read_pages(self, size: int | None) -> None:
         page, first_number = self._fetch_first_page(size)
-        total, repeats, has_gap = None, 0, False
+        total = None
+        repeats = 0
+        has_gap = False
         for position in range(1, MAX_PAGES + 1):
             total = total if page.envelope.total_items is None else page.envelope.total_items
             has_next = page.envelope.has_next(position)

@@ -55,7 +55,8 @@ class Envelope:
 def read_envelope(file: IO[bytes]) -> Envelope:
     """Read the paging fields of a JSON object that `bounded_json.find_records` has checked."""
     values: dict[str, Any] = {}
-    depth, field = 0, None
+    depth = 0
+    field = None
     for event, value in ijson.basic_parse(file, buf_size=BUFFER_BYTES):
         if event in ("start_map", "start_array"):
             depth += 1

@@ -37,8 +37,10 @@ class Closure:
 def read_closure(row: Row) -> Closure | None:
     """Return the closure or change of hours in a holiday schedule, or None if it has neither."""
     closed = row.boolean("closed")
-    opens, closes = row.clock("opens_at") or row.clock("open_at"), row.clock("closes_at")
-    first, last = row.day("start_date"), row.day("end_date")
+    opens = row.clock("opens_at") or row.clock("open_at")
+    closes = row.clock("closes_at")
+    first = row.day("start_date")
+    last = row.day("end_date")
     if closed or (closed is None and not opens and (first or last)):
         return Closure(first, last)
     return Closure(first, last, opens, closes) if opens else None

@@ -159,7 +159,8 @@ def _choose_mapping(headings: list[str], saved: Mapping[str, str]) -> dict[str, 
         raise UnreadableInputError(SCHOOLS_FILE_MESSAGE, code="schools_file")
     if is_own_export(headings):
         raise UnreadableInputError(OWN_EXPORT_MESSAGE, code="own_export")
-    mapping, chosen = guess_mapping(headings, saved), find_saved_mapping(headings, saved)
+    mapping = guess_mapping(headings, saved)
+    chosen = find_saved_mapping(headings, saved)
     personal = find_respondent_columns(headings)
     if saved:
         mapping |= dict.fromkeys(mapping.keys() - {*chosen, *personal}, KEEP)

@@ -104,7 +104,8 @@ class _Mapper(Mapper):
         row = self.row.object("organisation")
         if row is None:
             return None
-        key, name = _read_id(row), row.text("name", 255)
+        key = _read_id(row)
+        name = row.text("name", 255)
         values: Values = {
             "name": name,
             "description": row.text("description"),
@@ -153,7 +154,8 @@ class _Mapper(Mapper):
         }
         answers = []
         for item in offer.objects("survey_answers") if offer else []:
-            question, answer = item.text("question"), item.text("answer")
+            question = item.text("question")
+            answer = item.text("answer")
             if question and answer:
                 answers.append({"question": question, "answer": answer})
         if offer and (description := offer.text("description")):
@@ -277,7 +279,8 @@ class _Mapper(Mapper):
         if not isinstance(coordinates, list):
             raise InvalidRowError(geometry.at("coordinates"), "must be a list of two numbers", code="wrong_type")
         pair = Row(dict(zip(("longitude", "latitude"), coordinates, strict=False)), geometry.at("coordinates"))
-        longitude, latitude = pair.degrees("longitude", 180), pair.degrees("latitude", 90)
+        longitude = pair.degrees("longitude", 180)
+        latitude = pair.degrees("latitude", 90)
         if (longitude is None) != (latitude is None):
             geometry.warn("coordinates", "needs both a longitude and a latitude, so it was not used")
         if longitude is None or latitude is None or (longitude, latitude) == (0, 0):

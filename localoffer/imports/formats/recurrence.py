@@ -21,7 +21,8 @@ from localoffer.schedules.occurrences import DAYS, Timetable, rule_days, weekday
 from localoffer.when.reader import parse_days
 from signpost.dates import format_date, format_hours
 
-WEEKLY, MONTHLY = Frequency.WEEKLY.value, Frequency.MONTHLY.value
+WEEKLY = Frequency.WEEKLY.value
+MONTHLY = Frequency.MONTHLY.value
 UNITS = {"DAILY": "day", "WEEKLY": "week", "MONTHLY": "month", "YEARLY": "year"}
 # Rule parts that a schedule has no field for, and how to describe them.
 OTHER_PARTS = {
@@ -38,7 +39,8 @@ LONGEST_SERIES = timedelta(days=30 * 365)
 
 def read_rule(row: Row, schedule: Values) -> Values:
     """Return `schedule` with the recurrence rule in `row`. Warns if its dates cannot be calculated."""
-    count, until = row.whole_number("count", 0, 1_000_000), row.day("until")
+    count = row.whole_number("count", 0, 1_000_000)
+    until = row.day("until")
     week_start = (row.text("wkst") or "MO").upper()[:2]
     others = {name: text for name in OTHER_PARTS if (text := _read_list(row, name))}
     is_one_off = _is_one_off(schedule)
@@ -71,13 +73,15 @@ def read_rule(row: Row, schedule: Values) -> Values:
 
 def days_between(schedule: Values, first: date, last: date) -> list[date]:
     """Return the dates of a mapped schedule from `first` to `last` inclusive, including cancelled ones."""
-    first, last = max(first, schedule["valid_from"] or first), min(last, schedule["valid_to"] or last)
+    first = max(first, schedule["valid_from"] or first)
+    last = min(last, schedule["valid_to"] or last)
     return list(rule_days(as_timetable(schedule), first, last))
 
 
 def as_text(schedule: Values, *, others: dict[str, str] | None = None, count: int | None = None) -> Values:
     """Return a schedule that has no dates, with its rule and times in the description."""
-    first, last = _first_day(schedule), schedule["valid_to"]
+    first = _first_day(schedule)
+    last = schedule["valid_to"]
     parts = (
         _describe_days(schedule),
         *(OTHER_PARTS[name].format(text) for name, text in (others or {}).items()),
@@ -112,11 +116,14 @@ def _read_list(row: Row, key: str) -> str:
 
 def _convert_pattern(stated: Values, others: dict[str, str], week_start: str) -> Values | None:
     """Return the schedule with an equivalent weekly or monthly pattern, or None if there is none."""
-    freq, byday, bymonthday = stated["freq"], stated["byday"], stated["bymonthday"]
+    freq = stated["freq"]
+    byday = stated["byday"]
+    bymonthday = stated["bymonthday"]
     if not _all_match(BYDAY, byday.upper().replace(";", ",")):
         if (parsed := parse_days(byday)) is None:
             return None
-        freq, byday = freq or parsed[0], parsed[1]
+        freq = freq or parsed[0]
+        byday = parsed[1]
     if not _all_match(BYMONTHDAY, bymonthday):
         return None
     if freq == MONTHLY and list(others) == ["bysetpos"] and byday in DAYS and not bymonthday:

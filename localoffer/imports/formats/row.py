@@ -294,7 +294,8 @@ class Row:
 
     def ages(self, youngest: str, oldest: str) -> tuple[float | None, float | None]:
         """Return (minimum, maximum) ages. A reversed range goes to `extra()`."""
-        lowest, highest = self.age(youngest), self.age(oldest)
+        lowest = self.age(youngest)
+        highest = self.age(oldest)
         if lowest is None or highest is None or lowest <= highest:
             return lowest, highest
         self.keep(youngest)

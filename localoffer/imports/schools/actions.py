@@ -41,7 +41,8 @@ def plan_school_import(
     source, _ = Source.objects.update_or_create(name=SCHOOLS_SOURCE, defaults=read, create_defaults=ATTRIBUTION | read)
     authorities = sorted({f"{row.get('LA') or 'local authority'} ({row['LA (code)']})" for row in extract.rows})
     plan = create_plan(source=source, place=f"{extract.file_name} for {', '.join(authorities)}", by=by)
-    matches, warnings = SchoolMatcher(extract).match(), WarningLog()
+    matches = SchoolMatcher(extract).match()
+    warnings = WarningLog()
     warnings.source_lines += _describe_gaps(extract, matches)
     rows = _compare(plan, extract, matches, warnings)
     match_existing_listings([row for row in rows if row.kind == RowKind.ADD])
@@ -52,8 +53,10 @@ def plan_school_import(
         for each in matches.closed
     ]
     counts = Counter(row.kind for row in rows)
-    plan.added, plan.changed = counts[RowKind.ADD], counts[RowKind.CHANGE]
-    plan.gone, plan.refused = counts[RowKind.GONE], counts[RowKind.REFUSED]
+    plan.added = counts[RowKind.ADD]
+    plan.changed = counts[RowKind.CHANGE]
+    plan.gone = counts[RowKind.GONE]
+    plan.refused = counts[RowKind.REFUSED]
     plan.state, plan.trouble = PlanState.WAITING, str(warnings)
     has_gaps = (
         plan.refused or matches.unmentioned or matches.has_hidden or set(extract.missing_columns) & set(columns.PLACES)

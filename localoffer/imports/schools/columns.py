@@ -22,7 +22,10 @@ COLUMNS = (
 )  # fmt: skip
 LINK_COLUMNS = ("URN", "LinkURN", "LinkType")
 
-OPEN, CLOSED, CLOSING, PROPOSED = "Open", "Closed", "Open, but proposed to close", "Proposed to open"
+OPEN = "Open"
+CLOSED = "Closed"
+CLOSING = "Open, but proposed to close"
+PROPOSED = "Proposed to open"
 STATUSES = {1: OPEN, 2: CLOSED, 3: CLOSING, 4: PROPOSED}
 
 # Establishment types by code. Those under None are not imported.

@@ -159,7 +159,8 @@ class _Reader:
         """Keep the links where one school replaced another. Mergers and splits have longer type names."""
         for line in table:
             first, second, link_type = (line.cells[position].casefold() for position in positions)
-            urn, other = columns.parse_number(first), columns.parse_number(second)
+            urn = columns.parse_number(first)
+            other = columns.parse_number(second)
             if urn and other and link_type == "predecessor":
                 self.extract.predecessors[urn].append(other)
             elif urn and other and link_type == "successor":

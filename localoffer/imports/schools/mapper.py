@@ -79,7 +79,8 @@ def _read_number(row: Row, column: str) -> int | None:
 def _read_ages(row: Row) -> Values:
     if "StatutoryLowAge" not in row.value or "StatutoryHighAge" not in row.value:
         return {}
-    low, high = _read_number(row, "StatutoryLowAge"), _read_number(row, "StatutoryHighAge")
+    low = _read_number(row, "StatutoryLowAge")
+    high = _read_number(row, "StatutoryHighAge")
     high = high if high and high < NO_AGE_LIMIT else None
     if low and low > (high or NO_AGE_LIMIT):
         row.keep("StatutoryLowAge", "is above the highest age")
@@ -88,7 +89,8 @@ def _read_ages(row: Row) -> Values:
 
 
 def _read_facts(row: Row, ages: Values) -> Values:
-    urn, code = columns.parse_number(row.raw("URN")), columns.get_type_code(row.value)
+    urn = columns.parse_number(row.raw("URN"))
+    code = columns.get_type_code(row.value)
     if not urn:
         raise InvalidRowError("URN", "is not a number", code="wrong_type")
     if code not in columns.SCHOOL_TYPES:
@@ -190,7 +192,8 @@ def _repeats_one_base(row: Row) -> bool:
 
 def _count_in_base(row: Row, base: SchoolBase, measure: str) -> int | None:
     """Add the figures of two bases. A single base's figure counts once, whichever columns it is in."""
-    provision, unit = _read_number(row, f"ResourcedProvision{measure}"), _read_number(row, f"SenUnit{measure}")
+    provision = _read_number(row, f"ResourcedProvision{measure}")
+    unit = _read_number(row, f"SenUnit{measure}")
     if provision is None or unit is None:
         return unit if provision is None else provision
     if base == SchoolBase.BOTH:
@@ -224,7 +227,8 @@ def _read_venue(row: Row, key: UUID, name: str) -> PlaceRow:
         location["postal_code"] = format_postcode(row.text("Postcode", 20) or "")
     # Without a grid reference the postcode is used, because earlier coordinates may be those of a former site.
     location["latitude"] = location["longitude"] = None
-    east, north = _read_number(row, "Easting"), _read_number(row, "Northing")
+    east = _read_number(row, "Easting")
+    north = _read_number(row, "Northing")
     if east and north and max(east, north) < 700_000:  # in England
         location["latitude"], location["longitude"] = convert_grid_reference(east, north)
     return PlaceRow(id=uuid5(key, "place"), location_id=uuid5(key, "location"), location=location)

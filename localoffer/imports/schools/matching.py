@@ -54,7 +54,8 @@ class SchoolMatcher:
         candidates = {_get_urn(row): self._find_predecessor(row) for row in rows if _get_urn(row) not in self.records}
         claims = Counter(candidates.values())
         converted = {urn: old for urn, old in candidates.items() if old and claims[old] == 1}
-        replaced, former = set(converted.values()), self._find_former_urns()
+        replaced = set(converted.values())
+        former = self._find_former_urns()
         hidden = set(map(_get_urn, self.extract.hidden.values()))
         matches = Matches(has_hidden=any(map(_is_wanted, self.extract.hidden.values())))
         for row in rows:
@@ -83,7 +84,8 @@ class SchoolMatcher:
 
     def _find_predecessor(self, row: Establishment) -> int | None:
         """Return the URN of the one imported school that this establishment replaces."""
-        urn, name = _get_urn(row), _name_key(row["EstablishmentName"])
+        urn = _get_urn(row)
+        name = _name_key(row["EstablishmentName"])
         linked = {old for old in self._follow_links(urn) if self.statuses.get(old) != columns.OPEN}
         same_number = {old for old in self._find_same_number(row) if old < urn}
         # A sponsored academy gets a new establishment number.
@@ -96,7 +98,8 @@ class SchoolMatcher:
 
     def _follow_links(self, urn: int) -> set[int]:
         """Return the nearest imported predecessors. A school can change its URN twice between imports."""
-        seen, earlier = {urn}, {urn}
+        seen = {urn}
+        earlier = {urn}
         while earlier and not earlier & self.records.keys():
             earlier = {old for each in earlier for old in self.extract.predecessors.get(each, ())} - seen
             seen |= earlier
@@ -125,7 +128,8 @@ def match_existing_listings(additions: list[PlanRow]) -> None:
     for row in additions:
         certain = [each["id"] for each in row.duplicates if each["signs"] == ["name", "postcode"]]
         if len(certain) == 1 and certain[0] in published and certain[0] not in linked:
-            row.choice, row.same_as = Choice.SAME, certain[0]
+            row.choice = Choice.SAME
+            row.same_as = certain[0]
             linked.add(certain[0])
     for row in additions:
         row.duplicates = [each for each in row.duplicates if each["id"] == row.same_as or each["id"] not in linked]
@@ -135,7 +139,8 @@ def match_existing_listings(additions: list[PlanRow]) -> None:
 
 def _find_duplicates(additions: list[PlanRow]) -> None:
     """Unlike `DuplicateFinder`, ignore a shared phone or website: a school's clubs and sister schools use them too."""
-    by_name, by_postcode = defaultdict(list), defaultdict(list)
+    by_name = defaultdict(list)
+    by_postcode = defaultdict(list)
     listings = Service.objects.unmerged().filter(school=None, kind__in=(Kind.SETTING, Kind.CHILDCARE, Kind.SERVICE))
     for pk, name, kind, postcode in listings.values_list("pk", "name", "kind", "places__location__postal_code"):
         key = postcode_key(postcode or "")

@@ -238,7 +238,8 @@ def _take_phones(text: str, contacts: Contacts) -> list[str]:
         if match.number is None:
             contacts.rejected.append(text[match.start : match.end])
             continue
-        before, after = SEPARATOR.split(gaps[index])[-1], SEPARATOR.split(gaps[index + 1])[0]
+        before = SEPARATOR.split(gaps[index])[-1]
+        after = SEPARATOR.split(gaps[index + 1])[0]
         if after == gaps[index + 1] and index + 1 < len(matches):
             # In “Office 01632 960111 Text 07700 900123”, unbracketed words introduce the next number.
             after = after[: after.rfind(")") + 1]

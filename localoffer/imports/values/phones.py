@@ -57,7 +57,8 @@ def find_phones(text: str) -> Iterator[PhoneMatch]:
             if gap == "/" and previous and len(previous.number or "") > MIN_DIGITS and len(number) < MIN_DIGITS:
                 number = None  # “01632 960111/112” could be a second line or an emergency number
         if number and (extension := EXTENSION.match(text, position)):
-            number, position = number + extension[0], extension.end()
+            number = number + extension[0]
+            position = extension.end()
         previous = PhoneMatch(start, position, number)
         yield previous
 
@@ -66,7 +67,10 @@ def correct_phones(text: str) -> tuple[str | None, list[str]]:
     """Return `text` with its numbers corrected (None if it has none that can be dialled), and the numbers removed."""
     if is_national(text.replace(" ", "")):  # fast path
         return text, []
-    parts, rejected, position, is_valid = [], [], 0, False
+    parts = []
+    rejected = []
+    position = 0
+    is_valid = False
     for match in find_phones(text):
         parts += [text[position : match.start], match.number or ""]
         position = match.end
@@ -92,7 +96,8 @@ def _read_number(run: str) -> tuple[str | None, int]:
         return _validate(run[:-2]), len(run)
     ends = [group.end() for group in GROUP.finditer(run)][:MAX_GROUPS]
     for end in reversed(ends):
-        number, rest = _validate(run[:end]), run[end:].lstrip(" .-–)")
+        number = _validate(run[:end])
+        rest = run[end:].lstrip(" .-–)")
         if number is None:
             continue
         is_full = not _is_short_code(number)

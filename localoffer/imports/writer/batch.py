@@ -267,10 +267,13 @@ class Batch:
                 altered[record.pk] = record
                 if record.said != digests:
                     result.journal.append(Changed(record, {"said": record.said}))
-            record.said, record.last_seen, record.gone_on = digests, self.on, None
+            record.said = digests
+            record.last_seen = self.on
+            record.gone_on = None
         for record in self.records.values():
             if record.gone_on is not None:
-                record.gone_on, record.last_seen = None, self.on
+                record.gone_on = None
+                record.last_seen = self.on
                 altered[record.pk] = record
         SourceRecord.objects.bulk_create(new, batch_size=500)
         SourceRecord.objects.bulk_update(altered.values(), ["said", "last_seen", "gone_on"], batch_size=200)

@@ -97,7 +97,8 @@ class ChangeSet:
                 continue
             model_field = row._meta.get_field(name)
             assert isinstance(model_field, models.Field)
-            old, new = format_value(current, model_field), format_value(value, model_field)
+            old = format_value(current, model_field)
+            new = format_value(value, model_field)
             if self.should_apply(
                 under + name, about + field_label(type(row), name), old, new, self.get_guard(row, name)
             ):

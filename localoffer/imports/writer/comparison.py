@@ -59,7 +59,9 @@ class Comparison:
 
     def compare(self, result: ComparisonResult) -> None:
         """Queue the changes that the source has made to one listing since the last import."""
-        self.changes.current, listing, digests = result, result.listing, self.digests[result.listing.source_id]
+        self.changes.current = result
+        listing = result.listing
+        digests = self.digests[result.listing.source_id]
         service = self.stored.services.get(listing.id)
         result.is_new = service is None
         if service is None:
@@ -110,7 +112,8 @@ class Comparison:
             result.is_unpublished = True
         elif VISIBLE_TO in changed and not is_hidden:
             before = (result.previous_digests or {}).get(VISIBLE_TO)
-            old, new = format_value(before and date.fromisoformat(before)), format_value(listing.visible_to)
+            old = format_value(before and date.fromisoformat(before))
+            new = format_value(listing.visible_to)
             result.differences.append(Difference(VISIBLE_TO, "Public until", old, new, ""))
             result.is_written = True
         if listing.hidden_contacts and "parts.contacts" in changed:

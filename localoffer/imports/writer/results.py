@@ -7,7 +7,9 @@ from localoffer.imports.diff import Difference
 from localoffer.imports.types import Listing
 from localoffer.imports.writer.undo_log import Entry
 
-ADDED, CHANGED, UNCHANGED = "added", "changed", "unchanged"
+ADDED = "added"
+CHANGED = "changed"
+UNCHANGED = "unchanged"
 
 
 @dataclass(frozen=True, slots=True)

@@ -20,7 +20,8 @@ def compare_school(service: Service, facts: Values, changes: ChangeSet, terms: T
     for field in School._meta.concrete_fields:
         name = field.name
         if name in facts and facts[name] != getattr(school, name):
-            old, new = format_value(getattr(school, name), field), format_value(facts[name], field)
+            old = format_value(getattr(school, name), field)
+            new = format_value(facts[name], field)
             if changes.should_apply(f"school.{name}", field_label(School, name), old, new, ""):
                 changes.set_values(school, {name: facts[name]})
             else:

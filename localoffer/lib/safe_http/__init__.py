@@ -157,7 +157,8 @@ class _DeadlineReader(io.RawIOBase):
     """A socket reader with an overall deadline, because a server can trickle its headers as well as its body."""
 
     def __init__(self, raw: io.RawIOBase, until: float) -> None:
-        self._raw, self._until = raw, until
+        self._raw = raw
+        self._until = until
 
     def readable(self) -> bool:
         return True

@@ -187,7 +187,8 @@ def _parse_range(text: str) -> AgeRange | None:
     if len(ends) != 2:
         return None
     start, end = _share_unit(*ends)
-    first, last = _parse_single(start), _parse_single(end) or _parse_under(end)
+    first = _parse_single(start)
+    last = _parse_single(end) or _parse_under(end)
     if not first or not last or first.minimum is None or first.maximum is None or last.maximum is None:
         return None
     if first.minimum > last.maximum or (first.keep_text and first.maximum > last.maximum):

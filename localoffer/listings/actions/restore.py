@@ -169,7 +169,8 @@ def restore(*, service: Service, at: datetime, by: AbstractBaseUser) -> None:
         _restore_rows(AccessFact.objects.filter(location_id=place), facts, by, reason)
     for name in _get_versioned_fields():
         setattr(locked, name, getattr(version.service, name))
-    locked._history_user, locked._change_reason = by, reason
+    locked._history_user = by
+    locked._change_reason = reason
     locked.fees_is_note = True
     locked.save()
     people = list(_get_past_private_contacts(locked))
@@ -242,11 +243,9 @@ def _apply_current_consent(contacts: list[Contact]) -> None:
                 contact.is_personal or is_personal_name(contact.name) or (current is not None and current.is_personal)
             )
             current = Contact(is_personal=is_personal)
-        contact.is_personal, contact.agreed_on, contact.agreed_with = (
-            current.is_personal,
-            current.agreed_on,
-            current.agreed_with,
-        )
+        contact.is_personal = current.is_personal
+        contact.agreed_on = current.agreed_on
+        contact.agreed_with = current.agreed_with
 
 
 def _check_related_records_exist(version: Version) -> None:
@@ -275,7 +274,8 @@ def _restore_rows(current: models.QuerySet[Any], restored: list[Any], by: Abstra
     target = {row.pk: row for row in restored}
     for key, row in existing.items():
         if key not in target:
-            row._history_user, row._change_reason = by, reason
+            row._history_user = by
+            row._change_reason = reason
             row.delete()
     for key, row in target.items():
         old = existing.get(key)
@@ -283,5 +283,6 @@ def _restore_rows(current: models.QuerySet[Any], restored: list[Any], by: Abstra
             getattr(old, field.attname) == getattr(row, field.attname) for field in row._meta.concrete_fields
         ):
             continue
-        row._history_user, row._change_reason = by, reason
+        row._history_user = by
+        row._change_reason = reason
         row.save(force_insert=old is None)

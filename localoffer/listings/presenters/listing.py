@@ -170,7 +170,8 @@ class PublicListing:
 
 def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar) -> PublicListing:
     """Build the page data for `service` (fetched `with_parts`) as of `now`."""
-    service, today = masked(service), now.date()
+    service = masked(service)
+    today = now.date()
     places = [venue for venue in service.places.all() if venue.location.location_type == LocationType.PHYSICAL]
     times = get_timetable(service)
     has_stopped = service.is_closed or service.has_ended

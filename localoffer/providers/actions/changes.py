@@ -250,7 +250,8 @@ def withdraw(*, patch: Patch) -> None:
 @transaction.atomic
 def mark_checked(*, patch: Patch, by: AbstractBaseUser) -> None:
     """Record that staff have checked changes published without review."""
-    patch.seen_at, patch.seen_by = timezone.now(), by.pk
+    patch.seen_at = timezone.now()
+    patch.seen_by = by.pk
     patch.save(update_fields=["seen_at", "seen_by"])
 
 
@@ -273,7 +274,8 @@ class _Rules:
             code: _skips_review(rules.get(code) or ChangeRule(**field.rule), trusted)
             for code, field in editable_fields.BY_CODE.items()
         }
-        self.service, self.provider = service, provider
+        self.service = service
+        self.provider = provider
 
     def at_once(self, row: PatchRow) -> bool:
         field = editable_fields.get_field(row.key)

@@ -126,7 +126,8 @@ def accept(
     if locked.is_new:
         locked.organization = organization or locked.organization
         if locked.organization is None:
-            locked.organization, only_this = _create_organization(locked, by), False
+            locked.organization = _create_organization(locked, by)
+            only_this = False
         elif locked.organization in provider.organisations():
             only_this = False  # a second grant would outlive the end of the first
         locked.service = _create_listing(locked, by)
@@ -174,7 +175,8 @@ def _merge_text(before: str, new: str) -> str:
 @transaction.atomic
 def end_access(*, access: ProviderAccess, by: AbstractBaseUser) -> None:
     """End a provider's access and delete their drafts. Requests already sent stay in the queue."""
-    access.ended_on, access.ended_by = dates.today(), by.pk
+    access.ended_on = dates.today()
+    access.ended_by = by.pk
     access.save(update_fields=["ended_on", "ended_by"])
     remaining = access.provider.listings().values("pk")
     access.provider.patches.filter(sent_at=None).exclude(service__in=remaining).delete()
@@ -224,7 +226,8 @@ def _create_organization(claim: Claim, by: AbstractBaseUser) -> Organization:
 
 def _create_listing(claim: Claim, by: AbstractBaseUser) -> Service:
     service = Service(name=claim.name, kind=claim.kind, organization=claim.organization, status=Status.INACTIVE)
-    service._history_user, service._change_reason = by, "Proposed by a provider"
+    service._history_user = by
+    service._change_reason = "Proposed by a provider"
     service.save()
     return service
 

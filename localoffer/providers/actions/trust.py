@@ -28,5 +28,6 @@ def count_consecutive_accepted(provider: Provider, *, most: int) -> int:
 
 
 def set_trust(*, provider: Provider, trust: str, by: AbstractBaseUser) -> None:
-    provider.trust, provider.trust_set_by = trust, by.pk
+    provider.trust = trust
+    provider.trust_set_by = by.pk
     provider.save(update_fields=["trust", "trust_set_by"])

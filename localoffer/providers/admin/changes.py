@@ -31,7 +31,10 @@ from localoffer.providers.forms.change import FieldForm
 from localoffer.providers.preview import preview_page
 from signpost.text.word_diff import Piece, diff_words
 
-ACCEPT, AMEND, REJECT, LATER = RowState.TAKEN.value, RowState.AMENDED.value, RowState.REFUSED.value, ""
+ACCEPT = RowState.TAKEN.value
+AMEND = RowState.AMENDED.value
+REJECT = RowState.REFUSED.value
+LATER = ""
 DECISION_CHOICES = [(ACCEPT, "Accept"), (AMEND, "Accept with edits"), (REJECT, "Reject"), (LATER, "Decide later")]
 
 
@@ -113,10 +116,8 @@ class ChangeView(ChangeRequestMixin, TemplateView):
         for row in self.object.rows.all():
             live = editable_fields.read(self.service, row.key)
             waits = row.state == RowState.WAITING
-            old, new = (
-                editable_fields.format_value(row.key, row.based_on),
-                editable_fields.format_value(row.key, row.proposed),
-            )
+            old = editable_fields.format_value(row.key, row.based_on)
+            new = editable_fields.format_value(row.key, row.proposed)
             review_row = ReviewRow(
                 row=row,
                 old=old,
@@ -207,7 +208,8 @@ class ChangeView(ChangeRequestMixin, TemplateView):
 
     def _choices(self, rows: list[ReviewRow]) -> dict[int, changes.RowDecision] | None:
         """Return the decisions by row ID, or None if any is invalid."""
-        choices, is_valid = {}, True
+        choices = {}
+        is_valid = True
         for item in rows:
             if item.form is None:
                 continue

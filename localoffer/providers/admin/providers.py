@@ -53,7 +53,8 @@ class EndAccessView(BaseAdminView, SingleObjectMixin, FormView):
         return [(reverse(self.index_url_name), "Provider accounts")]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        provider, form = self.object.provider, kwargs.get("form")
+        provider = self.object.provider
+        form = kwargs.get("form")
         return super().get_context_data(
             trust_form=form if isinstance(form, TrustForm) else TrustForm(initial={"trust": provider.trust}),
             trust_url=reverse(self.trust_url_name, args=(self.object.pk,)),

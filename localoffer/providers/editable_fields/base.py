@@ -50,8 +50,13 @@ class Field:
         trusted: bool = False,
         harm: int = OTHER,
     ) -> None:
-        self.code, self.page, self.label, self.hint = code, page, label, hint
-        self.at_once, self.trusted, self.harm = at_once, trusted, harm
+        self.code = code
+        self.page = page
+        self.label = label
+        self.hint = hint
+        self.at_once = at_once
+        self.trusted = trusted
+        self.harm = harm
 
     @property
     def rule(self) -> dict[str, Any]:

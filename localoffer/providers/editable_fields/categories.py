@@ -34,7 +34,8 @@ class CategoriesField(Field):
         return sorted(link.term.code for link in self._links(service))
 
     def write(self, service: Service, key: str, value: Value) -> None:
-        links, old = clusters.parts(service, "terms"), {link.term: link for link in self._links(service)}
+        links = clusters.parts(service, "terms")
+        old = {link.term: link for link in self._links(service)}
         new = [old.get(term) or ServiceTerm(service=service, term=term) for term in get_terms(self.code, value)]
         links[:] = [link for link in links if link.term not in old] + new
 
@@ -43,7 +44,8 @@ class CategoriesField(Field):
         self.write(service, key, value)
         after = self._links(service)
         for link in (*before, *after):
-            link._history_user, link._change_reason = by, reason
+            link._history_user = by
+            link._change_reason = reason
             if link not in after:
                 link.delete()
             elif link.pk is None:

@@ -35,7 +35,8 @@ class Column(Field):
     ) -> None:
         """`kind` is accepted for release 2's callers. The model field decides the input."""
         super().__init__(code, page, label, **more)
-        self.field, self.only_of = BY_NAME[code], only_of
+        self.field = BY_NAME[code]
+        self.only_of = only_of
 
     def changes(self, service: Service) -> Iterator[Change]:
         if self.only_of in (None, service.kind) or self.read(service, self.code) not in EMPTY_VALUES:
@@ -48,7 +49,8 @@ class Column(Field):
         setattr(service, self.code, self._from_json(value))
 
     def inputs(self, value: Value, key: str, service: Service) -> Input:
-        column, choices = self.field.model_field, [*self.field.choices.items()]
+        column = self.field.model_field
+        choices = [*self.field.choices.items()]
         options: dict[str, Any] = {"label": self.label, "help_text": self.hint, "required": not column.blank}
         match self.field.type:
             case "long_text":

@@ -17,13 +17,16 @@ from search.lib import dates
 
 
 class PhonesField(RelatedField):
-    model, relation, noun = Phone, "phones", "number"
+    model = Phone
+    relation = "phones"
+    noun = "number"
 
     def serialize(self, part: Phone) -> dict[str, Any]:
         return {"number": part.number, "for": part.description}
 
     def deserialize(self, part: Phone, value: dict[str, Any]) -> None:
-        part.number, part.description = value["number"], value["for"]
+        part.number = value["number"]
+        part.description = value["for"]
 
     def get_row_inputs(self, value: Value) -> Input:
         return {
@@ -55,7 +58,9 @@ class PhonesField(RelatedField):
 class ContactsField(RelatedField):
     """Named contacts. Only public ones are shown, and adding or changing one needs fresh consent."""
 
-    model, relation, noun = Contact, "contacts", "person or team"
+    model = Contact
+    relation = "contacts"
+    noun = "person or team"
     words = ("name", "role", "phone", "email")
 
     def parts(self, service: Service) -> list[Any]:
@@ -130,7 +135,10 @@ class ContactsField(RelatedField):
 class LanguagesField(RelatedField):
     """Languages offered. A recognised name also sets the language code."""
 
-    model, relation, noun, at_places = Language, "languages", "language", False
+    model = Language
+    relation = "languages"
+    noun = "language"
+    at_places = False
 
     def serialize(self, part: Language) -> dict[str, Any]:
         return {"name": str(part)}
@@ -138,7 +146,8 @@ class LanguagesField(RelatedField):
     def deserialize(self, part: Language, value: dict[str, Any]) -> None:
         if str(part) != value["name"]:
             known = Term.objects.of("language").filter(name__iexact=value["name"]).first()
-            part.name, part.code = value["name"], known.code if known else ""
+            part.name = value["name"]
+            part.code = known.code if known else ""
 
     def get_row_inputs(self, value: Value) -> Input:
         return {"name": forms.CharField(label="Language", max_length=100, required=False)}

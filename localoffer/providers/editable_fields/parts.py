@@ -74,7 +74,8 @@ class RelatedField(Field):
         part = self._get_target_row(service, key, value)
         if part is None:
             return
-        part._history_user, part._change_reason = by, reason
+        part._history_user = by
+        part._change_reason = reason
         if value is None:
             self.delete_row(part)
             return

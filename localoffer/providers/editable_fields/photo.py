@@ -34,14 +34,16 @@ class PhotoField(Field):
         image = get_image(value)
         if value["id"] and image is None:
             raise DeletedRowError("This photo has been deleted.", code="photo_deleted")
-        service.photo, service.photo_alt = image, value["alt"]
+        service.photo = image
+        service.photo_alt = value["alt"]
 
     def save(self, service: Service, key: str, value: Value, *, by: Any, reason: str) -> None:
         fresh = Service.objects.get(pk=service.pk)  # without prefetched children, which would also be saved
         self.write(fresh, key, value)
         if fresh.photo:
             photos.approve_photo(fresh.photo, title=fresh.name, description=fresh.photo_alt)
-        fresh._history_user, fresh._change_reason = by, reason
+        fresh._history_user = by
+        fresh._change_reason = reason
         fresh.save()
 
     def is_withdrawn(self, proposed: Value) -> bool:
@@ -74,7 +76,8 @@ class PhotoField(Field):
         return {"stored": sign_image_id(value["id"]), "alt": value["alt"]} if value and value["id"] else {}
 
     def value(self, cleaned: Mapping[str, Any], old: Value) -> Value:
-        alt, errors = clean_text(cleaned["alt"]), {}
+        alt = clean_text(cleaned["alt"])
+        errors = {}
         if cleaned["remove"] or not (cleaned["stored"] or alt):
             return {"id": None, "alt": ""}
         try:

@@ -34,7 +34,10 @@ class VenuesField(RelatedField):
     accessibility features, so that both are reviewed together.
     """
 
-    model, relation, noun, at_places = ServiceAtLocation, "places", "place", False
+    model = ServiceAtLocation
+    relation = "places"
+    noun = "place"
+    at_places = False
     ignored_when_empty = ("secret",)
     delete_hint = (
         "This also removes its times, prices and phone numbers. If you have moved, enter the new address above instead."
@@ -58,8 +61,11 @@ class VenuesField(RelatedField):
             location = Location(organization=part.service.organization, location_type=location.location_type)
             if original:
                 _copy_venue_details(location, original)
-        location.name, location.address_1, location.city = value["name"], value["street"], value["town"]
-        location.postal_code, location.mask_exact_address = value["postcode"], value["secret"]
+        location.name = value["name"]
+        location.address_1 = value["street"]
+        location.city = value["town"]
+        location.postal_code = value["postcode"]
+        location.mask_exact_address = value["secret"]
         for point in get_terms("access", value.get("access", ())):
             fact = AccessFact(location=location, point=point, answer=Answer.YES)
             clusters.parts(location, "accessibility").append(fact)
@@ -87,9 +93,11 @@ class VenuesField(RelatedField):
         part = self._get_target_row(service, key, value)
         self.deserialize(part, value)
         for fact in clusters.parts(part.location, "accessibility"):  # these are saved with the location
-            fact._history_user, fact._change_reason = by, reason
+            fact._history_user = by
+            fact._change_reason = reason
         for record in (part.location, part):
-            record._history_user, record._change_reason = by, reason
+            record._history_user = by
+            record._change_reason = reason
             record.save()
 
     def _new_row(self, service: Service, place: str) -> ServiceAtLocation:
@@ -145,7 +153,8 @@ class VenuesField(RelatedField):
 
     def get_listing_label(self, service: Service, key: str, value: Value) -> str:
         """Label postal addresses, so that they are not mistaken for the venue."""
-        venue, label = self._find_row(service, key), super().get_listing_label(service, key, value)
+        venue = self._find_row(service, key)
+        label = super().get_listing_label(service, key, value)
         is_postal = venue is not None and venue.location.location_type == LocationType.POSTAL
         return f"{label} (for letters only)" if is_postal else label
 
@@ -185,7 +194,8 @@ class AccessibilityField(Field):
     def get_listing_label(self, service: Service, key: str, value: Value) -> str:
         """Include the venue in the label if the listing has several."""
         places = {at.location_id.hex: at.location for at in clusters.parts(service, "places")}
-        location, label = places.get(key.split("-", 2)[1]), self._point(service, key).public_name
+        location = places.get(key.split("-", 2)[1])
+        label = self._point(service, key).public_name
         return f"{place_label(location)}: {label}" if location and len(places) > 1 else label
 
     def _points(self, service: Any) -> dict[str, Term]:
@@ -213,7 +223,8 @@ class AccessibilityField(Field):
 
     def _fact(self, service: Service, key: str) -> AccessFact:
         """Return the existing AccessFact, or a new unsaved one."""
-        location, point = self.location(service, key), self._point(service, key)
+        location = self.location(service, key)
+        point = self._point(service, key)
         facts: list[AccessFact] = clusters.parts(location, "accessibility")
         existing = next((fact for fact in facts if fact.point == point), None)
         return existing or AccessFact(location=location, point=point)
@@ -230,13 +241,16 @@ class AccessibilityField(Field):
         facts = clusters.parts(self.location(service, key), "accessibility")
         if fact not in facts:
             facts.append(fact)
-        fact.answer, fact.description = value["answer"], value["words"]
+        fact.answer = value["answer"]
+        fact.description = value["words"]
 
     def save(self, service: Service, key: str, value: Value, *, by: Any, reason: str) -> None:
         fact = self._fact(service, key)
-        fact.answer, fact.description = value["answer"], value["words"]
+        fact.answer = value["answer"]
+        fact.description = value["words"]
         fact.checked_on = None  # the new answer has not been confirmed
-        fact._history_user, fact._change_reason = by, reason
+        fact._history_user = by
+        fact._change_reason = reason
         fact.save()
 
     def inputs(self, value: Value, key: str, service: Service) -> Input:

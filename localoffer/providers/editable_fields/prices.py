@@ -18,7 +18,9 @@ MAX_WORDS_LENGTH = 1_000
 
 
 class PricesField(RelatedField):
-    model, relation, noun = CostOption, "cost_options", "price"
+    model = CostOption
+    relation = "cost_options"
+    noun = "price"
     ignored_when_empty = ("payer",)
 
     def serialize(self, part: CostOption) -> dict[str, Any]:
@@ -26,7 +28,9 @@ class PricesField(RelatedField):
         return {"option": part.option, "amount": amount, "per": part.amount_description, "payer": part.payer}
 
     def deserialize(self, part: CostOption, value: dict[str, Any]) -> None:
-        part.option, part.amount_description, part.payer = value["option"], value["per"], value["payer"]
+        part.option = value["option"]
+        part.amount_description = value["per"]
+        part.payer = value["payer"]
         part.amount = None if value["amount"] is None else Decimal(value["amount"])
 
     def get_row_inputs(self, value: Value) -> Input:

@@ -69,14 +69,16 @@ class AnswersField(Field):
         return clean_text(answer.answer) if answer else ""
 
     def write(self, service: Service, key: str, value: Value) -> None:
-        answers, answer = clusters.parts(service, "answers"), self._get_target_row(service, key)
+        answers = clusters.parts(service, "answers")
+        answer = self._get_target_row(service, key)
         answer.answer = value
         if answer not in answers:
             answers.append(answer)
 
     def save(self, service: Service, key: str, value: Value, *, by: Any, reason: str) -> None:
         answer = self._get_target_row(service, key)
-        answer._history_user, answer._change_reason = by, reason
+        answer._history_user = by
+        answer._change_reason = reason
         answer.answer = value
         if value:
             answer.save()

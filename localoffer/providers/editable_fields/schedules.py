@@ -32,7 +32,9 @@ OTHER_FREQUENCIES = {
 class SchedulesField(RelatedField):
     """A weekly, fortnightly, monthly or one-off schedule. The days of any other pattern cannot be edited."""
 
-    model, relation, noun = Schedule, "schedules", "time"
+    model = Schedule
+    relation = "schedules"
+    noun = "time"
     ignored_when_empty = ("season", "week")
 
     def parts(self, service: Service) -> list[Schedule]:
@@ -205,7 +207,8 @@ class CancelledDatesField(Field):
         self.write(service, key, value)
         schedule = self._schedule(service, key)
         assert schedule is not None
-        schedule._history_user, schedule._change_reason = by, reason
+        schedule._history_user = by
+        schedule._change_reason = reason
         schedule.save()
 
     def inputs(self, value: Value, key: str, service: Service) -> Input:
@@ -302,10 +305,12 @@ def _parse_hours(value: Mapping[str, Any]) -> tuple[time | None, time | None]:
 def _get_day_choices(schedule: Schedule) -> dict[str, Any]:
     """Return the schedule's days and frequency, or {} if the form cannot express its pattern."""
     parts = [part.strip() for part in schedule.byday.split(",") if part.strip()]
-    days, weeks = {part[-2:] for part in parts}, {part[:-2] for part in parts}
+    days = {part[-2:] for part in parts}
+    weeks = {part[:-2] for part in parts}
     if len(weeks) != 1 or not days <= set(DAYS):
         return {}
-    ticked, week = {"byday": [day for day in DAYS if day in days]}, weeks.pop()
+    ticked = {"byday": [day for day in DAYS if day in days]}
+    week = weeks.pop()
     if schedule.interval > 1:
         start = schedule.dtstart
         is_fortnightly = schedule.interval == 2 and schedule.freq == Frequency.WEEKLY and not week

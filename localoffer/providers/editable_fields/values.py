@@ -61,7 +61,8 @@ def save_values(service: Service, values: Mapping[str, Value], *, by: Any, reaso
         previous_errors = get_validation_errors(fresh)
         if (errors := get_validation_errors(preview(fresh, columns))) and not previous_errors:
             raise ValidationError(errors)
-        fresh._history_user, fresh._change_reason = by, reason
+        fresh._history_user = by
+        fresh._change_reason = reason
         fresh.fees_is_note = True
         fresh.save()
     for key, value in values.items():

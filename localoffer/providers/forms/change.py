@@ -90,7 +90,8 @@ class FieldForm(forms.Form):
     ) -> None:
         """`values` are the initial values. `seen` are the listing's original values, and default to `values`."""
         super().__init__(data, prefix=prefix)
-        self.changes, self.service = changes, service
+        self.changes = changes
+        self.service = service
         self.seen = dict(values if seen is None else seen)
         self.submitted: dict[str, Value] = {}
         self.names: dict[str, list[str]] = {}
@@ -223,7 +224,8 @@ class PageForm(UploadForm):
             _, description = draft.get("description", (None, service.description))
             suggested = suggest_categories(name=service.name, description=description, kind=service.kind)
             missing = {key: codes for key, codes in suggested.items() if codes and not values[key]}
-            values, self.has_suggestions = values | missing, bool(missing)
+            values = values | missing
+            self.has_suggestions = bool(missing)
         super().__init__(changes, service, values, post, seen=seen)
 
     @property

@@ -37,7 +37,8 @@ class StatementView(BaseStatementView, TemplateView):
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         held = get_short_breaks()
-        page, links = held.statement.page, held.build_first_links()
+        page = held.statement.page
+        links = held.build_first_links()
         return super().get_context_data(
             held=held,
             kinds=[(group, links[group.code]) for group in held.by_kind],

@@ -60,7 +60,9 @@ def correct_address(*, request: ReviewRequest, address: str, by: AbstractBaseUse
         owner._history_user = by
         owner.save()
         locked.set_address(address)
-        locked.call_reason, locked.mails_sent, locked.last_sent_on = "", 0, None
+        locked.call_reason = ""
+        locked.mails_sent = 0
+        locked.last_sent_on = None
         locked.save(update_fields=["call_reason", "mails_sent", "last_sent_on"])
         log(instance=locked, action="localoffer.review.mend_address", user=by)
     return send(locked, today=dates.today())

@@ -17,7 +17,8 @@ from localoffer.models import AccessFact, CheckedBy, Confirmation, Location, Ser
 from localoffer.oruk.last_modified import last_changes
 from search.lib import dates
 
-CONFIRMED, WITHDRAWN = "Details confirmed", "Confirmation withdrawn"
+CONFIRMED = "Details confirmed"
+WITHDRAWN = "Confirmation withdrawn"
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,7 +36,9 @@ def confirm(*, service: Service, confirmer: Confirmer) -> Confirmation:
     """Confirm the whole listing. This resolves its flags and unhides it."""
     locked = Service.objects.select_for_update(of=("self",)).get(pk=service.pk)
     confirmation = _create_confirmation(confirmer, service=locked)
-    locked.checked_on, locked.checked_by, locked.checked_role = confirmation.on, confirmation.by, confirmation.role
+    locked.checked_on = confirmation.on
+    locked.checked_by = confirmation.by
+    locked.checked_role = confirmation.role
     locked.flagged_on = locked.hidden_on = None
     locked.flags.open().update(settled_on=confirmation.on, settled_by=confirmation.recorded_by)
     locked._history_user = confirmer.recorded_by
@@ -66,7 +69,8 @@ def _withdraw_listing_confirmation(service: Service, confirmation: Confirmation,
     locked.checked_on, locked.checked_by, locked.checked_role = (
         (last.on, last.by, last.role) if last else (None, "", "")
     )
-    locked._history_user, locked._change_reason = by, WITHDRAWN
+    locked._history_user = by
+    locked._change_reason = WITHDRAWN
     locked.save()
 
 
@@ -78,7 +82,8 @@ def _withdraw_access_confirmation(confirmation: Confirmation, by: AbstractBaseUs
         if fact.confirmations.filter(**lookup).delete()[0]:
             last = fact.confirmations.first()
             fact.checked_on = last.on if last else None
-            fact._history_user, fact._change_reason = by, WITHDRAWN
+            fact._history_user = by
+            fact._change_reason = WITHDRAWN
             fact.save()
 
 

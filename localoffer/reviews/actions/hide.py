@@ -86,14 +86,16 @@ def _partition_overdue(rule: ReviewRule, today: date) -> tuple[tuple[Service, ..
     """Return (listings to hide, exemptions). The longest overdue go first, so the most recent for each topic
     remains.
     """
-    listings, kind = Service.objects.published_or_hidden().of_kind(rule.kind), rule.kind
+    listings = Service.objects.published_or_hidden().of_kind(rule.kind)
+    kind = rule.kind
     topics = _get_term_names("topic", listings)
     remaining = Counter(name for names in topics.values() for name in names)
     remaining[""] = listings.count()
     overdue = listings.filter(checked_on__lt=today - timedelta(days=rule.days_to_overdue + rule.days_to_hidden))
     # These cannot be confirmed until their change request is decided.
     pending = set(Service.objects.with_pending_change().values_list("pk", flat=True))
-    hides, exempt = [], []
+    hides = []
+    exempt = []
     for service in overdue.select_related("organization").order_by("checked_on", "pk"):
         own = {*topics.get(service.pk, ()), ""}
         only = sorted(name for name in own if remaining[name] <= 1)

@@ -106,7 +106,9 @@ class ReviewsView(BaseReviewView, TemplateView):
         ]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        today, review_rules, campaign = dates.today(), load_rules(), ReviewSettings.load()
+        today = dates.today()
+        review_rules = load_rules()
+        campaign = ReviewSettings.load()
         first_checks = get_first_checks(today=today)
         return super().get_context_data(
             standing=summarise_freshness(review_rules, today=today),
@@ -172,7 +174,8 @@ class CallView(CallMixin, DetailView):
         methods = dict.fromkeys(
             method for service in listings for method in get_contact_methods(service) if method.phone
         )
-        role, calendar = get_last_provider_role(listings), school_calendar()
+        role = get_last_provider_role(listings)
+        calendar = school_calendar()
         action_urls = {code: reverse(self.act_url_name, args=(self.object.pk, code)) for code in CALL_ACTIONS}
         return super().get_context_data(
             listings=listings,

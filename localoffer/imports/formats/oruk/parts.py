@@ -58,7 +58,8 @@ class PartsMapper(Mapper):
 
     def schedule(self, row: Row) -> Values:
         send = row.object("send") or Row({}, row.at("send"))
-        season, cancelled = send.choice("season", Season) or Season.ALL_YEAR.value, send.days("except")
+        season = send.choice("season", Season) or Season.ALL_YEAR.value
+        cancelled = send.days("except")
         limits = YearlyLimits(_read_months(send), bool(send.boolean("skips_bank_holidays")))
         values: Values = {
             "oruk_id": self.part_id(row),
@@ -172,7 +173,8 @@ class PartsMapper(Mapper):
 
 
 def _with_extension(phone: Values) -> str:
-    number, extension = phone["number"], phone["extension"]
+    number = phone["number"]
+    extension = phone["extension"]
     return f"{number} ext. {extension}" if extension else number
 
 

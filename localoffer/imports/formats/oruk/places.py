@@ -49,10 +49,8 @@ class PlacesMapper(PartsMapper):
                 apply_closure(closure, schedules) for owner in owners if (schedules := owner.parts.get("schedules"))
             ]
             if not shown or not all(shown):
-                note, schedules = (
-                    closure_as_schedule(closure, owners[0].id),
-                    owners[0].parts.setdefault("schedules", []),
-                )
+                note = closure_as_schedule(closure, owners[0].id)
+                schedules = owners[0].parts.setdefault("schedules", [])
                 if note not in schedules:
                     schedules.append(note)
             if closure.period is None:
@@ -64,13 +62,16 @@ class PlacesMapper(PartsMapper):
         places = []
         for row in self.row.objects("service_at_locations"):
             location = row.object("location")
-            named, key_here = self.shared_id(row, "location_id", "location"), self.part_id(row)
+            named = self.shared_id(row, "location_id", "location")
+            key_here = self.part_id(row)
             venue_parts: dict[str, list[Values]] = {}
             if location is not None and location.value:
                 key = self.shared_id(location, "id", "location") or named or uuid5(self.id, location.path)
                 values, facts, venue_parts = self.location(location)
             elif named:
-                key, values, facts = named, None, None
+                key = named
+                values = None
+                facts = None
             else:
                 row.keep("location")
                 self.store_child_extra(row)

@@ -135,7 +135,8 @@ class _Mapper(PlacesMapper):
             return None
         identifiers = []
         for item in row.objects("organization_identifiers"):
-            number, kind = item.text("identifier", 255), item.text("identifier_type", 100)
+            number = item.text("identifier", 255)
+            kind = item.text("identifier_type", 100)
             if number:
                 identifiers.append(
                     {
@@ -222,7 +223,8 @@ class _Mapper(PlacesMapper):
     def answers(self, send: Row) -> list[Values]:
         answers = []
         for item in send.objects("answers"):
-            question, answer = item.text("question"), item.text("answer")
+            question = item.text("question")
+            answer = item.text("answer")
             self.store_extra(item)
             if question and answer:
                 answers.append({"question": question, "answer": answer})

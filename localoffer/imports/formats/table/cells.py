@@ -126,7 +126,8 @@ def read_ages(entry: Entry) -> Ages:
     )
     if not (written or youngest or oldest):
         return Ages()
-    limits, is_read = NO_AGES, True
+    limits = NO_AGES
+    is_read = True
     if youngest or oldest:
         limits, is_read = _read_limits(youngest, oldest)
     if written:
@@ -166,7 +167,8 @@ def _is_for_parents(entry: Entry) -> bool:
 
 def _read_limits(youngest: str, oldest: str) -> tuple[AgeRange, bool]:
     """Return the limits in a minimum and a maximum cell, and whether both were understood."""
-    minimum, maximum = parse_age(youngest) if youngest else None, parse_age(oldest, upper=True) if oldest else None
+    minimum = parse_age(youngest) if youngest else None
+    maximum = parse_age(oldest, upper=True) if oldest else None
     is_read = (minimum is not None or not youngest) and (maximum is not None or not oldest)
     # A unit may be written in only one of the cells, as in “6” and “18 months”, or “Year 7” and “11”.
     has_one_unit = youngest.isdecimal() != oldest.isdecimal()
@@ -297,7 +299,8 @@ def read_address(entry: Entry) -> dict[str, str]:
     for code in ("city", "address", "place"):
         text = entry.fields.get(code, "")
         if match := FINAL_POSTCODE.search(text):
-            text, found = text[: match.start()].rstrip(" ,.-–\r\n"), format_postcode(match[1])
+            text = text[: match.start()].rstrip(" ,.-–\r\n")
+            found = format_postcode(match[1])
             if postcode.casefold() in PLACEHOLDERS:
                 postcode = found
             elif found != postcode:

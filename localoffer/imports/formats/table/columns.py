@@ -82,7 +82,8 @@ OTHER_HEADINGS = {
 }  # fmt: skip
 CODES = {field.code for field in FIELDS}
 # Mappings for a column that is stored but not published, and one that is not imported (such as personal data).
-KEEP, SKIP = "", "skip"
+KEEP = ""
+SKIP = "skip"
 # The fields that say when a session runs.
 DATES = ("date", "start_date", "end_date")
 SESSION = ("times", "day_hours", "day", *DATES, "opens", "closes", "frequency")

@@ -111,10 +111,13 @@ def find_respondent_columns(headings: Collection[str]) -> list[str]:
     automatic = MICROSOFT_FORMS if "completiontime" in keys else GOOGLE_FORMS if keys[:1] == ["timestamp"] else set()
     if not (automatic or any(map(SERVICE_NAME.fullmatch, keys))):
         return []
-    found, is_person, has_service = [], bool(automatic), False
+    found = []
+    is_person = bool(automatic)
+    has_service = False
     for heading, key in zip(headings, keys, strict=True):
         if SERVICE_NAME.fullmatch(key):
-            is_person, has_service = False, True
+            is_person = False
+            has_service = True
         elif PERSON_NAME.fullmatch(key):
             is_person = True
             found.append(heading)

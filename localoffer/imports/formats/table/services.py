@@ -45,7 +45,8 @@ def build_services(entries: list[Entry], source: str) -> Iterator[TableRow]:
     # A row that is left out still had a page in the old directory.
     old_urls = [url for entry in entries for url in entry.old_urls if _is_same_service(entries[0], entry)]
     status, entries = select_by_status(entries)
-    sessions, others = entries[:1], []
+    sessions = entries[:1]
+    others = []
     seen = {entries[0].values((*SESSION, *PLACE, *AGES))} if entries[1:] else set()
     for entry in entries[1:]:
         session = entry.values((*SESSION, *PLACE, *AGES))
