@@ -14,20 +14,24 @@ FACETS = (
 # day (`slots`), the `half_hours`, and whether it runs "fortnightly" or "monthly". The pipeline adds `focus` (see
 # `pipeline.browsing`) and `venues`. `access_partly` and `access_no` hold the access codes with those answers.
 # Only a school from the national register has the last two: its type, and the phases that it covers.
-SCHOOL, SCHOOL_PHASE = "school", "phase"
+SCHOOL = "school"
+SCHOOL_PHASE = "phase"
 # The dates, in ISO format, of a short run that has no occurrences because its days or times are not known.
 PERIOD = "period"
 HIDDEN_FACETS = (
     "carer", "plan", "slot", "hour", "rhythm", "focus", "venues", "access_partly", "access_no", PERIOD,
     "sessions", SCHOOL, SCHOOL_PHASE,
 )  # fmt: skip
-MAINSTREAM, WITH_BASE, SPECIAL = "mainstream", "mainstream_with_base", "special"
+MAINSTREAM = "mainstream"
+WITH_BASE = "mainstream_with_base"
+SPECIAL = "special"
 # A school with none of these phases is a nursery school.
 LATER_PHASES = ("primary", "secondary", "post_16")
 # With a need code, this is the `focus` code of a school whose base is for that need.
 BASE_PREFIX = "base:"
 # The `venues` codes: there are several, and their `access` codes differ.
-SEVERAL_VENUES, MIXED_ACCESS = "several", "mixed_access"
+SEVERAL_VENUES = "several"
+MIXED_ACCESS = "mixed_access"
 # With an access code, this names the card field that says how that need is partly met.
 PARTLY_PREFIX = "partly:"
 # Occurrences are indexed this far ahead, which covers the next instance of any named day or holiday.
@@ -62,14 +66,20 @@ ALL_NEEDS = "all_needs"
 # The `focus` code of a listing that is full.
 NO_SPACES = "no_spaces"
 # The `focus` codes of a listing that has a wait for a place, and of one with no session after today.
-HAS_WAIT, ENDING = "has_wait", "ending"
+HAS_WAIT = "has_wait"
+ENDING = "ending"
 # The `focus` code of a priority of the main plan.
 MAIN_PLAN = "main_plan"
 # Facets whose codes are combined with AND ("step-free and a hoist"). The others use OR.
 CONJUNCTIVE_FACETS = frozenset({"access"})
 # The kinds of the site's other pages and its files, which are results only if `SearchRequest.page_ids` has them.
-PAGE, TOPIC, TRANSLATION, STRATEGY, CONSULTATION = "page", "topic", "translation", "strategy", "consultation"
-FILE, PRIORITY = "file", "priority"
+PAGE = "page"
+TOPIC = "topic"
+TRANSLATION = "translation"
+STRATEGY = "strategy"
+CONSULTATION = "consultation"
+FILE = "file"
+PRIORITY = "priority"
 NEWS = "news"
 OLD_NEWS = "old_news"
 PAGE_KINDS = (PAGE, TOPIC, TRANSLATION, STRATEGY, CONSULTATION, FILE, PRIORITY, NEWS, OLD_NEWS)

@@ -27,4 +27,5 @@ class DocumentsRejectedError(SearchError):
 
     def __init__(self, reasons: Mapping[tuple[str, str], str], indexed: int) -> None:
         super().__init__("The search cluster rejected some documents.", code="documents_rejected")
-        self.reasons, self.indexed = reasons, indexed
+        self.reasons = reasons
+        self.indexed = indexed

@@ -96,7 +96,8 @@ def _locate(place: KnownPlace) -> Near:
 
 def outside_area_notice(text: str) -> str:
     """Return a message if `text` is a real postcode or district outside the council's area, or else ""."""
-    typed, here = "".join(plain(text[:MAX_PLACE_LENGTH])).upper(), area()
+    typed = "".join(plain(text[:MAX_PLACE_LENGTH])).upper()
+    here = area()
     parts = POSTCODE.fullmatch(typed) or (" " in text.strip() and _SECTOR.fullmatch(typed))
     district = parts[1] if parts else typed
     if not here.districts or district in here.districts or district not in _districts():

@@ -118,7 +118,8 @@ def _group(postcodes: Iterable[Postcode]) -> dict[str, list[Postcode]]:
     """Index postcodes by district ("BS3"), by sector ("BS3 1") and in full."""
     groups: dict[str, list[Postcode]] = defaultdict(list)
     for postcode in postcodes:
-        district, inward = postcode.code[:-3], postcode.code[-3:]
+        district = postcode.code[:-3]
+        inward = postcode.code[-3:]
         for start in (district, f"{district} {inward[0]}", f"{district} {inward}"):
             groups[start].append(postcode)
     return groups

@@ -82,7 +82,8 @@ def read_csv(path: Path) -> Iterator[Row]:
             columns = _find_columns(path, table.columns)
             for row in table.with_hidden_rows():
                 code, easting, northing, council = map(row.get, columns)
-                east, north = _read_metres(easting, row.line), _read_metres(northing, row.line)
+                east = _read_metres(easting, row.line)
+                north = _read_metres(northing, row.line)
                 if _is_on_british_grid(code, east, north):
                     yield code, east, north, current.get(council.upper(), council.upper())
     except UnreadableInputError as error:

@@ -32,10 +32,12 @@ class DuplicateIndex:
     def of(cls, row: NDArray[np.int64], key: NDArray[np.int64], size: int) -> "DuplicateIndex":
         """Build the index from unordered pairs. All rows must be below `size`."""
         order = np.argsort(key, kind="stable")
-        row, key = row[order], key[order]
+        row = row[order]
+        key = key[order]
         repeats = _repeats(key)
         is_shared = repeats | np.append(repeats[1:], False)[: len(key)]
-        duplicate_rows, shared = row[is_shared], np.cumsum(~repeats[is_shared])
+        duplicate_rows = row[is_shared]
+        shared = np.cumsum(~repeats[is_shared])
         numbers = np.bincount(duplicate_rows, minlength=size)
         begins = np.concatenate([[0], np.cumsum(numbers)])
         return cls(row, key, shared[np.argsort(duplicate_rows, kind="stable")], begins, numbers > 0)

@@ -34,7 +34,8 @@ class FailoverEngine:
     """An `Engine` that searches `cluster` while it responds, and `embedded` otherwise."""
 
     def __init__(self, cluster: "ClusterEngine", embedded: EmbeddedEngine) -> None:
-        self.cluster, self.embedded = cluster, embedded
+        self.cluster = cluster
+        self.embedded = embedded
         self._lock = threading.Lock()
         self._retry_at = 0.0
 

@@ -109,6 +109,7 @@ def list_period_codes(preference: Preference) -> list[str]:
 def _allowed_codes(request: SearchRequest, facet: str, codes: Collection[str]) -> frozenset[str]:
     """Return the facet's selected or else preferred codes, minus negated ones. Empty if it is unconstrained."""
     preferences = (*request.preferences, *request.demands)
-    preferred, negated = codes_of(preferences, facet), codes_of(preferences, facet, refused=True)
+    preferred = codes_of(preferences, facet)
+    negated = codes_of(preferences, facet, refused=True)
     allowed = request.filters.get(facet) or preferred or (codes if negated else ())
     return frozenset(allowed).intersection(codes).difference(negated)

@@ -14,10 +14,12 @@ class VenueChooser:
     """Find the venues that have a request's sessions and come closest to its access needs."""
 
     def __init__(self, request: SearchRequest) -> None:
-        self._request, self._needs = request, request.access_needs
+        self._request = request
+        self._needs = request.access_needs
         window = occurrence_filter(request)
         self._dates = replace(window, parts=frozenset())
-        days, parts = window.day_codes, window.parts
+        days = window.day_codes
+        parts = window.parts
         hours = half_hours(span for preference in request.preferences for span in preference.hours)
         times = (request.wanted_codes("season"), days or parts, slots(days, parts), hours)
         self._conditions: list[Callable[[StoredPlace], bool]] = [partial(_runs_at, codes) for codes in times if codes]

@@ -60,7 +60,8 @@ class ConfirmOnSaveMixin:
     form: Any
 
     def save_instance(self) -> CrisisContact:
-        self.form.instance.confirmed_on, self.form.instance.confirmed_by = dates.today(), self.request.user
+        self.form.instance.confirmed_on = dates.today()
+        self.form.instance.confirmed_by = self.request.user
         saved: CrisisContact = super().save_instance()  # type: ignore[misc]  # a mixin
         return saved
 
@@ -122,8 +123,10 @@ class LocalNumbersView(TaskView, FormView):
         for slug in form.slugs:
             if phone := form.cleaned_data[f"{slug}-phone"]:
                 contact = local_contacts.build_contact(slug)
-                contact.phone, contact.hours = phone, form.cleaned_data[f"{slug}-hours"]
-                contact.confirmed_on, contact.confirmed_by = dates.today(), self.request.user
+                contact.phone = phone
+                contact.hours = form.cleaned_data[f"{slug}-hours"]
+                contact.confirmed_on = dates.today()
+                contact.confirmed_by = self.request.user
                 contact.save()
                 log(contact, "wagtail.create")
                 messages.success(self.request, f"{contact.name} added.")

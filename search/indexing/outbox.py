@@ -126,7 +126,8 @@ def drain(
     A document that fails is logged and its entry marked as failed, without stopping the rest. It is retried with
     `also_failed`, or when it is queued again.
     """
-    done, waiting = 0, False
+    done = 0
+    waiting = False
     failures: list[tuple[str, str, str]] = []
     for replica in get_replicas():
         if not replica.is_available():
@@ -135,7 +136,8 @@ def drain(
             if not locked:
                 waiting = True
                 continue
-            entries, tried = Note.objects.all() if also_failed else Note.objects.untried(), set[UUID]()
+            entries = Note.objects.all() if also_failed else Note.objects.untried()
+            tried = set[UUID]()
             drained = _drain(replica, _pending_batches(replica, entries, tried), tried, progress)
             done = max(done, drained.done)
             failures += drained.failures
@@ -284,7 +286,8 @@ def _build_documents(
             logger.warning(
                 "Bulk fetch from source %s failed. Fetching its documents individually.", document_source.key
             )
-    documents, reasons = {}, {}
+    documents = {}
+    reasons = {}
     for document_id in ids:
         try:
             if document := document_source.document(document_id):

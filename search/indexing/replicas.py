@@ -18,7 +18,8 @@ from search.models import LoadedTable, Note, NoteQuerySet
 from signpost.background.locks import distributed_lock, file_lock
 
 # PostgreSQL advisory lock IDs.
-_WRITE_LOCK, _SCAN_LOCK = 0x5EA2C4, 0x5EA2C5
+_WRITE_LOCK = 0x5EA2C4
+_SCAN_LOCK = 0x5EA2C5
 
 
 class Replica(Protocol):

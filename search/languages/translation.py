@@ -19,7 +19,8 @@ from search.query import SearchRequest, any_of
 
 MAX_TERM_WORDS = 4
 # A shorter English term is often an ordinary word elsewhere ("sen", "care", "llama"), so it counts only in capitals.
-MIN_ABBREVIATION_LENGTH, MIN_WORD_LENGTH = 4, 6
+MIN_ABBREVIATION_LENGTH = 4
+MIN_WORD_LENGTH = 6
 _CAPITALS = re.compile(r"\b[A-Z]{2,}\b")
 
 
@@ -67,7 +68,8 @@ def _find_terms(text: str, language: str) -> tuple[str, ...]:
     ordinary = _find_ordinary_words(text, language) if is_all_latin else set()
     # Where an English word is unlikely to be a coincidence, it need not be a SEND term.
     borrowed = set(filter(_is_everyday_english, words)) - ordinary if language in ROMANISED or not is_all_latin else ()
-    terms, at = [], 0
+    terms = []
+    at = 0
     while at < len(words):
         known = _translated_term(words[at:], language) or _english_term(words[at:], ordinary)
         length, term = known or (1, words[at] if words[at] in borrowed else "")

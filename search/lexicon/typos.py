@@ -9,19 +9,18 @@ from functools import lru_cache
 import jellyfish
 from rapidfuzz.distance import OSA
 
-DOUBLED, DELETION, TRANSPOSITION, VOWEL_SUBSTITUTION, ADJACENT_KEY, INSERTION, SUBSTITUTION = (
-    3.0,
-    4.5,
-    4.5,
-    4.5,
-    6.0,
-    7.5,
-    9.5,
-)
+DOUBLED = 3.0
+DELETION = 4.5
+TRANSPOSITION = 4.5
+VOWEL_SUBSTITUTION = 4.5
+ADJACENT_KEY = 6.0
+INSERTION = 7.5
+SUBSTITUTION = 9.5
 # The first letter is rarely wrong.
 FIRST_LETTER = 2.0
 # The fixed cost of a phonetic spelling, and the discount on its edit costs.
-PHONETIC_COST, PHONETIC_WEIGHT = 3.5, 0.8
+PHONETIC_COST = 3.5
+PHONETIC_WEIGHT = 0.8
 
 _VOWELS = frozenset("aeiouy")
 _KEYS = {
@@ -106,5 +105,6 @@ def _substitution_cost(letter: str, wanted: str) -> float:
 
 
 def _are_neighbours(one: str, other: str) -> bool:
-    first, second = _KEYS.get(one), _KEYS.get(other)
+    first = _KEYS.get(one)
+    second = _KEYS.get(other)
     return bool(first and second and abs(first[0] - second[0]) <= 1 and abs(first[1] - second[1]) <= 1)

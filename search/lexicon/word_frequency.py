@@ -21,7 +21,8 @@ from search.lib import analysis, data_files
 FILE = analysis.DATA / "word_usage.npz"
 # Interpolation weights for our corpus and for general English, where the nth word has probability 0.1 / n (Zipf's
 # law).
-CORPUS_WEIGHT, ENGLISH_WEIGHT = 0.8, 0.02
+CORPUS_WEIGHT = 0.8
+ENGLISH_WEIGHT = 0.02
 # Additive smoothing for unseen bigrams.
 SMOOTHING = 0.05
 
@@ -56,7 +57,8 @@ def english() -> Mapping[str, int]:
 
 
 def _find_index(among: str, text: str) -> int | None:
-    keys, key = _table()[among], np.uint32(_key(text))
+    keys = _table()[among]
+    key = np.uint32(_key(text))
     at = int(keys.searchsorted(key))
     return at if at < len(keys) and keys[at] == key else None
 

@@ -6,7 +6,8 @@ from search.lib import analysis
 
 WILDCARD = "*"
 
-_CHINESE, _INDIC = "\u3400-\u9fff", "\u0900-\u0963\u0970-\u0dff"
+_CHINESE = "\u3400-\u9fff"
+_INDIC = "\u0900-\u0963\u0970-\u0dff"
 # Chinese has no spaces, so each character counts as a word.
 _WORD = re.compile(rf"[{_CHINESE}]|(?:[^\W_{_CHINESE}]|[{_INDIC}])+\*?")
 # Letters that people type in place of each other, depending on their keyboard.

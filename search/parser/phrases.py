@@ -68,7 +68,8 @@ def _end_of(phrase: tuple[str, ...], typed: list[str], stems: list[str], at: int
         while at < len(stems) and stems[at] and wanted not in (ANY, stems[at]) and between < MAX_GAP:
             if len(phrase) == 1 or typed[at] not in _skippable_words():
                 return 0
-            at, between = at + 1, between + 1
+            at = at + 1
+            between = between + 1
         if at >= len(stems) or not stems[at] or wanted not in (ANY, stems[at]):
             return 0
         at += 1

@@ -5,7 +5,8 @@ import re
 from search.documents import DAYS
 from search.lib.calendar_words import DAY_WORDS
 
-WEEKDAYS, WEEKEND = DAYS[:5], DAYS[5:]
+WEEKDAYS = DAYS[:5]
+WEEKEND = DAYS[5:]
 
 _ALSO_WORDS = ("sat", "sun", "wed")
 _SURE_WORDS = [word for words in DAY_WORDS for word in words if word not in _ALSO_WORDS]

@@ -135,7 +135,8 @@ def _phonetic_completion(prefix: str) -> str:
     """Return the most frequent word whose start sounds like the prefix: "dislex", "swimin"."""
     if len(prefix) < MIN_PHONETIC_LENGTH:
         return ""
-    spelling_key, ordered = typos.phonetic_spelling(prefix), _phonetic_index(engine().lexicon())
+    spelling_key = typos.phonetic_spelling(prefix)
+    ordered = _phonetic_index(engine().lexicon())
     first = bisect_left(ordered, (spelling_key, ""))
     matches = ordered[first : bisect_left(ordered, (f"{spelling_key}\U0010ffff", ""))]
     return next(iter(_by_frequency([word for _, word in matches])), "")

@@ -251,7 +251,8 @@ def _build_request(parsed: ParsedQuery, text_query: str, danger: Help | None, *,
     asides = tuple(concept for text in parsed.asides for concept in thesaurus.concepts(text))
     semantic_text = _semantic_text(text_query, parsed)
     request = SearchRequest(words=parsed.words, hints=parsed.hints, asides=asides, meant=semantic_text)
-    keywords, crisis_themes = parsed.words, example_phrases.about(danger.names) if danger else ()
+    keywords = parsed.words
+    crisis_themes = example_phrases.about(danger.names) if danger else ()
     if danger:
         keywords = " ".join(word for word in keywords.split() if analysis.stem(word) not in danger.said)
     if danger and danger.said and not keywords:
@@ -406,7 +407,8 @@ class _ExplicitFilters:
 
     def overrides(self, part: Part) -> bool:
         """Return whether an explicit filter makes this parsed part redundant."""
-        preference, chosen = part.preference, self.filters.get(part.filter)
+        preference = part.preference
+        chosen = self.filters.get(part.filter)
         if chosen and preference and part.filter not in CONJUNCTIVE_FACETS and set(chosen) <= {*preference.codes}:
             return True
         return self.replaces(preference) if preference else bool(self.typed.get(part.filter))

@@ -51,7 +51,8 @@ def _load_varied_sessions(index: Hashable, version: Hashable) -> SessionTable:
 
 def _tie_time_to_day(request: SearchRequest) -> SearchRequest:
     """Tie the time of day to the day when either is a selected filter. The parser ties those that are both typed."""
-    days, times = request.wanted_codes("day"), request.wanted_codes("time")
+    days = request.wanted_codes("day")
+    times = request.wanted_codes("time")
     if not (days and times):
         return request
     together = Preference("time", times, on_days=days)

@@ -33,7 +33,9 @@ MAX_CANDIDATES = 12
 DOCUMENT_PROBABILITY = 1e-5
 # The cost of leaving an unknown word as typed, in the units of `lexicon/typos.py`: a base, a cost per letter (long
 # words are seldom close by chance), and a discount for a mid-sentence capital, which suggests a name.
-UNKNOWN_WORD_COST, COST_PER_LETTER, CAPITAL_DISCOUNT = 9.5, 1.55, 6.0
+UNKNOWN_WORD_COST = 9.5
+COST_PER_LETTER = 1.55
+CAPITAL_DISCOUNT = 6.0
 # The cost of a missing space.
 MISSING_SPACE_COST = 3.0
 # The bigram count needed to split a word further.
@@ -41,7 +43,9 @@ MIN_SPLIT_COUNT = 3
 # The keys that are hit in place of the space bar.
 ABOVE_THE_SPACE = frozenset("cvbnm")
 # A real-word error is corrected only in a query this short, and only to a word whose bigram has this count and lift.
-MAX_REAL_WORD_QUERY, MIN_COUNT, MIN_LIFT = 5, 5, 100
+MAX_REAL_WORD_QUERY = 5
+MIN_COUNT = 5
+MIN_LIFT = 100
 
 _WORD = re.compile(r"[^\W\d_]+(?:['\u2018\u2019][^\W\d_]+)*")
 
@@ -59,9 +63,12 @@ def correct_spelling(text: str, *, also_known: frozenset[str] = frozenset()) -> 
     """Return the corrected text, or None if nothing changes. Words in `also_known` are never corrected."""
     typed = list(_WORD.finditer(text))[: analysis.MAX_QUERY_WORDS]
     corrector = _Corrector([word[0] for word in typed], also_known)
-    pieces, changes, at = [], [], 0
+    pieces = []
+    changes = []
+    at = 0
     for first, last, replacement in corrector.corrections():
-        start, end = typed[first].start(), typed[last].end()
+        start = typed[first].start()
+        end = typed[last].end()
         pieces += [text[at:start], replacement]
         changes.append((text[start:end], replacement))
         at = end
@@ -189,7 +196,8 @@ class _Corrector:
 
     def _pairs(self, at: int, word: str) -> list[tuple[str, str]]:
         """Return the bigrams that `word` would form at `at`, skipping stop words."""
-        before, after = self.words[max(0, at - 1) : at], self.words[at + 1 : at + 2]
+        before = self.words[max(0, at - 1) : at]
+        after = self.words[at + 1 : at + 2]
         pairs = [*((neighbour, word) for neighbour in before), *((word, neighbour) for neighbour in after)]
         return [pair for pair in pairs if analysis.stop_words().isdisjoint(pair)]
 
@@ -271,7 +279,8 @@ class _Targets:
         A very long word may be three words ("afterschoolclub"), or two with a typo ("speachtherapy").
         """
         for cut in range(MIN_PART_LENGTH, len(word) - MIN_PART_LENGTH + 1):
-            first, rest = word[:cut], word[cut:]
+            first = word[:cut]
+            rest = word[cut:]
             if first in self.words and rest in self.words:
                 yield f"{first} {rest}", MISSING_SPACE_COST
             if first in self.words and rest[0] in ABOVE_THE_SPACE and rest[1:] in self.words:

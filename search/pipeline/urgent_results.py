@@ -139,7 +139,8 @@ def _remove_terms(request: SearchRequest, stems: frozenset[str], assessment: Ass
         return tuple(each for each in concepts if stems.isdisjoint(each.ways[0].tokens))
 
     support = _support_request(assessment.support.names)
-    concepts, meant = clean_concepts(request.concepts), clean_text(request.meant)
+    concepts = clean_concepts(request.concepts)
+    meant = clean_text(request.meant)
     # The topics were inferred from the whole message, so "jumping" may have suggested trampolining.
     topics = example_phrases.themes(meant, len(concepts)) if request.themes else ()
     if assessment.is_emergency:

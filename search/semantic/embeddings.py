@@ -23,7 +23,8 @@ logger = logging.getLogger(__name__)
 
 DIMENSIONS = 128
 # The weights of the word vector and the topic distribution. They sum to 1.
-WORD_WEIGHT, TOPIC_WEIGHT = 0.6, 0.4
+WORD_WEIGHT = 0.6
+TOPIC_WEIGHT = 0.4
 # Only the first words are embedded, because a long text is about everything a little.
 MAX_WORDS = 120
 # The minimum similarity for a semantic match to backfill the results.

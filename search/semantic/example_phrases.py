@@ -24,7 +24,8 @@ from search.semantic import embeddings
 MAX_TOPICS = 3
 CHANCE = 0.33
 # The weights of the nearest phrase and of the word evidence.
-NEAREST_WEIGHT, EVIDENCE_WEIGHT = 0.6, 0.24
+NEAREST_WEIGHT = 0.6
+EVIDENCE_WEIGHT = 0.24
 # The log-likelihood ratio at which word evidence saturates: about two distinctive words.
 EVIDENCE_SCALE = 4.0
 # Smoothing, as a number of pseudo-phrases per topic.
@@ -66,7 +67,8 @@ def themes(text: str, unexplained: float) -> tuple[Concept, ...]:
     share = min(1, (unexplained - 1) / (FULL_WEIGHT_WORDS - 1))
     if share <= 0:
         return ()
-    index, token_weights = _phrase_index(), defaultdict[str, float](float)
+    index = _phrase_index()
+    token_weights = defaultdict[str, float](float)
     for topic, score in index.nearest(text):
         for token in index.topics[topic]:
             token_weights[token] += score

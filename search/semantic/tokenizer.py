@@ -24,10 +24,12 @@ class Tokenizer:
         self._tokenizer = tokenizers.Tokenizer(model)
         self._tokenizer.normalizer = tokenizers.normalizers.BertNormalizer(handle_chinese_chars=False)
         self._tokenizer.pre_tokenizer = tokenizers.pre_tokenizers.BertPreTokenizer()
-        begin, end = model.token_to_id("[CLS]"), model.token_to_id("[SEP]")
+        begin = model.token_to_id("[CLS]")
+        end = model.token_to_id("[SEP]")
         if begin is None or end is None:
             raise ValueError("The vocabulary lacks [CLS] or [SEP].")
-        self._begin, self._end = begin, end
+        self._begin = begin
+        self._end = end
 
     def encode(self, text: str) -> list[int]:
         """Return the token IDs of any string. Control characters and lone surrogates are dropped."""

@@ -63,10 +63,12 @@ class Preview:
 
 def preview() -> Preview:
     """Compare the draft with the published version, using the test queries and the changed terms."""
-    drafts, now = draft_groups(), published_groups()
+    drafts = draft_groups()
+    now = published_groups()
     changed = changes(now, drafts)
     questions = _test_queries(changed)
-    before, after = _first_results(questions, now), _first_results(questions, drafts)
+    before = _first_results(questions, now)
+    after = _first_results(questions, drafts)
     return Preview(changed, tuple(_differing(questions, before, after)), len(questions))
 
 

@@ -15,7 +15,8 @@ from search.training import onnx_export
 from search.training.pretrained import PretrainedEncoder
 
 BATCH_SIZE = 64
-LEARNING_RATE, HEAD_LEARNING_RATE = 2e-4, 1e-3
+LEARNING_RATE = 2e-4
+HEAD_LEARNING_RATE = 1e-3
 # The learning rate rises for this many steps, then decays to zero.
 WARMUP_STEPS = 30
 POSITIVE_WEIGHT = 2.0
@@ -26,8 +27,10 @@ Batch = tuple[NDArray[np.int64], NDArray[np.float32]]
 def train(folder: Path, labelled: Sequence[tuple[str, Sequence[bool]]], epochs: int) -> dict[str, Floats]:
     """Fine-tune the model in `folder`, and return its weights with the head's."""
     torch.manual_seed(1)
-    encoder, head = PretrainedEncoder(folder), torch.nn.Linear(2 * onnx_export.WIDTH, len(labelled[0][1]))
-    model, tokenizer = encoder.model, encoder.tokenizer
+    encoder = PretrainedEncoder(folder)
+    head = torch.nn.Linear(2 * onnx_export.WIDTH, len(labelled[0][1]))
+    model = encoder.model
+    tokenizer = encoder.tokenizer
     layers = model.encoder.layer[-onnx_export.TUNED_LAYERS :].train().requires_grad_(True)
     numbered = [
         (tokenizer.add_special_tokens(tokenizer.encode(text)[:WINDOW_SIZE]), labels) for text, labels in labelled

@@ -47,7 +47,8 @@ def train(embeddings: Floats, labels: NDArray[np.int64], steps: int) -> dict[str
             output=torch.nn.Linear(HIDDEN_SIZE, int(labels.max()) + 1),
         )
     )
-    inputs, targets = onnx_export.TOPIC_INPUT_SCALE * torch.from_numpy(embeddings), torch.from_numpy(labels)
+    inputs = onnx_export.TOPIC_INPUT_SCALE * torch.from_numpy(embeddings)
+    targets = torch.from_numpy(labels)
     optimizer = torch.optim.AdamW(head.parameters(), lr=LEARNING_RATE, weight_decay=WEIGHT_DECAY)
     scheduler = torch.optim.lr_scheduler.LinearLR(optimizer, start_factor=1, end_factor=0, total_iters=steps)
     for _ in range(steps):

@@ -19,13 +19,17 @@ from onnx import TensorProto, helper, numpy_helper
 from search.semantic.shared_layers import WINDOW_SIZE
 from search.training.quantization import quantize_rows
 
-WIDTH, HEADS, LAYERS = 384, 12, 6
+WIDTH = 384
+HEADS = 12
+LAYERS = 6
 # The number of final layers that each classifier has its own weights for. The others are shared.
 TUNED_LAYERS = 2
 WORD_EMBEDDINGS = "embeddings.word_embeddings.weight"
 LAYER_NORM_EPSILON = 1e-12
 # The largest integer in each kind of matrix. Smaller ranges compress better, and word embeddings can be coarse.
-EMBEDDING_RANGE, CRISIS_RANGE, TOPIC_RANGE = 26, 100, 127
+EMBEDDING_RANGE = 26
+CRISIS_RANGE = 100
+TOPIC_RANGE = 127
 # The topic head's input is the sentence embedding, scaled to this length.
 TOPIC_INPUT_SCALE = 9
 RUNTIME_OPERATORS = "com.microsoft"

@@ -16,9 +16,12 @@ from search.training import fine_tuning, onnx_export
 
 EPOCHS = 3
 # Messages without danger teach the model to abstain, because detection raises false alarms.
-SHORT_NEGATIVES, LONG_NEGATIVES = 1400, 600
+SHORT_NEGATIVES = 1400
+LONG_NEGATIVES = 600
 # For each theme: copies with a typo, copies joined to ordinary text, and copies joined to a second crisis.
-TYPOS, DILUTED, COMBINED = 150, 150, 50
+TYPOS = 150
+DILUTED = 150
+COMBINED = 50
 MIN_TYPO_LENGTH = 5
 
 Example = tuple[str, frozenset[str]]
@@ -58,7 +61,8 @@ def _add_typo(text: str, rng: random.Random) -> str:
         chosen = rng.choice(long_words)
         word = words[chosen]
         at = rng.randrange(1, len(word) - 1)
-        first, second = word[at], word[at + 1]
+        first = word[at]
+        second = word[at + 1]
         words[chosen] = word[:at] + rng.choice((second, first + first + second, second + first)) + word[at + 2 :]
     return " ".join(words)
 

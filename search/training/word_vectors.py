@@ -66,7 +66,8 @@ def train(directions: Floats, topics: Sequence[tuple[Sequence[Numbers], Sequence
     for _ in range(STEPS):
         batch = [topics[at] for at in rng.permutation(len(topics))[:BATCH_SIZE]]
         queries, descriptions = (embed_one_of_each(side) for side in zip(*batch, strict=True))
-        logits, matches = INVERSE_TEMPERATURE * queries @ descriptions.T, torch.arange(len(batch))
+        logits = INVERSE_TEMPERATURE * queries @ descriptions.T
+        matches = torch.arange(len(batch))
         loss = functional.cross_entropy(logits, matches) + functional.cross_entropy(logits.T, matches)
         optimizer.zero_grad()
         ((loss + REGULARIZATION * (tuned - pretrained).square().sum()) / 2).backward()

@@ -74,7 +74,8 @@ def unmet_needs(*, facet: str, by: str, only: Mapping[str, str]) -> Table:
     whole = with_margins(counts)
     suppressed = suppression_mask(whole, last_is_within=True)
     area, age, year, month = map(list, zip(*_columns(offered, by=by, only=only), strict=True))
-    shown, hidden = whole[:, area, age, year, month], suppressed[:, area, age, year, month]
+    shown = whole[:, area, age, year, month]
+    hidden = suppressed[:, area, age, year, month]
     names = {"": TOTAL_LABEL} | _names(facet)
     lines = tuple(
         Line(names[code], tuple(SUPPRESSED if h else int(n) for n, h in zip(shown[row], hidden[row], strict=True)))

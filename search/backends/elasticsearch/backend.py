@@ -93,7 +93,8 @@ class ClusterEngine:
             queries = RequestQueries(request)
             counts = self._count(queries.to_count())
             matches = self._find(queries, counts)
-            fill, inserted = [], 0
+            fill = []
+            inserted = 0
             first = matches.results[:PAGE_SIZE]
             if matches.fill:
                 room = PAGE_SIZE if matches.total >= BACKFILL_THRESHOLD else PAGE_SIZE - len(first)
@@ -102,7 +103,8 @@ class ClusterEngine:
             first = fill or first
             if len(first) < BACKFILL_THRESHOLD:
                 more = matches.similar[: BACKFILL_THRESHOLD - len(first)]
-                first, inserted = [*first, *more], inserted + len(more)
+                first = [*first, *more]
+                inserted = inserted + len(more)
             pages = max(1, min(-(-(matches.total + inserted) // PAGE_SIZE), MAX_RESULT_WINDOW // PAGE_SIZE))
             page = min(max(1, request.page), pages)
             on_page = first
@@ -148,7 +150,9 @@ class ClusterEngine:
 
     def _find(self, queries: RequestQueries, counted: Counts) -> "_Matches":
         """Fetch the results, partial and semantic matches, decisions and facets in one round trip."""
-        request, results, fill = queries.request, queries.results(counted), queries.fill(counted)
+        request = queries.request
+        results = queries.results(counted)
+        fill = queries.fill(counted)
         has_tiers = bool(queries.concepts) and (request.puts_mentions_last or queries.base(counted) is not queries.full)
         is_plain = request.sort in ("az", "soonest") or not (queries.is_scored or request.near)
         by_distance = not is_plain and bool(request.near) and (request.sort == "near" or not queries.is_scored)
@@ -421,7 +425,8 @@ class _BulkLoader:
     """Loads documents into an index that is being built."""
 
     def __init__(self, engine: ClusterEngine, index: str) -> None:
-        self.engine, self.index = engine, index
+        self.engine = engine
+        self.index = index
         self.rejected: dict[tuple[str, str], str] = {}
 
     def __call__(self, documents: Iterable[tuple[str, SearchDocument]]) -> Iterator[tuple[str, SearchDocument]]:

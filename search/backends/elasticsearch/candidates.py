@@ -80,7 +80,8 @@ def parse_candidates(response: dict[str, Any], tier: int, *, score_at: int | Non
 
 def rerank(query_vector: embeddings.Vector, candidates: list[Candidate], *, near: Near | None) -> list[Candidate]:
     """Rerank the top candidates by combined lexical and semantic score."""
-    first, rest = candidates[:RERANK_DEPTH], candidates[RERANK_DEPTH:]
+    first = candidates[:RERANK_DEPTH]
+    rest = candidates[RERANK_DEPTH:]
     multipliers = np.array([candidate.left * (weights().twin if candidate.is_duplicate else 1) for candidate in first])
     if near:
         miles = np.array(

@@ -19,7 +19,8 @@ class LexiconCache:
     """An index's vocabulary, reloaded when the index changes."""
 
     def __init__(self, client: Elasticsearch, alias: str) -> None:
-        self.client, self.alias = client, alias
+        self.client = client
+        self.alias = alias
         self._lock = Lock()
         self._read_at = 0.0
         self._version: tuple[Any, ...] = ()

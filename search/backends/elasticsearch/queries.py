@@ -57,9 +57,11 @@ from search.ranking import FRESH_DAYS, OVERDUE_DAYS, SOON_DAYS, weights
 from search.semantic import embeddings
 from signpost.geo import EARTH_RADIUS_MILES
 
-TEXT, NAMED = "text", "named"
+TEXT = "text"
+NAMED = "named"
 # Query names, for matching all the words and for matching a soft filter, whose position follows.
-FULL, FIT = "full", "fit "
+FULL = "full"
+FIT = "fit "
 
 # Haversine distance to the nearest venue. The built-in decay function uses only the first venue.
 _DISTANCE_DECAY_SCRIPT = """
@@ -287,7 +289,8 @@ class RequestQueries:
 
     def among(self, counts: Counts) -> dict[str, Query]:
         """Return, for each facet, the query over which its codes are counted."""
-        results, left = self.results(counts), self._remaining_fits()
+        results = self.results(counts)
+        left = self._remaining_fits()
         among = {}
         for facet in FACETS:
             among[facet] = results

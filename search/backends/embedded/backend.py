@@ -401,7 +401,8 @@ def _hits(
         return ()
     bitsets = (matches.full, matches.results | matches.decisions_beside, *(fit.passing for fit in matches.fits))
     having = np.array([unpacked(bits)[rows] for bits in bitsets]).T.tolist()
-    window, preferences = occurrence_filter(request), request.preferences
+    window = occurrence_filter(request)
+    preferences = request.preferences
     return tuple(
         embedded_hits.build_hit(
             *card,

@@ -128,7 +128,8 @@ def preference_penalties(fits: Sequence[Fit], rows: NDArray[np.int64]) -> NDArra
     """Return each row's score multiplier for unmatched preferences, or 1 if it matches them all."""
     multiplier = np.ones(len(rows))
     for fit in fits:
-        matches, unknown = unpacked(fit.fits)[rows], unpacked(fit.silent)[rows]
+        matches = unpacked(fit.fits)[rows]
+        unknown = unpacked(fit.silent)[rows]
         penalty = (
             WEAK_PENALTY
             if fit.preference.weak
@@ -147,7 +148,8 @@ def mismatch_penalty(preference: Preference) -> float:
 
 
 def _idf(columns: Columns, matches: Bits) -> float:
-    number, total = count(matches & columns.alive), count(columns.alive)
+    number = count(matches & columns.alive)
+    total = count(columns.alive)
     return math.log1p((total - number + 0.5) / (number + 0.5))
 
 

@@ -89,15 +89,19 @@ class Columns:
         highest = db.execute("SELECT max(row) FROM document").fetchone()[0] or 0
         size = max(64, -(-(highest + 1) // 64) * 64)
 
-        alive, decisions = self._grown(unpacked(self.alive), size), self._grown(unpacked(self.decisions), size)
-        anywhere, closed = self._grown(self.anywhere, size), self._grown(self.closed, size)
-        minimum, maximum = self._grown(self.minimum_age, size, -np.inf), self._grown(self.maximum_age, size, np.inf)
+        alive = self._grown(unpacked(self.alive), size)
+        decisions = self._grown(unpacked(self.decisions), size)
+        anywhere = self._grown(self.anywhere, size)
+        closed = self._grown(self.closed, size)
+        minimum = self._grown(self.minimum_age, size, -np.inf)
+        maximum = self._grown(self.maximum_age, size, np.inf)
         confirmed = self._grown(self.confirmed, size)
         codes, told = ({facet: dict(known) for facet, known in lookup.items()} for lookup in (self.codes, self.told))
         amount = len(self.bits)
         # Use flat arrays, because memory taken by millions of small objects is never returned to the OS.
         rows, lengths, having, keys, when = (array("q") for _ in range(5))
-        where, tokens = array("d"), bytearray()
+        where = array("d")
+        tokens = bytearray()
         meanings = np.zeros((size, embeddings.width()), np.int8)
         meanings[: len(self.meanings)] = self.meanings[:size]
         # Stream the rows. Fetching them all would take many times the memory of the result.
@@ -208,10 +212,8 @@ class Columns:
 
     def on_during(self, windows: Iterable[Window]) -> Bits:
         """Return the documents with an occurrence that overlaps one of the windows."""
-        during, ends = (
-            np.zeros(len(self.occurrence_at), bool),
-            self.occurrence_at + 60 * self.occurrence_for.astype(np.int64),
-        )
+        during = np.zeros(len(self.occurrence_at), bool)
+        ends = self.occurrence_at + 60 * self.occurrence_for.astype(np.int64)
         for opens, closes in windows:
             during |= (self.occurrence_at < closes) & (ends > opens)
         return row_bits(self.occurrence_row[during], self.size)
@@ -283,7 +285,8 @@ class Columns:
     def standing(self, today: date) -> NDArray[np.float64]:
         """Return each document's query-independent boost: running soon, recently confirmed or overdue for a check."""
         if today not in self._standing:
-            day, boost = today.toordinal(), np.ones(self.size)
+            day = today.toordinal()
+            boost = np.ones(self.size)
             soon = self.starting_within([(today, today + timedelta(days=SOON_DAYS))])
             boost[unpacked(soon)] *= weights().soon
             boost[self.confirmed > day - FRESH_DAYS] *= weights().fresh
@@ -376,5 +379,6 @@ def miles_apart(places: NDArray[np.float64], point: Point) -> NDArray[np.float64
 
 def on_sphere(latitude: NDArray[np.float64], longitude: NDArray[np.float64]) -> NDArray[np.float64]:
     """Convert degrees to unit vectors."""
-    north, east = np.radians(latitude), np.radians(longitude)
+    north = np.radians(latitude)
+    east = np.radians(longitude)
     return np.stack([np.cos(north) * np.cos(east), np.cos(north) * np.sin(east), np.sin(north)], axis=-1)

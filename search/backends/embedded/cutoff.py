@@ -22,19 +22,23 @@ from search.query import Concept, Intent, SearchRequest, Variant
 from search.semantic import embeddings
 
 # The similarity that a result needs, as a share of the best in the directory, by where it has the query's words.
-NAMED_SHARE, BODY_SHARE, SOME_WORDS_SHARE = 0.5, 0.6, 0.75
+NAMED_SHARE = 0.5
+BODY_SHARE = 0.6
+SOME_WORDS_SHARE = 0.75
 # A synonym in a name needs only enough similarity to show that it has the same sense.
 SYNONYM_SIMILARITY = 0.12
 # A near miss, or a result without the words in its name, needs this share of the best score.
 MIN_SCORE_SHARE = 0.2
 # Without the words in its name, a document below the first similarity is a guess, and below the second is unrelated.
-CONFIDENT_SIMILARITY, MIN_SIMILARITY = 0.33, 0.23
+CONFIDENT_SIMILARITY = 0.33
+MIN_SIMILARITY = 0.23
 # A result with only some of the words needs this similarity.
 SOME_WORDS_SIMILARITY = 0.45
 # The query's topic is clear if some document scores this much for it.
 CLEAR_TOPIC_SCORE = 5
 # The shares of that best score from which a document is on the topic, and below which it is off it.
-ON_TOPIC_SHARE, OFF_TOPIC_SHARE = 0.4, 0.12
+ON_TOPIC_SHARE = 0.4
+OFF_TOPIC_SHARE = 0.12
 # This many words in a row, with no stop word, are seldom in a name by chance.
 PHRASE_WORDS = 3
 # A story's keywords, such as "school", say too little to justify a longer list.
@@ -46,7 +50,9 @@ class Assessment:
     """The relevance of each document to one request."""
 
     def __init__(self, db: sqlite3.Connection, columns: Columns, request: SearchRequest) -> None:
-        self.db, self.columns, self.request = db, columns, request
+        self.db = db
+        self.columns = columns
+        self.request = request
         self.evaluation = evaluation = Evaluation(db, columns, request)
         vector = embeddings.embed_query(request.meant) if request.meant else None
         self.similarity = None if vector is None else embeddings.cosine_similarity(vector, columns.meanings)
@@ -67,7 +73,8 @@ class Assessment:
 
     def _divide_by_topic(self) -> tuple[Bits, Bits]:
         """Return the documents that are on the query's topic and those that are off it, if the topic is clear."""
-        matcher, nobody = self.evaluation.matcher, self.columns.nobody
+        matcher = self.evaluation.matcher
+        nobody = self.columns.nobody
         if not matcher.themes:
             return nobody, nobody
         scores = matcher.theme_scores(np.arange(self.columns.size))
@@ -93,7 +100,9 @@ class Assessment:
         return (found & ~self.on_topic) | filler
 
     def _find_relevant(self) -> Bits:
-        request, matcher, full = self.request, self.evaluation.matcher, self.evaluation.full
+        request = self.request
+        matcher = self.evaluation.matcher
+        full = self.evaluation.full
         if self.similarity is None:
             return full
         if not matcher.number:

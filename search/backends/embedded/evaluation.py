@@ -121,7 +121,9 @@ class Evaluation:
 def find_matches(db: sqlite3.Connection, columns: Columns, request: SearchRequest) -> Matches:
     """Return the matching documents and their facet counts."""
     evaluation = Evaluation(db, columns, request)
-    matcher, fits, results = evaluation.matcher, evaluation.fits, evaluation.results
+    matcher = evaluation.matcher
+    fits = evaluation.fits
+    results = evaluation.results
     fill = columns.nobody
     # Body-only mentions do not count as enough results to suppress partial matches.
     whole = (

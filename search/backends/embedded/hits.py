@@ -144,7 +144,8 @@ def _where_and_when(
     if not places:
         return None, window.first(starts)
     if len(places) > 1 and request.radius is not None:
-        days, parts = request.wanted_codes("day"), request.wanted_codes("time")
+        days = request.wanted_codes("day")
+        parts = request.wanted_codes("time")
         wanted = {*(slots(days, parts) or days or parts)}
         places = [place for place in places if not wanted.isdisjoint(place.get("times", ()))] or places
     options = [(place, window.first(starts if (own := place["occurrences"]) is None else own)) for place in places]

@@ -131,7 +131,8 @@ class ConceptMatcher:
     @cached_property
     def _by_theme(self) -> NDArray[np.float64]:
         """Every document's topic score. Themes are single words with no variants."""
-        total, postings = np.zeros(self.columns.size), self.columns.postings
+        total = np.zeros(self.columns.size)
+        postings = self.columns.postings
         for theme in self.themes:
             posting_list = postings.of(theme.ways[0].tokens[0])
             total[posting_list.rows] += theme.weight * postings.scores(posting_list, self.documents)
@@ -153,7 +154,8 @@ class ConceptMatcher:
 
         The typed variant keeps its own IDF. Synonyms take the concept's IDF, or the rarest would always win.
         """
-        typed, concept_idf = concept.ways[0], self._concept_idf(concept)
+        typed = concept.ways[0]
+        concept_idf = self._concept_idf(concept)
         return [
             (variant, 1 if variant is typed else variant.weight * concept_idf / self._variant_idf(variant))
             for variant in concept.ways
@@ -178,9 +180,11 @@ class ConceptMatcher:
 
     def _score_phrase(self, variant: Variant, among: NDArray[np.int64] | None = None) -> NDArray[np.float64]:
         """Return every document's score for a phrase. With `among`, the other rows score 0."""
-        sql, values = _SCORED, [*weights().texts, _phrase(variant)]
+        sql = _SCORED
+        values = [*weights().texts, _phrase(variant)]
         if among is not None:
-            sql, values = sql + _AMONG, [*values, json.dumps(among.tolist())]
+            sql = sql + _AMONG
+            values = [*values, json.dumps(among.tolist())]
         scored = np.array(self.db.execute(sql, values).fetchall(), np.float64).reshape(-1, 2)
         scores = np.zeros(self.columns.size)
         scores[scored[:, 0].astype(np.int64)] = scored[:, 1]

@@ -28,7 +28,8 @@ NO_WORDS_PENALTY = 0.4
 # The number of top results that are checked for near-duplicates and reranked semantically.
 RERANK_DEPTH = 200
 # The tiers below the best matches: body-only mentions, then partial matches. Closed listings are one tier lower.
-MENTION_TIER, PARTIAL_TIER = 2, 4
+MENTION_TIER = 2
+PARTIAL_TIER = 4
 
 
 def get_first_page(
@@ -65,7 +66,8 @@ def _semantic_matches(
     """Return the `rows` that are similar to the query vector, open listings first."""
     similarity = embeddings.cosine_similarity(query_vector, columns.meanings)[rows]
     near = similarity >= embeddings.MIN_SIMILARITY
-    rows, similarity = rows[near], similarity[near]
+    rows = rows[near]
+    similarity = similarity[near]
     return rows[np.lexsort((columns.alphabetical(db)[rows], -similarity, columns.closed[rows]))]
 
 
@@ -109,11 +111,13 @@ def order_rows(
             place = _ranks_in_group(tier, sort_key, alphabetical, anywhere)
             return rows[np.lexsort((alphabetical, anywhere, place, tier))]
         closeness = 1 / (1 + far / weights().miles_that_halve)
-        score, multiplier = score * closeness, multiplier * closeness
+        score = score * closeness
+        multiplier = multiplier * closeness
     if matches.meant is None:
         return rows[_top_k(tier, -score, alphabetical, limit)]
     at = _top_k(tier, -score, alphabetical, limit and max(limit, RERANK_DEPTH))
-    first, rest = at[:RERANK_DEPTH], at[RERANK_DEPTH:]
+    first = at[:RERANK_DEPTH]
+    rest = at[RERANK_DEPTH:]
     # Similarity never lowers a score, so the remaining rows cannot overtake these.
     similarity = embeddings.cosine_similarity(matches.meant, columns.meanings[rows[first]])
     score = embeddings.hybrid_score(score[first], multiplier[first], similarity)
@@ -147,8 +151,10 @@ def _score(
     tie: NDArray[np.int64],
 ) -> tuple[NDArray[np.float64], NDArray[np.float64]]:
     """Return each row's score before distance decay, and the product of its boosts and penalties."""
-    matcher, static_boost = matches.matcher, columns.standing(dates.today())[rows]
-    score, multiplier = matcher.scores(rows), static_boost
+    matcher = matches.matcher
+    static_boost = columns.standing(dates.today())[rows]
+    score = matcher.scores(rows)
+    multiplier = static_boost
     if matches.fits:
         score += preference_boosts(columns, matches.fits, rows)
         multiplier = (

@@ -16,7 +16,8 @@ MAX_FREQUENCY = 255
 # The first three fields (title, other names and terms) are the naming fields.
 NAMING_FIELDS = 3
 # The BM25 parameters that FTS5 uses.
-K1, B = 1.2, 0.75
+K1 = 1.2
+B = 0.75
 MIN_IDF = 1e-6
 # Merge the recent segment into the main one when it exceeds this share of it.
 MERGE_THRESHOLD = 0.02
@@ -134,9 +135,11 @@ class Postings:
             return Postings(numbers, run, Segment.empty(), np.zeros(0, np.int32), length)
 
         replaced = np.union1d(self.replaced, changed.astype(np.int32))
-        settled, lately = self.settled, self.lately.merge(run, changed, size)
+        settled = self.settled
+        lately = self.lately.merge(run, changed, size)
         if len(lately.held.rows) > MERGE_THRESHOLD * len(settled.held.rows):
-            settled, lately = settled.merge(lately, replaced, size), Segment.empty()
+            settled = settled.merge(lately, replaced, size)
+            lately = Segment.empty()
             replaced = np.zeros(0, np.int32)
         return Postings(numbers, settled, lately, replaced, length)
 

@@ -32,7 +32,8 @@ def find_unwanted(columns: Columns, request: SearchRequest) -> Bits:
 
 def find_named(db: sqlite3.Connection, columns: Columns, text: str) -> frozenset[str]:
     """Return the IDs of the schools, of any type, that `text` names."""
-    schools, typed = columns.having_any(SCHOOL) & columns.alive, _tokens(text)
+    schools = columns.having_any(SCHOOL) & columns.alive
+    typed = _tokens(text)
     if not schools.any():
         return frozenset()
     matches = (having_all(columns, [token], naming=True) for token in typed if token not in _type_words())

@@ -57,7 +57,8 @@ def match_pages(db: sqlite3.Connection, columns: Columns, request: SearchRequest
         pages &= ~_of_kind(columns, OLD_NEWS)
     if not pages.any():
         return pages
-    named, word_count = matcher.with_all(naming=True), len(analysis.query_terms(text))
+    named = matcher.with_all(naming=True)
+    word_count = len(analysis.query_terms(text))
     if (named & _directory(columns)).any():
         # "EHC" is in a translation's title, and "needs assessment" in the JSNA's, but a guide is what was wanted.
         pages &= ~_of_kind(columns, TRANSLATION)

@@ -318,7 +318,8 @@ def _fingerprint(document: SearchDocument, values: tuple[object, ...]) -> str:
 
 def _content_values(document: SearchDocument) -> tuple[object, ...]:
     """The columns from `kind` to `alike`."""
-    codes, told = _lists(document.codes), _lists(document.told)
+    codes = _lists(document.codes)
+    told = _lists(document.told)
     codes["kind"] = document.kind_codes
     places = [
         {

@@ -29,10 +29,12 @@ THEMES = (
 )
 # The linear model's share of the vote, and the log-odds below which a theme is not named. Both were tuned on
 # messages outside the training data and the held-out set.
-LINEAR_SHARE, THRESHOLD = 0.4, 0.5
+LINEAR_SHARE = 0.4
+THRESHOLD = 0.5
 # One danger can drown another in the same message. A theme that scores above DOUBT is also named if one clause, read
 # alone, scores above CLAUSE_THRESHOLD.
-DOUBT, CLAUSE_THRESHOLD = -2.0, 2.0
+DOUBT = -2.0
+CLAUSE_THRESHOLD = 2.0
 CLAUSE_BREAK = re.compile(r"[.!?,;]| and | but ", re.IGNORECASE)
 MAX_CLAUSES = 30
 NGRAM_LENGTH = 4

@@ -9,7 +9,9 @@ from search.lib import analysis
 from search.lib.data_files import lines
 
 # The excerpt around a place or method: its words before and after, and the linear score above which it is a hint.
-BEFORE_HINT, AFTER_HINT, HINT_THRESHOLD = 8, 5, 1.0
+BEFORE_HINT = 8
+AFTER_HINT = 5
+HINT_THRESHOLD = 1.0
 # Stems that show the writer dwelling on a place or method, as opposed to mentioning one.
 DWELLING = frozenset(
     analysis.tokens(

@@ -74,7 +74,8 @@ class Command(QuickStartCommand):
             return 2
         if unknown := evaluation.find_unindexed_ids(judged):
             self.stdout.write(f"{len(unknown)} of the relevant results are not in the index, such as {unknown[0]}.")
-        bar.total, bar.unit = len(judged), " queries"
+        bar.total = len(judged)
+        bar.unit = " queries"
         result = evaluation.evaluate(judged, bar.update, as_shown=as_shown)
         for score in result.scores if missed else ():
             if not score.is_found:

@@ -17,7 +17,8 @@ from signpost.dates import first_of_month, get_weekend_dates
 
 DateMatches = Iterator[tuple[Span, Dates]]
 
-DAY, WEEK = timedelta(1), timedelta(7)
+DAY = timedelta(1)
+WEEK = timedelta(7)
 # The longest date range, whatever years are given.
 MAX_RANGE = timedelta(364)
 # A monthly event may skip a month in the holidays.
@@ -209,7 +210,8 @@ def _next(stream: TokenStream, today: date, time_of_day: time) -> DateMatches:
             length = DAY
             is_here = first <= today + DAY
         else:
-            first, length = _next_weekday(weekdays.number(what), today), timedelta()
+            first = _next_weekday(weekdays.number(what), today)
+            length = timedelta()
             is_here = first == today
         # "Next" can mean the coming one or the one after, but never the current one.
         nexts = [first + WEEK] if is_here else [first, first + WEEK]

@@ -154,7 +154,8 @@ def find_ages(stream: TokenStream) -> Iterator[Ages]:
         _explicit,
     ):
         for age in finder(stream):
-            negation, waived = with_not(stream, age.span), with_need_not(stream, age.span)
+            negation = with_not(stream, age.span)
+            waived = with_need_not(stream, age.span)
             stream.take(negation or waived or age.span)
             if negation:
                 negated.append(replace(age, span=negation))
@@ -182,7 +183,8 @@ def find_birth_dates(stream: TokenStream, today: date) -> Iterator[Ages]:
             month = 1 + [name[:3] for name in MONTHS].index(match["month"])
             lowest = highest = years - ((today.month, today.day) < (month, int(match["day"] or 1)))
         else:
-            lowest, highest = max(years - 1, 0), years
+            lowest = max(years - 1, 0)
+            highest = years
         if highest >= 0:
             yield Ages(span, lowest, highest)
 
@@ -281,7 +283,8 @@ def _still(stream: TokenStream) -> Iterator[Ages]:
 
 def _ranges(stream: TokenStream) -> Iterator[Ages]:
     for match, span in stream.find(_RANGE):
-        low, high = _number(match["low"] or match["from"]), _number(match["high"] or match["until"])
+        low = _number(match["low"] or match["from"])
+        high = _number(match["high"] or match["until"])
         # "Between 5 and 7" is a range; "aged 5 and 7" are two children.
         if low <= high <= MAX_IMPLICIT_AGE and not (
             match["low"] and match[0].startswith("age") and " and " in match[0]

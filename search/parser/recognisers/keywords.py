@@ -47,7 +47,8 @@ _POSSESSIVES = frozenset({"my", "our", "two", "three", "both", "the", "of", "oth
 
 def extract_keywords(state: ParserState) -> list[str]:
     """Return the required search terms. If there would be no terms and no filters, use all the remaining words."""
-    left, typed = state.stream.left(), state.stream.words
+    left = state.stream.left()
+    typed = state.stream.words
     in_phrase = {at for span in state.thesaurus_phrases() for at in range(span.first, span.end)}
     for _, span in state.stream.find(_DURATION):
         if in_phrase.isdisjoint(range(span.first, span.end)):
@@ -70,7 +71,8 @@ def extract_keywords(state: ParserState) -> list[str]:
     if not state.wants_advice:
         _recognise_topic(state, needed)
     if not needed and not any(part.preference for part in state.parts):
-        needed, state.hints = state.hints or [typed[at] for at in content or left], []
+        needed = state.hints or [typed[at] for at in content or left]
+        state.hints = []
     return needed
 
 

@@ -167,7 +167,8 @@ def _near_me(state: ParserState) -> None:
 
 def _with_preposition(stream: TokenStream, span: Span) -> Span:
     """Extend a place's span over a preceding "near the" or "close to"."""
-    first, lead = span.first, span.first
+    first = span.first
+    lead = span.first
     words = stream.words
     while lead and words[lead - 1] in _LEADING_TO_A_PLACE and stream.is_free(Span(lead - 1, lead)):
         lead -= 1

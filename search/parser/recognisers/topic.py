@@ -155,7 +155,8 @@ def _is_somebody_elses_worry(stream: TokenStream, span: Span) -> bool:
 def _is_part_of_a_verb(stream: TokenStream, span: Span) -> bool:
     """Return whether "down" or "hearing" is not a need here: "turned down", "sick of hearing that"."""
     words = stream.words
-    before, after = words[max(0, span.first - 1) : span.first], words[span.end : span.end + 1]
+    before = words[max(0, span.first - 1) : span.first]
+    after = words[span.end : span.end + 1]
     if words[span.first : span.end] == ["hearing"]:
         return not {*before, *after}.isdisjoint(_HEARD | _COURTS) or (
             _HEARS.issuperset(before) and not _WHO_HEAR.isdisjoint(after)
@@ -252,7 +253,9 @@ def _is_search_object(stream: TokenStream, span: Span, meaning: vocabulary.Meani
 
 def _with_speaking(stream: TokenStream, language: Span) -> Span:
     """Extend a language's span over "speaking" or "speaks"."""
-    words, first, end = stream.words, language.first, language.end
+    words = stream.words
+    first = language.first
+    end = language.end
     if words[end : end + 1] and words[end] in _SPOKEN and stream.is_free(Span(end, end + 1)):
         end += 1
     if first and words[first - 1] in _SPEAKS and stream.is_free(Span(first - 1, first)):

@@ -75,7 +75,8 @@ def read_whats_on(state: ParserState) -> None:
 
 def _take_open_question(state: ParserState) -> list[Span]:
     """Consume a question such as "anything happening on Sunday", and return the spans of its cues."""
-    stream, facets = state.stream, {part.filter for part in state.parts}
+    stream = state.stream
+    facets = {part.filter for part in state.parts}
     # The question is the same after the user has removed its day.
     facets.update(SCHEDULE_FACETS.intersection(key.partition(":")[0] for key in state.knowledge.without))
     text = " ".join(stream.words)

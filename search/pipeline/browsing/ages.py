@@ -15,12 +15,15 @@ Years = tuple[int, int]
 OLDEST = 25
 # A range of this many years is fully specific, even to a single age.
 NARROW_YEARS = 5
-CLOSE, GOOD = 0.8, 0.6
+CLOSE = 0.8
+GOOD = 0.6
 LEVELS = (CLOSE, GOOD, 0.5, 0.4, 0.3, 0.25, 0.15)
 # Speech therapy for 0 to 18 that is filed under early years has an offer for 0 to 4, so it counts as that range too.
 LIFE_STAGE_TOPICS = {"early-years-and-childcare": (0, 4), "preparing-for-adulthood-and-work": (14, OLDEST)}
 # The code prefixes: the stated range, the part of it in a life stage, and either of those for a support service.
-STATED, STAGE, SUPPORT = "ages", "stage", "support"
+STATED = "ages"
+STAGE = "stage"
+SUPPORT = "support"
 
 
 def get_age_codes(minimum: float | None, maximum: float | None, *, kind: str, topics: Collection[str]) -> Iterator[str]:
@@ -56,7 +59,8 @@ def _prefer(wanted: Years, level: float, *prefixes: str) -> Preference:
 def _fit(served: Years, wanted: Years) -> float:
     """Return the share of the wanted years that are served, reduced in proportion if the served range is wider."""
     shared = min(served[1], wanted[1]) - max(served[0], wanted[0]) + 1
-    served_count, wanted_count = served[1] - served[0] + 1, wanted[1] - wanted[0] + 1
+    served_count = served[1] - served[0] + 1
+    wanted_count = wanted[1] - wanted[0] + 1
     return shared / wanted_count * min(1, max(wanted_count, NARROW_YEARS) / served_count)
 
 
