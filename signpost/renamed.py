@@ -74,7 +74,8 @@ def _resolve(module: str, name: str) -> Any:
     if name in rows:
         new_module, _, new_name = rows[name].partition(":")
     elif "" in rows and not name.startswith("__") and hasattr(import_module(rows[""]), name):
-        new_module, new_name = rows[""], name
+        new_module = rows[""]
+        new_name = name
     else:
         raise AttributeError(f"module {module!r} has no attribute {name!r}")
     warnings.warn(f"{module}.{name} is now {new_module}.{new_name}.", DeprecationWarning, stacklevel=2)

@@ -45,7 +45,8 @@ def fetch_new_emails() -> Iterator[bytes]:
 
 
 def _connect(url: SplitResult) -> imaplib.IMAP4:
-    host, timeout = url.hostname or "", settings.EMAIL_TIMEOUT
+    host = url.hostname or ""
+    timeout = settings.EMAIL_TIMEOUT
     if url.scheme == "imap":
         return imaplib.IMAP4(host, url.port or 143, timeout)
     # By default, imaplib does not check the certificate.

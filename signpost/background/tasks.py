@@ -7,7 +7,10 @@ from django_tasks.base import Task
 from django_tasks_db.models import DBTaskResult
 
 BACKEND = "background"
-EMAIL_QUEUE, WEBHOOK_QUEUE, IMPORT_QUEUE, PACK_QUEUE = "email", "webhooks", "imports", "packs"
+EMAIL_QUEUE = "email"
+WEBHOOK_QUEUE = "webhooks"
+IMPORT_QUEUE = "imports"
+PACK_QUEUE = "packs"
 
 
 class PermanentTaskError(Exception):

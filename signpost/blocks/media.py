@@ -94,7 +94,8 @@ def parse_video_url(url: str) -> Video | None:
         return None
     if parts.scheme not in ("http", "https"):
         return None
-    host, query = (parts.hostname or "").removeprefix("www."), parse_qs(parts.query)
+    host = (parts.hostname or "").removeprefix("www.")
+    query = parse_qs(parts.query)
     if host in YOUTUBE_HOSTS:
         path = f"/embed/{query.get('v', [''])[0]}" if parts.path == "/watch" else parts.path
         prefix = "/(?:embed/)?" if host == "youtu.be" else "/(?:embed|shorts|live)/"

@@ -189,7 +189,8 @@ def get_tracker() -> _Tracker:
 
 def _on_request_started(**kwargs: Any) -> None:
     tracker = get_tracker()
-    tracker.in_request, tracker.stored = True, None
+    tracker.in_request = True
+    tracker.stored = None
 
 
 def _on_request_finished(**kwargs: Any) -> None:

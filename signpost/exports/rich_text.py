@@ -77,7 +77,8 @@ def linkify(text: str, titles: Mapping[str, str], *, is_typed: bool = False) -> 
     patterns = [rf"(?<!\w){re.escape(title)}(?!\w)" for title in sorted(titles, key=len, reverse=True) if title]
     if is_typed:
         patterns.insert(0, _TYPED_LINK)
-    spans, end = [], 0
+    spans = []
+    end = 0
     for match in re.finditer("|".join(patterns), text) if patterns else ():
         typed = match.groupdict()
         url = typed.get("target") or typed.get("url") or titles[match[0]]

@@ -26,7 +26,8 @@ def render(outline: Outline, letterhead: Letterhead) -> bytes:
     document = template.new_document(letterhead.word_template)
     properties = document.core_properties
     properties.title = outline.full_title[:MAX_PROPERTY_LENGTH]
-    properties.author, properties.language = letterhead.name, outline.language
+    properties.author = letterhead.name
+    properties.language = outline.language
     properties.created = timezone.now()
     styles = Styles(document)
     styles.set_language(outline.language)

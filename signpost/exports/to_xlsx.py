@@ -40,9 +40,11 @@ def to_xlsx(title: str, subtitle: str, sheets: Sequence[Worksheet]) -> bytes:
     from openpyxl import Workbook  # noqa: PLC0415 (slow to import)
     from openpyxl.styles import Font  # noqa: PLC0415
 
-    workbook, file = Workbook(), BytesIO()
+    workbook = Workbook()
+    file = BytesIO()
     workbook.remove(workbook.worksheets[0])
-    workbook.properties.title, workbook.properties.creator = strip_control_characters(title), None
+    workbook.properties.title = strip_control_characters(title)
+    workbook.properties.creator = None
     for table in sheets:
         sheet = workbook.create_sheet(table.name)
         _write(sheet["A1"], f"{title}: {table.name.lower()}").font = Font(name="Calibri", size=14, bold=True)
@@ -52,8 +54,10 @@ def to_xlsx(title: str, subtitle: str, sheets: Sequence[Worksheet]) -> bytes:
         else:
             _write(sheet.cell(HEADING_ROW, 1), table.if_empty)
         sheet.sheet_view.showGridLines = False
-        sheet.page_setup.orientation, sheet.page_setup.paperSize = "landscape", sheet.PAPERSIZE_A4
-        sheet.sheet_properties.pageSetUpPr.fitToPage, sheet.page_setup.fitToHeight = True, 0
+        sheet.page_setup.orientation = "landscape"
+        sheet.page_setup.paperSize = sheet.PAPERSIZE_A4
+        sheet.sheet_properties.pageSetUpPr.fitToPage = True
+        sheet.page_setup.fitToHeight = 0
         sheet.page_margins.left = sheet.page_margins.right = sheet.page_margins.top = 0.4
         sheet.oddFooter.center.text = "Page &P of &N"
     workbook.save(file)
@@ -77,7 +81,8 @@ def _write_table(sheet: Any, table: Worksheet) -> None:
         for column, (value, width) in enumerate(zip(row, table.columns.values(), strict=True), start=1):
             content = value if isinstance(value, Cell) else Cell(value)
             cell = _write(sheet.cell(number, column), content.value)
-            cell.border, cell.alignment = border, alignment
+            cell.border = border
+            cell.alignment = alignment
             cell.number_format = content.number_format or cell.number_format
             if content.fill:
                 cell.fill = PatternFill("solid", fgColor=content.fill)
@@ -98,7 +103,8 @@ def _write(cell: Any, value: str | float | date | None) -> Any:
         if value:
             # openpyxl takes text that starts with "=" for a formula. The prefix keeps it text when it is edited too.
             cell.value = strip_control_characters(value)
-            cell.data_type, cell.quotePrefix = "s", True
+            cell.data_type = "s"
+            cell.quotePrefix = True
     else:
         cell.value = value
         if isinstance(value, date):

@@ -52,8 +52,12 @@ def find_records(file: IO[bytes], envelopes: Collection[str] = ()) -> str | None
     The prefix is "item" for an array, "<key>.item" for an object with an array under one of the `envelopes` keys, and
     "" for any other object, which is a single record. Returns None for a scalar. Raises LimitError or PARSE_ERRORS.
     """
-    meter, max_depth = _RecordMeter(file), limits.MAX_JSON_DEPTH
-    depth, record_depth, key, prefix = 0, 0, "", None
+    meter = _RecordMeter(file)
+    max_depth = limits.MAX_JSON_DEPTH
+    depth = 0
+    record_depth = 0
+    key = ""
+    prefix = None
     # When ijson builds values it holds a copy of the path at every level, so long keys multiply with depth.
     path_lengths = [0]
     for event, value in ijson.basic_parse(meter, buf_size=BUFFER_BYTES):
@@ -63,7 +67,8 @@ def find_records(file: IO[bytes], envelopes: Collection[str] = ()) -> str | None
             if depth == 0:
                 prefix, record_depth = ("item", 1) if event == "start_array" else ("", 0)
             elif depth == 1 and prefix == "" and event == "start_array" and key in envelopes:
-                prefix, record_depth = f"{key}.item", 2
+                prefix = f"{key}.item"
+                record_depth = 2
             depth += 1
             if depth > max_depth:
                 raise LimitError(f"is nested more than {max_depth:,} levels deep", code="too_deep")

@@ -65,7 +65,8 @@ def read_csv(
     """
     # The csv module's own limit is shared by the whole process. This value keeps it from applying before ours.
     csv.field_size_limit(limits.MAX_CSV_ROW_CHARACTERS + 1)
-    number, length = 1, 0
+    number = 1
+    length = 0
 
     def measure_lines() -> Iterator[str]:
         nonlocal length
@@ -88,7 +89,8 @@ def read_csv(
                 )
             del cells[limits.MAX_CSV_COLUMNS :]
         yield cells
-        number, length = number + 1, 0
+        number = number + 1
+        length = 0
 
 
 def read_csv_lines(text: IO[str]) -> Iterator[str]:

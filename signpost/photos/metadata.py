@@ -75,7 +75,8 @@ def _blank_gps(data: bytearray, base: int, order: str) -> None:
 
 def _read_directories(data: bytes | bytearray, base: int, order: str) -> Iterator[tuple[int, list[_Entry]]]:
     """Yield the position and entries of each page's directory, stopping at any that is damaged."""
-    seen, link = {0}, base + 4
+    seen = {0}
+    link = base + 4
     while link + 4 <= len(data):
         (offset,) = struct.unpack_from(f"{order}I", data, link)
         if offset in seen:

@@ -14,7 +14,9 @@ PNG_SIGNATURE = b"\x89PNG\r\n\x1a\n"
 
 # A marker other than the restart markers, which are part of the compressed pixels (ITU-T T.81, table B.1).
 _JPEG_MARKER = re.compile(rb"\xff[\xc0-\xcf\xd9-\xfe]")
-_APP0, _APP1, _END_OF_IMAGE = 0xE0, 0xE1, 0xD9
+_APP0 = 0xE0
+_APP1 = 0xE1
+_END_OF_IMAGE = 0xD9
 _EXIF_PREFIX = b"Exif\0\0"
 # The application segments that describe colours.
 _JPEG_COLOUR_SEGMENTS = (b"JFIF\0", b"ICC_PROFILE\0", b"Adobe\0")
@@ -24,9 +26,11 @@ _PNG_CHUNKS = frozenset(
 
 
 def strip_jpeg(data: bytes) -> bytes:
-    parts, position = [], 0
+    parts = []
+    position = 0
     while match := _JPEG_MARKER.search(data, position):
-        marker, start = match[0][1], match.start()
+        marker = match[0][1]
+        start = match.start()
         parts.append(data[position:start])
         if marker == _END_OF_IMAGE:
             return b"".join([*parts, match[0]])
@@ -40,9 +44,12 @@ def strip_jpeg(data: bytes) -> bytes:
 
 
 def strip_png(data: bytes) -> bytes:
-    parts, position, kind = [PNG_SIGNATURE], len(PNG_SIGNATURE), b""
+    parts = [PNG_SIGNATURE]
+    position = len(PNG_SIGNATURE)
+    kind = b""
     while position < len(data) and kind != b"IEND":
-        start, kind = position, data[position + 4 : position + 8]
+        start = position
+        kind = data[position + 4 : position + 8]
         position += 12 + int.from_bytes(data[start : start + 4])
         if kind in _PNG_CHUNKS:
             parts.append(data[start:position])

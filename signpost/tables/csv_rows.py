@@ -68,12 +68,16 @@ class _RowParser:
     """After a row with an unmatched quote, resume at its second line, as long as what follows is whole rows."""
 
     def __init__(self, lines: Iterator[str], delimiter: str, expected: Collection[str]) -> None:
-        self.lines, self.delimiter, self.expected = lines, delimiter, expected
+        self.lines = lines
+        self.delimiter = delimiter
+        self.expected = expected
         self.start = 1
         self.row_lines: list[str] = []
         self.reread: deque[str] = deque()
         # These describe the row that looks most like the headings so far.
-        self.width, self.best_score, self.is_spaced = 0, -1, False
+        self.width = 0
+        self.best_score = -1
+        self.is_spaced = False
         self.quote_error: UnreadableInputError | None = None
         self.doubtful_until = 0
 
@@ -126,7 +130,8 @@ class _RowParser:
                 code="unmatched_quote",
             )
         if self.start <= MAX_ROWS_BEFORE_HEADINGS and (score := count_expected(cells, self.expected)) > self.best_score:
-            self.width, self.best_score = len(cells), score
+            self.width = len(cells)
+            self.best_score = score
             self.is_spaced = f"{self.delimiter} " in self.row_lines[0]
 
 
@@ -140,13 +145,15 @@ def _holds_rows(cells: list[str], delimiter: str, width: int, *, is_spaced: bool
     # With only two columns, an address with a comma at the end of each line would look like rows.
     following = "" if is_spaced and width > 2 else "(?! )" if width > 2 else r"(?=\S)"
     separator = re.compile(re.escape(delimiter) + following)
-    line_count, separators = 1, len(cells) - 1
+    line_count = 1
+    separators = len(cells) - 1
     for cell in cells:
         counts = [len(separator.findall(line)) for line in AMOUNT.sub("£", cell).splitlines() if line.strip()]
         if len(counts) > 1:
             if width > 2 and not is_spaced and width - 1 in counts[1:-1]:
                 return True
-            line_count, separators = line_count + len(counts) - 1, separators + sum(counts)
+            line_count = line_count + len(counts) - 1
+            separators = separators + sum(counts)
     return line_count > 1 and separators >= line_count * (width - 1)
 
 
@@ -162,7 +169,8 @@ def _detect_encoding(file: IO[bytes], mixed_encodings: bool) -> str | None:
         return "utf-16-be"
     file.seek(0)
     decoder = codecs.getincrementaldecoder("utf-8")()
-    is_utf_8, has_utf_8 = True, start.startswith(codecs.BOM_UTF8)
+    is_utf_8 = True
+    has_utf_8 = start.startswith(codecs.BOM_UTF8)
     while chunk := file.read(CHUNK_BYTES):
         has_utf_8 = has_utf_8 or (not chunk.isascii() and COMMON_UTF_8.search(chunk) is not None)
         try:

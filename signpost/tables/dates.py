@@ -67,7 +67,8 @@ def date_parser(values: Iterable[str | tuple[int, str]], *, from_workbook: bool 
         if text in seen:
             continue
         seen.add(text)
-        day_first, month_first = _parse(text, DAY_FIRST), _parse(text, MONTH_FIRST)
+        day_first = _parse(text, DAY_FIRST)
+        month_first = _parse(text, MONTH_FIRST)
         if bool(day_first) != bool(month_first) or (from_workbook and WORKBOOK_DATE.match(text)):
             examples.setdefault("month" if month_first else "day", _quote(text) + (f" on line {line}" if line else ""))
     if len(examples) > 1:

@@ -110,7 +110,8 @@ class Table:
         return (row for row in self.with_hidden_rows() if not row.is_hidden)
 
     def with_hidden_rows(self) -> Iterator[Row]:
-        width, filler = len(self.headings), MergedCellFiller(self._layout)
+        width = len(self.headings)
+        filler = MergedCellFiller(self._layout)
         for line, cells in self._rows:
             number = self._numbers.pop(line, line)
             if isinstance(cells, UnreadableInputError):

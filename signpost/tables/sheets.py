@@ -91,7 +91,8 @@ def _to_sheet(name: str, table: Table, max_rows: int) -> Sheet:
 
 
 def _read_worksheet(worksheet: Worksheet, expected: Collection[str], max_rows: int) -> Sheet | None:
-    texts, cells = {}, {}
+    texts = {}
+    cells = {}
     for line, row_texts, row_cells in islice(worksheet.read_rows(), max_rows + MAX_ROWS_BEFORE_HEADINGS + 1):
         texts[line], cells[line] = row_texts, row_cells
     if not texts:

@@ -22,7 +22,9 @@ _GENERATED_ALT = ("automatically generated", "AI-generated content")
 
 class DrawingReader:
     def __init__(self, package: Package, placeholders: Placeholders, notices: Notices) -> None:
-        self.package, self.placeholders, self.notices = package, placeholders, notices
+        self.package = package
+        self.placeholders = placeholders
+        self.notices = notices
         self.pictures = Pictures(package)
 
     def replace_all(self, root: Element) -> None:
@@ -46,7 +48,8 @@ class DrawingReader:
             if text := get_text(box):
                 self.notices.add("text_box", text)
             following += self.placeholders.wrap('<div class="callout">', list(box))
-        kind, images = _get_unsupported_kind(drawing), []
+        kind = _get_unsupported_kind(drawing)
+        images = []
         blocks = [self._leave_out(kind, drawing)] if kind else self._read_text(drawing)
         for reference in () if kind else find_all(drawing, ".//a:blip | .//v:imagedata[@r:id or @r:href]"):
             if reference.get(COVERED):

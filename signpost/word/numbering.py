@@ -46,7 +46,8 @@ class Numbering:
     """The running counts of a document's lists. Lists with the same abstract definition share their counts."""
 
     def __init__(self, root: Element, styles: Styles, notices: Notices) -> None:
-        self._styles, self._notices = styles, notices
+        self._styles = styles
+        self._notices = notices
         self._lists = {each.get(w("numId")): each for each in find_all(root, "w:num")}
         self._definitions = {each.get(w("abstractNumId")): each for each in find_all(root, "w:abstractNum")}
         self._levels: dict[str, dict[int, _Level]] = {}
@@ -62,7 +63,8 @@ class Numbering:
             return None
         if list_id not in self._levels:
             self._levels[list_id] = _read_levels(definition, self._lists[list_id])
-        levels, counts = self._levels[list_id], self._counts[definition]
+        levels = self._levels[list_id]
+        counts = self._counts[definition]
         index = self._get_level_index(paragraph, levels)
         if index not in levels:
             return None
@@ -128,7 +130,8 @@ def _read_levels(definition: Element, instance: Element) -> dict[int, _Level]:
         found = find_all(instance, f"{override}/w:lvl") or find_all(definition, f"w:lvl[@w:ilvl={index}]")
         if not found:
             continue
-        level, restart = found[0], get_value(instance, f"{override}/w:startOverride")
+        level = found[0]
+        restart = get_value(instance, f"{override}/w:startOverride")
         levels[index] = _Level(
             format=get_value(level, ".//w:numFmt") or "decimal",
             template=(find(level, "w:lvlText/@w:val") or "")[:255] + " ",

@@ -58,7 +58,9 @@ STYLE_MAP = "\n".join(
 
 class ParagraphWriter:
     def __init__(self, body: Element, labels: dict[Element, Label | None], styles: Styles, notices: Notices) -> None:
-        self.labels, self.styles, self.notices = labels, styles, notices
+        self.labels = labels
+        self.styles = styles
+        self.notices = notices
         self.paragraphs = find_all(body, ".//w:p")
         self.is_download = any(styles.get_name(each) == "document status" for each in self.paragraphs)
         self.roles = _ROLES_BY_STYLE | (_DOWNLOAD_ROLES if self.is_download else {})
@@ -73,7 +75,8 @@ class ParagraphWriter:
 
     def write_all(self) -> None:
         for paragraph in self.paragraphs:
-            label, has_text = self.labels.get(paragraph), bool(get_text(paragraph))
+            label = self.labels.get(paragraph)
+            has_text = bool(get_text(paragraph))
             previous = next(paragraph.itersiblings(w("p"), w("tbl"), preceding=True), None)
             if previous is None or previous.tag == w("tbl"):
                 self.open_lists.clear()
@@ -133,7 +136,8 @@ class ParagraphWriter:
                     self.notices.add("long_heading", text)
 
     def _is_bold(self, paragraph: Element) -> bool:
-        style, runs = self.styles.get_id(paragraph), find_all(paragraph, ".//w:r[normalize-space(w:t)]")
+        style = self.styles.get_id(paragraph)
+        runs = find_all(paragraph, ".//w:r[normalize-space(w:t)]")
         return all(is_on(self.styles.get_run_values(run, style, "b")["b"]) for run in runs)
 
     def _get_role(self, paragraph: Element, label: Label | None) -> str:

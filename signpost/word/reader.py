@@ -133,8 +133,10 @@ def _reduce_margins(margins: list[Element], styles: Styles, notices: Notices, pa
 
 
 def _read(package: Package) -> WordDocument:
-    body, styles = package.body, Styles(package.read_first("styles"))
-    notices, placeholders = Notices(), Placeholders()
+    body = package.body
+    styles = Styles(package.read_first("styles"))
+    notices = Notices()
+    placeholders = Placeholders()
     if len(find_all(body, ".//w:p")) + len(find_all(body, ".//w:tc[not(w:p)]")) > limits.MAX_WORD_PARAGRAPHS:
         raise LimitError(f"has more than {limits.MAX_WORD_PARAGRAPHS:,} paragraphs and cells", code="too_much_text")
     if find_all(body, f".//w:p[count(.//w:r) > {limits.MAX_WORD_PARAGRAPH_RUNS}]"):
@@ -177,7 +179,8 @@ def _name_page_design(body: Element, margins: list[Element], notices: Notices) -
 
 def _unwrap_content_controls(body: Element, placeholders: Placeholders) -> None:
     for control in find_all(body, ".//w:sdt"):
-        tag, content = get_value(control, "w:sdtPr/w:tag") or "", find_all(control, "w:sdtContent/*")
+        tag = get_value(control, "w:sdtPr/w:tag") or ""
+        content = find_all(control, "w:sdtContent/*")
         if tag.startswith("signpost:") and not find_all(control, "ancestor::w:p | ancestor::w:tbl"):
             content = placeholders.wrap(format_html('<div data-block="{}">', tag.rpartition(":")[2]), content)
         replace(control, *content)

@@ -63,7 +63,8 @@ def trim_spaces(html: str) -> str:
 
 def _make_figures(soup: BeautifulSoup) -> None:
     for image in reversed(soup.find_all("img")):
-        paragraph, figure = image.find_parent(_TEXT_TAGS), image.wrap(soup.new_tag("figure"))
+        paragraph = image.find_parent(_TEXT_TAGS)
+        figure = image.wrap(soup.new_tag("figure"))
         if paragraph:
             paragraph.insert_after(figure)
 
@@ -85,7 +86,8 @@ def _attach_captions(soup: BeautifulSoup) -> None:
     """
     for caption in soup.find_all("p", class_="caption"):
         is_above = "above" in caption.attrs.pop("class")
-        before, after = caption.find_previous_sibling(), caption.find_next_sibling()
+        before = caption.find_previous_sibling()
+        after = caption.find_next_sibling()
         places = [(before, "figure"), (before, "blockquote"), (after, "table"), (after, "figure"), (before, "table")]
         if is_above or caption.get_text().startswith("Fig"):
             places.pop(1)

@@ -25,7 +25,8 @@ class DatabaseWrapper(VersionedDatabaseWrapper, base.DatabaseWrapper):
         driver = self.connection
         # A pooler gives its clients an invented process ID.
         if driver.execute("SELECT pg_backend_pid()").fetchone() == (driver.info.backend_pid,):
-            driver.prepare_threshold, driver.prepared_max = 0, MAX_PREPARED_STATEMENTS
+            driver.prepare_threshold = 0
+            driver.prepared_max = MAX_PREPARED_STATEMENTS
             # By default, a prepared statement is planned afresh the first five times that it runs.
             driver.execute("SET plan_cache_mode = force_generic_plan")
 

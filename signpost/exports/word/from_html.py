@@ -61,7 +61,9 @@ class BodyWriter:
     """Append to a document's body. Call `finish()` before saving."""
 
     def __init__(self, document: WordFile, styles: Styles, width: int) -> None:
-        self.body, self.styles, self.width = document.element.body, styles, width
+        self.body = document.element.body
+        self.styles = styles
+        self.width = width
         self.runs = RunWriter(document, styles)
         self._ids = count(100_000)  # clear of the template's own
         self._last_style = BODY
@@ -138,7 +140,9 @@ class BodyWriter:
         return paragraph
 
     def _convert_list(self, tag: Tag, context: _Context) -> Iterator[Element]:
-        is_numbered, level, start = tag.name == "ol", min(context.list_level, LIST_LEVELS - 1), str(tag.get("start"))
+        is_numbered = tag.name == "ol"
+        level = min(context.list_level, LIST_LEVELS - 1)
+        start = str(tag.get("start"))
         number = self.styles.start_list(is_numbered, level, int(start) if start.isdecimal() else 1)
         # Bullets in a cell, callout or quote keep its style, so that they stay part of it.
         style = get_list_style(is_numbered, level) if is_numbered or context.style == BODY else context.style

@@ -83,7 +83,8 @@ def _split_by_direction(spans: list[Span]) -> Iterator[Span]:
 
 class RunWriter:
     def __init__(self, document: WordFile, styles: Styles) -> None:
-        self.part, self.styles = document.part, styles
+        self.part = document.part
+        self.styles = styles
 
     def write(self, paragraph: Element, spans: list[Span], width: int) -> None:
         for href, group in groupby(

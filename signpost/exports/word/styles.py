@@ -101,4 +101,5 @@ class Styles:
 
 def set_numbering(paragraph_or_style: Element, number: int, level: int) -> None:
     properties = paragraph_or_style.get_or_add_pPr().get_or_add_numPr()
-    properties.get_or_add_ilvl().val, properties.get_or_add_numId().val = level, number
+    properties.get_or_add_ilvl().val = level
+    properties.get_or_add_numId().val = number

@@ -33,7 +33,8 @@ def make_table(table: Tag, style_id: str, width: int, write_cell: CellWriter) ->
     text_style = "Table Text Small" if sum(minimums) > width * 1.1 else "Table Text"
     headings = next((number for number, row in enumerate(rows) if not _is_heading_row(row)), 1)
     row_starts = {cell.tag.name for (row, column), cell in grid.items() if row >= headings and column == 0}
-    first_row, first_column = int(headings > 0), int(row_starts == {"th"})
+    first_row = int(headings > 0)
+    first_column = int(row_starts == {"th"})
     look = f"{0x20 * first_row + 0x80 * first_column:04X}"
     properties = make(
         "tblPr",
@@ -78,7 +79,8 @@ def _is_heading_row(row: Tag) -> bool:
 def _measure_columns(grid: dict[tuple[int, int], Cell]) -> tuple[list[int], list[int]]:
     """Return the width that each column needs for its longest word, and for its longest text."""
     count = max(column for _, column in grid) + 1
-    minimums, ideals = [0] * count, [0] * count
+    minimums = [0] * count
+    ideals = [0] * count
     for (_, column), cell in grid.items():
         words = cell.tag.get_text(" ").split()
         word = _MAX_WORD if cell.tag.img else min(max(map(len, words), default=1), _MAX_WORD)

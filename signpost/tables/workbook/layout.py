@@ -50,7 +50,9 @@ def read_layout(sheet: Any) -> Layout:
     archive, path = sheet.parent._archive, sheet._worksheet_path  # openpyxl has no public way to a sheet's XML.
     related = get_dependents(archive, get_rels_path(path)) if get_rels_path(path) in archive.namelist() else ()
     targets = {each.Id: each.Target for each in related}
-    layout, line, linked = Layout(), 0, 0
+    layout = Layout()
+    line = 0
+    linked = 0
     rules = _RuleReader(layout)
     with archive.open(path) as xml:
         for tag, text in _find_tags(xml):

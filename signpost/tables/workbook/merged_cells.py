@@ -45,10 +45,13 @@ def join_headings(
     Age over From gives "Age From" if that is expected, or else "From".
     """
     top = next((first for (first, _), (last, _) in layout.merged.items() if first <= line <= last == first + 1), 0)
-    upper, lower = rows.get(top), rows.get(top + 1, [])
+    upper = rows.get(top)
+    lower = rows.get(top + 1, [])
     if not upper or all(cell.startswith("(") or UNIT.fullmatch(cell) for cell in lower if cell):
         return range(line, line + 1), rows[line]
-    headings, group, group_end = [], "", -1
+    headings = []
+    group = ""
+    group_end = -1
     for column, (above, below) in enumerate(zip_longest(upper, lower, fillvalue="")):
         if column > group_end:
             group, (_, group_end) = above, layout.merged.get((top, column), (top, column))
