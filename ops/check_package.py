@@ -78,7 +78,8 @@ class Site:
     start_seconds = TIMEOUT
 
     def __init__(self, command: Path, folder: Path) -> None:
-        self.command, self.folder = command, folder
+        self.command = command
+        self.folder = folder
         with socket.create_server(("127.0.0.1", 0)) as listener:
             self.port = listener.getsockname()[1]
         self.url = f"http://127.0.0.1:{self.port}"

@@ -17,7 +17,8 @@ def parse_version(text: str) -> "tuple[int, ...]":
 
 def get_newest_python() -> "tuple[int, int] | None":
     """Return the newest Python that onnxruntime has a wheel for on this platform, or None if it has none."""
-    system, machine = platform.system(), platform.machine()
+    system = platform.system()
+    machine = platform.machine()
     if sys.maxsize < 2**32:
         return None
     if system == "Darwin":
@@ -35,7 +36,8 @@ def find_error() -> "str | None":
     newest = get_newest_python()
     if newest is None:
         return f"Signpost needs {PLATFORMS}. This is {platform.platform()}."
-    name, version = platform.python_implementation(), platform.python_version()
+    name = platform.python_implementation()
+    version = platform.python_version()
     if name != "CPython" or not OLDEST_PYTHON <= parse_version(version) <= newest:
         return (
             f"Signpost needs Python 3.{OLDEST_PYTHON[1]} to 3.{newest[1]} on this computer, but {sys.executable} is"

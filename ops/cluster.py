@@ -60,7 +60,8 @@ def cluster(nodes: int = 1, *, elasticsearch: bool = False) -> Iterator[list[Nod
     folder = Path(tempfile.mkdtemp(prefix="signpost-cluster-"))
     names = [f"node-{number}" for number in range(1, nodes + 1)]
     ports = _free_ports(2 * nodes)
-    https, transports = ports[:nodes], ports[nodes:]
+    https = ports[:nodes]
+    transports = ports[nodes:]
     started: list[Node] = []
     try:
         for name, http, transport in zip(names, https, transports, strict=True):

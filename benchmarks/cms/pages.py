@@ -42,7 +42,8 @@ class Row:
 def list_rows(runs: int) -> Iterable[Row]:
     from benchmarks.support import page_scenarios as scenarios
 
-    many, pages = runs * REQUESTS_PER_RUN, scenarios.list_pages()
+    many = runs * REQUESTS_PER_RUN
+    pages = scenarios.list_pages()
     for url, name in {page.url: page.name.partition(",")[0] for page in pages}.items():
         yield Row(f"{name}: cached", [url] * many, [url])
     for page in pages:
@@ -62,7 +63,9 @@ def measure(row: Row, time_stock_page: Callable[[], float]) -> str:
 
     for url in row.warm_up_urls:
         time_request(application, url)
-    times, stock_times, counts = [], [], []
+    times = []
+    stock_times = []
+    counts = []
     for url in row.urls:
         row.prepare()
         # The first request wakes the stock site's process, which would make the unit look larger.
@@ -71,7 +74,8 @@ def measure(row: Row, time_stock_page: Callable[[], float]) -> str:
         with record_statements() as statements:
             times.append(time_request(application, url))
         counts.append(len(statements))
-    units, queries = median(times) / median(stock_times), median(counts)
+    units = median(times) / median(stock_times)
+    queries = median(counts)
     return f"{row.name:<32}{median(times):>8.1f}{median(stock_times):>10.1f}{units:>7.2f}{queries:>9.0f}"
 
 

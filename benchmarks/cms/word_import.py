@@ -25,7 +25,8 @@ VOCABULARY = "children families support schools health plan review early needs t
 
 
 def write_document(path: Path, pages: int) -> None:
-    chance, word = random.Random(1), docx.Document()
+    chance = random.Random(1)
+    word = docx.Document()
 
     def words(count: int) -> str:
         return " ".join(chance.choices(VOCABULARY.split(), k=count)) + " "

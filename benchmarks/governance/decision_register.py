@@ -30,7 +30,8 @@ QUERIES = ("the", "autism", "short breaks", "waiting times for speech therapy", 
 def measure_page(name: str, url: str, changes: list[Callable[[], None]], runs: int, cookie: str = "") -> Costs:
     from cms.wsgi import application
 
-    changed, unchanged = [], []
+    changed = []
+    unchanged = []
     for _ in range(runs):
         for change in changes:
             change()

@@ -82,7 +82,9 @@ def generate_rows(rng: random.Random) -> Iterator[tuple[str, str, dict[str, Any]
 def generate_export(entries: int) -> tuple[bytes, list[bytes]]:
     """Return an exported ledger and every byte string that is hashed in it."""
     rng = random.Random(SEED)
-    lines, hashed, previous = [], [], verify.GENESIS_HASH
+    lines = []
+    hashed = []
+    previous = verify.GENESIS_HASH
     for seq, (action, kind, row) in zip(range(1, entries + 1), generate_rows(rng), strict=False):
         payload = canonical({"row": row, "salt": f"{rng.getrandbits(128):032x}"})
         entry = {

@@ -14,7 +14,9 @@ from signpost.exports.outline import Outline, PinnedText
 SENTENCE = (
     "the board and its partners will improve support for children with special educational needs in local schools"
 )
-PARAGRAPHS, ROWS, COLUMNS = 10, 8, 4
+PARAGRAPHS = 10
+ROWS = 8
+COLUMNS = 4
 
 _random = Random(1)
 
@@ -40,7 +42,8 @@ def pdf_report(sections: int) -> bytes:
 
 def word_report(sections: int) -> bytes:
     """Return a Word file that also has a photo in every tenth section."""
-    document, output = docx.Document(), BytesIO()
+    document = docx.Document()
+    output = BytesIO()
     for section in range(1, sections + 1):
         document.add_heading(f"{section} {words(4)}")
         for _ in range(PARAGRAPHS):
@@ -59,7 +62,8 @@ def word_report(sections: int) -> bytes:
 
 def scan(pages: int) -> bytes:
     """Return a PDF of A4 images at 150 dots per inch, with no text layer."""
-    images, output = [Image.new("L", (1240, 1754), 240) for _ in range(pages)], BytesIO()
+    images = [Image.new("L", (1240, 1754), 240) for _ in range(pages)]
+    output = BytesIO()
     for image in images:
         ImageDraw.Draw(image).text((100, 100), "\n".join(words(14) for _ in range(50)), font_size=22, spacing=10)
     images[0].save(output, "PDF", resolution=150, save_all=True, append_images=images[1:])

@@ -30,7 +30,8 @@ def write_files(folder: Path, rows: int) -> tuple[Path, Path]:
     samples = list(csv.DictReader(SAMPLE.read_text().splitlines()))
     padding = {f"Unread{number}": "Not known" for number in range(COLUMNS - len(samples[0]))}
     samples = [sample | padding for sample in samples]
-    table, zipped = folder / "edubasealldata.csv", folder / "extract.zip"
+    table = folder / "edubasealldata.csv"
+    zipped = folder / "extract.zip"
     with table.open("w", encoding="cp1252", newline="") as file:
         writer = csv.DictWriter(file, samples[0], quoting=csv.QUOTE_ALL)
         writer.writeheader()

@@ -109,7 +109,8 @@ def compare(label: str, ours: Callable[[str], object], peer: Callable[[str], obj
     """Print the median of the per-query time ratios."""
     ratios = []
     for query in queries:
-        own, theirs = time_query(ours, query), time_query(peer, query)
+        own = time_query(ours, query)
+        theirs = time_query(peer, query)
         ratios.append(own / theirs)
     print(f"{label}: {statistics.median(ratios):.1f} times its time, median of {len(ratios)} pairs")
 

@@ -60,5 +60,7 @@ def _copy_row(row: Any, new_keys: dict[Any, dict[Any, Any]], suffix: str) -> Any
         elif isinstance(field, models.UUIDField) and field.has_default():
             setattr(new, field.attname, uuid4())
     if isinstance(new, Service):
-        new.name, new.slug, new.source_id = f"{row.name} {suffix}", f"{row.slug}-{suffix}", ""
+        new.name = f"{row.name} {suffix}"
+        new.slug = f"{row.slug}-{suffix}"
+        new.source_id = ""
     return new

@@ -25,7 +25,8 @@ def prepare_site() -> None:
 
 def reset_password(email: str) -> str:
     """Give a user a new password and return it. The hasher is the served site's, even if this process has another."""
-    password, hasher = secrets.token_urlsafe(), PBKDF2PasswordHasher()
+    password = secrets.token_urlsafe()
+    hasher = PBKDF2PasswordHasher()
     User.objects.filter(email=email).update(password=hasher.encode(password, hasher.salt()))
     return password
 

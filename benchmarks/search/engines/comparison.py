@@ -119,7 +119,8 @@ def _take_for(seconds: float, items: Iterable[Any]) -> Iterator[Any]:
 
 
 def _time_call(function: Callable[[Any], object], argument: object) -> Sample:
-    wall, cpu = time.perf_counter(), time.process_time()
+    wall = time.perf_counter()
+    cpu = time.process_time()
     result = function(argument)
     return Sample((time.perf_counter() - wall) * 1000, (time.process_time() - cpu) * 1000, result)
 
