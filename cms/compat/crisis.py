@@ -101,7 +101,7 @@ def choose_helplines(contacts: Any = (), themes: Any = (), *, available: Sequenc
     if available is not None:
         return _choose_slugs(contacts or themes, available)
     if contacts:
-        is_release_2 = all(isinstance(each, str) for each in contacts)
+        is_release_2 = all(isinstance(contact, str) for contact in contacts)
     else:
         is_release_2 = set(themes).isdisjoint(CrisisTheme.values)
     if is_release_2:

@@ -39,7 +39,7 @@ def match_likely_places() -> Q:
     """Match the listings that an import would suggest, whatever an editor has answered."""
     suggester = Suggester()
     listings = Service.objects.with_parts()
-    return Q(pk__in=[each.pk for each in listings if suggester.suggest(_get_evidence(each)).is_place_to_go])
+    return Q(pk__in=[listing.pk for listing in listings if suggester.suggest(_get_evidence(listing)).is_place_to_go])
 
 
 def _get_evidence(listing: Service) -> Evidence:

@@ -33,7 +33,7 @@ class ReminderCounts:
 def send_reminders(*, by: Actor) -> ReminderCounts:
     sent = send_weekly_emails(by=by, about=(MeetingAction, Condition))
     owners = [action.owner for action in work_programme.overdue(None, timezone.localdate()).filter(asked_of=None)]
-    owners += [each.condition.owner for each in conditions_due()]
+    owners += [due.condition.owner for due in conditions_due()]
     without_address = sum(1 for owner in owners if not (owner and owner.contact_email))
     return ReminderCounts(_count_records(sent, MeetingAction), _count_records(sent, Condition), without_address)
 
