@@ -45,7 +45,7 @@ def _add_themed_contacts(national: list[CrisisContact]) -> None:
     stored = list(CrisisContact.objects.all())
     by_slug = {contact.slug: contact for contact in stored}
     national_slugs = {contact.slug for contact in national}
-    own_by_phone = {each.phone.replace(" ", ""): each for each in stored if each.slug not in national_slugs}
+    own_by_phone = {contact.phone.replace(" ", ""): contact for contact in stored if contact.slug not in national_slugs}
     own_by_phone.pop("", None)
     position = max(contact.position or 0 for contact in stored)
     for default in national:

@@ -42,10 +42,12 @@ def build_row_source(key: str, build: Callable[[Collection[int] | None], Iterabl
     """Return a source whose IDs are `<key>:<primary key>`. `build` takes primary keys, or None for every row."""
 
     def documents_of(ids: Collection[str]) -> Iterable[SearchDocument]:
-        numbers = (each.removeprefix(f"{key}:") for each in ids)
+        numbers = (document_id.removeprefix(f"{key}:") for document_id in ids)
         return build([int(number) for number in numbers if number.isdecimal()])
 
-    return DocumentSource(key, lambda: build(None), lambda each: next(iter(documents_of([each])), None), documents_of)
+    return DocumentSource(
+        key, lambda: build(None), lambda document_id: next(iter(documents_of([document_id])), None), documents_of
+    )
 
 
 _vocabularies: dict[str, Callable[[], Iterable[Term]]] = {}

@@ -111,11 +111,10 @@ def short_name(title: str, organisation: Name = frozenset()) -> Name:
     if not _is_identifying(short):
         return title_tokens
     remainder = short - organisation
-    return (
-        short
-        if _is_distinctive(remainder if _is_identifying(remainder) else short)
-        else short | title_tokens & MEETING_WORDS
-    )
+    own_name = remainder if _is_identifying(remainder) else short
+    if _is_distinctive(own_name):
+        return short
+    return short | title_tokens & MEETING_WORDS
 
 
 def _get_area() -> tuple[str, frozenset[str]]:

@@ -29,7 +29,9 @@ def translate_query(text: str, language: str) -> str:
     """Return the query's known terms in English, and its postcode or place. Empty if no term is known."""
     terms = _find_terms(text, language)
     words = analysis.plain(text) if terms else []
-    places = [" ".join(words[each.span.first : each.span.end]) for each in geography.places_in(words) if each.certain]
+    places = [
+        " ".join(words[place.span.first : place.span.end]) for place in geography.places_in(words) if place.certain
+    ]
     return ", ".join((*terms, *places[:1]))
 
 

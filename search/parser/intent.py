@@ -24,7 +24,7 @@ def decide_intent(stream: TokenStream, filters: Sequence[Preference]) -> Intent:
     kinds = codes_of(filters, "kind")
     names_a_place = any(kind in PLACE_KINDS for kind in kinds)
     is_bookable = names_a_place or _has_cue("activity", text) or _has_cue("bookable", text)
-    has_conditions = any(each.is_about_attending or each.is_access_need for each in filters)
+    has_conditions = any(parsed_filter.is_about_attending or parsed_filter.is_access_need for parsed_filter in filters)
 
     if _has_cue("rights", text):
         return Intent.ADVICE

@@ -40,6 +40,6 @@ def _find_guide_below_places(result: SearchResult, request: SearchRequest) -> li
         return []
     for at, hit in enumerate(result.hits):
         if not hit.only_fills:
-            is_below_a_place = any(each.kind in PLACE_KINDS for each in result.hits[:at])
+            is_below_a_place = any(earlier_hit.kind in PLACE_KINDS for earlier_hit in result.hits[:at])
             return [hit] if hit.kind == "guide" and is_below_a_place else []
     return []

@@ -22,14 +22,14 @@ def reasons(hit: Hit, asked: SearchParameters) -> tuple[str, ...]:
 
 def unmatched_filters(hit: Hit, asked: SearchParameters) -> tuple[str, ...]:
     """Return the names of the parsed filters that the hit contradicts, except those that have a caveat."""
-    return _name_requirements([each for each in hit.lacks if each not in hit.unknown], hit, asked)
+    return _name_requirements([preference for preference in hit.lacks if preference not in hit.unknown], hit, asked)
 
 
 def list_caveats(hit: Hit, asked: SearchParameters) -> tuple[str, ...]:
     """Return the access caveats, then one for the parsed filters that the listing says nothing about."""
     caveats = access_caveats(hit, asked)
     # The card already shows its type, and a guide has nobody to ask.
-    unknown = _name_requirements([each for each in hit.unknown if each.filter != "kind"], hit, asked)
+    unknown = _name_requirements([preference for preference in hit.unknown if preference.filter != "kind"], hit, asked)
     if unknown and hit.kind not in ADVICE_KINDS:
         return (*caveats, f"Check with the provider: {', '.join(unknown)}")
     return caveats

@@ -150,7 +150,12 @@ def read_parameters(parameters: QueryDict, *, count_only: bool = False) -> Searc
     is_translated = language != ENGLISH and not literal
     correction = None if literal or is_translated else correct_query(truncated)
     translation = translate_query(truncated, language) if is_translated else ""
-    corrected_query = translation if is_translated else correction.text if correction else truncated
+    if is_translated:
+        corrected_query = translation
+    elif correction:
+        corrected_query = correction.text
+    else:
+        corrected_query = truncated
     asks_for_help = parameters.get(HELP_NOW[0]) == HELP_NOW[1]
     assessment = assess(
         add_translated_danger(query, translation), corrected=corrected_query, language=language, in_danger=asks_for_help
@@ -259,8 +264,8 @@ def _build_request(parsed: ParsedQuery, text_query: str, danger: Help | None, *,
         return replace(request, concepts=(any_of(danger.names),), themes=crisis_themes, meant=" ".join(danger.names))
     facets = {preference.filter for preference in parsed.preferences if not (preference.weak or preference.refused)}
     # "Half term" asks for whatever is on then, and not for whatever mentions it.
-    names_a_holiday = any(each.filter == "season" and each.dates for each in parsed.preferences)
-    is_holiday_plan = names_a_holiday and any(each.codes == HAPPENING for each in parsed.preferences)
+    names_a_holiday = any(preference.filter == "season" and preference.dates for preference in parsed.preferences)
+    is_holiday_plan = names_a_holiday and any(preference.codes == HAPPENING for preference in parsed.preferences)
     has_asides = bool(parsed.asides) and not is_holiday_plan
     is_phrase = bool(semantic_text) and (bool(keywords) or not is_holiday_plan)
     return replace(

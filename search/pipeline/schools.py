@@ -11,7 +11,12 @@ def narrow_to_schools(request: SearchRequest) -> SearchRequest:
     if not (types := request.wanted_codes(SCHOOL)):
         return request
     request = replace(request, verbatim=None)
-    needs = (code for each in request.preferences if each.filter == "need" and not each.refused for code in each.codes)
+    needs = (
+        code
+        for preference in request.preferences
+        if preference.filter == "need" and not preference.refused
+        for code in preference.codes
+    )
     if types == (WITH_BASE,) and (codes := tuple(BASE_PREFIX + need for need in needs)):
         request = replace(request, demands=(*request.demands, Preference("focus", codes)))
     return replace(request, hints="", asides=(), meant="", themes=()) if request.near else request

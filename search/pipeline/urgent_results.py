@@ -46,7 +46,11 @@ def make_request_safe(request: SearchRequest, assessment: Assessment) -> SearchR
         if assessment.is_emergency and assessment.dangers:
             # Some activities are filed as services, so "collapsed at football" must not search for football.
             dangerous |= {analysis.stem(word) for word in analysis.plain(text) if word in _activity_names()}
-            wanted = tuple(each for each in request.preferences if each.filter not in {"kind", "topic"} or each.refused)
+            wanted = tuple(
+                preference
+                for preference in request.preferences
+                if preference.filter not in {"kind", "topic"} or preference.refused
+            )
             request = replace(request, preferences=wanted)
     return _remove_terms(request, dangerous, assessment) if dangerous else request
 
@@ -116,7 +120,12 @@ def _asks_for_leisure(request: SearchRequest, assessment: Assessment) -> bool:
     dangers = assessment.dangers
     if {*dangers} - {CrisisTheme.MENTAL_HEALTH}:
         return False  # The activity is part of the story: "missing from holiday club", "my swimming coach hurts me".
-    wanted = (code for each in (*request.preferences, *request.demands) if not each.refused for code in each.codes)
+    wanted = (
+        code
+        for criterion in (*request.preferences, *request.demands)
+        if not criterion.refused
+        for code in criterion.codes
+    )
     words = analysis.plain(request.full_text)
     dangerous = assessment.place_and_method_stems | assessment.phrase_stems
     is_asked_for = [
@@ -136,7 +145,7 @@ def _remove_terms(request: SearchRequest, stems: frozenset[str], assessment: Ass
         return " ".join(word for word in text.split() if stems.isdisjoint(analysis.tokens(word)))
 
     def clean_concepts(concepts: Iterable[Concept]) -> tuple[Concept, ...]:
-        return tuple(each for each in concepts if stems.isdisjoint(each.ways[0].tokens))
+        return tuple(concept for concept in concepts if stems.isdisjoint(concept.ways[0].tokens))
 
     support = _support_request(assessment.support.names)
     concepts = clean_concepts(request.concepts)

@@ -92,7 +92,7 @@ def _document_topics(document: SearchDocument, vector: Vector) -> Vector:
     if document.kind not in GUIDE_KINDS and not document.other_names:
         return whole
     vectors = map(word_vector, (document.title, document.summary, *document.other_names.splitlines()))
-    parts = [topics.probabilities(each) for each in vectors if each is not None]
+    parts = [topics.probabilities(vector) for vector in vectors if vector is not None]
     average = np.mean([whole, *parts], axis=0)
     mixed: Vector = (whole + average) / 2
     return mixed

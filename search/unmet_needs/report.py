@@ -57,10 +57,10 @@ def unmet_needs(*, facet: str, by: str, only: Mapping[str, str]) -> Table:
     Suppression is computed over all the facet's counts, whichever are shown.
     """
     offered = choices()
-    codes, areas, ages, years = (
-        ["", *_names(facet)],
-        *map(list, (offered["area"], offered["age_band"], offered["year"])),
-    )
+    codes = ["", *_names(facet)]
+    areas = list(offered["area"])
+    ages = list(offered["age_band"])
+    years = list(offered["year"])
     counts = np.zeros((len(codes), len(areas), len(ages), len(years), MONTHS), np.int64)
     for row in UnmetNeed.objects.filter(facet__in=("", facet)):
         if (

@@ -157,7 +157,8 @@ class ClusterEngine:
         is_plain = request.sort in ("az", "soonest") or not (queries.is_scored or request.near)
         by_distance = not is_plain and bool(request.near) and (request.sort == "near" or not queries.is_scored)
         is_interleaved = by_distance and request.sort != "near"
-        score_at = None if is_plain else 4 if by_distance else 2
+        score_position = 4 if by_distance else 2
+        score_at = None if is_plain else score_position
         below = MENTION_TIER if queries.base(counted) is queries.full else PARTIAL_TIER
         tiers = (
             [(0, and_(results, queries.whole)), (below, and_(results, not_(queries.whole)))]

@@ -57,7 +57,8 @@ def parse_candidates(response: dict[str, Any], tier: int, *, score_at: int | Non
         fields = hit.get("fields", {})
         [embedding] = fields.get("meaning", [""])
         alike = frozenset(fields.get("alike", ()))
-        [document_id], [fingerprint] = fields["id"], fields["fingerprint"]
+        [document_id] = fields["id"]
+        [fingerprint] = fields["fingerprint"]
         matched = hit.get("matched_queries", ())
         candidates.append(
             Candidate(

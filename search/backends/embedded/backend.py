@@ -269,7 +269,9 @@ class EmbeddedEngine:
 
     def _known_from_searches(self, generation: int) -> storage.WriteCache:
         """Seed the write cache from data that searches have loaded, to avoid a lookup per word."""
-        known, columns, ((lexicon_generation, _), lexicon) = storage.WriteCache(), self._columns, self._lexicon
+        known = storage.WriteCache()
+        columns = self._columns
+        (lexicon_generation, _), lexicon = self._lexicon
         if columns.generation == generation:
             known.tokens = dict(columns.postings.numbers)
         if lexicon_generation == generation:

@@ -129,9 +129,12 @@ class Columns:
             tokens += row_tokens
             meanings[row] = np.frombuffer(embedding, np.int8)
             places = [place for place in json.loads(places_json) if place["at"]]
-            alive[row], decisions[row], closed[row] = not gone, kind == "decision", is_closed
+            alive[row] = not gone
+            decisions[row] = kind == "decision"
+            closed[row] = is_closed
             anywhere[row] = reach != "place" or not places
-            minimum[row], maximum[row] = -np.inf if low is None else low, np.inf if high is None else high
+            minimum[row] = -np.inf if low is None else low
+            maximum[row] = np.inf if high is None else high
             confirmed[row] = date.fromisoformat(confirmed_on).toordinal() if confirmed_on else 0
             if gone:
                 continue

@@ -151,8 +151,8 @@ class Assessment:
             is_understood = self.best >= SOME_WORDS_SIMILARITY
             return request.is_a_story and not (is_understood or request.preferences)
         # A club for all needs and all ages passes every filter of "deaf toddler group".
-        is_for_infant = any(each.ages and each.ages[1] < SCHOOL_AGE for each in request.preferences)
-        wants_group = any("support_group" in each.codes for each in request.preferences)
+        is_for_infant = any(preference.ages and preference.ages[1] < SCHOOL_AGE for preference in request.preferences)
+        wants_group = any("support_group" in preference.codes for preference in request.preferences)
         return is_for_infant and wants_group and bool(request.asides)
 
     def _find_named_by_phrase(self) -> Bits:

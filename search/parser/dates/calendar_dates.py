@@ -215,7 +215,12 @@ def _next(stream: TokenStream, today: date, time_of_day: time) -> DateMatches:
             is_here = first == today
         # "Next" can mean the coming one or the one after, but never the current one.
         nexts = [first + WEEK] if is_here else [first, first + WEEK]
-        starts = [nexts[0] + WEEK] if match["after"] else nexts if match["which"] == "next" else [first]
+        if match["after"]:
+            starts = [nexts[0] + WEEK]
+        elif match["which"] == "next":
+            starts = nexts
+        else:
+            starts = [first]
         more = weekdays.named(what + match["more"])[length.days + 1 :]
         others = [_next_weekday(DAYS.index(day), start) for start in starts for day in more]
         yield span, tuple(sorted([*((max(start, today), start + length) for start in starts), *_single_days(*others)]))
@@ -231,8 +236,11 @@ def _relative(stream: TokenStream, today: date) -> DateMatches:
             weeks = int(match["which"] == "next") if match["which"] else _COUNTS.get(match["weeks"], 2)
             first = _monday(today) + weeks * WEEK
             last = first + WEEK - DAY
+        elif match["today"]:
+            first = last = today
         else:
-            first = last = today + (0 if match["today"] else 2 if match["after"] else 1) * DAY
+            days_ahead = 2 if match["after"] else 1
+            first = last = today + days_ahead * DAY
         span, [(first, last)] = part_of(stream, span, first, last, today)
         yield span, ((max(first, today), last),)
 

@@ -83,7 +83,11 @@ def _code(text: str) -> str:
         amount /= 100
     if amount == 0:
         return "free"
-    return "under_5" if amount <= 5 else "under_10" if amount <= 10 else ""
+    if amount <= 5:
+        return "under_5"
+    if amount <= 10:
+        return "under_10"
+    return ""
 
 
 def price(stream: TokenStream) -> tuple[str, ...]:

@@ -91,7 +91,9 @@ def _count_terms(hit: Hit, request: SearchRequest) -> int:
 
 def find_non_leisure(request: SearchRequest) -> frozenset[str]:
     """Return the IDs to leave out. A subject, as in "sleep activities", may want any of them unless it is an outing."""
-    has_conditions = any(each.is_about_attending or each.is_access_need for each in request.preferences)
+    has_conditions = any(
+        preference.is_about_attending or preference.is_access_need for preference in request.preferences
+    )
     is_an_outing = request.wants_outing or has_conditions
     if not request.wants_leisure or (request.words and not is_an_outing):
         return frozenset()

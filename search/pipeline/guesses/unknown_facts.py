@@ -14,7 +14,7 @@ def mark_unknown_facts(result: SearchResult) -> SearchResult:
     stating = {preference: embedded_engine().find_stating(preference, ids) for preference in unmatched}
     hits = []
     for hit in result.hits:
-        unknown = tuple(each for each in hit.lacks if not _is_stated(hit, each, stating[each]))
+        unknown = tuple(preference for preference in hit.lacks if not _is_stated(hit, preference, stating[preference]))
         hits.append(hit._replace(unknown=unknown))
     return replace(result, hits=tuple(hits))
 

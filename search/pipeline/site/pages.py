@@ -40,7 +40,7 @@ def place_old_news(result: SearchResult) -> SearchResult:
 
 def place_best_file(result: SearchResult, request: SearchRequest) -> SearchResult:
     """Give the best file at least the last reserved place. A long file scores poorly, even if it alone has the phrase."""
-    has_files = any(each.startswith(f"{FILE}:") for each in request.page_ids)
+    has_files = any(page_id.startswith(f"{FILE}:") for page_id in request.page_ids)
     if not has_files or request.sort != "best" or request.filters.get("kind"):
         return result
     candidates = result.hits

@@ -20,7 +20,7 @@ def place_stubs(result: SearchResult, request: SearchRequest) -> SearchResult:
         return result
     for place, hit in enumerate(result.hits, start=1):
         if _is_full_guide(hit):
-            leading = sorted(result.hits[:place], key=lambda each: STUB in each.card)
+            leading = sorted(result.hits[:place], key=lambda leading_hit: STUB in leading_hit.card)
             return replace(result, hits=(*leading, *result.hits[place:]))
     return result
 
