@@ -15,12 +15,15 @@ _HOUSE_NUMBER = re.compile(r"^\d+[a-z]?(?:[-–]\d+[a-z]?)?(?: |$)", re.IGNORECA
 _NEAR = re.compile(r"(?:nr|near)\b[. ]*", re.IGNORECASE)
 _CENTRE = re.compile(r"^(?:city of|central) | (?:town|city) centre$", re.IGNORECASE)
 _NAME = re.compile(r"[^\W\d_](?:[^\W\d_]|[ .'’-]){2,39}")
+
+_STREET_WORD = r"(?:road|rd|street|lane|ln|avenue|ave|close|drive|way|crescent|terrace|square)"
+_STREET_WORD_IF_LAST = r"(?:st|place|court|gardens|parade|walk|row|mews|yard|precinct)"
 # Everything up to the end of a street's name. Street, Chester le Street and Chalfont St Peter are towns.
 _STREET = re.compile(
-    r".*\w(?<! le) (?:(?:road|rd|street|lane|ln|avenue|ave|close|drive|way|crescent|terrace|square)\b\.?"
-    r"|(?:st|place|court|gardens|parade|walk|row|mews|yard|precinct)$)",
+    rf".*\w(?<! le) (?:{_STREET_WORD}\b\.?|{_STREET_WORD_IF_LAST}$)",
     re.IGNORECASE,
 )
+
 # Only a town field is trusted with names such as "The Lee", "Hanworth Park" and "Pool".
 _LANDMARK = re.compile(r"^the |\b(?:church|chapel|park|farm|pool|fields?|lodge|barn|station)$|\w wing$", re.IGNORECASE)
 _VAGUE_WORDS = frozenset({"north", "south", "east", "west", "central", "the", "town", "city", "village", "n", "a"})

@@ -20,32 +20,49 @@ _ALWAYS = re.compile(
     rf"\b(?:{_BUT}|anything but|thats not|that isnt|that is not|which isnt|"
     rf"(?:(?:i|we|he|she|they|really|just) (?:dont|doesnt|do not|does not|didnt)|dont) want(?! to )) {_FILLER}$"
 )
-# Cues that negate only a leisure activity.
-_SOMETIMES = re.compile(
-    rf"\b(?:not|no|without|isnt|hates?|(?:dont|doesnt|do not|does not|didnt|never|cant stand) (?:really )?(?:like|likes|want|enjoy|fancy|into)?|"
-    rf"not (?:really )?(?:interested in|into|keen on|fussed about)|bored of|gone off|given up on|fed up (?:of|with)|sick of) {_FILLER}$"
+
+_DOES_NOT_LIKE = (
+    r"(?:dont|doesnt|do not|does not|didnt|never|cant stand) (?:really )?(?:like|likes|want|enjoy|fancy|into)?"
 )
+_NOT_INTERESTED = r"not (?:really )?(?:interested in|into|keen on|fussed about)"
+_TIRED_OF = r"bored of|gone off|given up on|fed up (?:of|with)|sick of"
+# Cues that negate only a leisure activity.
+_SOMETIMES = re.compile(rf"\b(?:not|no|without|isnt|hates?|{_DOES_NOT_LIKE}|{_NOT_INTERESTED}|{_TIRED_OF}) {_FILLER}$")
+
+
+_WILL_NOT = (
+    r"(?:not|no|hates?|rather not|cant|cannot|wont|(?:dont|doesnt|do not|does not) (?:really )?(?:like|want|do)?)"
+)
+_TALKING = r"(?:talk|talking|speak|speaking|chat|meet|meeting|people)"
+_VIA = r"(?:(?:on|by|over|via) )?"
+_MEDIUM = r"(?:phone|telephone|zoom|online|internet|video|teams|computer)"
 # Cues that negate a delivery method, including verbs such as "talk on the phone".
 _NEGATED_DELIVERY = re.compile(
-    rf"\b(?:not|no|hates?|rather not|cant|cannot|wont|(?:dont|doesnt|do not|does not) (?:really )?(?:like|want|do)?) "
-    rf"{_FILLER}(?:(?:talk|talking|speak|speaking|chat|meet|meeting|people) )?"
-    r"(?:(?:(?:on|by|over|via) )?(?:the |a )?(?:phone|telephone|zoom|online|internet|video|teams|computer) (?:or|nor|and) )?(?:(?:on|by|over|via) )?$"
+    rf"\b{_WILL_NOT} {_FILLER}(?:{_TALKING} )?(?:{_VIA}(?:the |a )?{_MEDIUM} (?:or|nor|and) )?{_VIA}$"
 )
+
 # Not negations: "never goes out except for hospital", "nothing except swimming".
 _ONLY_THAT = re.compile(
     rf"\b(?:not|no|never|nothing|nobody|nowhere|none|hasnt|havent|hadnt|doesnt|dont|didnt|wont|cant|refuses)(?: \S+){{0,8}} "
     rf"(?:{_BUT}) {_FILLER}$"
 )
+
+_LINKING_WORD = r"(?:is|are|was|just|really|but|and|he|she|they)"
+_IS_BAD = r"(?<=is )bad|(?<=are )bad"
+_IS_OUT = r"(?:(?<=is )|(?<=are ))out(?! (?:of|in|on|at|with|all)\b)"
+_DOES_NOT_SUIT = r"(?:dont|doesnt|wont|do not|does not) (?:work|suit)(?: for)?(?: us| me)?"
+_DISLIKED_IT = r"(?:didnt like|didnt enjoy|hated) it"
 # Cues that follow the negated term.
 _NO_GOOD = re.compile(
-    r"(?: (?:is|are|was|just|really|but|and|he|she|they))* (?:no good|no use|(?<=is )bad|(?<=are )bad|(?:(?<=is )|(?<=are ))out(?! (?:of|in|on|at|with|all)\b)|"
-    r"(?:dont|doesnt|wont|do not|does not) (?:work|suit)(?: for)?(?: us| me)?|(?:didnt like|didnt enjoy|hated) it)\b(?! at\b)"
+    rf"(?: {_LINKING_WORD})* (?:no good|no use|{_IS_BAD}|{_IS_OUT}|{_DOES_NOT_SUIT}|{_DISLIKED_IT})\b(?! at\b)"
 )
+
+
+_DOES_NOT_NEED = r"(?:dont|doesnt|do not|does not|no longer) (?:have to be|needs? to be|needs?|uses?)"
+_NOT_ONLY = r"not (?:just|only|necessarily)"
 # Cues that make a term optional: neither preferred nor negated.
-_NEED_NOT = re.compile(
-    r"\b(?:(?:dont|doesnt|do not|does not|no longer) (?:have to be|needs? to be|needs?|uses?)|neednt be|no need for|"
-    r"not (?:just|only|necessarily)) (?:(?:a|an|the|on|in|at|for) )*$"
-)
+_NEED_NOT = re.compile(rf"\b(?:{_DOES_NOT_NEED}|neednt be|no need for|{_NOT_ONLY}) (?:(?:a|an|the|on|in|at|for) )*$")
+
 _NOT_NEEDED = re.compile(r"(?: is)?(?P<not> not| isnt)? (?:needed|required|necessary|essential)\b")
 _JOINED = re.compile(r"(?:or|nor|and) (?:a |an |any |the |no |not )?$")
 

@@ -149,13 +149,9 @@ def read_parameters(parameters: QueryDict, *, count_only: bool = False) -> Searc
         problems.append(Problem("q", f"We found no words in “{query[:40]}”, so this is everything."))
     is_translated = language != ENGLISH and not literal
     correction = None if literal or is_translated else correct_query(truncated)
+    respelled_query = correction.text if correction else truncated
     translation = translate_query(truncated, language) if is_translated else ""
-    if is_translated:
-        corrected_query = translation
-    elif correction:
-        corrected_query = correction.text
-    else:
-        corrected_query = truncated
+    corrected_query = translation if is_translated else respelled_query
     asks_for_help = parameters.get(HELP_NOW[0]) == HELP_NOW[1]
     assessment = assess(
         add_translated_danger(query, translation), corrected=corrected_query, language=language, in_danger=asks_for_help

@@ -12,17 +12,24 @@ from search.lib.language_codes import ENGLISH
 
 HELPLINE_SLUG = "childline"
 BULLYING_GUIDE_NAMES = ("bullying",)
+
+_HAS_NO_FRIENDS = r"no (?:friends|mates)|(?:have|got) any (?:friends|mates)"
+_LEFT_OUT = r"(?:feels?|feeling) left out"
+_NOBODY_PLAYS = r"(?:nobody|no one|noone) (?:likes|plays with|to play with|will play with|wants to play with)"
+
+_BULLIED = r"(?:cyber)?bull(?:y|ys|ies|ied|yed|ying)"
+_NAME_CALLING = r"name calling|call(?:s|ed|ing)? (?:me |him |her )?names"
 # Patterns for normalised text, by the names of the guide that answers them.
 PATTERNS = {
     BULLYING_GUIDE_NAMES: re.compile(
-        r"\b(?:(?:cyber)?bull(?:y|ys|ies|ied|yed|ying)|pick(?:s|ed|ing)? on|name calling"
-        r"|call(?:s|ed|ing)? (?:me |him |her )?names|(?:makes?|making) fun of)\b"
+        rf"\b(?:{_BULLIED}|pick(?:s|ed|ing)? on|{_NAME_CALLING}|(?:makes?|making) fun of)\b"
     ),
     ("loneliness", "lonely", "making friends"): re.compile(
-        r"\b(?:lonely|loneliness|no (?:friends|mates)|(?:have|got) any (?:friends|mates)|(?:feels?|feeling) left out"
-        r"|(?:nobody|no one|noone) (?:likes|plays with|to play with|will play with|wants to play with))\b"
+        rf"\b(?:lonely|loneliness|{_HAS_NO_FRIENDS}|{_LEFT_OUT}|{_NOBODY_PLAYS})\b"
     ),
 }
+
+
 # Childline and a guide about children do not help a lonely parent.
 LONELY_PARENT = re.compile(r"\blonely (?:\w+ ){0,2}(?:mum|dad|mother|father|parent|carer)s?\b")
 

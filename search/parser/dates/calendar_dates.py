@@ -43,10 +43,13 @@ NUMERIC_DATE = re.compile(
     rf"\b(?:(?P<week>(?:the )?week (?:of|beginning|commencing|starting)|w c|wc)|(?P<between>between)|on|from)? ?\b(?P<dates>{_TWO}|{_DATE})"
 )
 _JOINED = re.compile(rf" ({UNTIL}|and|or) ")
+
+_ORDINAL_DAY = r"(?P<day>[12]?\d|3[01])(?:st|nd|rd|th)"
+_OTHER_COUNTED_THING = rf"(?:floor|birthday|time|attempt|try|go|day|week|visit|centile|percentile|of|{ONE})"
 _DAY_OF_MONTH = re.compile(
-    rf"\b(?:(?:on )?(?P<weekday>{ONE}) (?:the )?|on the )(?P<day>[12]?\d|3[01])(?:st|nd|rd|th)\b"
-    rf"(?! (?:floor|birthday|time|attempt|try|go|day|week|visit|centile|percentile|of|{ONE})\b)"
+    rf"\b(?:(?:on )?(?P<weekday>{ONE}) (?:the )?|on the ){_ORDINAL_DAY}\b(?! {_OTHER_COUNTED_THING}\b)"
 )
+
 _NAMED = re.compile(
     rf"\b(?:on )?(?:the )?(?P<name>{'|'.join(sorted(NAMED_DAYS, key=len, reverse=True))})(?: monday)?\b"
 )
@@ -58,20 +61,37 @@ _MONTHLY = re.compile(
     rf"\b(?:(?:on|every|the) )*(?P<nth>{_NTH}) (?P<day>{ONE}) (?:of|in) (?:(?:the|each|every) )?month\b"
 )
 _WEEK_ON = re.compile(rf"\ba week (?:on|this) (?P<day>{ONE})\b")
+
+_THIS_OR_NEXT = rf"(?P<which>this coming|this|next|coming) (?P<what>{ONE}|week ?end)\b(?! off\b)"
+_AFTER_NEXT = rf"(?P<after>{ONE}|week ?end) after next\b"
 _NEXT = re.compile(
-    rf"\b(?:(?:at|on|over|for|during) )?(?:the )?(?:(?P<which>this coming|this|next|coming) (?P<what>{ONE}|week ?end)\b(?! off\b)"
-    rf"|(?P<after>{ONE}|week ?end) after next\b)(?P<more>{weekdays.MORE})"
+    rf"\b(?:(?:at|on|over|for|during) )?(?:the )?(?:{_THIS_OR_NEXT}|{_AFTER_NEXT})(?P<more>{weekdays.MORE})"
 )
+
+
+_TOMORROW = r"(?P<after>(?:the )?day after )?(?:tomorrow|tomoz|tmrw)"
+_THIS_OR_NEXT_PERIOD = r"(?P<which>this|next) (?P<unit>week(?! ?end)|month)"
+_WEEK_AFTER_NEXT = r"(?:the )?week after next"
+_IN_SOME_WEEKS = rf"(?<=on )in (?:a fortnight|(?P<weeks>{'|'.join(_COUNTS)}) weeks?)(?: time)?"
 _RELATIVE = re.compile(
-    r"\b(?:(?P<today>today)|(?P<after>(?:the )?day after )?(?:tomorrow|tomoz|tmrw)|(?P<which>this|next) (?P<unit>week(?! ?end)|month)"
-    rf"|(?:the )?week after next|(?<=on )in (?:a fortnight|(?P<weeks>{'|'.join(_COUNTS)}) weeks?)(?: time)?)\b"
+    rf"\b(?:(?P<today>today)|{_TOMORROW}|{_THIS_OR_NEXT_PERIOD}|{_WEEK_AFTER_NEXT}|{_IN_SOME_WEEKS})\b"
 )
+
+
+_NOT_AFTER_HALF_TERM = r"(?<!half term )(?<!halfterm )"
+_PART_OF_MONTH = r"(?<=start )of|(?<=beginning )of|(?<=middle )of|(?<=end )of|(?<=week )of|(?<=day )of"
+_BEFORE_MONTH = rf"(?:(?:in|during|throughout|early|mid|late|{_PART_OF_MONTH})|(?:for|this|next)(?! ma(?:y|rch)\b))"
+_NO_HOLIDAY_FOLLOWS = r"(?! (?:half ?term|hol|break|bank))"
+_NOT_AFTER_TIME_WORD = r"(?<!in )(?<!last )(?<!since )(?<!till )(?<!until )"
+_UNAMBIGUOUS_MONTH = r"january|february|july|august|september|october|november|december"
+_MONTH_WITH_LEAD = (
+    rf"{_NOT_AFTER_HALF_TERM}\b{_BEFORE_MONTH} (?P<month>{_MONTH})(?: (?:and|or) (?P<other>{_MONTH}))?"
+    rf"{_NO_HOLIDAY_FOLLOWS}"
+)
+_MONTH_ALONE = rf"{_NOT_AFTER_HALF_TERM}{_NOT_AFTER_TIME_WORD}\b(?P<alone>{_UNAMBIGUOUS_MONTH})$"
 # "March" and "may" are also ordinary words, and "april" and "june" are names.
-_IN_A_MONTH = re.compile(
-    rf"(?<!half term )(?<!halfterm )\b(?:(?:in|during|throughout|early|mid|late|(?<=start )of|(?<=beginning )of|(?<=middle )of|(?<=end )of|(?<=week )of|(?<=day )of)"
-    rf"|(?:for|this|next)(?! ma(?:y|rch)\b)) (?P<month>{_MONTH})(?: (?:and|or) (?P<other>{_MONTH}))?(?! (?:half ?term|hol|break|bank))"
-    r"|(?<!half term )(?<!halfterm )(?<!in )(?<!last )(?<!since )(?<!till )(?<!until )\b(?P<alone>january|february|july|august|september|october|november|december)$"
-)
+_IN_A_MONTH = re.compile(rf"{_MONTH_WITH_LEAD}|{_MONTH_ALONE}")
+
 # The words before a month or holiday that select part of it.
 _PART_OF = re.compile(
     rf"\b(?:(?:in|at|on|for|during) )?(?:the )?(?:(?P<nth>{_NTH}) (?:(?P<weeks>two|2) weeks|(?P<what>{ONE}|week ?end|week))"

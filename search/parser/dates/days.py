@@ -23,10 +23,16 @@ _MONTH_NAMED = "|".join(MONTHS)
 _PART = r"(?:mornings?|afternoons?|evenings?|nights?|am|pm|lunch ?times?|tea ?times?|after school|daytime)"
 # Being busy on a day rules it out.
 _BUSY = r"(?:(?:busy|(?:at|with|goes to) (?:his|her|their) (?:dad|mum|nan|grandma)s?) (?:on |at |every )?)"
-_NOT = (
-    r"(?:not (?:on |at |in |a |the |during )*|no |except (?:for |on )?|but not (?:on |at |in )?|apart from |other than |excluding |never (?:on )?|"
-    rf"(?:cant|cannot|can not|wont|couldnt) (?:do|make|manage|come|go|get there|make it)(?: on| in| at)? (?:the )?|(?:any ?(?:day|time)|every ?day) (?:but|bar) |{_BUSY}|neither |isnt on (?:a )?|avoid )"
+
+_CANNOT_MAKE = (
+    r"(?:cant|cannot|can not|wont|couldnt) (?:do|make|manage|come|go|get there|make it)(?: on| in| at)? (?:the )?"
 )
+_ANY_DAY_BUT = r"(?:any ?(?:day|time)|every ?day) (?:but|bar) "
+_NOT = (
+    r"(?:not (?:on |at |in |a |the |during )*|no |except (?:for |on )?|but not (?:on |at |in )?|apart from |other than "
+    rf"|excluding |never (?:on )?|{_CANNOT_MAKE}|{_ANY_DAY_BUT}|{_BUSY}|neither |isnt on (?:a )?|avoid )"
+)
+
 _LEAD = r"(?:(?:on|every|each|any|for|at) )?(?:(?:other|second|third|fourth|first|last|alternate|fortnightly(?: on)?|monthly(?: on)?|weekly(?: on)?|2nd|3rd|1st|4th) )?(?:a )?"
 _NEGATED_DAYS = re.compile(
     rf"\b{_NOT}(?P<days>{weekdays.ONE_OR_MORE}\b(?: (?:(?:and|or|nor|{weekdays.UNTIL}) )?{weekdays.ONE_OR_MORE}\b)*)"
@@ -37,23 +43,46 @@ _STARTS_SCHOOL = (
     r"(?:start|begin|go|mov|join)(?:s|es|e|ing|ning)?(?: \w+){0,3} "
     r"(?:school|reception|nursery|preschool|primary|secondary|juniors|infants|college|sixth form|uni|university|year \w+)"
 )
+
+_PAST_VERB = r"(?:had|(?<!you )got|came|went|was|were|said|told|sent|rang|happened|started|died|fell|took|broke)"
+_WORD_OF_STORY = r"(?: (?!there|theres|club|group|any|every|each|for|looking|hoping|wondering|thinking|wanting)\w+)"
+_UNTIL = r"(?<!day )(?<!mon )(?<!tues )(?<!wed )(?:till|til|until)"
+_PAST_DAY = (
+    rf"\b(?:{_PAST_VERB}{_WORD_OF_STORY}{{0,4}}(?: on)?|last|since|{_UNTIL}) "
+    rf"(?P<day>{weekdays.SURE}|this (?:morning|afternoon|evening))\b(?<!s)(?! (?:of|in|and|or|{_PART})\b)"
+)
+_PAST_SEASON = (
+    r"\b(?:happened|started|died|left|since)(?: \w+){0,2} "
+    r"(?P<season>(?:in |over |at )?(?:the )?(?:summer|christmas|easter))\b(?! \w*(?:hol|club|camp|scheme|break))"
+)
+_PAST_MONTH = (
+    r"\b(?:finished|left|started|ended|stopped|born|diagnosed|moved|died|happened)(?: \w+){0,2} "
+    rf"(?P<month>in (?:{_MONTH_NAMED}))\b"
+)
+# Deadlines and school start dates are not filters.
+_DEADLINE = (
+    r"\b(?:before|by) (?P<latest>(?:the )?(?:(?:end of|start of|next|this) )?"
+    rf"(?:{_MONTH_NAMED}|half ?term|christmas|xmas|easter|summer|(?:summer |easter |christmas )?holidays?))\b"
+)
+_FIRST_DAY_OF_SCHOOL = (
+    rf"\b(?:{_STARTS_SCHOOL}) (?P<first_day>(?:in |this |next |from |after )?(?:the )?"
+    rf"(?:{_MONTH_NAMED}|easter|christmas|summer))\b"
+)
+_DAY_OF_THEIR_EVENT = (
+    r"\b(?:diagnosed|excluded|suspended|told|letter|review|tribunal|appointment|sent home)(?: is)? "
+    r"(?P<their_day>(?<=is )on \w+day|today|tomorrow|(?:this|next) (?:week|month))\b"
+)
+_GREETING = r"^(?P<greeting>good (?:morning|afternoon|evening))\b(?! (?:club|class|group|activit|session))"
+_INTAKE = rf"\b(?P<intake>{_MONTH_NAMED}) (?:spaces?|places?|start|intake|admissions?)\b"
+# "This morning" followed by more text is narrative, unless the text gives a place or a person.
+_EARLIER_TODAY = rf"\b(?P<earlier>this morning) (?!{CONSUMED}|(?:near|in|around|for)\b)"
 # Past events and end dates are not filters: "had his first seizure saturday", "died in the summer", "banned till
 # monday".
 _HAPPENED = re.compile(
-    r"\b(?:(?:had|(?<!you )got|came|went|was|were|said|told|sent|rang|happened|started|died|fell|took|broke)"
-    r"(?: (?!there|theres|club|group|any|every|each|for|looking|hoping|wondering|thinking|wanting)\w+){0,4}(?: on)?|last|since|(?<!day )(?<!mon )(?<!tues )(?<!wed )(?:till|til|until))"
-    rf" (?P<day>{weekdays.SURE}|this (?:morning|afternoon|evening))\b(?<!s)(?! (?:of|in|and|or|{_PART})\b)"
-    r"|\b(?:happened|started|died|left|since)(?: \w+){0,2} (?P<season>(?:in |over |at )?(?:the )?(?:summer|christmas|easter))\b(?! \w*(?:hol|club|camp|scheme|break))"
-    rf"|\b(?:finished|left|started|ended|stopped|born|diagnosed|moved|died|happened)(?: \w+){{0,2}} (?P<month>in (?:{_MONTH_NAMED}))\b"
-    # Nor are deadlines or school start dates.
-    rf"|\b(?:before|by) (?P<latest>(?:the )?(?:(?:end of|start of|next|this) )?(?:{_MONTH_NAMED}|half ?term|christmas|xmas|easter|summer|(?:summer |easter |christmas )?holidays?))\b"
-    rf"|\b(?:{_STARTS_SCHOOL}) (?P<first_day>(?:in |this |next |from |after )?(?:the )?(?:{_MONTH_NAMED}|easter|christmas|summer))\b"
-    r"|\b(?:diagnosed|excluded|suspended|told|letter|review|tribunal|appointment|sent home)(?: is)? (?P<their_day>(?<=is )on \w+day|today|tomorrow|(?:this|next) (?:week|month))\b"
-    r"|^(?P<greeting>good (?:morning|afternoon|evening))\b(?! (?:club|class|group|activit|session))"
-    rf"|\b(?P<intake>{_MONTH_NAMED}) (?:spaces?|places?|start|intake|admissions?)\b"
-    # "This morning" followed by more text is narrative, unless the text gives a place or a person.
-    rf"|\b(?P<earlier>this morning) (?!{CONSUMED}|(?:near|in|around|for)\b)"
+    rf"{_PAST_DAY}|{_PAST_SEASON}|{_PAST_MONTH}|{_DEADLINE}|{_FIRST_DAY_OF_SCHOOL}|{_DAY_OF_THEIR_EVENT}|{_GREETING}"
+    rf"|{_INTAKE}|{_EARLIER_TODAY}"
 )
+
 # Working days are a filter only when the query asks for childcare.
 _WORKING = re.compile(
     rf"\b(?:i|we)(?: both)? work (?P<days>(?:on |at |every )?{weekdays.ONE_OR_MORE}\b{weekdays.MORE})"
@@ -61,46 +90,79 @@ _WORKING = re.compile(
 _CARE = re.compile(
     r"\b(?:look(?:s|ing)? after|(?:child|day)?care|(?:child)?mind(?:er)?|(?:baby)?sit(?:ter|ting)?|nursery|respite|playscheme)\b"
 )
-# Not days: "he sat", "sat down", "the sun", "wed like" and "SATs exam".
-_DAYS = re.compile(
-    rf"{_PLAIN.pattern}|\b(?:(?:on|every|each) (?:a )?{weekdays.ALSO_A_WORD}|sats|suns)\b{weekdays.MORE}(?! (?:exams?|tests?|papers?|revision)\b)"
-    rf"|\b{weekdays.ALSO_A_WORD}\b{weekdays.MORE}(?= {_PART}\b)"
-    r"|(?<!\bthe )(?<!he )(?<!\bi )(?<!they )(?<!just )(?<!been )(?<!who )(?<!is )(?<!newly )"
-    rf"\b(?:sat|sun|wed)\b{weekdays.MORE}"
-    r"(?! (?:in|on|down|still|up|there|at|next|by|with|through|exams?|tests?|papers?|revision|cream|hat|hats|safe|safety|"
-    r"burn|screen|lotion|light|allergy|exposure|sensitive)\b)"
+
+_NOT_AFTER_SUBJECT = r"(?<!\bthe )(?<!he )(?<!\bi )(?<!they )(?<!just )(?<!been )(?<!who )(?<!is )(?<!newly )"
+_NOT_SAT_OR_SUN_PHRASE = (
+    r"(?! (?:in|on|down|still|up|there|at|next|by|with|through|exams?|tests?|papers?|revision|cream|hat|hats|safe"
+    r"|safety|burn|screen|lotion|light|allergy|exposure|sensitive)\b)"
+)
+_NOT_WE_WOULD = (
     r"(?!(?<=wed) (?:be|been|like|love|have|had|need|want|prefer|rather|all|both|just|really|never|get|go|pay)\b)"
 )
-_WEEKENDS = re.compile(
-    r"\b(?:(?:at|on|over|for|during) )?(?:the )?(?:every |any )?(?:(?P<end>week ?ends?)|week ?days?)\b(?! off\b)"
-    r"|\bduring the week\b(?! end)|\bschool nights?\b|\bmid ?week\b"
+_CLEARLY_A_DAY = (
+    rf"\b(?:(?:on|every|each) (?:a )?{weekdays.ALSO_A_WORD}|sats|suns)\b{weekdays.MORE}"
+    r"(?! (?:exams?|tests?|papers?|revision)\b)"
 )
+_DAY_WITH_PART = rf"\b{weekdays.ALSO_A_WORD}\b{weekdays.MORE}(?= {_PART}\b)"
+_SHORT_DAY = rf"{_NOT_AFTER_SUBJECT}\b(?:sat|sun|wed)\b{weekdays.MORE}{_NOT_SAT_OR_SUN_PHRASE}{_NOT_WE_WOULD}"
+# Not days: "he sat", "sat down", "the sun", "wed like" and "SATs exam".
+_DAYS = re.compile(rf"{_PLAIN.pattern}|{_CLEARLY_A_DAY}|{_DAY_WITH_PART}|{_SHORT_DAY}")
+
+
+_WEEKEND_OR_WEEKDAY = (
+    r"\b(?:(?:at|on|over|for|during) )?(?:the )?(?:every |any )?(?:(?P<end>week ?ends?)|week ?days?)\b(?! off\b)"
+)
+_MIDWEEK = r"\bduring the week\b(?! end)|\bschool nights?\b|\bmid ?week\b"
+_WEEKENDS = re.compile(rf"{_WEEKEND_OR_WEEKDAY}|{_MIDWEEK}")
+
 _PLAIN_WEEKENDS = re.compile(r"\bweek ?ends\b")
 _PART_OF_TODAY = re.compile(r"\b(?:tonight|this (?P<part>morning|afternoon|evening))\b")
 _NOW = re.compile(
     r"\bopen (?:right )?now\b|(?:(?<=whats on )|(?<=is on )|(?<=ring )|(?<=call )|(?<=phone )|(?<=talk to ))(?:right )?now\b"
 )
+
+_NTH_DAY_OF_MONTH = (
+    rf"(?:first|second|third|fourth|last|1st|2nd|3rd|4th) {weekdays.ONE}\b(?= (?:of|in) (?:the|each|every) month)"
+)
+_EVERY_NTH_DAY = rf"every (?:first|second|third|fourth|last|2nd) {weekdays.ONE}"
+
+_EVERY_OTHER = rf"(?:every (?:other|second|2nd)|alternate) (?:week|{weekdays.ONE_OR_MORE})"
 # "Every second Tuesday" can mean fortnightly, or the second Tuesday of each month.
 _FREQUENCIES = {
-    "fortnightly": re.compile(rf"\b(?:fortnightly|every (?:two|2) weeks|(?:every (?:other|second|2nd)|alternate) (?:week|{weekdays.ONE_OR_MORE}))\b"),
-    "monthly": re.compile(rf"\b(?:monthly|once a month|(?:first|second|third|fourth|last|1st|2nd|3rd|4th) {weekdays.ONE}\b(?= (?:of|in) (?:the|each|every) month)|every (?:first|second|third|fourth|last|2nd) {weekdays.ONE})\b"),
-}  # fmt: skip
+    "fortnightly": re.compile(rf"\b(?:fortnightly|every (?:two|2) weeks|{_EVERY_OTHER})\b"),
+    "monthly": re.compile(rf"\b(?:monthly|once a month|{_NTH_DAY_OF_MONTH}|{_EVERY_NTH_DAY})\b"),
+}
+
+
 _NOT_HOLIDAYS = re.compile(
     r"\b(?:(?:not|only not) (?:in |during )?(?:the )?(?:school )?holidays?|term ?times?(?: only)?|in term|during term(?: time)?|school term)\b"
 )
 _NOT_TERM = re.compile(r"\bnot (?:in |during )?(?:the )?(?:school )?term(?: ?times?)?\b(?! only\b)")
 _SEASON = r"(?:easter|christmas|xmas|summer|whitsun|whit|spring|autumn|october|oct|february|feb|may|june|winter)"
-# A family holiday is a search term, not a time.
-_HOLIDAY = re.compile(
-    r"\b(?<!family )(?<!accessible )(?<!disabled )(?<!caravan )(?<!our )(?!(?<=on )(?<!whats on )(?:hol|vac))(?:(?:in|over|during|for|this|next|the|at) )*"
-    rf"(?:(?P<name>{_SEASON}) )?(?P<what>half ?terms?|(?:school )?(?:holidays|hols|vacations?)|(?:six|6) weeks? holidays?)\b"
-    r"(?:(?:(?<=term)|(?<=terms)) (?:in )?(?P<after>october|oct|february|feb|may|june)\b)?"
-    rf"|\b(?:(?:in|over|during|for|this|next|the) )*(?P<named>{_SEASON}) (?:school )?(?:holiday|break|hols?)\b"
-    r"|\b(?:(?:in|over|during|this|for) )?(?:the )?(?P<alone>easter|whitsun|xmas|christmas)\b"
-    r"|\b(?P<summer>this summer|over (?:the )?summer|in (?:the )?summer|summer (?=club|camp|scheme|playscheme|activit|school))"
-    r"|\b(?P<club>(?:school )?holiday (?=club|camp|scheme|playscheme|play scheme|activit|childcare|care|provision|course|session|fun))"
-    r"|\b(?P<schemes>playschemes?|play schemes?|haf(?: club)?)\b"
+
+_NOT_A_TRIP = r"(?<!family )(?<!accessible )(?<!disabled )(?<!caravan )(?<!our )(?!(?<=on )(?<!whats on )(?:hol|vac))"
+_SCHOOL_BREAK = r"(?P<what>half ?terms?|(?:school )?(?:holidays|hols|vacations?)|(?:six|6) weeks? holidays?)"
+_HALF_TERM_MONTH = r"(?:(?:(?<=term)|(?<=terms)) (?:in )?(?P<after>october|oct|february|feb|may|june)\b)"
+_SCHOOL_HOLIDAY = (
+    rf"\b{_NOT_A_TRIP}(?:(?:in|over|during|for|this|next|the|at) )*(?:(?P<name>{_SEASON}) )?{_SCHOOL_BREAK}\b"
+    rf"{_HALF_TERM_MONTH}?"
 )
+_SEASON_HOLIDAY = (
+    rf"\b(?:(?:in|over|during|for|this|next|the) )*(?P<named>{_SEASON}) (?:school )?(?:holiday|break|hols?)\b"
+)
+_FESTIVAL = r"\b(?:(?:in|over|during|this|for) )?(?:the )?(?P<alone>easter|whitsun|xmas|christmas)\b"
+_SUMMER = (
+    r"\b(?P<summer>this summer|over (?:the )?summer|in (?:the )?summer"
+    r"|summer (?=club|camp|scheme|playscheme|activit|school))"
+)
+_HOLIDAY_CLUB = (
+    r"\b(?P<club>(?:school )?holiday (?=club|camp|scheme|playscheme|play scheme|activit|childcare|care|provision|course"
+    r"|session|fun))"
+)
+_PLAYSCHEME = r"\b(?P<schemes>playschemes?|play schemes?|haf(?: club)?)\b"
+# A family holiday is a search term, not a time.
+_HOLIDAY = re.compile(rf"{_SCHOOL_HOLIDAY}|{_SEASON_HOLIDAY}|{_FESTIVAL}|{_SUMMER}|{_HOLIDAY_CLUB}|{_PLAYSCHEME}")
+
 _HOLIDAY_NAMES = {
     "xmas": "christmas", "winter": "christmas", "whitsun": "may half term", "whit": "may half term", "spring": "easter",
     "six": "summer", "6": "summer",

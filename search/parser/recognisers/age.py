@@ -50,18 +50,31 @@ _NOT_BEFORE = (
 _RANGE = re.compile(
     rf"\b(?:(?:aged?|ages|between) (?P<low>{_N}) (?:to|and|or) (?P<high>{_N})|(?P<from>{_N}) to (?P<until>{_N})(?:{_UNIT}|s)?)\b{_NOT_AFTER}"
 )
-_EXPLICIT = re.compile(
-    rf"\b(?:(?:aged?|ages) (?P<aged>{_N})(?: (?:and|or|to) (?P<aged_too>{_N}))?"
-    rf"|(?P<person>{_PERSON}{_IS}) (?P<old>{_N})(?: (?:and|or) (?P<old_too>{_N}))?{_UNIT}?{_NOT_AFTER}"
-    rf"|(?:(?P<also>{_N}) (?:and|or) (?:a )?)?(?P<years>{_N}){_UNIT_OLD}(?! (?:ago|wait|waiting|list|\d))(?<!\byear)(?<!\byears)"
-    rf"|(?:(?P<also_olds>{_N}) (?:and|or) (?:a )?)?(?P<olds>{_N}) year olds?"
-    rf"|(?P<digits>\d{{1,2}}) (?=(?:boy|girl|son|daughter|lad)\b))(?: in (?:{'|'.join(MONTHS)}))?\b"
+
+_AGED_N = rf"(?:aged?|ages) (?P<aged>{_N})(?: (?:and|or|to) (?P<aged_too>{_N}))?"
+_PERSON_IS_N = rf"(?P<person>{_PERSON}{_IS}) (?P<old>{_N})(?: (?:and|or) (?P<old_too>{_N}))?{_UNIT}?{_NOT_AFTER}"
+_N_YEARS = (
+    rf"(?:(?P<also>{_N}) (?:and|or) (?:a )?)?(?P<years>{_N}){_UNIT_OLD}(?! (?:ago|wait|waiting|list|\d))(?<!\byear)"
+    r"(?<!\byears)"
 )
+_N_YEAR_OLDS = rf"(?:(?P<also_olds>{_N}) (?:and|or) (?:a )?)?(?P<olds>{_N}) year olds?"
+_N_THEN_CHILD = r"(?P<digits>\d{1,2}) (?=(?:boy|girl|son|daughter|lad)\b)"
+_EXPLICIT = re.compile(
+    rf"\b(?:{_AGED_N}|{_PERSON_IS_N}|{_N_YEARS}|{_N_YEAR_OLDS}|{_N_THEN_CHILD})(?: in (?:{'|'.join(MONTHS)}))?\b"
+)
+
+
+_TALKING = r"talk(?:s|ing)?|speak(?:s|ing)?|words|speech"
+_MOVING = r"walk(?:s|ing)?|crawl(?:s|ing)?|sit(?:s|ting)? up"
+_TOILETING = r"wet(?:s|ting)? (?:the bed|himself|herself)|trained|nappy|nappies|pads|pull ups"
+_LITERACY = r"read(?:s|ing)?|writ(?:e|es|ing)"
+_NOT_A_TIME = r"(?! ?(?:am|pm|o ?clock)\b)"
 # Milestones: "not talking at 2", "still in nappies at 7". Otherwise "at 2" is a time.
 _STILL = re.compile(
-    r"\b(?:still|not|isnt|cant|doesnt|wont|no) (?:[a-z]+ ){0,3}?(?:talk(?:s|ing)?|speak(?:s|ing)?|words|speech|walk(?:s|ing)?|crawl(?:s|ing)?|"
-    r"sit(?:s|ting)? up|wet(?:s|ting)? (?:the bed|himself|herself)|trained|nappy|nappies|pads|pull ups|read(?:s|ing)?|writ(?:e|es|ing)) at (?P<age>\d{1,2})(?! ?(?:am|pm|o ?clock)\b)\b"
+    r"\b(?:still|not|isnt|cant|doesnt|wont|no) (?:[a-z]+ ){0,3}?"
+    rf"(?:{_TALKING}|{_MOVING}|{_TOILETING}|{_LITERACY}) at (?P<age>\d{{1,2}}){_NOT_A_TIME}\b"
 )
+
 _TURNING = re.compile(
     rf"\b(?:turning|turns|about to (?:be|turn)|nearly|almost|coming up to|going to be|soon to be|will (?:soon )?be|is soon|approaching) (?P<age>{_N})\b{_NOT_AFTER}"
 )
@@ -89,20 +102,31 @@ _STAGE = re.compile(r"\b(?:key stage|ks) ?(?P<stage>[1-5])\b")
 _BARE = re.compile(
     rf"{_NOT_BEFORE}(?<!£)(?<!\d\.)\b(?P<one>\d{{1,2}})(?: (?:and|or) (?P<two>\d{{1,2}}))?\b(?:{_NOT_AFTER}|(?= days? out\b))(?! ?(?:st|nd|rd|th)\b)"
 )
+
+_ABILITY_OF = (
+    r"(?:understanding|mind|mental age|reading age|developmental age|brain|level|abilit(?:y|ies)|behaviour|maturity"
+    r"|speech|size) of"
+)
+_ACTS_LIKE = r"(?:more|reads?|acts?|behaves?|talks?|speaks?|thinks?|looks?|is|just|but|hes|shes) like"
+_AS_BIG_AS = r"as (?:big|tall|strong) as"
 # Comparisons are not the child's age: "the understanding of a 5 year old", "more like 8".
-_COMPARED = re.compile(
-    rf"\b(?:(?:understanding|mind|mental age|reading age|developmental age|brain|level|abilit(?:y|ies)|behaviour|maturity|speech|size) of|"
-    rf"(?:more|reads?|acts?|behaves?|talks?|speaks?|thinks?|looks?|is|just|but|hes|shes) like|as (?:big|tall|strong) as) (?:a |an |about )?"
-    rf"(?P<age>{_N}(?:{_UNIT})?)\b"
-)
+_COMPARED = re.compile(rf"\b(?:{_ABILITY_OF}|{_ACTS_LIKE}|{_AS_BIG_AS}) (?:a |an |about )?(?P<age>{_N}(?:{_UNIT})?)\b")
+
 _LENGTH = rf"{_N} ?(?:years?|yrs?|months?|mths?)"
-# Durations, developmental delays, and the age of a document or a parent.
-_NOT_THE_CHILDS = re.compile(
-    rf"\b(?P<behind>{_LENGTH}) (?:behind|ahead|overdue)\b"
-    rf"|\b(?:list|wait|waited|waiting|been|took|taken|off school|out of school)(?: (?:for|over|nearly|about|is|of))* (?P<long>{_LENGTH})\b(?! old)"
-    rf"|\b(?:ehcp|plan|report|assessment) is (?:over |nearly )?(?P<thing>{_LENGTH} old)\b"
-    rf"|\b(?:im|i am) (?:a )?(?P<parent>{_N}{_UNIT}?)(?: (?:and|a))* (?:(?:single|young|new) (?:mum|dad|parent)|(?:mum|dad) (?:of|to))\b"
+
+_DELAY = rf"\b(?P<behind>{_LENGTH}) (?:behind|ahead|overdue)\b"
+_WAIT = (
+    r"\b(?:list|wait|waited|waiting|been|took|taken|off school|out of school)(?: (?:for|over|nearly|about|is|of))* "
+    rf"(?P<long>{_LENGTH})\b(?! old)"
 )
+_AGE_OF_DOCUMENT = rf"\b(?:ehcp|plan|report|assessment) is (?:over |nearly )?(?P<thing>{_LENGTH} old)\b"
+_AGE_OF_PARENT = (
+    rf"\b(?:im|i am) (?:a )?(?P<parent>{_N}{_UNIT}?)(?: (?:and|a))* "
+    r"(?:(?:single|young|new) (?:mum|dad|parent)|(?:mum|dad) (?:of|to))\b"
+)
+# Durations, developmental delays, and the age of a document or a parent.
+_NOT_THE_CHILDS = re.compile(rf"{_DELAY}|{_WAIT}|{_AGE_OF_DOCUMENT}|{_AGE_OF_PARENT}")
+
 _BORN = re.compile(
     r"\b(?:born|dob|d o b|date of birth)(?: (?:is|on|in|the))*(?: (?P<day>\d{1,2})(?:st|nd|rd|th)?(?: of)?)?"
     rf"(?: (?P<month>{'|'.join(month[:3] for month in MONTHS)})[a-z]*)? (?P<year>20\d\d)\b"

@@ -8,21 +8,29 @@ from search.parser import vocabulary
 from search.parser.state import ParserState
 from search.parser.tokens import Span, TokenStream
 
+_SETTING = r"(?:school|nursery|preschool|college|class|classroom|assembly|playground)"
+_SCHOOL_SUBJECT = r"(?:holidays?|uniforms?|meals?|dinners?|trips?|transport|places?|clubs?|run)"
 # Where a difficulty happens is context, not a required term.
-_CIRCUMSTANCE = re.compile(
-    r"\b(?:at|in) (?:the |a |his |her |my |their |our )?(?:school|nursery|preschool|college|class|classroom|assembly|playground)\b"
-    r"(?! (?:holidays?|uniforms?|meals?|dinners?|trips?|transport|places?|clubs?|run)\b)"
-)
+_CIRCUMSTANCE = re.compile(rf"\b(?:at|in) (?:the |a |his |her |my |their |our )?{_SETTING}\b(?! {_SCHOOL_SUBJECT}\b)")
+
+
+_WHO_BENEFITS = r"(?:i|we|he|she|they|mum|dad|me|us|everyone|(?:my|his|her|our|the) \w+)(?: and (?:i|\w+ \w+))?"
+_CAN_OR_NEED_NOT = r"(?:can|could|get|gets|have|has|dont|doesnt|wont|arent|isnt)"
 # A purpose clause: "somebody to sit with her so we can see a film".
-_PURPOSE = re.compile(
-    r"\bso (?:that )?(?:i|we|he|she|they|mum|dad|me|us|everyone|(?:my|his|her|our|the) \w+)(?: and (?:i|\w+ \w+))? "
-    r"(?:can|could|get|gets|have|has|dont|doesnt|wont|arent|isnt)\b.*$"
+_PURPOSE = re.compile(rf"\bso (?:that )?{_WHO_BENEFITS} {_CAN_OR_NEED_NOT}\b.*$")
+
+
+_BECAUSE = r"(?:because|cos|coz|cause|as|since|while|when)"
+_WORKER = (
+    r"(?:i|we|both of us|(?:me and )?(?:his|her|their) (?:mum|dad)|(?:my )?(?:partner|husband|wife|hubby|other half))"
 )
+_AFTER_WORKER = r"(?: both| all| also| have to| need to| m| am| re| are)"
+_WORKS = r"(?:(?:start|finish|go(?:ing)? (?:back )?to) )?(?:work|works|working)"
+_WORKING_HOURS = r"(?: (?:full|part) time| shifts| nights| days| late| away| at \d+)"
+_WHILE_AT_WORK = r"while (?:im|i am|were|we are) (?:at work|working)"
 # The parent's working hours are not a search for work.
-_AT_WORK = re.compile(
-    r"\b(?:(?:because|cos|coz|cause|as|since|while|when) )?(?:i|we|both of us|(?:me and )?(?:his|her|their) (?:mum|dad)|(?:my )?(?:partner|husband|wife|hubby|other half))(?: both| all| also| have to| need to| m| am| re| are)? "
-    r"(?:(?:start|finish|go(?:ing)? (?:back )?to) )?(?:work|works|working)\b(?: (?:full|part) time| shifts| nights| days| late| away| at \d+)?|\bwhile (?:im|i am|were|we are) (?:at work|working)\b"
-)
+_AT_WORK = re.compile(rf"\b(?:{_BECAUSE} )?{_WORKER}{_AFTER_WORKER}? {_WORKS}\b{_WORKING_HOURS}?|\b{_WHILE_AT_WORK}\b")
+
 # A hope to be accepted, or the weather, is not what a place is about.
 _ACCEPTANCE = re.compile(
     r"\b(?:(?:doesnt|dont|wont) (?:matter|mind)|(?:nobody|no one) (?:will )?(?:minds?|stares?|judges?|cares?)) (?:if|when) .*$"
@@ -31,12 +39,13 @@ _ACCEPTANCE = re.compile(
 _PERSON_WHO_DIED = re.compile(
     r"\b(?:gran\w*|nan\w*|mum|mother|dad|father)(?= (?:has |just |recently )*(?:died|passed away)\b)"
 )
+
+_MONTH = r"january|february|march|april|may|june|july|august|september|october|november|december"
+_LENGTH_OF_TIME = r"\b\d{1,3} (?:hours?|hrs?|minutes?|mins?|days?|weeks?|months?|mths?|times)\b"
+_SINCE = rf"\b(?:since|for the) (?:last |past )?(?:{_MONTH}|week|month|year|term|summer|easter|christmas)\b"
 # Durations are not search terms: "8 weeks off", "2 hours a week".
-_DURATION = re.compile(
-    r"\b\d{1,3} (?:hours?|hrs?|minutes?|mins?|days?|weeks?|months?|mths?|times)\b"
-    r"|\b(?:since|for the) (?:last |past )?(?:january|february|march|april|may|june|july|august|september|october|november|december|"
-    r"week|month|year|term|summer|easter|christmas)\b"
-)
+_DURATION = re.compile(rf"{_LENGTH_OF_TIME}|{_SINCE}")
+
 JUST_DIAGNOSED = re.compile(
     r"\b(?:just|newly|recently) (?:(?:been )?diagnosed|found out|been told|(?:got|had) (?:the|a) diagnosis)\b",
     re.IGNORECASE,

@@ -17,16 +17,20 @@ from search.parser.types import NEGATION_PREFIX, Part
 
 # A guide or a service answers these, even about a day out.
 _WANTS_HELP = re.compile(r"\b(?:help (?:with|paying|to pay)|advice|afford|discounts?|grants?|funding)\b")
+
+_DAY_OUT = r"(?:day|morning|afternoon|trip)s? out(?! of)|(?:day|family) trips?"
+_OUT_FOR_THE_DAY = r"out for (?:the|an?) (?:day|morning|afternoon)"
+_PLACE_TO_VISIT = r"(?:places?|(?:some|any)?where|things) (?:\w+ ){0,3}(?:to|we can|can we) visit"
 # These mean an outing, however the family describes itself.
-_OUTING = re.compile(
-    r"\b(?:(?:day|morning|afternoon|trip)s? out(?! of)|(?:day|family) trips?|outings?|excursions?|attractions?|"
-    r"out for (?:the|an?) (?:day|morning|afternoon)|(?:places?|(?:some|any)?where|things) (?:\w+ ){0,3}(?:to|we can|can we) visit)\b"
-)
+_OUTING = re.compile(rf"\b(?:{_DAY_OUT}|outings?|excursions?|attractions?|{_OUT_FOR_THE_DAY}|{_PLACE_TO_VISIT})\b")
+
+
+_PLACE_TO_GO = r"(?:places?|(?:some|any)?where) (?:\w+ ){0,4}(?:go|take|bring)"
+_TAKE_OUT = r"(?:take|taking) (?:\w+ ){1,2}out"
+_GO_OUT = r"(?:go|going|eat|eating) out|out (?:of the house|and about)"
 # These ask where to go, which may also be for a haircut or a diagnosis.
-_WHERE_TO_GO = re.compile(
-    r"\b(?:(?:places?|(?:some|any)?where) (?:\w+ ){0,4}(?:go|take|bring)|(?:take|taking) (?:\w+ ){1,2}out|"
-    r"(?:go|going|eat|eating) out|out (?:of the house|and about))\b"
-)
+_WHERE_TO_GO = re.compile(rf"\b(?:{_PLACE_TO_GO}|{_TAKE_OUT}|{_GO_OUT})\b")
+
 _ANY_PLACE = re.compile(
     r"\b(?:(?:some|any) ?where|(?<!changing )places?|venues?|spots?|picnics?|(?<!he )(?<!only )walks)\b"
 )
@@ -37,11 +41,13 @@ _THINGS_TO_DO = re.compile(
 _TOGETHER = re.compile(
     r"\b(?:family|families|together|we|us|(?:in|out)doors?|(?:with|the) (?:\w+ ){0,2}(?:kids|children|boys|girls|twins|siblings))\b"
 )
+
+_ASKS_FOR_HELP = r"help|support|advice|services?|someone|somebody"
+_SOMEWHERE_SAFE = r"safe(?!.* (?:run|play|walk|explore))"
+_CANNOT_GO = r"(?:cant|cannot|wont|never|doesnt|dont|not|hates?) (?:\w+ ){0,2}(?:go|going|take|get|leave|find)"
 # A family that needs help, cannot go out, or needs somewhere safe or after school is not planning an outing.
-_WANTS_SOMETHING_ELSE = re.compile(
-    r"\b(?:help|support|advice|services?|someone|somebody|i go|after school|safe(?!.* (?:run|play|walk|explore))|"
-    r"(?:cant|cannot|wont|never|doesnt|dont|not|hates?) (?:\w+ ){0,2}(?:go|going|take|get|leave|find))\b"
-)
+_WANTS_SOMETHING_ELSE = re.compile(rf"\b(?:{_ASKS_FOR_HELP}|i go|after school|{_SOMEWHERE_SAFE}|{_CANNOT_GO})\b")
+
 # What follows describes the child or the place: "where can I take my son who screams".
 _DESCRIPTION = re.compile(r" (?:who|whos|where|that|thats|because|as|without)\b")
 # With nothing else to choose by, these come before a library or a room for hire.

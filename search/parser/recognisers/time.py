@@ -26,11 +26,15 @@ _START_OR_END = re.compile(r"\b(?:till?|until|after|since|from) $")
 _NO_WAIT = re.compile(
     r"\b(?:(?:with )?(?:no|(?:a )?short)|without(?: a| the)?) (?:long )?wait(?:ing)?(?: lists?| times?)?\b"
 )
-# "Christmas show" does not ask for the school holidays.
-_FESTIVAL_EVENT = re.compile(
-    r"\b(?:christmas|xmas|easter|halloween|bonfire|diwali|eid|santa) (?=(?:show|shows|panto|pantomime|party|parties|lights?|grotto|"
-    r"fair|market|carols?|concert|dinner|lunch|play|egg|trail|disco|light|night|presents?|performance)\b)"
+
+_FESTIVAL = r"(?:christmas|xmas|easter|halloween|bonfire|diwali|eid|santa)"
+_EVENT = (
+    r"(?:show|shows|panto|pantomime|party|parties|lights?|grotto|fair|market|carols?|concert|dinner|lunch|play|egg"
+    r"|trail|disco|light|night|presents?|performance)"
 )
+# "Christmas show" does not ask for the school holidays.
+_FESTIVAL_EVENT = re.compile(rf"\b{_FESTIVAL} (?={_EVENT}\b)")
+
 # Playschemes imply the holidays, and are also a search term.
 _SCHEME = re.compile(r"play ?schemes?")
 # Words that select a day and are never part of a name.

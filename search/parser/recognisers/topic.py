@@ -25,12 +25,20 @@ _HAS_NOT = re.compile(
 _RULED_OUT = re.compile(r"(?: (?:was|has|been|is))* ruled out\b")
 # "Not autistic enough" and "not autism diagnosed yet" do not negate the need.
 _NOT_YET = frozenset({"enough", "yet", "diagnosed", "diagnosis", "assessed", "assessment"})
+
+_SUSPECTS = r"(?:think|thinks|reckon|reckons|sure|wonder|wondering|suspect|suspects|suspected|worried)"
+_SUSPECTED_PERSON = r"(?: it| he| she| they| hes| shes| its| theyre| my \w+)"
+_MIGHT_HAVE = r"(?: is| are| has| have| got| might be| may be| could be| might have| may have| could have)"
+_COULD_IT_BE = r"(?:could|might|may|can|must) (?:it |he |she |this |they )?(?:be|have|has)"
+_IS_IT = r"(?:is|are|has|have) (?:it|this|he|she|they)(?: got)?"
+_THINKS_IT_IS = rf"{_SUSPECTS}(?: if| that)?{_SUSPECTED_PERSON}?{_MIGHT_HAVE}?"
+_SIGNS_OF = r"signs of|symptoms of|looks like"
+_TEST_FOR = r"test for|tested for|tests for"
 # Wondering whether a child has a need implies looking for an assessment.
 _WONDERING = re.compile(
-    r"\b(?:(?:could|might|may|can|must) (?:it |he |she |this |they )?(?:be|have|has)|(?:is|are|has|have) (?:it|this|he|she|they)(?: got)?|(?:think|thinks|reckon|reckons|sure|wonder|"
-    r"wondering|suspect|suspects|suspected|worried)(?: if| that)?(?: it| he| she| they| hes| shes| its| theyre| my \w+)?(?: is| are| has| have| got| might be| may be| could be| might have| may have| could have)?|"
-    r"signs of|symptoms of|looks like|test for|tested for|tests for) (?:a |an |the |some )?$"
+    rf"\b(?:{_COULD_IT_BE}|{_IS_IT}|{_THINKS_IT_IS}|{_SIGNS_OF}|{_TEST_FOR}) (?:a |an |the |some )?$"
 )
+
 # "Speaks at home, never at school" does not ask for home visits.
 _IS_AT_HOME = re.compile(
     r"\b(?:fine|ok|okay|good|speaks?|talks?|eats?|only|lives?|living|stuck|sat|sits?|stays?|staying|still|happens?|violent|meltdowns?|is|hes|shes|theyre|im) $"
@@ -42,11 +50,16 @@ _OTHER_SUBJECT = re.compile(r"\b(?:school|nursery|college|childminder|teachers?|
 _POSSESSIVE = re.compile(r"\b(?:his|her|sons|daughters|childs) $")
 _ONE_TO_ONE = "teaching assistant"
 _SETTING = re.compile(r" (?:at|in(?! person)|on|online|phone call)\b")
+
+_OBTAINING = r"hir(?:e|ing)|borrow(?:ing)?|buy(?:ing)?|loan of|lend|order|new|second hand"
+_REPLACING_OR_MENDING = r"outgrown|grown out of|broken|repair(?:ing)?|fix(?:ing)?|mend(?:ing)?"
+_LEARNING = r"learn(?:ing)?|teach(?:ing)?"
 # Something to be borrowed, repaired or learnt is a search term, not a filter.
 _ACQUIRE_BEFORE = re.compile(
-    r"\b(?:hir(?:e|ing)|borrow(?:ing)?|buy(?:ing)?|loan of|lend|order|new|second hand|outgrown|grown out of|broken|repair(?:ing)?|fix(?:ing)?|mend(?:ing)?|"
-    r"learn(?:ing)?|teach(?:ing)?) (?:us |me |him |her |them )?(?:to |a |an |the |his |her |my |our |some )*$"
+    rf"\b(?:{_OBTAINING}|{_REPLACING_OR_MENDING}|{_LEARNING}) (?:us |me |him |her |them )?"
+    r"(?:to |a |an |the |his |her |my |our |some )*$"
 )
+
 _ACQUIRE_AFTER = re.compile(
     r" (?:hire|loan|repairs?|(?:is |has )?(?:broken?|too small)|class(?:es)?|courses?|lessons?|training|workshops?)\b"
 )
@@ -57,10 +70,14 @@ _SPEAKS = frozenset({"speak", "speaks", "speaking", "talks"})
 _HAS = frozenset({"with", "has", "have", "got", "having"})
 # A worried parent does not mean a child with anxiety.
 _WORRIED = frozenset({"worried", "worry", "worries", "worrying"})
-_SOMEBODY_ELSE_IS = re.compile(
-    r"\b(?:i|im|ive|we|were|weve|mum|mom|mam|dad|parents?|nan|gran|grandma|grandad|husband|wife|partner|teachers?|school|nursery|everyone)"
-    r"(?: (?:am|is|are|been|both|all|so|very|really|a bit|getting|now|just|still))* $"
+
+_SOMEBODY_ELSE = (
+    r"(?:i|im|ive|we|were|weve|mum|mom|mam|dad|parents?|nan|gran|grandma|grandad|husband|wife|partner|teachers?|school"
+    r"|nursery|everyone)"
 )
+_IS_OR_VERY = r"(?:am|is|are|been|both|all|so|very|really|a bit|getting|now|just|still)"
+_SOMEBODY_ELSE_IS = re.compile(rf"\b{_SOMEBODY_ELSE}(?: {_IS_OR_VERY})* $")
+
 # Words that make a neighbouring "hearing" a verb.
 _HEARD = frozenset(
     {"of", "keep", "keeps", "been", "that", "about", "from", "back", "how", "things", "this", "nothing", "it"}

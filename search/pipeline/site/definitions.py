@@ -10,12 +10,12 @@ from search.lib.language_codes import ENGLISH
 from search.query import Concept, Definition, SearchRequest, Variant
 
 MAX_WORDS = 12
-_QUESTION = re.compile(
-    r"(?:(?:what (?:is|are|does|do)|whats|who (?:is|are)|define|explain) )?"
-    r"(?:(?:the )?(?:meaning|definition) of |meant by )?(?:(?:an?|the) )?"
-    r"(?P<subject>.+?)"
-    r"(?: (?:means?|meaning|definition|explained|stands? for|short for|do|what is it))?"
-)
+
+_WHAT_IS = r"(?:what (?:is|are|does|do)|whats|who (?:is|are)|define|explain)"
+_MEANING_OF = r"(?:(?:the )?(?:meaning|definition) of |meant by )"
+_STANDS_FOR = r"(?:means?|meaning|definition|explained|stands? for|short for|do|what is it)"
+_QUESTION = re.compile(rf"(?:{_WHAT_IS} )?{_MEANING_OF}?(?:(?:an?|the) )?(?P<subject>.+?)(?: {_STANDS_FOR})?")
+
 # "EHC plan (education, health and care plan, or EHCP)" has three names.
 _BETWEEN_NAMES = re.compile(r"[()]|, or ")
 
