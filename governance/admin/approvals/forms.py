@@ -112,7 +112,7 @@ class SelectMeetingForm(forms.Form):
 
 
 class _CommentWarningsForm(BaseActionForm):
-    """Names the draft's open comments and private answers above the fields."""
+    """A form that warns, above its fields, of the open comments and private answers on the draft being submitted."""
 
     @cached_property
     def comment_warnings(self) -> open_comments.SubmissionWarnings:
@@ -150,7 +150,7 @@ class ResubmitForm(DraftAttachmentsMixin, ImplicationReviewMixin, _CommentWarnin
 
 
 class ChangeRulingForm(BaseActionForm):
-    """Shows the changes to the text to the clerk who rules on them."""
+    """A form that shows a resubmitted draft's changes to the clerk who decides whether they are minor or material."""
 
     def configure(self, about: Passage) -> None:
         submission = about.submissions.select_related("body", "pin").order_by("stage").first()
@@ -168,7 +168,7 @@ class FindMaterialForm(ChangeRulingForm, ReasonForm):
 
 
 class SubmitForm(RouteForm):
-    """The last step of a draft's task list.
+    """Submit a draft for approval, on the "Check and submit" page.
 
     Released versions also posted the workshop and implications here, so a POST that has them gets a subform for each.
     """
@@ -177,7 +177,7 @@ class SubmitForm(RouteForm):
         default = selectors.expected_route(edition)
         super().__init__(data, edition=edition, routes=routes, initial={"route": default})
         self.edition = edition
-        chosen = [each for each in routes if data and str(each.pk) == data.get("route")]
+        chosen = [route for route in routes if data and str(route.pk) == data.get("route")]
         route = chosen[0] if chosen else default
         self.implications = self._build_implication_forms(route)
         self.workshop = self._build_workshop_form(route)

@@ -38,7 +38,10 @@ def index(request: HttpRequest, pk: int) -> HttpResponse:
         ground=exempt_information.describe_ground(submission),
         supporting=draft_papers.for_submission(submission),
         formats=available_formats(),
-        attachments=[(each, report_files.is_withheld(each)) for each in snapshot_html.list_attachments(submission.pin)],
+        attachments=[
+            (attachment, report_files.is_withheld(attachment))
+            for attachment in snapshot_html.list_attachments(submission.pin)
+        ],
         may_open_files=redaction_permissions.can_open_files(submission.pin, request.user),
     )
 

@@ -22,21 +22,18 @@ class RouteInspect(Inspect):
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         by = get_current_person(self.request)
-        stages = [
-            (
-                each,
-                _join_outcomes(each.accepts),
-                action_registry.get_available("route-stage", each, by, names=("remove",)),
-            )
-            for each in self.instance.stages.current()
-        ]
+        stages = []
+        for stage in self.instance.stages.current():
+            outcomes = _join_outcomes(stage.accepts)
+            actions = action_registry.get_available("route-stage", stage, by, names=("remove",))
+            stages.append((stage, outcomes, actions))
         taken_off = self.instance.stages.exclude(taken_off_on=None).select_related("body").order_by("taken_off_on")
         may_keep = self.permission_helper.user_can_edit_obj(self.request.user, self.instance)
         return super().get_context_data(stages=stages, taken_off=taken_off, may_keep=may_keep, **kwargs)
 
 
 def _join_outcomes(outcomes: list[str]) -> str:
-    return " or ".join(Outcome(each).label.lower() for each in outcomes)
+    return " or ".join(Outcome(outcome).label.lower() for outcome in outcomes)
 
 
 class RouteAdmin(GovernanceModelAdmin):

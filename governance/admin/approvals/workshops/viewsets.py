@@ -31,7 +31,7 @@ def _save(action: Callable[..., Workshop], *, workshop: Workshop, **values: Any)
 
 
 class WorkshopViewSet(LedgerViewSet):
-    """A draft has one workshop at most, so these URLs have the edition's ID."""
+    """The workshop screens. A draft has one workshop at most, so their URLs take the edition's ID."""
 
     model = Workshop
     name = "workshops_admin"
