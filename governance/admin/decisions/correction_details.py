@@ -1,4 +1,4 @@
-"""The details that Correct folds away. They can be changed until a decision is confirmed."""
+"""The fields in the collapsed sections of a decision's correction form. They can change until it is confirmed."""
 
 from typing import Any
 

@@ -31,7 +31,7 @@ _RECORDING_FIELDS = DecisionForm.base_fields | VotesForm.base_fields | Formaliti
 
 
 class CorrectDecisionForm(QueriesMixin, BaseCorrectionForm):
-    """Prefilled with the decision's outcome, wording and conditions, and the other details that can change."""
+    """Correct a decision, starting from its recorded outcome, wording, conditions and other details."""
 
     intro_template = "governance/admin/decisions/_correction_intro.html"
 
@@ -51,7 +51,7 @@ class CorrectDecisionForm(QueriesMixin, BaseCorrectionForm):
         self.fields["reasons"].label = "Reasons for the decision"
         self.fields["reasons"].help_text = "These are part of the decision. Remove any that no longer fit the outcome."
         outcomes = correct.list_outcomes(about)
-        set_choices(self, "outcome", [(each.value, _get_label(about, each)) for each in outcomes])
+        set_choices(self, "outcome", [(outcome.value, _get_label(about, outcome)) for outcome in outcomes])
         if "planned" in self.fields:
             set_queryset(self, "planned", about.body.planned_decisions.filter(state=PlannedDecision.State.PLANNED))
         if about.is_external:
@@ -77,7 +77,8 @@ class CorrectDecisionForm(QueriesMixin, BaseCorrectionForm):
             if name in self.fields:
                 continue
             self.initial[name] = correction_details.get_initial(name, self.source, self.recorded)
-            # A detail that a client leaves out keeps its value. The hidden input tells that from an unticked box.
+            # A field missing from the POST keeps its recorded value. An unticked checkbox is missing too, so a hidden
+            # input shows that it was on the page.
             field.show_hidden_initial = isinstance(field, forms.BooleanField)
             if not self.is_bound or name in self.data or self.add_initial_prefix(name) in self.data:
                 self.fields[name] = field
@@ -156,7 +157,8 @@ class CorrectDecisionForm(QueriesMixin, BaseCorrectionForm):
         self._clean_conditions()
         data = self.cleaned_data
         if "carried" in data:
-            data["by_consensus"] = data.pop("carried") == VotesForm.CONSENSUS or None
+            is_consensus = data.pop("carried") == VotesForm.CONSENSUS
+            data["by_consensus"] = is_consensus or None
         planned = data.get("planned")
         if planned and planned.is_key and "planned" in self.changed_data:
             data["is_key"] = True
@@ -201,7 +203,10 @@ class CorrectDecisionForm(QueriesMixin, BaseCorrectionForm):
 
 
 class OptionalReasonForm(CorrectDecisionForm):
-    """Correct, at a URL whose clients send no reason."""
+    """The correction form with an optional reason.
+
+    Earlier releases accepted a post to a decision's "re-record" URL without a reason. This form keeps that working.
+    """
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

@@ -54,7 +54,13 @@ from signpost.hidden_content.forms import HiddenContentMixin
 # The vote counts of a written procedure.
 WRITTEN_VOTE_FIELDS = ("votes_for", "votes_against", "abstentions")
 # Bases for a decision that one person takes between meetings.
-INDIVIDUAL_BASES = tuple(each for each in OUTSIDE_A_MEETING if each != Basis.WRITTEN_PROCEDURE)
+INDIVIDUAL_BASES = tuple(basis for basis in OUTSIDE_A_MEETING if basis != Basis.WRITTEN_PROCEDURE)
+
+
+def _find_edition(about: AgendaItem | Decision | Edition) -> Edition | None:
+    if isinstance(about, Edition):
+        return about
+    return about.submission.passage.edition if about.submission else None
 
 
 class MakePublicForm(HiddenContentMixin, ReasonForm):
@@ -63,7 +69,7 @@ class MakePublicForm(HiddenContentMixin, ReasonForm):
     hidden_content_advice = "Tick the box only if anyone may read all of each file, or it has been redacted."
 
     def configure(self, about: AgendaItem | Decision | Edition) -> None:
-        edition = about if isinstance(about, Edition) else about.submission and about.submission.passage.edition
+        edition = _find_edition(about)
         if edition and (titles := private_session.titles_made_public_with(edition)):
             self.intro = (
                 f"This will publish “{edition}” and the private items and decisions about it: "
@@ -159,7 +165,7 @@ class CorrectionForm(BaseActionForm):
         # Any decision-making body can delegate to an officer. A chair or member may decide only where the law
         # allows.
         given = mandates.lawful_bases(about.body, timezone.localdate()) | {Basis.DELEGATED}
-        set_choices(self, "basis", [(each.value, each.label) for each in INDIVIDUAL_BASES if each in given])
+        set_choices(self, "basis", [(basis.value, basis.label) for basis in INDIVIDUAL_BASES if basis in given])
 
 
 class RerecordCorrectionForm(CorrectionForm):
@@ -243,7 +249,7 @@ class BetweenMeetingsForm(BaseActionForm):
         empty_label="None",
         help_text="A decision that was called in and referred back by scrutiny.",
     )
-    basis = forms.ChoiceField(choices=[(each.value, each.label) for each in OUTSIDE_A_MEETING])
+    basis = forms.ChoiceField(choices=[(basis.value, basis.label) for basis in OUTSIDE_A_MEETING])
     outcome = forms.ChoiceField(choices=[("", "Choose"), *OUTCOMES])
     wording = forms.CharField(widget=textarea(4), label="Wording of decision")
     reasons = forms.CharField(required=False, widget=textarea(3))
@@ -299,7 +305,8 @@ class BetweenMeetingsForm(BaseActionForm):
     def configure(self, about: Body) -> None:
         replaces = self.replaces
         if resolutions.is_executive(about, timezone.localdate()):
-            before = list(self.fields)[: list(self.fields).index("access")]
+            names = list(self.fields)
+            before = names[: names.index("access")]
             formal = FormalitiesForm(body=about).fields
             self.fields |= formal
             self.order_fields([*before, *formal])
@@ -311,12 +318,12 @@ class BetweenMeetingsForm(BaseActionForm):
         set_queryset(self, "submission", waiting.select_related("passage__edition__document").order_by("submitted_at"))
         candidates = [replaces.submission] if replaces else waiting.select_related("passage__edition__document")
         self.may_have_text = any(candidates)
-        self.shortfalls = {each: shortfalls.find_missing_implications(each) for each in candidates}
+        self.shortfalls = {candidate: shortfalls.find_missing_implications(candidate) for candidate in candidates}
         if not any(self.shortfalls.values()):
             del self.fields["shortfall_reason"]
         # Offer only the bases that are lawful for this type of body.
         lawful_bases = mandates.lawful_bases(about, timezone.localdate())
-        bases = [(each.value, each.label) for each in OUTSIDE_A_MEETING if each in lawful_bases]
+        bases = [(basis.value, basis.label) for basis in OUTSIDE_A_MEETING if basis in lawful_bases]
         set_choices(self, "basis", [("", "Choose"), *bases])
         if Basis.WRITTEN_PROCEDURE not in lawful_bases:
             for name in WRITTEN_VOTE_FIELDS:

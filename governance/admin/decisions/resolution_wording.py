@@ -79,7 +79,8 @@ class Suggestions:
 def for_resolution(submission: Submission | None, recommendation: str = "") -> Suggestions:
     """Return the suggestions for a decision on an edition or, without `submission`, on any other matter."""
     subject = f"“{submission.passage.edition.title}”" if submission else "this item"
-    recommendation, asked = recommendation.strip(), _find_outcomes(recommendation)
+    asked = _find_outcomes(recommendation)
+    recommendation = recommendation.strip()
     standard = f"That {subject} be approved." if submission else ""
     # Approving any other matter agrees its recommendation, whatever that asks for.
     is_approval = submission is None or not asked or Outcome.APPROVED in asked

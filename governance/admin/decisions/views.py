@@ -20,7 +20,7 @@ from governance.redaction.permissions import redactor_for
 
 @form_view
 def confirm(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
-    """Show all the decisions of this one's meeting, so that a link to any of them opens the same page."""
+    """Show every decision taken at the same meeting as decision `pk`, so that a link to any of them opens one page."""
     decision = get_object_or_404(Decision, pk=pk)
     form = SignOffForm(request.POST if request.method == "POST" else None, decision=decision, by=by)
     if message := form.submit():

@@ -25,9 +25,10 @@ class DecisionInspect(Inspect):
         decision = self.instance
         by = Person.objects.filter(user=self.request.user).first()
         parts = [("decision", decision)]
-        parts += [("condition", each) for each in (*decision.conditions.all(), *_conditions_discharged_by(decision))]
+        conditions = [*decision.conditions.all(), *_conditions_discharged_by(decision)]
+        parts += [("condition", condition) for condition in conditions]
         status = follow_up.for_decision(decision)
-        parts += [("call-in", each) for each in status.call_ins]
+        parts += [("call-in", call_in) for call_in in status.call_ins]
         return super().get_context_data(
             found=status,
             is_clerk=not get_blocking_errors(validate_clerk, body=decision.body, by=by),

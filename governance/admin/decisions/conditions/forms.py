@@ -45,7 +45,7 @@ class SendChangesForm(DraftAttachmentsMixin, ImplicationReviewMixin, BaseActionF
 
 
 class ReviewChangesForm(BaseActionForm):
-    """The delegate's own answer, shown with the condition and the changes."""
+    """Accept or return the changes made for a condition, as the chair or officer whom the board asked to check them."""
 
     intro_template = "governance/admin/decisions/_review_intro.html"
     version = forms.ModelChoiceField(Pin.objects.all(), widget=forms.HiddenInput())
@@ -171,9 +171,8 @@ class DischargeForm(BaseActionForm):
         if about.is_external:
             for name in ("decided_by", "agenda_item", "shortfall_reason", "public_wording"):
                 del self.fields[name]
-            self.fields[
-                "is_met"
-            ].help_text = f"Enter the answer from {describe_signer(about)}. It applies as soon as you save."
+            signer = describe_signer(about)
+            self.fields["is_met"].help_text = f"Enter the answer from {signer}. It applies as soon as you save."
             return
         body = about.decision.body
         self._configure_items(about)
@@ -199,7 +198,7 @@ class DischargeForm(BaseActionForm):
         if not was_private and not any(map(exempt_information.is_private, items)):
             del self.fields["public_wording"]
         requested_id = self.request.GET.get("item") if self.request else None
-        requested = next((each for each in items if str(each.pk) == requested_id), None)
+        requested = next((item for item in items if str(item.pk) == requested_id), None)
         if item := requested or condition_items.find_item(about):
             self.initial["agenda_item"] = item.pk
             self.initial["decided_on"] = attendance.day_of(item.meeting)
@@ -266,7 +265,7 @@ class DischargeForm(BaseActionForm):
 
 
 class RerecordDischargeForm(DischargeForm):
-    """Prefilled from the discharge that is being re-recorded."""
+    """Correct an unconfirmed record of whether a condition was met, starting from what was recorded."""
 
     button = BaseCorrectionForm.button
     correction_reason = correction_reason_field()
