@@ -39,7 +39,7 @@ def _check_correction(edition: Edition, correction: TextCorrection, today: date)
     if correction.state == TextCorrection.State.SENT:
         step = replace(
             build_check_step(Job.CHECK_CORRECTION),
-            people={each.pk for each in list_checkers(correction.pin)},
+            people={checker.pk for checker in list_checkers(correction.pin)},
             detail=f"{sent} is waiting to be checked.",
         )
     else:

@@ -46,7 +46,7 @@ def _rule_on_change(edition: Edition, submission: Submission, today: date) -> Ed
     return replace(
         step,
         people={
-            each.pk for each in clerks if not amend.validate_change_assessment(passage=submission.passage, by=each)
+            clerk.pk for clerk in clerks if not amend.validate_change_assessment(passage=submission.passage, by=clerk)
         },
         since=timezone.localdate(submission.submitted_at),
         url=get_detail_url(edition),

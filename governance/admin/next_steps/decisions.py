@@ -190,7 +190,7 @@ def _iter_review_steps(condition: Condition, sent: Pin, today: date) -> Iterator
         url=delegates.get_url(condition),
     )
     signers = delegates.list_delegates(condition)
-    able = {each.pk for each in signers if not delegates.validate_can_act(each, condition)}
+    able = {signer.pk for signer in signers if not delegates.validate_can_act(signer, condition)}
     if able:
         yield replace(step, people=able)
     is_overdue = condition.due_on is not None and condition.due_on < today
@@ -198,7 +198,7 @@ def _iter_review_steps(condition: Condition, sent: Pin, today: date) -> Iterator
         chase = build_clerk_step(body, today, Job.ARRANGE_CHECK)
         yield replace(chase, since=sent_on, url=changes_url)
     if condition.is_external:
-        yield replace(step, job=Job.READ_CHANGES, people={each.pk for each in signers}, url=changes_url)
+        yield replace(step, job=Job.READ_CHANGES, people={signer.pk for signer in signers}, url=changes_url)
 
 
 def _describe_condition(condition: Condition) -> str:

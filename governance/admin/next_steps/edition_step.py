@@ -1,4 +1,4 @@
-"""A step of an edition, and the people it can wait for."""
+"""`EditionStep`, the next thing that must happen to an edition, and a builder for each role that it can wait for."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -42,14 +42,14 @@ class EditionStep(Step):
 
 def build_lead_step(edition: Edition, today: date, job: Job) -> EditionStep:
     leads = permissions.list_holders(post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=today)
-    people = {each.pk for each in leads}
+    people = {lead.pk for lead in leads}
     heading = "Waiting for the lead officer"
     return EditionStep(job=job, waits_for="Lead officer", heading=heading, people=people, subject=edition)
 
 
 def build_clerk_step(body: Body, today: date, job: Job) -> EditionStep:
     clerks = permissions.list_holders(post=Post.CLERK, body=body, on=today)
-    people = {each.pk for each in clerks}
+    people = {clerk.pk for clerk in clerks}
     heading = f"Waiting for the clerk of the {body}"
     if body.is_recorded_elsewhere:
         heading = f"Waiting for the clerk who enters the decisions of the {body}"

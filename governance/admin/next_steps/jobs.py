@@ -5,7 +5,9 @@ from enum import Enum, unique
 
 @unique
 class Job(Enum):
-    """Code branches on the member, never on its words. A job without a button is nobody's task.
+    """Something that has to be done, as a sentence and a button label. A job without a button is nobody's task.
+
+    Compare members, never their text, so that the wording can change.
 
     `{about}` and `{others}` stand for the step's fields of those names.
     """

@@ -54,7 +54,7 @@ def iter_query_steps(decisions: Sequence[Decision], on: date) -> Iterator[Meetin
 
 
 def iter_confirmation_steps(decisions: Sequence[Decision], on: date) -> Iterator[MeetingStep]:
-    waiting = list(sign_off.get_waiting().filter(pk__in=[each.pk for each in decisions]))
+    waiting = list(sign_off.get_waiting().filter(pk__in=[decision.pk for decision in decisions]))
     for outdated in attendance_changes.list_outdated(waiting):
         waiting.remove(outdated)
         yield _correct_for_attendance(outdated, on)
@@ -70,7 +70,7 @@ def iter_confirmation_steps(decisions: Sequence[Decision], on: date) -> Iterator
             ]
         case Terms.Confirming.LINK:
             confirmers = sign_off.Confirmers(waiting)
-            if unsent := [each for each in waiting if not confirmers.find_link_holders(each)]:
+            if unsent := [decision for decision in waiting if not confirmers.find_link_holders(decision)]:
                 yield _send_link(unsent, on)
                 return
             yield step  # nobody's task here, because the chair works from the email
@@ -98,7 +98,7 @@ def _correct_for_attendance(decision: Decision, on: date) -> MeetingStep:
 
 
 def _get_correction_group(decision: Decision, on: date) -> Group | None:
-    """A correction is urgent once it holds up a confirmation that is late."""
+    """Return the urgent task group if the decision's confirmation is overdue, since it waits for this correction."""
     confirm_by = timezone.localdate(decision.recorded_at) + CONFIRM_WITHIN
     return Group.URGENT if confirm_by < on else None
 
@@ -160,11 +160,11 @@ def _ask_second_officers(waiting: list[Decision], on: date) -> list[MeetingStep]
 
 
 def _share_out(waiting: list[Decision], people: list[Person]) -> dict[tuple[Decision, ...], list[Person]]:
-    """Group the people by the decisions in which they have no conflict. Usually that is all of them."""
+    """Group the people by the decisions that they can confirm without a conflict. Usually there is one group."""
     confirmers = sign_off.Confirmers(waiting)
     shares: dict[tuple[Decision, ...], list[Person]] = defaultdict(list)
     for person in people:
-        if decisions := tuple(each for each in waiting if not confirmers.has_conflict(person, each)):
+        if decisions := tuple(decision for decision in waiting if not confirmers.has_conflict(person, decision)):
             shares[decisions].append(person)
     return shares
 

@@ -74,7 +74,10 @@ def may_have_steps(on: date) -> Q:
 
 @cache_until_changed
 def _list_steps(meeting_id: int, on: date, *, has_started: bool) -> list[MeetingStep]:
-    """`has_started` is only part of the cache's key, because no table changes when a meeting starts."""
+    """Return the meeting's steps, cached until the data changes.
+
+    `has_started` is unused here. It varies the cache key, because no table changes when a meeting starts.
+    """
     with unredacted(), permissions.cache_lookups():
         meeting = Meeting.objects.select_related("body").filter(pk=meeting_id).first()
         return list(_iter_steps(Progress(meeting, None), on)) if meeting else []
@@ -216,7 +219,7 @@ def _record_outcomes(progress: Progress, clerks: list[Person], step: MeetingStep
     recorders = clerks
     if progress.meeting.state in HAS_MET:
         for line in lines:
-            recorders = [each for each in clerks if not record.validate_decision(agenda_item=line.item, by=each)]
+            recorders = [clerk for clerk in clerks if not record.validate_decision(agenda_item=line.item, by=clerk)]
             if recorders:
                 first = line
                 break
