@@ -65,10 +65,15 @@ def validate_adoption(*, passage: Passage) -> list[str]:
 
 
 def effective_date(passage: Passage) -> date | None:
-    """Return the date that the route sets after the last decision, but no earlier than every decision takes effect.
+    """Return the date on which the edition of this approval round comes into force.
 
-    Nor is it earlier than the sign-off of a condition that had to be met first or, unless a body set a date,
-    than a new plan's first day.
+    It is the latest of:
+
+    - the date that the route sets after the last decision
+    - the date on which each decision takes effect
+    - the sign-off of each condition that had to be met first
+    - a new plan's first day, unless a body set a date
+
     Return None while a decision awaits publication for call-in, or has been called in.
     """
     return calculate_effective_date(passage, approval_status.acceptances(passage).values())
@@ -102,7 +107,7 @@ def _find_default_start(edition_id: int) -> date | None:
 
 
 def _list_sign_off_dates(decision: Decision) -> list[date]:
-    """Return the dates on which its suspensive conditions were met, which may be before it was corrected."""
+    """Return the dates on which the decision's suspensive conditions were met, including before any correction."""
     required = [condition for condition in decision.conditions.all() if condition.suspensive]
     if not required:
         return []
@@ -110,7 +115,7 @@ def _list_sign_off_dates(decision: Decision) -> list[date]:
     return [
         effective_dates.first_day(condition.discharge)
         for condition in met.select_related("discharge")
-        if condition.discharge and any(condition.says(each.text) for each in required)
+        if condition.discharge and any(condition.says(required_condition.text) for required_condition in required)
     ]
 
 
@@ -204,11 +209,9 @@ def _find_superseded_edition(edition: Edition) -> Edition | None:
     in_force_entry = (
         LedgerEntry.objects.filter(subject=subject_of(edition), action="edition.in_force").order_by("-seq").first()
     )
-    superseded_entry = (
-        LedgerEntry.objects.filter(seq=in_force_entry.seq - 1, action="edition.superseded").first()
-        if in_force_entry
-        else None
-    )
+    if in_force_entry is None:
+        return None
+    superseded_entry = LedgerEntry.objects.filter(seq=in_force_entry.seq - 1, action="edition.superseded").first()
     if superseded_entry is None:
         return None
     editions = Edition.objects.select_for_update().filter(document=edition.document_id)
@@ -281,8 +284,10 @@ def _decision_order(edition: Edition) -> tuple[date, datetime] | None:
     """
     passage = edition.latest_passage
     accepted = _approving_decisions(edition)
-    met = [each.discharge for decision in accepted for each in decision.conditions.all() if each.suspensive]
-    days = [each.original.decided_on for each in (*accepted, *filter(None, met)) if each.original.decided_on]
+    conditions = [condition for decision in accepted for condition in decision.conditions.all()]
+    discharges = [condition.discharge for condition in conditions if condition.suspensive and condition.discharge]
+    originals = [decision.original for decision in (*accepted, *discharges)]
+    days = [original.decided_on for original in originals if original.decided_on]
     return (max(days), passage.ended_at) if days and passage and passage.ended_at else None
 
 

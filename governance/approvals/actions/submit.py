@@ -163,12 +163,14 @@ def submit_to_stage(
         recommendation = previous.recommendation if previous else ""
     if previous:
         implications.flag_earlier_sign_offs(previous=previous, pin=pin, by=by)
+    if previous and not private:
+        private = exempt_information.privacy_fields(previous)
     submission = Submission(
         passage=passage,
         stage=stage.number,
         body_id=stage.body,
         pin=pin,
-        **(private or (exempt_information.privacy_fields(previous) if previous else {})),
+        **(private or {}),
         recommendation=recommendation,
         submitted_at=timezone.now(),
         submitted_by=person_of(by),
@@ -253,16 +255,20 @@ def _validate_not_on_agenda(edition: Edition) -> list[str]:
         Q(state__in=ON_AN_AGENDA) | Q(state=SubmissionState.DECIDED, pk__in=unconfirmed.values("submission"))
     )
     return [
-        ErrorDetail(
+        _build_on_agenda_error(submission)
+        for submission in submissions
+        if external_meetings.find_sent_item(submission) is None
+    ]
+
+
+def _build_on_agenda_error(submission: Submission) -> ErrorDetail:
+    if submission.state == SubmissionState.SCHEDULED:
+        return ErrorDetail(
             f"This draft is on an agenda of the {submission.body}. Ask its clerk to remove the item before the "
             "agenda is published.",
             code="on_draft_agenda",
         )
-        if submission.state == SubmissionState.SCHEDULED
-        else ErrorDetail(
-            f"This draft is being considered by the {submission.body}. Ask for it to be referred back.",
-            code="under_consideration",
-        )
-        for submission in submissions
-        if external_meetings.find_sent_item(submission) is None
-    ]
+    return ErrorDetail(
+        f"This draft is being considered by the {submission.body}. Ask for it to be referred back.",
+        code="under_consideration",
+    )

@@ -78,7 +78,8 @@ def complete_workshop(
         workshop.venue = venue
         workshop.draft_due_on = draft_due_on
         earlier_priorities = workshop.priority_list
-        workshop.organisations, workshop.shared_priorities = _tidy(organisations), _tidy(shared_priorities)
+        workshop.organisations = _tidy(organisations)
+        workshop.shared_priorities = _tidy(shared_priorities)
         renumber_priorities(workshop=workshop, before=earlier_priorities, by=by)
         workshop.source = source or workshop.source
         chain.save_with_entry(workshop, action=action, by=by)
@@ -92,11 +93,9 @@ def cancel_workshop(*, workshop: Workshop, reason: str, by: Person) -> Workshop:
     """Remove a workshop and its engagements from view. It stays in the audit trail, and the draft can have another."""
     with chain.write_transaction():
         workshop = Workshop.objects.select_for_update().get(pk=workshop.pk)
-        errors: list[str] = (
-            []
-            if reason.strip()
-            else [ErrorDetail("Enter a reason for cancelling the workshop.", code="reason_required")]
-        )
+        errors: list[str] = []
+        if not reason.strip():
+            errors.append(ErrorDetail("Enter a reason for cancelling the workshop.", code="reason_required"))
         raise_if_errors(validate_cancellation(workshop=workshop, by=by) + errors)
         coproduction_actions.record_groups(event=workshop, groups=(), by=by)
         workshop.state = Workshop.State.CANCELLED

@@ -40,14 +40,16 @@ def carry_over_met_conditions(*, original: Decision, corrected: Decision, by: Ac
     met = list(original.conditions.filter(state=ConditionState.MET))
     reworded = []
     for condition in corrected.conditions.exclude(state=ConditionState.LAPSED):
-        if previous := next((each for each in met if each.says(condition.text)), None):
+        same_wording = (earlier for earlier in met if earlier.says(condition.text))
+        if previous := next(same_wording, None):
             met.remove(previous)
             _move_sign_off(previous, condition, by=by)
         elif condition.state == ConditionState.MET:
             reworded.append(condition)
     # A reworded condition was recorded with a copy of the evidence.
     for condition in reworded:
-        if previous := next((each for each in met if each.evidence == condition.evidence), None):
+        same_evidence = (earlier for earlier in met if earlier.evidence == condition.evidence)
+        if previous := next(same_evidence, None):
             met.remove(previous)
             _move_sign_off(previous, condition, by=by)
 

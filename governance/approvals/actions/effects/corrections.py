@@ -60,11 +60,8 @@ def apply_correction(*, original: Decision, corrected: Decision, by: Actor) -> N
     conditions.lapse_conditions(decision=original, by=by)
     if approval_routes.is_undecided(corrected):
         forward_plan_actions.reopen_entries(taken_by=original.correction_chain, by=by)
-    if (
-        corrected.outcome == Outcome.DEFERRED != original.outcome
-        and original.submission is None
-        and original.agenda_item
-    ):
+    is_newly_deferred = corrected.outcome == Outcome.DEFERRED and original.outcome != Outcome.DEFERRED
+    if is_newly_deferred and original.submission is None and original.agenda_item:
         resolutions.add_to_work_programme(item=original.agenda_item, by=by)
     if repeated := _find_needless_round(corrected):
         rounds.withdraw_open_submissions(
@@ -83,9 +80,7 @@ def apply_correction(*, original: Decision, corrected: Decision, by: Actor) -> N
     met = original.quorum_of_outcome.get("met")
     had_advanced = approval_routes.can_advance(stage, outcome=original.outcome, quorum_met=met)
     advances = approval_routes.can_advance(stage, outcome=corrected.outcome, quorum_met=met)
-    ended, ends = (
-        resolutions.FINAL_OUTCOME_STATES.get(Outcome(decision.outcome)) for decision in (original, corrected)
-    )
+    original_final_state = resolutions.FINAL_OUTCOME_STATES.get(Outcome(original.outcome))
     if had_advanced and advances:
         if waited and passage == original.submission.passage and passage.ended_at is None:
             resolutions.advance_to_next_stage(passage=passage, decision=corrected, by=by)
@@ -95,7 +90,7 @@ def apply_correction(*, original: Decision, corrected: Decision, by: Actor) -> N
         else:
             adopt.update_effective_date(edition=passage.edition, by=by)
             workflow.sync_workflow(passage.edition)
-    elif (had_advanced, ended) != (advances, ends):
+    elif had_advanced != advances or original_final_state != final_state:
         _apply_changed_outcome(passage, original, corrected, went_on=had_advanced, goes_on=advances, by=by)
 
 

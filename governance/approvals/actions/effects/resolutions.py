@@ -108,12 +108,11 @@ def is_last_approval(decision: Decision) -> bool:
         return False
     passage = submission.passage
     stage = approval_routes.stage(passage, submission.stage)
-    if not approval_routes.can_advance(
-        stage, outcome=decision.outcome, quorum_met=decision.quorum_of_outcome.get("met")
-    ):
+    quorum_met = decision.quorum_of_outcome.get("met")
+    if not approval_routes.can_advance(stage, outcome=decision.outcome, quorum_met=quorum_met):
         return False
     accepted = approval_status.acceptances(passage) | {stage.number: decision}
-    if any(each.number not in accepted for each in approval_routes.stages(passage)):
+    if any(route_stage.number not in accepted for route_stage in approval_routes.stages(passage)):
         return False
     return not _needs_concurrence(passage, decision, accepted)
 
