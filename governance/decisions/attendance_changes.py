@@ -30,7 +30,7 @@ def describe(decision: Decision) -> str:
 
 def list_outdated(decisions: Sequence[Decision]) -> list[Decision]:
     """Return those of one meeting's decisions that no longer match its attendance."""
-    interests = Interest.objects.filter(agenda_item__in=[each.agenda_item_id for each in decisions])
+    interests = Interest.objects.filter(agenda_item__in=[decision.agenda_item_id for decision in decisions])
     with_interests = set(interests.values_list("agenda_item", flat=True))
     # Items with the same time and no interests share a headcount.
     headcounts: dict[AgendaItem | time | None, Headcount] = {}
@@ -68,8 +68,12 @@ def _describe_attendee_changes(then: list[int], now: list[int]) -> str:
     }
     removed = sorted(names[pk] for pk in set(then) - set(now) if pk in names)
     added = sorted(names[pk] for pk in set(now) - set(then) if pk in names)
-    messages = [f"No longer counted as present: {', '.join(removed)}."] if removed else []
-    return " ".join([*messages, *([f"Now counted as present: {', '.join(added)}."] if added else [])])
+    messages = []
+    if removed:
+        messages.append(f"No longer counted as present: {', '.join(removed)}.")
+    if added:
+        messages.append(f"Now counted as present: {', '.join(added)}.")
+    return " ".join(messages)
 
 
 def _describe_quorum_changes(then: dict[str, Any], now: dict[str, Any]) -> str:
@@ -90,4 +94,6 @@ def _describe_quorum_changes(then: dict[str, Any], now: dict[str, Any]) -> str:
 def _format_figure(value: int | bool | None) -> str:
     if value is None:
         return "not known"
-    return ("yes" if value else "no") if isinstance(value, bool) else str(value)
+    if isinstance(value, bool):
+        return "yes" if value else "no"
+    return str(value)

@@ -76,16 +76,19 @@ def _list_correction_reasons(decision: Decision) -> list[str]:
 
 
 def _get_correction_reason(decision: Decision) -> str:
-    """Return the reason from the ledger, unless it could reveal redacted text. A link has no reader's rights."""
+    """Return the reason for a correction from the ledger, or "Withheld" if it could reveal redacted text.
+
+    The summary can be opened from an emailed link without signing in, so it is redacted as for the public.
+    """
     if not decision.is_direct_correction and decision.replaces_id is None:
         return ""
-    if any(selectors.is_redacted(each) for each in (*decision.correction_chain, decision.replaces) if each):
+    if any(selectors.is_redacted(version) for version in (*decision.correction_chain, decision.replaces) if version):
         return _WITHHELD
     subject = chain.subject_of(decision)
     entries = embargo.get_reason_entries(decision)
     payload = entries.values_list("payload__canonical", flat=True).first() or "{}"
     reason: str = json.loads(payload).get("why", "")
-    if any(each.is_repeated_in(reason, lambda: repeat_scopes(subject)) for each in public_redactor().hidden.copies):
+    if any(copy.is_repeated_in(reason, lambda: repeat_scopes(subject)) for copy in public_redactor().hidden.copies):
         return _WITHHELD
     return reason
 
@@ -127,7 +130,8 @@ def _optional_rows(decision: Decision) -> Iterator[tuple[str, str]]:
     if decision.basis in OUTSIDE_A_MEETING:
         power = decision.authority or (f"“{decision.authorised_by.title}”" if decision.authorised_by else "")
         who = f", {decision.decided_by}" if decision.decided_by else ""
-        yield "Decided between meetings", f"{decision.get_basis_display()}{who}" + (f", under {power}" if power else "")
+        under = f", under {power}" if power else ""
+        yield "Decided between meetings", f"{decision.get_basis_display()}{who}{under}"
     if decision.effective_on:
         yield "Effective date", format_date(decision.effective_on)
     if decision.delegates:

@@ -62,7 +62,7 @@ def _get_content(decision: Decision) -> dict[str, object]:
     conditions = decision.conditions.for_the_public()
     return {
         "wording of the resolution": decision.wording,
-        "conditions": [_get_terms(each) for each in conditions],
+        "conditions": [_get_terms(condition) for condition in conditions],
         "version of the text": decision.pin_id,
         "effective date": decision.effective_on,
         "delegated authority": (decision.delegates, decision.delegates_until),

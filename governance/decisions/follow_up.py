@@ -48,7 +48,7 @@ class FollowUp:
 
     @property
     def is_sent_back(self) -> bool:
-        return any(each.state == CallInState.REFERRED_BACK for each in self.call_ins)
+        return any(call_in.state == CallInState.REFERRED_BACK for call_in in self.call_ins)
 
     @property
     def is_struck_through(self) -> bool:
@@ -88,7 +88,10 @@ def load_related_rows(decision_id: int, item_id: int | None) -> RelatedRows:
 def for_decision(
     decision: Decision, *, on: date | None = None, rows: RelatedRows | None = None, holds: bool | None = None
 ) -> FollowUp:
-    """Pass `rows`, and whether the decision is still valid as `holds`, if they are already loaded."""
+    """Return what has happened to the decision since it was recorded.
+
+    To save queries, pass `rows` and `holds` (whether the decision is still valid) if they are already loaded.
+    """
     rows = rows or load_related_rows(effective_dates.granted_by(decision).pk, decision.agenda_item_id)
     if holds is None:
         holds = Decision.objects.still_valid().filter(pk=decision.pk).exists()
@@ -129,11 +132,12 @@ def describe(found: FollowUp) -> list[str]:
     if found.decision.is_for_information:
         messages.append("Noted for information. No decision was taken.")
     if found.decision.delegates:
-        until = found.decision.delegates_until
+        ends_on = found.decision.delegates_until
+        until = f"until {format_date(ends_on)}" if ends_on else "until revoked"
         messages.append(
             f"This decision delegates authority to act for the {found.decision.body} between meetings "
             f"({Basis(found.decision.delegates).label.lower()}), "
-            f"{f'until {format_date(until)}' if until else 'until revoked'}."
+            f"{until}."
         )
     messages += describe_recording(found)
     if found.corrected_by:
@@ -250,9 +254,9 @@ def _rescinded_by(later: Iterable[Decision]) -> Decision | None:
 
 
 def _first_of_kind(
-    later: Iterable[Decision], kind: Decision.Kind, is_meant: Callable[[Decision], bool] = lambda each: True
+    later: Iterable[Decision], kind: Decision.Kind, is_meant: Callable[[Decision], bool] = lambda decision: True
 ) -> Decision | None:
-    return next((each for each in later if each.kind == kind and is_meant(each)), None)
+    return next((decision for decision in later if decision.kind == kind and is_meant(decision)), None)
 
 
 def _format_decision_date(decision: Decision) -> str:

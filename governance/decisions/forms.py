@@ -50,7 +50,10 @@ class Entry:
 
 
 class SignOffForm(forms.Form):
-    """Each button posts the IDs of the records that it was shown with, so nothing is confirmed unseen."""
+    """Confirm or query the decisions of one meeting.
+
+    Each button posts the IDs of the records that it was shown with, so nothing is confirmed unseen.
+    """
 
     def __init__(
         self, data: Any, *, decision: Decision, by: Person | None, link: ConfirmationLink | None = None
@@ -62,8 +65,8 @@ class SignOffForm(forms.Form):
         self.occasion = sign_off.describe_occasion(decision)
         self.unrecorded = sign_off.count_unrecorded(decision.agenda_item)
         current = sign_off.list_current(decision)
-        self.confirmed = [Entry(each, []) for each in current if each.is_settled]
-        self.waiting = [self._build_entry(each) for each in current if not each.is_settled]
+        self.confirmed = [Entry(record, []) for record in current if record.is_settled]
+        self.waiting = [self._build_entry(record) for record in current if not record.is_settled]
         self.open_entries = [entry for entry in self.waiting if entry.field is not None]
         self.ready = [entry for entry in self.open_entries if not entry.is_with_clerk]
         # The reader's next job comes first: for a chair what is left to confirm, and for the clerk a query.

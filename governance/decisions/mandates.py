@@ -60,7 +60,9 @@ def validate_mandate(
             ErrorDetail(f"“{basis.label}” is not a valid basis for a decision between meetings.", code="invalid_basis")
         ]
     is_left_to_them = authority is not None and authority == concerns
-    errors = validate_terms_started(body, on) or ([] if is_left_to_them else _validate_lawful_basis(body, basis, on))
+    errors = validate_terms_started(body, on)
+    if not errors and not is_left_to_them:
+        errors = _validate_lawful_basis(body, basis, on)
     errors += _validate_decision_maker(body, mandate, on, is_left_to_them=is_left_to_them)
     errors += _validate_authority(body, mandate, on, is_left_to_them=is_left_to_them)
     if text and timezone.localdate(text.pinned_at) > on:
@@ -121,16 +123,10 @@ def _validate_decision_maker(body: Body, mandate: Mandate, day: date, *, is_left
     basis = mandate.basis
     decided_by = mandate.decided_by
     if basis == Basis.WRITTEN_PROCEDURE:
-        return (
-            [
-                ErrorDetail(
-                    "A written procedure is decided by all members. Leave the decision maker blank.",
-                    code="decision_maker_in_written_procedure",
-                )
-            ]
-            if decided_by
-            else []
-        )
+        if decided_by is None:
+            return []
+        message = "A written procedure is decided by all members. Leave the decision maker blank."
+        return [ErrorDetail(message, code="decision_maker_in_written_procedure")]
     if decided_by is None:
         return [ErrorDetail("Select who took the decision.", code="decision_maker_required")]
     if basis == Basis.CHAIRS_ACTION and not is_chair(decided_by, body, day):

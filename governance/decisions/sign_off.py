@@ -54,7 +54,7 @@ def get_entries(decision: Decision) -> QuerySet[Decision]:
 def list_current(decision: Decision) -> list[Decision]:
     """Return the latest entry for each item of the decision's meeting, in agenda order."""
     entries = get_entries(decision).select_related("body", "agenda_item__meeting", "confirmation")
-    latest = {each.agenda_item_id: each for each in entries.order_by("agenda_item__number", "pk")}
+    latest = {entry.agenda_item_id: entry for entry in entries.order_by("agenda_item__number", "pk")}
     return list(latest.values())
 
 
@@ -67,9 +67,9 @@ def get_waiting() -> QuerySet[Decision]:
 
 
 def list_waiting_for(person: Person, decision: Decision) -> list[Decision]:
-    """Return the waiting decisions of this one's meeting, except those in which `person` has a conflict."""
+    """Return the waiting decisions of the same meeting as `decision`, except those in which `person` has a conflict."""
     waiting = get_waiting().filter(pk__in=get_entries(decision))
-    return [each for each in waiting if not has_conflict(person, each)]
+    return [candidate for candidate in waiting if not has_conflict(person, candidate)]
 
 
 def group_by_meeting(decisions: Iterable[Decision]) -> list[list[Decision]]:
@@ -82,7 +82,7 @@ def group_by_meeting(decisions: Iterable[Decision]) -> list[list[Decision]]:
 
 
 def count_unrecorded(item: AgendaItem | None) -> int:
-    """Count the unrecorded items of this one's meeting."""
+    """Count the items that may still get a decision at the same meeting as `item`."""
     return len(list_unrecorded(item.meeting)) if item else 0
 
 
@@ -91,9 +91,8 @@ def list_unrecorded(meeting: Meeting) -> list[AgendaItem]:
     if meeting.state in (MeetingState.ADJOURNED, MeetingState.INQUORATE):
         return []
     undecided = meeting.agenda.filter(decisions=None).exclude(purpose=AgendaItem.Purpose.STANDING)
-    return [
-        each for each in undecided.select_related("submission", "work_item").order_by("number") if not each.is_withdrawn
-    ]
+    items = undecided.select_related("submission", "work_item").order_by("number")
+    return [item for item in items if not item.is_withdrawn]
 
 
 def lacks_public_summary(decision: Decision) -> bool:
@@ -115,7 +114,7 @@ def has_conflict(person: Person, decision: Decision) -> bool:
 
 
 class Confirmers:
-    """Finds who can confirm the decisions of one meeting, or one taken between meetings, sharing the queries."""
+    """Finds who can confirm the decisions of one meeting, or one taken between meetings, with cached lookups."""
 
     def __init__(self, decisions: Sequence[Decision]) -> None:
         self._decisions = decisions
@@ -151,17 +150,17 @@ class Confirmers:
 
     @cached_property
     def _methods(self) -> dict[date, Terms.Confirming]:
-        by_day = {effective_dates.day_of(each): each for each in self._decisions}
+        by_day = {effective_dates.day_of(decision): decision for decision in self._decisions}
         return {day: get_method(decision) for day, decision in by_day.items()}
 
     @cached_property
     def _authors(self) -> set[tuple[int | None, int]]:
-        authors = PinAuthor.objects.filter(pin__in=[each.pin_id for each in self._decisions])
+        authors = PinAuthor.objects.filter(pin__in=[decision.pin_id for decision in self._decisions])
         return set(authors.values_list("pin", "person"))
 
     @cached_property
     def _interests(self) -> set[tuple[int, int]]:
-        interests = Interest.objects.filter(agenda_item__in=[each.agenda_item_id for each in self._decisions])
+        interests = Interest.objects.filter(agenda_item__in=[decision.agenda_item_id for decision in self._decisions])
         return set(interests.values_list("agenda_item", "membership__person"))
 
     @cached_property

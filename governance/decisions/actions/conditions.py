@@ -225,7 +225,11 @@ def _validate_version_seen(condition: Condition, version: Pin, item: AgendaItem 
     latest = condition.sent_version
     if latest is None or latest.pk <= version.pk:
         return []
-    if attendance.is_after_item(latest.pinned_at, item) if item else timezone.localdate(latest.pinned_at) > day:
+    if item:
+        was_sent_after_decision = attendance.is_after_item(latest.pinned_at, item)
+    else:
+        was_sent_after_decision = timezone.localdate(latest.pinned_at) > day
+    if was_sent_after_decision:
         return []
     return [
         ErrorDetail(

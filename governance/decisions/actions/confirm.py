@@ -83,11 +83,9 @@ def validate_sheet_confirmation(*, decision: Decision, by: Person, sheet: KeptFi
                 code="not_an_officer",
             )
         )
-    return (
-        errors
-        + (validators.validate_signed_sheet(decision=decision, sheet=sheet) if sheet else [])
-        + _validate_confirmable(decision, by)
-    )
+    if sheet:
+        errors += validators.validate_signed_sheet(decision=decision, sheet=sheet)
+    return errors + _validate_confirmable(decision, by)
 
 
 def send_link(*, decision: Decision, person: Person, by: Person) -> ConfirmationLink:
@@ -127,13 +125,16 @@ def find_link(number: int, code: str) -> ConfirmationLink | None:
 
 
 def confirm_by_link(*, link: ConfirmationLink, by: Person, decision: Decision | None = None) -> Confirmation:
-    """Confirm a decision of the link's meeting, by default its own. The link is used up when none is left."""
+    """Confirm `decision` through an emailed link. It defaults to the decision that the link was sent for.
+
+    One link covers every decision of a meeting, and is marked as used once its holder has none left to confirm.
+    """
     with chain.write_transaction():
         link = ConfirmationLink.objects.select_for_update().get(pk=link.pk)
         decision = Decision.objects.select_for_update().get(pk=decision.pk if decision else link.decision_id)
         raise_if_errors(validate_link_confirmation(link=link, by=by, decision=decision))
         others = Decision.objects.unconfirmed().filter(pk__in=sign_off.get_entries(decision)).exclude(pk=decision.pk)
-        is_last = all(sign_off.has_conflict(by, each) for each in others)
+        is_last = all(sign_off.has_conflict(by, other) for other in others)
         if is_last and not sign_off.count_unrecorded(decision.agenda_item):
             for finished in sign_off.get_live_links(decision).filter(person=by):
                 finished.used_at = timezone.now()
@@ -222,11 +223,9 @@ def validate_chair_available(body: Body) -> list[str]:
             )
         ]
     shut_out = [permissions.get_access_error(chair) for chair in chairs]
-    return (
-        [ErrorDetail(f"This decision cannot be confirmed yet. {' '.join(shut_out)}", code="chair_cannot_sign_in")]
-        if all(shut_out)
-        else []
-    )
+    if not all(shut_out):
+        return []
+    return [ErrorDetail(f"This decision cannot be confirmed yet. {' '.join(shut_out)}", code="chair_cannot_sign_in")]
 
 
 def _validate_confirmer(decision: Decision, by: Person) -> list[str]:

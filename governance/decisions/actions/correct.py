@@ -130,7 +130,7 @@ def get_resolution(decision: Decision) -> Resolution:
     values = _read_fields(Resolution, decision)
     values["votes"] = Votes(**_read_fields(Votes, decision))
     values["formalities"] = replace(Formalities(**_read_fields(Formalities, decision)), planned=planned)
-    values["conditions"] = [_copy_condition(each) for each in decision.conditions.all()]
+    values["conditions"] = [_copy_condition(condition) for condition in decision.conditions.all()]
     if decision.kind == Decision.Kind.RESOLUTION and decision.submission:
         # Saving finds the called-in decision that it reconsiders.
         values["concerns"] = None
@@ -229,7 +229,7 @@ def _validate_still_correctable(decision: Decision) -> list[str]:
 def _is_too_far_from_private_decision(decision: Decision) -> bool:
     """Return whether a correction would inherit its privacy from further back than `CONCERNS_PREFIXES` looks."""
     nearest = filter(None, (decision, decision.concerns))
-    is_covered = any(exempt_information.was_taken_in_private(each) for each in nearest)
+    is_covered = any(exempt_information.was_taken_in_private(neighbour) for neighbour in nearest)
     return exempt_information.is_private_decision(decision) and not is_covered
 
 

@@ -266,16 +266,10 @@ def _validate_votes(body: Body, mandate: Mandate, resolution: Resolution) -> lis
     outcome = Outcome(resolution.outcome)
     if mandate.basis == Basis.WRITTEN_PROCEDURE:
         return voting.validate_written_votes(body=body, votes=votes, outcome=outcome, on=resolution.decided_on)
-    return (
-        [
-            ErrorDetail(
-                "This decision was taken by one person. Leave the members’ responses blank.",
-                code="votes_on_individual_decision",
-            )
-        ]
-        if voting.was_voted_on(votes)
-        else []
-    )
+    if not voting.was_voted_on(votes):
+        return []
+    message = "This decision was taken by one person. Leave the members’ responses blank."
+    return [ErrorDetail(message, code="votes_on_individual_decision")]
 
 
 def _describe_responses(body: Body, mandate: Mandate, resolution: Resolution) -> str:
@@ -286,7 +280,12 @@ def _describe_responses(body: Body, mandate: Mandate, resolution: Resolution) ->
 
 def _title(title: str, submission: Submission | None, resolution: Resolution) -> str:
     concerns = resolution.concerns
-    about = submission.passage.edition.title if submission else concerns.title if concerns else ""
+    if submission:
+        about = submission.passage.edition.title
+    elif concerns:
+        about = concerns.title
+    else:
+        about = ""
     return title.strip() or about
 
 
@@ -305,16 +304,12 @@ def _validate_not_duplicate(body: Body, title: str, resolution: Resolution, mand
         pin=resolution.amended,
     )
     last = same.order_by("pk").last()
-    return (
-        [
-            ErrorDetail(
-                f"This decision was already recorded {format_moment(last.recorded_at)}. You can find it under “Decisions”.",
-                code="already_recorded",
-            )
-        ]
-        if last
-        else []
+    if last is None:
+        return []
+    message = (
+        f"This decision was already recorded {format_moment(last.recorded_at)}. You can find it under “Decisions”."
     )
+    return [ErrorDetail(message, code="already_recorded")]
 
 
 def _safe_title(decision: Decision) -> str:

@@ -59,7 +59,8 @@ def validate_proposal(
         )
     if reason is not None and not reason.strip():
         errors.append(ErrorDetail("Enter why no one else can carry out this duty.", code="reason_required"))
-    errors += _validate_still_needed(agenda_item, duty) if duty else []
+    if duty:
+        errors += _validate_still_needed(agenda_item, duty)
     if person and duty:
         errors += _validate_not_approved(agenda_item, person, duty)
         if open_proposals(agenda_item).filter(person=person, duty=duty).exists():
@@ -96,16 +97,10 @@ def agree_override(*, agenda_item: AgendaItem, proposal: OverrideProposal, by: P
 def validate_approval(*, agenda_item: AgendaItem, by: Person, proposal: OverrideProposal | None = None) -> list[str]:
     errors = _validate_officer(by, agenda_item) + agenda.validate_on_agenda(agenda_item)
     if proposal is None:
-        return (
-            errors
-            if open_proposals(agenda_item).exists()
-            else [
-                *errors,
-                ErrorDetail(
-                    "No permission has been requested, or the request has expired.", code="no_override_request"
-                ),
-            ]
-        )
+        if not open_proposals(agenda_item).exists():
+            message = "No permission has been requested, or the request has expired."
+            errors.append(ErrorDetail(message, code="no_override_request"))
+        return errors
     if proposal.agenda_item_id != agenda_item.pk:
         errors.append(
             ErrorDetail("That permission was requested for a different item.", code="override_for_other_item")

@@ -1,4 +1,7 @@
-"""Record a decision from a body's own record. It applies at once: nobody confirms it, and its procedure is not checked."""
+"""Record a decision of a body whose meetings another team runs, from that team's minutes.
+
+It applies at once: nobody confirms it, and its procedure is not checked.
+"""
 
 from dataclasses import replace
 from datetime import date

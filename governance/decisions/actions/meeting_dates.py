@@ -158,7 +158,7 @@ def _validate_officer(meeting: Meeting, by: Person) -> list[str]:
     if not errors or not meeting.is_external or meeting.state != MeetingState.SCHEDULED:
         return errors
     submissions = [item.submission for item in meeting.agenda]
-    if submissions and all(each and not external.validate_sender(each, by) for each in submissions):
+    if submissions and all(submission and not external.validate_sender(submission, by) for submission in submissions):
         return []
     return errors
 

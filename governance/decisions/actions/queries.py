@@ -1,4 +1,4 @@
-"""Tell the clerk that a record is wrong, and reply if it does not need to be corrected."""
+"""A chair's query that a decision was recorded wrongly, and the clerk's reply if it needs no correction."""
 
 from collections.abc import Mapping
 

@@ -203,7 +203,7 @@ def _validate_related_privacy(item: AgendaItem, concerns: Decision | None) -> li
 
 
 def validate_edition_can_follow(resolution: Resolution) -> list[str]:
-    """Reject a correction or rescission that would hold an edition which can no longer be held."""
+    """Reject a correction or rescission that would make an edition wait for a condition after it has moved on."""
     return _validate_no_new_suspension(resolution) + _validate_condition_stays_met(resolution)
 
 
@@ -282,11 +282,9 @@ def _validate_not_recorded(item: AgendaItem, *, by: Person, replaces: Decision |
     """Allow one decision per item. The recorder can replace it until it is confirmed."""
     last = Decision.objects.exclude_replaced().filter(agenda_item=item).first()
     if last is None:
-        return (
-            []
-            if replaces is None
-            else [ErrorDetail("There is no decision on this item to replace.", code="no_decision_to_replace")]
-        )
+        if replaces is None:
+            return []
+        return [ErrorDetail("There is no decision on this item to replace.", code="no_decision_to_replace")]
     if replaces is None or last.is_direct_correction:
         return [
             ErrorDetail(

@@ -35,7 +35,8 @@ def recount_decisions(*, meeting: Meeting, by: Person) -> Recount:
     with chain.write_transaction():
         raise_if_errors(validate_clerk(body=meeting.body, by=by))
         unconfirmed = Decision.objects.unconfirmed().filter(agenda_item__meeting=meeting)
-        outdated = {each.agenda_item_id: each for each in attendance_changes.list_outdated(list(unconfirmed))}
+        decisions = attendance_changes.list_outdated(list(unconfirmed))
+        outdated = {decision.agenda_item_id: decision for decision in decisions}
         result = Recount()
         for item in meeting.agenda.filter(pk__in=outdated).order_by("number"):
             decision = outdated[item.pk]

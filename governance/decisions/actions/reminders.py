@@ -17,7 +17,7 @@ CHASED = "condition.chased"
 
 
 def record_reminder(*, owed: MeetingAction | Condition, person: Person, by: Actor) -> None:
-    """Record that `person` was emailed about it, if it is theirs to do and is still open."""
+    """Record that `person` was emailed about a meeting action or condition, if it is theirs to do and still open."""
     today = timezone.localdate()
     with chain.write_transaction():
         owed = type(owed).objects.select_for_update().get(pk=owed.pk)
@@ -32,11 +32,9 @@ def record_reminder(*, owed: MeetingAction | Condition, person: Person, by: Acto
 
 def validate_reminder(*, owed: MeetingAction | Condition, on: date) -> list[str]:
     last = owed.chased_on if isinstance(owed, MeetingAction) else _last_reminder(owed)
-    return (
-        [ErrorDetail("The owner has been sent a reminder in the last 7 days.", code="recently_reminded")]
-        if last and on - last < REMINDER_INTERVAL
-        else []
-    )
+    if last and on - last < REMINDER_INTERVAL:
+        return [ErrorDetail("The owner has been sent a reminder in the last 7 days.", code="recently_reminded")]
+    return []
 
 
 def _is_owed_by(owed: MeetingAction | Condition, person: Person, on: date) -> bool:
