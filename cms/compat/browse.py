@@ -1,6 +1,6 @@
 """Adapters for the links on release 2's home and landing pages."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from urllib.parse import urlencode
 
 from django.urls import reverse
@@ -11,7 +11,8 @@ from localoffer.search.browse import BrowseLink, get_age_links, get_links_by_fac
 from localoffer.search.query_string import QueryString
 from localoffer.topics.selectors import Entry
 from search import registry
-from search.pipeline.more_like_this import find_related
+from search.backends import local_engine
+from search.pipeline.more_like_this import MAX_RESULTS
 from search.query import Hit, SearchRequest
 from signpost.caching.lookups import cache_until_changed
 from signpost.caching.page_tree import get_page_tree
@@ -130,3 +131,25 @@ def get_featured_guides() -> list[Entry]:
     summaries = dict(GuidePage.objects.values_list("pk", "summary"))
     guides = sorted(get_page_tree().get_public(GuidePage), key=lambda guide: (guide.pk not in leading, guide.title))
     return [Entry(guide.title, guide.get_path(), summaries[guide.pk]) for guide in guides[:MAX_FEATURED_GUIDES]]
+
+
+def find_related(request: SearchRequest, *, kinds: tuple[str, ...]) -> tuple[Hit, ...]:
+    """Return the best documents of `kinds` for the request's words and soft filters, ignoring its hard filters.
+
+    Returns nothing if the request has neither words nor soft filters.
+    """
+    if not (request.words or request.preferences):
+        return ()
+    related_request = replace(
+        request,
+        filters={"kind": kinds},
+        near=None,
+        miles=None,
+        age=None,
+        other_ages=(),
+        demands=(),
+        sort="best",
+        page=1,
+    )
+    hits = local_engine().search(related_request).hits
+    return tuple(hit for hit in hits if hit.fits or request.words)[:MAX_RESULTS]

@@ -1,7 +1,10 @@
 """Adapters for the home page's tasks, and for recognising the governance admin's forms."""
 
+from collections.abc import Iterator
+from datetime import date
 from typing import Any
 
+from django.contrib.auth.models import PermissionsMixin
 from django.http import HttpRequest
 from wagtail.admin.ui.components import Component
 
@@ -9,6 +12,7 @@ from cms.accounts import home_task as accounts_task
 from cms.compat.members import OldConstructor
 from cms.links import home_task as links_task
 from governance.admin.dashboard import base
+from localoffer.admin.dashboard import Line, find_lines
 from signpost.home.tasks import add_tasks
 
 
@@ -34,3 +38,9 @@ def is_governance_post(request: HttpRequest) -> bool:
     if request.method != "POST" or match is None or not match.namespaces:
         return False
     return "governance_admin" in match.namespaces or match.func.__module__.startswith("governance.admin.")
+
+
+def get_task_lines(user: PermissionsMixin, *, today: date) -> Iterator[Line]:
+    """Yield the outstanding tasks that `user` has permission to do."""
+    for line in find_lines(user, today):
+        yield line[1:]

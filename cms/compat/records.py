@@ -1,5 +1,6 @@
 """Adapters for governance records, plans and indicators."""
 
+from base64 import b64encode
 from collections import Counter
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
@@ -9,12 +10,25 @@ from typing import Any
 
 from dateutil.relativedelta import relativedelta
 from django.apps import apps
+from django.conf import settings
+from django.db.models import QuerySet
 from django.utils import timezone
 
 from governance.indicators import units
 from governance.indicators.dfe import Extract
 from governance.indicators.values import Unit, format_value, suppress
-from governance.models import Access, BoardReport, Body, Decision, Edition, Meeting, PlanYear, Submission
+from governance.ledger.checkpoints import get_current_root
+from governance.models import (
+    Access,
+    BoardReport,
+    Body,
+    Decision,
+    Edition,
+    InspectionCriterion,
+    Meeting,
+    PlanYear,
+    Submission,
+)
 from governance.models.decisions.decision import NOT_STATED
 from governance.models.submissions import OPEN_STATES
 from governance.plan.selectors import (
@@ -24,6 +38,8 @@ from governance.plan.selectors import (
     PriorityProgress,
     actions_in,
     current_years,
+    load_progress,
+    plans_in_force,
 )
 from governance.reports.selectors import reports
 from governance.signals import record_changed
@@ -127,3 +143,31 @@ def next_body(edition: Edition, as_at: date) -> Body | None:
     waiting = Submission.objects.filter(passage__edition=edition, state__in=OPEN_STATES, access=Access.OPEN)
     submission = waiting.filter(submitted_at__date__lte=as_at).first()
     return submission.body if submission else None
+
+
+def list_unjudged_criteria(edition: Edition) -> QuerySet[InspectionCriterion]:
+    judged = edition.judgements.filter(is_removed=False).values("criterion")
+    return InspectionCriterion.objects.filter(is_removed=False).exclude(pk__in=judged)
+
+
+def one_line_summary() -> str:
+    """Return the ledger's name, size and root hash on one line.
+
+    `governance/verify.py` accepts this line as typed. Raise InconsistentLedgerError if an entry is missing.
+    """
+    size, root = get_current_root()
+    return f"{settings.CHECKPOINT_ORIGIN} {size} {b64encode(root).decode()}"
+
+
+def updates_due() -> list[ActionProgress]:
+    """Return the actions that are due an update today, in the approved plans that cover today."""
+    years = [year for year in plans_in_force() if year.starts_on <= timezone.localdate() <= year.ends_on]
+    current = actions_in(years).select_related("owner__user")
+    return [progress for progress in load_progress(current, None) if progress.is_update_due]
+
+
+def _count_carried(self: PriorityProgress) -> int:
+    return sum(progress.counts_as_carried for progress in self.actions)
+
+
+carried_count = property(_count_carried)

@@ -1,6 +1,6 @@
-"""An adapter for release 4's comparison of old URLs."""
+"""Adapters for earlier releases' comparison of old URLs."""
 
-from cms.redirects.matching import compare_spelling
+from cms.redirects.matching import RedirectMap, compare_spelling
 from signpost.pages.old_urls import OldUrl
 
 
@@ -9,3 +9,7 @@ def score_match(old_url: str, url: str) -> tuple[int, bool, bool] | None:
     if not OldUrl.parse(old_url.lower()).answers_for(OldUrl.parse(url.lower())):
         return None
     return compare_spelling(old_url, url)
+
+
+def has_match(self: RedirectMap, url: str) -> bool:
+    return self.find(url) is not None

@@ -55,9 +55,6 @@ class RedirectMap:
             entries = [(old, redirect) for old, redirect in entries if old.has_query]
         return _choose(url, entries)
 
-    def has_match(self, url: str) -> bool:
-        return self.find(url) is not None
-
     def covers_path(self, path: str) -> bool:
         """Return whether a path is redirected whatever its query string."""
         return any(not old.has_query for old, _ in self._get_entries(path))

@@ -44,14 +44,6 @@ def workshop_routes() -> QuerySet[Route]:
     return Route.objects.filter(pk__in=stages.values("route")).order_by("pk")
 
 
-def awaits_workshop(edition: Edition) -> bool:
-    """Return whether a draft is at the workshop stage of its route."""
-    if edition.state != EditionState.DRAFTING:
-        return False
-    workshop = workshop_for(edition)
-    return not workshop.is_completed if workshop else default_route(edition) is not None
-
-
 def default_route(edition: Edition) -> Route | None:
     """Return the route that a draft takes unless its lead officer chooses another."""
     was_submitted = edition.passages.exists()

@@ -177,10 +177,6 @@ class Confirmers:
         return {link.person for link in get_live_links(first) if is_confirmer(link.person, first)}
 
 
-def find_confirmers(decision: Decision) -> set[Person]:
-    return Confirmers([decision]).find(decision)
-
-
 def get_open_queries() -> QuerySet[DecisionQuery]:
     return DecisionQuery.objects.filter(replied_at=None, decision__in=Decision.objects.unconfirmed())
 

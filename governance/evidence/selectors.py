@@ -17,7 +17,6 @@ from governance.models import (
     Edition,
     Finding,
     FindingIndicator,
-    InspectionCriterion,
     Judgement,
     NationalDocument,
     Priority,
@@ -54,11 +53,6 @@ def list_findings(edition: Edition) -> QuerySet[Finding]:
     return edition.findings.filter(is_removed=False).prefetch_related(
         Prefetch("indicator_links", links, to_attr="public_links")
     )
-
-
-def list_unjudged_criteria(edition: Edition) -> QuerySet[InspectionCriterion]:
-    judged = edition.judgements.filter(is_removed=False).values("criterion")
-    return InspectionCriterion.objects.filter(is_removed=False).exclude(pk__in=judged)
 
 
 def get_judgement_summary(edition: Edition) -> JudgementSummary | None:

@@ -79,14 +79,6 @@ def get_current_root() -> tuple[int, bytes]:
     return size, _TREE_CACHE.tree(size).root(size)
 
 
-def one_line_summary() -> str:
-    """Return the ledger's name, size and root hash on one line.
-
-    `governance/verify.py` accepts this line as typed. Raise InconsistentLedgerError if an entry is missing.
-    """
-    return " ".join(_unsigned(_entry_count()).split("\n")).strip()
-
-
 def cosign(text: bytes) -> tuple[Checkpoint, list[str]]:
     """Add partners' signatures from a checkpoint they sent back. Return the stored checkpoint and the new signers.
 

@@ -279,10 +279,6 @@ class PriorityProgress:
         return {status: counts[status] for status in STATUS_LABELS if counts[status]}
 
     @property
-    def carried_count(self) -> int:
-        return sum(progress.counts_as_carried for progress in self.actions)
-
-    @property
     def latest_update(self) -> ProgressUpdate | None:
         updates = (each.updates[0] for each in self.actions if each.updates)
         return max(updates, key=lambda update: (update.dated, update.pk), default=None)
@@ -399,7 +395,7 @@ def priorities_with_latest_progress(year: PlanYear) -> list[PriorityProgress]:
 
 def latest_progress_in(years: Iterable[PlanYear], as_at: date) -> list[ActionProgress]:
     """Return the actions of several plans together, each with its owner and only its latest update."""
-    found = _with_progress(actions_in(years).select_related("owner"), as_at, latest_only=True)
+    found = load_progress(actions_in(years).select_related("owner"), as_at, latest_only=True)
     return [progress for progress in found if progress.action.in_snapshot or progress.amendments]
 
 
@@ -414,7 +410,7 @@ def priority_progress(priority: Priority, as_at: date | None = None) -> Priority
 
 
 def action_progress(action: PlanAction, as_at: date | None = None) -> ActionProgress:
-    return _with_progress(PlanAction.objects.filter(pk=action.pk), as_at)[0]
+    return load_progress(PlanAction.objects.filter(pk=action.pk), as_at)[0]
 
 
 def is_withdrawn(action: PlanAction) -> bool:
@@ -461,14 +457,7 @@ def actions_owned_by(person: Person) -> list[ActionProgress]:
     """Return a person's actions in approved plans that ran last academic year or later. The newest plan comes first."""
     since = AcademicYear.containing(timezone.localdate()).before.first
     years = [year for year in plans_in_force() if year.ends_on >= since]
-    return [each for each in _with_progress(actions_in(years).filter(owner=person), None) if each.is_counted]
-
-
-def updates_due() -> list[ActionProgress]:
-    """Return the actions that are due an update today, in the approved plans that cover today."""
-    years = [year for year in plans_in_force() if year.starts_on <= timezone.localdate() <= year.ends_on]
-    current = actions_in(years).select_related("owner__user")
-    return [each for each in _with_progress(current, None) if each.is_update_due]
+    return [each for each in load_progress(actions_in(years).filter(owner=person), None) if each.is_counted]
 
 
 def actions_in(years: Iterable[PlanYear]) -> QuerySet[PlanAction]:
@@ -489,7 +478,7 @@ def _by_priority(
     plan = {priority.pk: PriorityProgress(priority, []) for priority in rows}
     retained = [each.priority for each in plan.values() if each.priority.retained_from_id]
     prefetch_related_objects(retained, "retained_from__year")
-    for progress in _with_progress(among.filter(priority__in=plan), as_at, frozen_by, latest_only=latest_only):
+    for progress in load_progress(among.filter(priority__in=plan), as_at, frozen_by, latest_only=latest_only):
         group = plan[progress.action.priority_id]
         progress.action.priority = group.priority
         if not (progress.action.in_snapshot or progress.amendments):  # it was added later
@@ -512,7 +501,7 @@ def _reference_order(progress: ActionProgress) -> tuple[bool, str]:
     return action.reference.startswith(f"{action.priority.number}."), padded
 
 
-def _with_progress(
+def load_progress(
     queryset: QuerySet[PlanAction],
     as_at: date | None,
     frozen_by: ReportingRound | None = None,

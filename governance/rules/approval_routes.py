@@ -155,11 +155,6 @@ def stage(passage: Passage, number: int) -> Stage:
     raise LookupError(f"{passage} has no stage {number}")
 
 
-def next_stage(passage: Passage, number: int) -> Stage | None:
-    """Return the stage after `number`, or None after the last."""
-    return next((candidate for candidate in stages(passage) if candidate.number == number + 1), None)
-
-
 def accepts(stage: Stage, outcome: str) -> bool:
     """Return whether the stage accepts the outcome.
 

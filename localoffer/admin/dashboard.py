@@ -55,17 +55,11 @@ class WorkPanel(Component):
         }
 
 
-def get_task_lines(user: PermissionsMixin, *, today: date) -> Iterator[Line]:
-    """Yield the outstanding tasks that `user` has permission to do."""
-    for line in _find_lines(user, today):
-        yield line[1:]
-
-
 def get_tasks(user: PermissionsMixin) -> Iterator[TaskRow]:
     if not _can_change_directory(user):
         return
     today = dates.today()
-    for key, count, noun, description, url in _find_lines(user, today):
+    for key, count, noun, description, url in find_lines(user, today):
         if key == "guide:links":  # the Broken links report has a task that covers every page
             continue
         group, title, button = LABELS[key]
@@ -86,7 +80,7 @@ def _count_if_neglected(never_confirmed: int, today: date) -> int:
     return total if unchecked >= total * _NEGLECT_SHARE else 0
 
 
-def _find_lines(user: PermissionsMixin, today: date) -> Iterator[_KeyedLine]:
+def find_lines(user: PermissionsMixin, today: date) -> Iterator[_KeyedLine]:
     has_perm = user.has_perm
     if has_perm("localoffer.read_disclosure"):
         yield from _safeguarding_lines()

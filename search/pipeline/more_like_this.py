@@ -1,9 +1,8 @@
-"""Find similar listings and related guides."""
+"""Find similar listings."""
 
 from collections.abc import Collection, Mapping
-from dataclasses import replace
 
-from search.backends import engine, local_engine
+from search.backends import engine
 from search.lib import analysis
 from search.query import Hit, Near, Preference, SearchRequest
 from search.semantic import long_query_topics
@@ -32,25 +31,3 @@ def find_similar(
     return tuple(hit for hit in hits if hit.id != without and not hit.closed and (hit.fits or not preferences))[
         :MAX_RESULTS
     ]
-
-
-def find_related(request: SearchRequest, *, kinds: tuple[str, ...]) -> tuple[Hit, ...]:
-    """Return the best documents of `kinds` for the request's words and soft filters, ignoring its hard filters.
-
-    Returns nothing if the request has neither words nor soft filters.
-    """
-    if not (request.words or request.preferences):
-        return ()
-    related_request = replace(
-        request,
-        filters={"kind": kinds},
-        near=None,
-        miles=None,
-        age=None,
-        other_ages=(),
-        demands=(),
-        sort="best",
-        page=1,
-    )
-    hits = local_engine().search(related_request).hits
-    return tuple(hit for hit in hits if hit.fits or request.words)[:MAX_RESULTS]

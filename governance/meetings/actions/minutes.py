@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterable, Iterator
 from datetime import datetime
 
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import OuterRef, QuerySet
 from django.template.defaultfilters import pluralize
 from django.utils import timezone
 
@@ -262,19 +262,6 @@ def describe_stale_draft(minutes: Minutes) -> str:
     if corrected_after(minutes.meeting_id, minutes.written_at).exists():
         changes.append("the meeting’s date or time was corrected")
     return f"Update the minutes, which were written before {' and before '.join(changes)}" if changes else ""
-
-
-def later_change_exists() -> Q:
-    """Return an expression that is true of the minutes for which `describe_stale_draft()` may name a change."""
-    meeting = OuterRef("meeting")
-    written_at = OuterRef("written_at")
-    return Q(
-        Exists(Decision.objects.exclude_replaced().filter(agenda_item__meeting=meeting, recorded_at__gt=written_at))
-        | Exists(visibility.minutes_revealing_private_items().filter(id=OuterRef("pk"), written_at=written_at))
-        | Exists(corrected_after(meeting, written_at))
-        | Exists(Attendance.history.filter(meeting=meeting, history_date__gt=written_at))
-        | Exists(Interest.history.filter(agenda_item__meeting=meeting, history_date__gt=written_at))
-    )
 
 
 def corrected_after(meeting: int | OuterRef, written_at: datetime | OuterRef) -> QuerySet[DateCorrection]:

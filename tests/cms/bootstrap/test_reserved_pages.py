@@ -12,7 +12,7 @@ from wagtail.models import Page
 
 from cms.bootstrap.reserved_pages import move_reserved_pages
 from cms.models import HomePage, StandardPage, User
-from localoffer.admin.dashboard import get_task_lines
+from localoffer.admin.dashboard import find_lines
 from signpost import reserved_urls
 
 pytestmark = pytest.mark.django_db
@@ -36,7 +36,7 @@ def add_page(monkeypatch):
 def get_tasks():
     editor, _ = User.objects.get_or_create(email="editor@example.org")
     editor.groups.add(Group.objects.get(name="Editor"))
-    return {url: says for _, noun, says, url in get_task_lines(editor, today=timezone.localdate()) if noun == "page"}
+    return {url: says for _, _, noun, says, url in find_lines(editor, timezone.localdate()) if noun == "page"}
 
 
 @pytest.mark.parametrize("slug", ["plan", "scrutiny", "have-your-say", "workshops"])

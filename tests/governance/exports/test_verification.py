@@ -6,9 +6,9 @@ import pytest
 from django.db import transaction
 from docx import Document
 
+from cms.compat.records import one_line_summary
 from governance import verify
 from governance.exports import agenda, cover_report, edition, minutes
-from governance.ledger import checkpoints
 from governance.public.views import checkpoints as views
 from signpost.exports import to_docx
 from signpost.exports.letterhead import Letterhead
@@ -80,7 +80,7 @@ def test_an_edit_that_leaves_the_stored_hashes_differs(client, item, table, chan
 def test_the_script_reads_the_checkpoint_from_the_link(submission):
     from_link = verify.load_trusted_checkpoint(read_link(cover_report.for_submission(submission)))
 
-    assert from_link.body == verify.load_trusted_checkpoint(checkpoints.one_line_summary()).body
+    assert from_link.body == verify.load_trusted_checkpoint(one_line_summary()).body
 
 
 def test_checks_are_throttled(client, item, monkeypatch):

@@ -5,13 +5,13 @@ from datetime import date
 import pytest
 from django.utils import timezone
 
+from cms.compat.decisions import edition_in_force
 from governance.audit import integrity
 from governance.exceptions import ActionError
 from governance.imports.actions import historic
 from governance.ledger import corrections
 from governance.models import Decision
 from governance.public import decision_records, route_steps
-from governance.public import selectors as public_selectors
 from governance.redaction import actions as redaction_actions
 from governance.states import EditionState, Outcome
 from signpost.errors import error_codes
@@ -40,7 +40,7 @@ def old(edition):
 
 
 def test_an_imported_edition_is_in_force_and_its_text_is_not_held(old, edition):
-    found = public_selectors.edition_in_force(edition.document, timezone.localdate())
+    found = edition_in_force(edition.document, timezone.localdate())
 
     assert found.edition == old
     assert not found.text_is_held

@@ -15,6 +15,7 @@ from django.core.management import CommandError, call_command
 from django.db import transaction
 from django.urls import reverse
 
+from cms.compat.records import one_line_summary
 from governance import verify
 from governance.audit import integrity
 from governance.bodies.actions import registers
@@ -153,7 +154,7 @@ class TestDecisionProof:
         assert f"decision {decision.pk} says what was entered" in verdict
 
     def test_verifies_against_the_line_in_older_minutes(self, client, decision, tmp_path, capsys):
-        line = checkpoints.one_line_summary()
+        line = one_line_summary()
         append_entry()
         checkpoints.issue()
         record = tmp_path / "record.json"

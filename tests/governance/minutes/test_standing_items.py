@@ -4,10 +4,11 @@ from dataclasses import replace
 
 import pytest
 
+from cms.compat.records import one_line_summary
 from governance.exports import minutes as printed
 from governance.exports.signed_minutes_diff import get_differences
 from governance.files.actions import store_file
-from governance.ledger import chain, checkpoints
+from governance.ledger import chain
 from governance.meetings import minutes_text
 from governance.meetings.actions import agenda, attendance, status
 from governance.meetings.actions.minutes import confirm_minutes, sign_minutes, write_minutes
@@ -132,7 +133,7 @@ def without_standing_lines(parts):
 
 
 def as_release_5(parts):
-    checkpoint = Paragraph(checkpoints.one_line_summary(), "Audit trail checkpoint")
+    checkpoint = Paragraph(one_line_summary(), "Audit trail checkpoint")
     return (*without_standing_lines(parts)[:-1], Heading("Verification"), checkpoint)
 
 

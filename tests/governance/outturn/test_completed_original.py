@@ -33,10 +33,18 @@ def report(action, status):
     return progress.add_update(action=action, status=status, text="The latest news.", by=BY)
 
 
+def count_carried(priority):
+    return sum(progress.counts_as_carried for progress in priority.actions)
+
+
+def list_due(plan):
+    return [owned.action for owned in selectors.actions_owned_by(plan.owner) if owned.is_update_due]
+
+
 def count(plan):
     """Return the new plan's actions, how many it says were carried over, and how many the outturn says."""
     [priority] = selectors.priorities_with_progress(plan.following)
-    return len(priority.actions), priority.carried_count, len(draft_outturn(plan.year, TODAY).carried_to)
+    return len(priority.actions), count_carried(priority), len(draft_outturn(plan.year, TODAY).carried_to)
 
 
 def test_the_copy_leaves_the_counts_until_the_completion_is_corrected(plan):
@@ -60,10 +68,10 @@ def test_only_later_work_on_the_copy_keeps_it_in_the_plan(plan):
 
 def test_nobody_is_asked_about_the_copy(cast, plan):
     with on("2025-01-10"):
-        assert [due.action for due in selectors.updates_due()] == [plan.copy]
+        assert list_due(plan) == [plan.copy]
     report(plan.late, "complete")
     with on("2025-01-10"):
-        assert selectors.updates_due() == []
+        assert list_due(plan) == []
         dates = {"starts_on": date(2024, 9, 1), "ends_on": date(2024, 12, 31), "due_on": date(2025, 1, 31)}
         autumn = open_round(year=plan.following, name="Autumn", **dates, by=cast.lead)
 
@@ -92,7 +100,7 @@ def test_a_revision_keeps_the_copy_so_that_it_can_come_back(cast, plan):
     revised = revisions.start_revision(year=plan.following, reason="Less money.", by=cast.lead)
     progress.remove_update(update=completion, by=cast.lead)
 
-    assert selectors.priorities_with_progress(revised)[0].carried_count == 1
+    assert count_carried(selectors.priorities_with_progress(revised)[0]) == 1
 
 
 def test_the_lead_is_asked_to_correct_a_published_outturn(cast, plan):

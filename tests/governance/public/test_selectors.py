@@ -5,6 +5,7 @@ from datetime import time, timedelta
 import pytest
 from django.utils import timezone
 
+from cms.compat.decisions import edition_in_force
 from cms.integrations import decision_search
 from governance.decisions.actions import confirm
 from governance.meetings.actions import agenda, attendance, private_session, schedule, status
@@ -84,7 +85,7 @@ def test_the_edition_in_force_is_the_latest_whose_day_has_come(send_board, wellb
         after = adopted(send_board, wellbeing, slug="2030")
 
         def in_force(days):
-            found = public_selectors.edition_in_force(before.document, TODAY() + timedelta(days=days))
+            found = edition_in_force(before.document, TODAY() + timedelta(days=days))
             return found and found.edition
 
         assert [in_force(days) for days in (-31, -30, -1, 0, 1)] == [None, before, before, after, after]
@@ -94,7 +95,7 @@ def test_the_edition_in_force_comes_with_its_text(send_board, wellbeing, edition
     decide(send_board, edition)
     decide(wellbeing, edition)
 
-    assert public_selectors.edition_in_force(edition.document, TODAY()).pin == edition.pins.get()
+    assert edition_in_force(edition.document, TODAY()).pin == edition.pins.get()
 
 
 @pytest.mark.slow
@@ -102,8 +103,8 @@ def test_adopted_edition_is_in_force_on_its_date_before_job_runs(send_board, wel
     decide(send_board, edition)
     decide(wellbeing, edition, effective_on=TODAY() + timedelta(days=7))
 
-    assert public_selectors.edition_in_force(edition.document, TODAY()) is None
-    assert public_selectors.edition_in_force(edition.document, TODAY() + timedelta(days=7)).edition == edition
+    assert edition_in_force(edition.document, TODAY()) is None
+    assert edition_in_force(edition.document, TODAY() + timedelta(days=7)).edition == edition
 
 
 def test_a_decision_in_the_register(send_board, edition, submission):

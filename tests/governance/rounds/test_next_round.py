@@ -25,7 +25,7 @@ def test_an_owner_is_not_asked_between_rounds(cast, plan):
 
     with plans.on_day(day.year, day.month, day.day):
         assert list(iter_plan_tasks(plan.owner, day)) == []
-        assert selectors.updates_due() == []
+        assert {owned.is_update_due for owned in selectors.actions_owned_by(plan.owner)} == {False}
 
 
 def test_a_revised_edition_is_asked_about_in_rounds_too(cast, plan):

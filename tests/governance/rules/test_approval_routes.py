@@ -4,6 +4,7 @@ from datetime import date
 
 import pytest
 
+from cms.compat.decisions import next_stage
 from governance.audit import integrity, timeline
 from governance.bodies.actions import registers
 from governance.exceptions import ActionError
@@ -76,8 +77,8 @@ def test_round_lists_stages_in_order(send_board, wellbeing, submission):
     passage = submission.passage
 
     assert [each.body_name for each in approval_routes.stages(passage)] == ["SEND Board", "Health and Wellbeing Board"]
-    assert approval_routes.next_stage(passage, 1) == approval_routes.stage(passage, 2)
-    assert approval_routes.next_stage(passage, 2) is None
+    assert next_stage(passage, 1) == approval_routes.stage(passage, 2)
+    assert next_stage(passage, 2) is None
     with pytest.raises(LookupError):
         approval_routes.stage(passage, 3)
 
