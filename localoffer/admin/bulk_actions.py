@@ -241,7 +241,11 @@ class ConsentBulkAction(UndoableBulkAction):
         return items
 
     def object_context(self, obj: Service) -> dict[str, Any]:
-        people = [each for each in actions.get_personal_contacts(obj) if each.is_public == self.affects_public_contacts]
+        people = [
+            contact
+            for contact in actions.get_personal_contacts(obj)
+            if contact.is_public == self.affects_public_contacts
+        ]
         return {"item": obj, "note": ", ".join(map(str, people)) or "no change"}
 
 
@@ -256,7 +260,7 @@ class RecordConsent(ConsentBulkAction):
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         context = super().get_context_data(**kwargs)
-        people = contacts_without_consent([each["item"].pk for each in context["items"]])
+        people = contacts_without_consent([row["item"].pk for row in context["items"]])
         once_agreed = Contact.history.filter(id=OuterRef("pk"), name=OuterRef("name"), agreed_on__isnull=False)
         return context | {"withdrawn": people.filter(Exists(once_agreed))}
 
@@ -298,10 +302,10 @@ class ConfirmDetails(ListingBulkAction):
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         context = super().get_context_data(**kwargs)
-        blockers = find_bulk_blockers([each["item"] for each in context["items"]])
-        for each in context["items"]:
-            if reason := blockers.get(each["item"]):
-                each["note"] = f"will not be confirmed, because {reason}"
+        blockers = find_bulk_blockers([row["item"] for row in context["items"]])
+        for row in context["items"]:
+            if reason := blockers.get(row["item"]):
+                row["note"] = f"will not be confirmed, because {reason}"
         return context
 
     def execute_action(  # type: ignore[override]  # Wagtail calls it on the instance

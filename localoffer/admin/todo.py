@@ -197,7 +197,8 @@ GUIDES = (
 def count_listing_tasks(task_types: Sequence[TaskType], *, today: date) -> list[tuple[TaskType, int]]:
     """Return each task type that has outstanding listings, with their count."""
     counts = text_checks.count_failures()
-    counts |= _count(Service.objects.all(), (each for each in task_types if each.code not in counts), today)
+    uncounted = (task_type for task_type in task_types if task_type.code not in counts)
+    counts |= _count(Service.objects.all(), uncounted, today)
     return [(task_type, counts[task_type.code]) for task_type in task_types if counts[task_type.code]]
 
 
@@ -219,7 +220,9 @@ def count_guide_tasks(*, today: date) -> list[tuple[TaskType, int]]:
 
 def _count(records: QuerySet, task_types: Iterable[TaskType], today: date) -> dict[str, int]:
     """Count every type of task in one pass over the table."""
-    return records.aggregate(**{each.code: Count("pk", filter=each.condition(today)) for each in task_types})
+    return records.aggregate(
+        **{task_type.code: Count("pk", filter=task_type.condition(today)) for task_type in task_types}
+    )
 
 
 def get_task_condition(works: tuple[TaskType, ...], code: str, *, today: date) -> Q:

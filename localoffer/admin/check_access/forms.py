@@ -14,7 +14,7 @@ from localoffer.models import AccessFact, Answer, Location, Service, Term
 from localoffer.models.services.choices import PLACE, PLACE_KINDS, TYPE_CHOICES
 
 ANSWERS = [
-    *((each.value, each.label) for each in (Answer.YES, Answer.PARTLY, Answer.NO)),
+    *((answer.value, answer.label) for answer in (Answer.YES, Answer.PARTLY, Answer.NO)),
     (Answer.NOT_ASKED, "Not known"),
 ]
 

@@ -34,7 +34,7 @@ class Question:
         siblings = Schedule.objects.filter(service=session.service, service_at_location=self.venue)
         self.sessions = [session]
         if not session.is_unsure:
-            self.sessions = [each for each in siblings.filter(is_unsure=False) if each.question == self.stored]
+            self.sessions = [sibling for sibling in siblings.filter(is_unsure=False) if sibling.question == self.stored]
 
     @property
     def is_answered(self) -> bool:

@@ -129,7 +129,8 @@ class SessionForm(WagtailAdminModelForm):
         return any(field.errors for field in self.more_options)
 
     def clean(self) -> None:
-        days, self.cleaned_data["byday"] = self.cleaned_data.get("byday", []), self.instance.byday
+        days = self.cleaned_data.get("byday", [])
+        self.cleaned_data["byday"] = self.instance.byday
         if self.errors:
             return
         self._keep_unchanged_values()
