@@ -123,7 +123,9 @@ def record_change(*, comment: Comment, changed: str, changed_address: str, by: A
         ],
     )
     if changed.strip():
-        locked.changed, locked.changed_address, locked.changed_on = changed, changed_address, dates.today()
+        locked.changed = changed
+        locked.changed_address = changed_address
+        locked.changed_on = dates.today()
     elif locked.changed:
         locked.changed = ""
         locked.changed_address = ""
@@ -158,7 +160,9 @@ def refer(*, comment: Comment, by: AbstractBaseUser) -> None:
     _unpublish(locked)
     if locked.state != CommentState.WAITING:
         locked.due_on = dates.today() + timedelta(days=rules.days_to_answer)  # it needs a new response
-    locked.state, locked.referred_on, locked.acknowledged_on = CommentState.REFERRED, timezone.now(), None
+    locked.state = CommentState.REFERRED
+    locked.referred_on = timezone.now()
+    locked.acknowledged_on = None
     _save_and_log(locked, "refer", by)
     notify_safeguarding(locked, rules)
 
