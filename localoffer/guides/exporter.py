@@ -27,8 +27,12 @@ def export_guides(folder: Path, *, say: Callable[[str], None] = lambda line: Non
     ):
         path = folder / f"{guide.slug}.md"
         text = render_guide_file(guide, partial(_copy, folder, guide, say))
-        before = path.read_bytes() if path.exists() else None
-        status = "added" if before is None else "unchanged" if before == text.encode() else "changed"
+        if not path.exists():
+            status = "added"
+        elif path.read_bytes() == text.encode():
+            status = "unchanged"
+        else:
+            status = "changed"
         if status != "unchanged":
             path.write_bytes(text.encode())
         setattr(outcome, status, getattr(outcome, status) + 1)
