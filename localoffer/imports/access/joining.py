@@ -64,18 +64,23 @@ _CLAUSE_END = re.compile(r"[,;]| [-–—] |[–—]|\b(?:and|so|as|but)\b")
 # “No diagnosis or referral needed” denies both.
 _SHARED_NO = re.compile(rf"\bno (\w+) or (?=\w+ {_NEEDED})")
 _YES_OR_NO = re.compile(r"[?:–-]+ *(?:(?P<yes>yes|y)|no|n|none)\W*$")
+_AT_PRESENT = r"at (?:present|the moment)|currently|now"
+_LEAD_IN = r"please|note|nb|sorry|there is|there's|there are|we have|we are|we're"
+_SMALL_WORD = r"has|have|you|families|children|can|a|the|this|it|is|are"
+_WHAT_IS_JOINED = r"group|club|class|sessions?|places|spaces|access|entry"
+_CHANNEL = r"(?:via|through|on|by) (?:our |the |their )?(?:website|e ?mail|phone|text|eventbrite)|online"
 _FILLER = re.compile(
-    r"\b(?:at (?:present|the moment)|currently|now|please|note|nb|sorry|there is|there's|there are|we have|we are|we're"
-    r"|has|have|you|families|children|can|a|the|this|it|is|are|group|club|class|sessions?|places|spaces|access|entry|by"
-    r"|(?:via|through|on|by) (?:our |the |their )?(?:website|e ?mail|phone|text|eventbrite)|online|to (?:attend|join))\b"
+    rf"\b(?:{_AT_PRESENT}|{_LEAD_IN}|{_SMALL_WORD}|{_WHAT_IS_JOINED}|by|{_CHANNEL}|to (?:attend|join))\b"
 )
 _DOUBT = re.compile(r"\?|\bbut\b")
+_CONDITION = r"if|unless|except|apart|otherwise|however|though|although|when|once|until|till|after|from (?:\d|next)\w*"
+_HEDGE = r"some|sometimes|usually|often|normally|may|might|maybe|possibly|probably|think|tbc|check"
+_PAST_OR_FUTURE = r"was|were|will|last|next"
+_DAY_OR_SEASON = r"(?:mon|tues|wednes|thurs|fri|satur|sun|week|holi)days?|weekends?|term|summer|easter|christmas"
+_AGE_GROUP = r"under \d\w*|over \d\w*|juniors?|seniors?|adults?"
 # In another clause of the sentence, these can limit the statement to some people or times, or put it in doubt.
 _QUALIFIER = re.compile(
-    r"\b(?:if|unless|except|apart|otherwise|however|though|although|when|once|until|till|after|from (?:\d|next)\w*"
-    r"|some|sometimes|usually|often|normally|may|might|maybe|possibly|probably|think|tbc|check|was|were|will|last|next"
-    r"|only|not|or|n/a|(?:mon|tues|wednes|thurs|fri|satur|sun|week|holi)days?|weekends?|term|summer|easter|christmas"
-    r"|under \d\w*|over \d\w*|juniors?|seniors?|adults?)\b"
+    rf"\b(?:{_CONDITION}|{_HEDGE}|{_PAST_OR_FUTURE}|only|not|or|n/a|{_DAY_OR_SEASON}|{_AGE_GROUP})\b"
 )
 
 

@@ -20,11 +20,20 @@ _CUES = [(cue, code) for code, feature in FEATURES.items() for cue in feature.cu
 _SEPARATOR = re.compile(rf"[-–—*{_MARK}]|:(?=\d)(?<=\d:)")
 _SENTENCE_END = re.compile(r"(?<=[.!])\s+|(?<=\?)\s+(?!(?:yes|no)\b)|\s*[\n|•]\s*", re.IGNORECASE)
 _CLAUSE_END = re.compile(r";|\b(?:but|although|though|however|whereas)\b")
-_HARMLESS = re.compile(
+_NO_BARRIER = (
     r"\bno (?:need to \w+|(?:booking|diagnosis|referral|key)(?: is)?(?: needed| required)?|(?:extra )?(?:charge|cost))"
-    r"|\bradar key(?: is)? (?:needed|required)|\bneeds? a radar key|\b(?:additional|special|complex|sensory) needs"
-    r"|\byou(?: will|'ll) find|\bnot only|\bif you need (?:anything|help)|\bif (?:it (?:all )?gets|things get) too \w+|\b(?:who|if \w+(?: child)?) needs? (?:a break|time out)"
-    rf"|\bfor (?:\w+ ){{1,2}}who [^,;{_MARK}]*|\bbring (?:your |an? )?own slings?"
+)
+_RADAR_KEY = r"\bradar key(?: is)? (?:needed|required)|\bneeds? a radar key"
+_KIND_OF_NEEDS = r"\b(?:additional|special|complex|sensory) needs"
+_TURN_OF_PHRASE = r"\byou(?: will|'ll) find|\bnot only"
+_IF_NEEDED = (
+    r"\bif you need (?:anything|help)|\bif (?:it (?:all )?gets|things get) too \w+"
+    r"|\b(?:who|if \w+(?: child)?) needs? (?:a break|time out)"
+)
+_FOR_WHOM = rf"\bfor (?:\w+ ){{1,2}}who [^,;{_MARK}]*"
+_OWN_SLING = r"\bbring (?:your |an? )?own slings?"
+_HARMLESS = re.compile(
+    rf"{_NO_BARRIER}|{_RADAR_KEY}|{_KIND_OF_NEEDS}|{_TURN_OF_PHRASE}|{_IF_NEEDED}|{_FOR_WHOM}|{_OWN_SLING}"
 )
 _MONTH = r"(?:jan|febr)uary|march|april|may|june|july|august|(?:septem|octo|novem|decem)ber"
 _BROKEN = (
@@ -32,29 +41,42 @@ _BROKEN = (
     r"|cancelled|removed|stopped|ended|discontinued|vandal\w+|damaged|unreliable|refurbish\w+|not working|gaps?|holes?"
 )
 _FAULT = re.compile(rf"\b(?:{_BROKEN})\b")
-_DOUBT = re.compile(
-    rf"\b(?:{_BROKEN}|temporar\w+|awaiting|locked(?! gate)|left open|too (?:small|narrow|steep)"
-    # Past or future
-    r"|used to|was|were|had|former\w*|previous\w*|will|\w+'ll|soon|plans?|planned|planning|propos\w+|hop(?:e|es|ing)"
+_UNUSABLE = rf"{_BROKEN}|temporar\w+|awaiting|locked(?! gate)|left open|too (?:small|narrow|steep)"
+_PAST_OR_FUTURE = (
+    r"used to|was|were|had|former\w*|previous\w*|will|\w+'ll|soon|plans?|planned|planning|propos\w+|hop(?:e|es|ing)"
     r"|aim\w*|due|being|coming|until|future|yet|fundrais\w+|rais(?:e|ing)|funding|appeal|campaign\w*|would|going to"
-    rf"|looking|consider\w+|working (?:on|towards)|applied|under construction|on order|(?:from|in|opens|opening|starts?|starting)"
-    rf" (?:the |early |late |\d+ )?(?:{_MONTH}|spring|summer|autumn|winter|easter|20\d\d)|(?:next|last|later this) (?:year|month|term"
-    r"|spring|summer|autumn|winter)"
-    # Somewhere else
-    r"|nearest|closest|near ?by|next door|across the|(?:over|down|up|along) the (?:road|street)|a?round the corner|opposite|away|off ?site"
-    r"|neighbouring|adjacent|elsewhere|other (?:site|venue|branch|centre)s?|sister|(?:min(?:ute)?s?'?|short) (?:walk|drive)"
-    r"|(?:miles?|metres|\d+m|yards|minutes?) from|next to .* has|in (?:the )?(?:town|village|city)|high street|at home|your home"
+    r"|looking|consider\w+|working (?:on|towards)|applied|under construction|on order"
+)
+_SEASON = r"spring|summer|autumn|winter"
+_ANOTHER_DATE = (
+    rf"(?:from|in|opens|opening|starts?|starting) (?:the |early |late |\d+ )?(?:{_MONTH}|{_SEASON}|easter|20\d\d)"
+    rf"|(?:next|last|later this) (?:year|month|term|{_SEASON})"
+)
+_SOMEWHERE_ELSE = (
+    r"nearest|closest|near ?by|next door|across the|(?:over|down|up|along) the (?:road|street)|a?round the corner"
+    r"|opposite|away|off ?site|neighbouring|adjacent|elsewhere|other (?:site|venue|branch|centre)s?|sister"
+    r"|(?:min(?:ute)?s?'?|short) (?:walk|drive)|(?:miles?|metres|\d+m|yards|minutes?) from|next to .* has"
+    r"|in (?:the )?(?:town|village|city)|high street|at home|your home"
     r"|(?:at|in|from) the (?:\w+ ){0,2}(?:library|station|leisure centre|shopping centre|supermarket|pub|town hall)"
-    # On request, or not for everyone
-    r"|request\w*|arrang\w+|ask|enquire|notice|in advance|ahead|pre ?book\w*|be booked|bookable|subject to|depend\w*"
-    r"|if|once (?!a )\w+|unless|(?:when|where) (?:possible|available|needed)|sometimes|occasional\w*|usually|staff (?:use )?only"
-    r"|own|bring|needs?|needed|needing|requir\w+|must|(?:call|phone|ring|contact) (?:us|to|first)"
-    # Uncertain
-    r"|may|maybe|might|could|should|possibl\w+|probabl\w+|perhaps|think|believe\w*|apparently|reported\w*|says?|said|told"
-    r"|unsure|unknown|unclear|unconfirmed|tbc|tba|check\w*|confirm\w*|whether|claim\w*|n/a"
-    # A subject, not a facility
-    r"|learn\w*(?! (?:disab|diffic))|teach(?:es|ing)?|(?:course|workshop)s? (?:in|on)|training|advice|advise\w*|apply\w*|assess\w*"
-    rf"|lends?|loans?|borrow\w*|hire|suppl(?:y|ies)|grants?|who uses?)\b|\?|{_MARK} (?:course|class|lesson|workshop|level|user)"
+)
+_CONDITIONAL = (
+    r"request\w*|arrang\w+|ask|enquire|notice|in advance|ahead|pre ?book\w*|be booked|bookable|subject to|depend\w*"
+    r"|if|once (?!a )\w+|unless|(?:when|where) (?:possible|available|needed)|sometimes|occasional\w*|usually"
+    r"|staff (?:use )?only|own|bring|needs?|needed|needing|requir\w+|must|(?:call|phone|ring|contact) (?:us|to|first)"
+)
+_UNCERTAIN = (
+    r"may|maybe|might|could|should|possibl\w+|probabl\w+|perhaps|think|believe\w*|apparently|reported\w*"
+    r"|says?|said|told|unsure|unknown|unclear|unconfirmed|tbc|tba|check\w*|confirm\w*|whether|claim\w*|n/a"
+)
+# A subject, not a facility.
+_AS_A_SUBJECT = (
+    r"learn\w*(?! (?:disab|diffic))|teach(?:es|ing)?|(?:course|workshop)s? (?:in|on)|training|advice|advise\w*"
+    r"|apply\w*|assess\w*|lends?|loans?|borrow\w*|hire|suppl(?:y|ies)|grants?|who uses?"
+)
+_COURSE_OR_USER = rf"{_MARK} (?:course|class|lesson|workshop|level|user)"
+_DOUBT = re.compile(
+    rf"\b(?:{_UNUSABLE}|{_PAST_OR_FUTURE}|{_ANOTHER_DATE}|{_SOMEWHERE_ELSE}|{_CONDITIONAL}|{_UNCERTAIN}"
+    rf"|{_AS_A_SUBJECT})\b|\?|{_COURSE_OR_USER}"
 )
 # No list of doubts is complete, so a Yes also needs the words on each side to be of a known, plain kind.
 _REST_OF_LIST = re.compile(
@@ -83,11 +105,10 @@ _LIMIT = re.compile(
     r"\b(?:part|parts|partly|partial|partially|mostly|mainly|largely|most|some|half|limited|only|except|apart from"
     r"|other than|basic|a (?:few|little))\b"
 )
-_DENIED_BEFORE = re.compile(
-    r"(?:\b(?:no|not|non|nor|neither|without|lacks?|no longer|cannot|unable to)|n't)"
-    r"(?: (?:a|an|any|have|has|got|offer|provide|allow|run|use|currently|dedicated|designated))*"
-    rf"(?: (?:{_MARK}|\w+)(?:, (?:{_MARK}|\w+))*,? n?or(?: an?)?)? $"
-)
+_DENIAL = r"(?:\b(?:no|not|non|nor|neither|without|lacks?|no longer|cannot|unable to)|n't)"
+_LINKING_WORD = r"(?:a|an|any|have|has|got|offer|provide|allow|run|use|currently|dedicated|designated)"
+_EARLIER_CHOICES = rf"(?:{_MARK}|\w+)(?:, (?:{_MARK}|\w+))*,? n?or(?: an?)?"
+_DENIED_BEFORE = re.compile(rf"{_DENIAL}(?: {_LINKING_WORD})*(?: {_EARLIER_CHOICES})? $")
 _DENIED_AFTER = re.compile(
     r"(?:[ :?=]+(?:no|n|none|false)|:?(?: is| are)?(?: not|n't) (?:available|provided|allowed|permitted|offered))\W*(?:$|,)"
 )

@@ -75,7 +75,8 @@ def apply(*, plan: ImportPlan, by: AbstractBaseUser | None) -> ImportPlan:
         withdraw_date_flags()
     if plan.is_for_schools and any(map(_leaves_school_outdated, plan.rows.all())):
         SchoolImport.objects.filter(plan=plan).update(is_complete=False)
-    plan.state, plan.applied_at = PlanState.APPLIED, timezone.now()
+    plan.state = PlanState.APPLIED
+    plan.applied_at = timezone.now()
     plan.save(update_fields=["state", "applied_at"])
     return plan
 
@@ -119,7 +120,9 @@ class _PlanApplier:
     def _apply_rows(self, rows: list[PlanRow]) -> None:
         for row in rows:
             # Reset the row, in case a failed batch is being retried row by row.
-            row.outcome, row.reason, row.journal = "", row.reason if row.kind == RowKind.GONE else "", []
+            row.outcome = ""
+            row.reason = row.reason if row.kind == RowKind.GONE else ""
+            row.journal = []
         if self.plan.is_bulk_change:
             spreadsheet.apply_rows(self.plan, rows, by=self.by)
             return
@@ -199,7 +202,9 @@ class _PlanApplier:
             first_seen=self.today,
             last_seen=self.today,
         )
-        row.outcome, row.service_id, row.journal = Outcome.DONE, service.pk, [Created(record).to_json()]
+        row.outcome = Outcome.DONE
+        row.service_id = service.pk
+        row.journal = [Created(record).to_json()]
         row.reason = f"Linked to “{service}”, which is unchanged."
         if parsed.school:
             self._add_school(row, parsed, record)

@@ -104,7 +104,8 @@ def populate_plan(
         plan.state = PlanState.COLUMNS
         store_remote_csv(plan, client)
     except UnreadableInputError as error:
-        plan.state, plan.trouble = PlanState.UNREADABLE, str(error)
+        plan.state = PlanState.UNREADABLE
+        plan.trouble = str(error)
         delete_in_batches(plan.rows.all())
     else:
         plan.state = PlanState.WAITING

@@ -44,8 +44,11 @@ def refresh_plan(plan: ImportPlan) -> None:
 
 def _replace_differences(row: PlanRow, result: ComparisonResult) -> None:
     """Keep the editor's choice for each field, unless it was edited here after they chose."""
-    chosen = {(each["key"], each["old"], each["guard"]): each["taken"] for each in row.differences}
+    chosen = {
+        (difference["key"], difference["old"], difference["guard"]): difference["taken"]
+        for difference in row.differences
+    }
     row.differences = [difference.to_json() for difference in result.differences]
-    for each in row.differences:
-        each["taken"] = chosen.get((each["key"], each["old"], each["guard"]), each["taken"])
+    for stored in row.differences:
+        stored["taken"] = chosen.get((stored["key"], stored["old"], stored["guard"]), stored["taken"])
     row.is_guarded = any(difference.guard for difference in result.differences)

@@ -149,7 +149,8 @@ class _ImportRun:
         )
         for name in ("added", "changed", "unchanged", "gone", "refused"):
             setattr(self.report, name, getattr(self.outcome, name))
-        self.report.state, self.report.applied_at = PlanState.APPLIED, timezone.now()
+        self.report.state = PlanState.APPLIED
+        self.report.applied_at = timezone.now()
         self.report.trouble = str(self.warnings)
         self.report.save()
 

@@ -99,7 +99,8 @@ def undo(*, plan: ImportPlan, by: AbstractBaseUser) -> ImportPlan:
         pass
     undoer.delete_orphans()
     delete_mappings(plan)
-    plan.state, plan.undone_at = PlanState.UNDONE, timezone.now()
+    plan.state = PlanState.UNDONE
+    plan.undone_at = timezone.now()
     plan.save(update_fields=["state", "undone_at"])
     return plan
 

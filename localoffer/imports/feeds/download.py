@@ -98,7 +98,9 @@ class _Download:
                     raise
                 self.listed.seek(0)
                 self.listed.truncate()
-                self.summaries, self.line_count, self.seen = {}, 0, set()
+                self.summaries = {}
+                self.line_count = 0
+                self.seen = set()
             else:
                 return
 
@@ -198,7 +200,8 @@ class _Download:
                 if len(requested) % PROGRESS_INTERVAL == 0:
                     self.client.progress(f"fetching service {len(requested):,} of {len(self.summaries):,}")
                 try:
-                    service, unanswered = self._add_details(key, line), 0
+                    service = self._add_details(key, line)
+                    unanswered = 0
                 except FetchError as error:
                     is_unanswered = error.status == 429 or error.code in ("connection_failed", "host_not_found")
                     unanswered = unanswered + 1 if is_unanswered else 0

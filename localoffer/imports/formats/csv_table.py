@@ -211,7 +211,9 @@ def _data_rows(
 def _read_cells(row: Row, headings: list[str], privacy_columns: Collection[str]) -> Cells:
     """A blank in `privacy_columns` would mean “public”, so they keep errors, and merged or crossed-out text."""
     cells = Cells(map(normalise_text, row.cells))
-    cells.row, cells.is_hidden, cells.links = row.number, row.is_hidden, {} if row.is_hidden else row.links
+    cells.row = row.number
+    cells.is_hidden = row.is_hidden
+    cells.links = {} if row.is_hidden else row.links
     cells.unread = {headings[at] for at in row.crossed_out}
     for at, text in (row.covered | row.crossed_out).items():
         if headings[at] in privacy_columns:

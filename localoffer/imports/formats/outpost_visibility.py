@@ -81,7 +81,8 @@ def _read_window(row: Row) -> tuple[bool, date | None]:
             row.keep(key, f"is not a date, {NOT_PUBLIC}")
     if len(window) < 2:
         return False, None
-    (first, last), today = window, dates.today()
+    first, last = window
+    today = dates.today()
     if first and first > today:
         row.warn("visible_from", f"is {format_date(first)}, {NOT_PUBLIC}. Import it again on or after that date")
         return False, None

@@ -64,7 +64,7 @@ def _get_sessions(schedule: Values) -> list[Values]:
 
 
 def _correct(schedule: Values, verdicts: list[Verdict]) -> Values:
-    disagreements = [each for verdict in verdicts for each in verdict.disagreements]
+    disagreements = [disagreement for verdict in verdicts for disagreement in verdict.disagreements]
     if not disagreements:
         return schedule
     reason = join_with_and(list(dict.fromkeys(map(_quote, disagreements))))

@@ -111,7 +111,8 @@ class FactFinder:
     def _is_holiday_scheme(self, listing: Listing, kind: str, timetable: list[Schedule]) -> bool:
         if not can_be_holiday_scheme(kind, listing.values.get("name", ""), get_topics(listing)):
             return False
-        return bool(self._describe_dates([each for each in timetable if is_holiday_only(each, self.calendar)]))
+        holiday_only = [schedule for schedule in timetable if is_holiday_only(schedule, self.calendar)]
+        return bool(self._describe_dates(holiday_only))
 
     def _describe_place(self, venues: list[Location]) -> str:
         """Name the venues that a search can measure the distance to."""

@@ -28,7 +28,7 @@ def is_hidden_by_type(listing: Listing) -> bool:
         return False
     schedules = get_likely_schedules(listing)
     if can_be_holiday_scheme(kind, listing.name, get_topics(listing)):
-        schedules = [each for each in schedules if each.get("season") != Season.SCHOOL_HOLIDAYS]
+        schedules = [schedule for schedule in schedules if schedule.get("season") != Season.SCHOOL_HOLIDAYS]
     return are_sessions(schedules)
 
 

@@ -48,16 +48,21 @@ def plan_school_import(
     match_existing_listings([row for row in rows if row.kind == RowKind.ADD])
     rows += [
         PlanRow(
-            plan=plan, kind=RowKind.GONE, source_id=each.source_id, service_id=each.service_id, name=each.service.name
+            plan=plan,
+            kind=RowKind.GONE,
+            source_id=record.source_id,
+            service_id=record.service_id,
+            name=record.service.name,
         )
-        for each in matches.closed
+        for record in matches.closed
     ]
     counts = Counter(row.kind for row in rows)
     plan.added = counts[RowKind.ADD]
     plan.changed = counts[RowKind.CHANGE]
     plan.gone = counts[RowKind.GONE]
     plan.refused = counts[RowKind.REFUSED]
-    plan.state, plan.trouble = PlanState.WAITING, str(warnings)
+    plan.state = PlanState.WAITING
+    plan.trouble = str(warnings)
     has_gaps = (
         plan.refused or matches.unmentioned or matches.has_hidden or set(extract.missing_columns) & set(columns.PLACES)
     )

@@ -101,7 +101,7 @@ class SchoolMatcher:
         seen = {urn}
         earlier = {urn}
         while earlier and not earlier & self.records.keys():
-            earlier = {old for each in earlier for old in self.extract.predecessors.get(each, ())} - seen
+            earlier = {old for successor in earlier for old in self.extract.predecessors.get(successor, ())} - seen
             seen |= earlier
         return earlier & self.records.keys()
 
@@ -126,13 +126,15 @@ def match_existing_listings(additions: list[PlanRow]) -> None:
     # Linking to a draft would keep the school from families without anyone noticing.
     published = {str(pk) for pk in Service.objects.published().values_list("pk", flat=True)}
     for row in additions:
-        certain = [each["id"] for each in row.duplicates if each["signs"] == ["name", "postcode"]]
+        certain = [duplicate["id"] for duplicate in row.duplicates if duplicate["signs"] == ["name", "postcode"]]
         if len(certain) == 1 and certain[0] in published and certain[0] not in linked:
             row.choice = Choice.SAME
             row.same_as = certain[0]
             linked.add(certain[0])
     for row in additions:
-        row.duplicates = [each for each in row.duplicates if each["id"] == row.same_as or each["id"] not in linked]
+        row.duplicates = [
+            duplicate for duplicate in row.duplicates if duplicate["id"] == row.same_as or duplicate["id"] not in linked
+        ]
         if row.duplicates and not row.same_as:
             row.choice = Choice.LEAVE
 

@@ -12,13 +12,17 @@ from localoffer.models import Answer
 
 _LABELS = {code: feature.label for code, feature in FEATURES.items() if feature.label}
 PRESENT = r"(?:available|provided|fitted|installed|welcome|allowed|used|on ?site)"
-PHRASE = re.compile(
-    r"(?:(?:there|we|it|(?:the )?(?:building|venue)) )?(?:(?:is|are|has|have) )?"
+_LEAD_IN = r"(?:(?:there|we|it|(?:the )?(?:building|venue)) )?(?:(?:is|are|has|have) )?"
+_ANSWER_BEFORE = (
     r"(?:(?P<partly>partial|partially|partly|limited|not fully) |(?P<no>no|not|non|without) |(?:an?|full|fully) )?"
-    rf"(?:{'|'.join(f'(?P<{code}>{words})' for code, words in _LABELS.items())})"
-    rf"(?: facilit(?:y|ies))?(?: is| are)?(?: {PRESENT})?"
-    rf"(?: yes| y| true| (?P<partly_after>partial|partly|limited)| (?P<no_after>no|n|false|none|unavailable|not {PRESENT}))?"
 )
+_ANY_LABEL = "|".join(f"(?P<{code}>{words})" for code, words in _LABELS.items())
+_IS_PRESENT = rf"(?: facilit(?:y|ies))?(?: is| are)?(?: {PRESENT})?"
+_ANSWER_AFTER = (
+    r"(?: yes| y| true| (?P<partly_after>partial|partly|limited)"
+    rf"| (?P<no_after>no|n|false|none|unavailable|not {PRESENT}))?"
+)
+PHRASE = re.compile(rf"{_LEAD_IN}{_ANSWER_BEFORE}(?:{_ANY_LABEL}){_IS_PRESENT}{_ANSWER_AFTER}")
 CLAUSES = re.compile(r"(?:[;|\n•]|\.(?=\s+[A-Z]|$))(?![^(]*\))")
 ITEMS = re.compile(r"(,? (?:and|&|or|nor|but(?= no )) |,)(?![^(]*\))", re.IGNORECASE)
 # A clause that limits the one before it, as in “Wheelchair access; ground floor only”.
@@ -73,10 +77,10 @@ def parse_column(heading: str, cell: str) -> list[Statement]:
             return [bare._replace(text=whole.text)]
         # Anything but more features may qualify a “Yes”.
         details = parse_access(cell[match.end() :])
-        if match[1].casefold() == "yes" and all(each.point for each in details):
+        if match[1].casefold() == "yes" and all(detail.point for detail in details):
             return [bare, *details]
         return [whole]
-    if parse_feature(question).point and not any(each.point for each in statements):
+    if parse_feature(question).point and not any(statement.point for statement in statements):
         return [whole]
     return statements
 
@@ -112,9 +116,9 @@ def _parse_clause(clause: str) -> list[Statement]:
     elif is_choice:
         return [Statement(clause)]
     statements = list(map(parse_feature, items))
-    if not any(each.point for each in statements):
+    if not any(statement.point for statement in statements):
         return [Statement(clause)]
-    if any(CAVEAT.search(each.text) for each in statements if not each.point):
+    if any(CAVEAT.search(statement.text) for statement in statements if not statement.point):
         return [Statement(clause)]
     last = statements[-1]
     if joins & {"and", "&"} and last.answer in (Answer.NO, Answer.PARTLY) and not _is_negated(last.text):

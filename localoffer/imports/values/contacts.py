@@ -10,12 +10,10 @@ from localoffer.imports.values.phones import correct_phones, find_phones
 
 MAX_LENGTH = 2_000
 PLACEHOLDERS = {"", "n/a", "na", "none", "nil", "tbc", "tba", "unknown", "not known", "not applicable", "-", "0"}
-EMAIL_OR_URL = re.compile(
-    r"(?P<url>(?:https?://|www\.)[^\s;|<>]+)"
-    r"|(?:mailto:)?(?P<email>[^\s,;|/:<>()\[\]\"@]*@[^\s,;|/:<>()\[\]\"]*)"
-    r"|(?P<domain>\b(?:[a-z0-9-]+\.)+(?:uk|org|com|net|info)\b(?![\w.-]*@)(?:/[^\s;|<>]*)?)",
-    re.IGNORECASE,
-)
+_URL = r"(?:https?://|www\.)[^\s;|<>]+"
+_EMAIL = r"[^\s,;|/:<>()\[\]\"@]*@[^\s,;|/:<>()\[\]\"]*"
+_BARE_DOMAIN = r"\b(?:[a-z0-9-]+\.)+(?:uk|org|com|net|info)\b(?![\w.-]*@)(?:/[^\s;|<>]*)?"
+EMAIL_OR_URL = re.compile(rf"(?P<url>{_URL})|(?:mailto:)?(?P<email>{_EMAIL})|(?P<domain>{_BARE_DOMAIN})", re.IGNORECASE)
 SEPARATOR = re.compile(r"\n|(?:[;|,]|\s(?:/|or|and)\s)(?![^(\n]*\))", re.IGNORECASE)
 # Copying a number from a phone or a web page often brings these with it.
 INVISIBLE = re.compile("[\\u200b-\\u200f\\u202a-\\u202e\\u2060\\ufeff]")
@@ -149,17 +147,17 @@ TEXT_KEYWORD = re.compile(r"\b[Tt]ext\W+\w+\W+to\b")
 INSTRUCTION = re.compile(r"(?:see|visit|via|use|through|online|no|not(?! for| to be| public))\s", re.IGNORECASE)
 # Only these exact notes are recognised. Other words may be a name, or say that the address is private.
 PURPOSE = r"(?:(?:general |all )?enquiries|bookings?|referrals?|(?:more )?(?:info|information|details))"
-EMAIL_NOTE = re.compile(
-    r"(?:^|(?<=[\s(,;]))\(?((?:or )?(?:please )?(?:"
+_USE_THE_WEBSITE = (
     r"(?:(?:use|see|via|through|contact via) )?(?:(?:the|our) )?"
     r"(?:(?:(?:web|website|online|contact|enquiry) ?)+form|form(?= on)|website)(?: (?:on|via) (?:the |our )?website)?"
-    rf"|for {PURPOSE}(?: only)?|{PURPOSE} only|to book|preferred|term[ -]time only|office hours(?: only)?"
-    r"|(?:checked|monitored) (?:daily|weekly|(?:on )?\w+days)|(?:we )?repl(?:y|ies) within \d+ (?:working )?(?:days|hours)"
-    r"|no e-?mail(?: address)?|(?:telephone|phone|call|ring)(?: us)?(?: only| instead)?"
-    r"|not (?:checked|monitored) (?:at weekends|out of hours|(?:in|during) (?:the )?(?:school )?holidays)"
-    r"))[).]*$",
-    re.IGNORECASE,
 )
+_WHEN_TO_USE = rf"for {PURPOSE}(?: only)?|{PURPOSE} only|to book|preferred|term[ -]time only|office hours(?: only)?"
+_WHEN_CHECKED = r"(?:checked|monitored) (?:daily|weekly|(?:on )?\w+days)"
+_REPLY_TIME = r"(?:we )?repl(?:y|ies) within \d+ (?:working )?(?:days|hours)"
+_PHONE_INSTEAD = r"no e-?mail(?: address)?|(?:telephone|phone|call|ring)(?: us)?(?: only| instead)?"
+_NOT_CHECKED = r"not (?:checked|monitored) (?:at weekends|out of hours|(?:in|during) (?:the )?(?:school )?holidays)"
+_KNOWN_NOTE = rf"{_USE_THE_WEBSITE}|{_WHEN_TO_USE}|{_WHEN_CHECKED}|{_REPLY_TIME}|{_PHONE_INSTEAD}|{_NOT_CHECKED}"
+EMAIL_NOTE = re.compile(rf"(?:^|(?<=[\s(,;]))\(?((?:or )?(?:please )?(?:{_KNOWN_NOTE}))[).]*$", re.IGNORECASE)
 
 
 @dataclass(slots=True)
@@ -246,7 +244,8 @@ def _take_phones(text: str, contacts: Contacts) -> list[str]:
         elif not after and index + 1 == len(matches) and gaps[-1].startswith(","):
             after = gaps[-1].partition("\n")[0]
         before, after = (words if _is_note(words) else "" for words in (before, after))
-        gaps[index], gaps[index + 1] = gaps[index].removesuffix(before), gaps[index + 1].removeprefix(after)
+        gaps[index] = gaps[index].removesuffix(before)
+        gaps[index + 1] = gaps[index + 1].removeprefix(after)
         after = TRAILING_LABELS.sub("", after.rstrip())
         contacts.phones.append(f"{before}{match.number}{after}".strip(PUNCTUATION))
     return [piece for gap in gaps for piece in gap.split("\n")] if gaps != [text] or "\n" in text else gaps

@@ -52,4 +52,6 @@ class ComparisonResult:
 
     @property
     def outcome(self) -> str:
-        return ADDED if self.is_new else CHANGED if self.is_written else UNCHANGED
+        if self.is_new:
+            return ADDED
+        return CHANGED if self.is_written else UNCHANGED

@@ -49,7 +49,7 @@ class TimeAnswers:
     def apply(self, parts: dict[str, list[Values]], location_id: UUID | None = None) -> dict[str, list[Values]]:
         """Return the incoming child rows of the listing or a venue, with answers in place of their questions."""
         incoming = [schedule for schedule in parts.get("schedules", ()) if not _was_declined(schedule)]
-        answered = [each.question for each in self._answers if each.location_id == location_id]
+        answered = [answer.question for answer in self._answers if answer.location_id == location_id]
         schedules = _restore_questions(_restore_notes(incoming, answered), answered)
         answers = self._match(schedules, location_id)
         resolved: list[Values] = []
@@ -83,7 +83,7 @@ def _restore_questions(incoming: list[Values], answered: list[Values]) -> list[V
         words = (schedule.get("time_check") or {}).get("words")
         if schedule.get("is_unsure") or words not in answered_words:
             schedules.append(_prepare(schedule))
-        elif question := next((each for each in unused if each["words"] == words), None):
+        elif question := next((asked for asked in unused if asked["words"] == words), None):
             unused.remove(question)
             schedules.append(_ask_again(schedule, question))
     return schedules

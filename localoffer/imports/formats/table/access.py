@@ -40,7 +40,7 @@ class VenueAccess:
 def _combine(listings: list[list[Statement]], *, is_building: bool) -> list[Statement]:
     meanings = [set(map(_get_meaning, statements)) for statements in listings]
     agreed = set.intersection(*meanings) if meanings else set()
-    notes = [each.text for statements in listings for each in statements if not each.point]
+    notes = [statement.text for statements in listings for statement in statements if not statement.point]
     is_alike = is_building and not any(map(BARRIER.search, notes))
     shared = set()
     for statements in listings:
@@ -52,7 +52,7 @@ def _combine(listings: list[list[Statement]], *, is_building: bool) -> list[Stat
         for statement in sorted(shared):
             if statement.answer == answer:
                 features.setdefault(statement.point, statement)
-    return [*features.values(), *sorted(each for each in shared if not each.point)]
+    return [*features.values(), *sorted(statement for statement in shared if not statement.point)]
 
 
 def _get_meaning(statement: Statement) -> tuple[str, str]:

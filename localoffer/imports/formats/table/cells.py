@@ -144,8 +144,7 @@ def read_ages(entry: Entry) -> Ages:
                 stated.maximum_with_plan,
                 stated.keep_text,
             )
-    pair = f"{youngest} to {oldest}" if youngest and oldest else f"from {youngest}" if youngest else f"up to {oldest}"
-    text = "; ".join(filter(None, (written, pair if youngest or oldest else "")))
+    text = "; ".join(filter(None, (written, _describe_age_pair(youngest, oldest))))
     if not is_read:
         entry.warn("Ages", f"“{text[:60]}” could not be read as ages, so it is shown as written")
     if limits.minimum == ADULT_AGE and limits.maximum in (None, 99, 100) and _is_for_parents(entry):
@@ -155,6 +154,16 @@ def read_ages(entry: Entry) -> Ages:
         # With no limits and no wording, the ages would look unknown.
         return Ages(limits, "Ages: all ages", is_stated=True)
     return Ages(limits, f"Ages: {text}" if limits.keep_text or not is_read else "", is_stated=True)
+
+
+def _describe_age_pair(youngest: str, oldest: str) -> str:
+    if youngest and oldest:
+        return f"{youngest} to {oldest}"
+    if youngest:
+        return f"from {youngest}"
+    if oldest:
+        return f"up to {oldest}"
+    return ""
 
 
 def _is_for_parents(entry: Entry) -> bool:
@@ -175,7 +184,7 @@ def _read_limits(youngest: str, oldest: str) -> tuple[AgeRange, bool]:
     if youngest and oldest and has_one_unit and (both := parse_age_range(f"{youngest} to {oldest}")):
         return both, True
     ranges = [parse_age_range(text) for text in (youngest, oldest) if text and not text.isdecimal()]
-    return AgeRange(minimum, maximum, keep_text=any(each and each.keep_text for each in ranges)), is_read
+    return AgeRange(minimum, maximum, keep_text=any(age_range and age_range.keep_text for age_range in ranges)), is_read
 
 
 def read_contacts(entries: list[Entry], *, url: str | None) -> dict[str, Any]:

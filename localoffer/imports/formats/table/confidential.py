@@ -5,15 +5,17 @@ import re
 from localoffer.imports.formats.table.entry import Entry
 
 ADDRESS = r"(?<!mail )(?<!web )(?<!your )(?<!your home )(?<!name and )\b(?:address(?:es)?|locations?|venue)"
-STATEMENT = re.compile(
-    rf"{ADDRESS}[ :(–-]+(?:(?:is|are|kept|strictly|remains?|must|will|to|be) )*"
-    r"(?:(?:confidential|secret|private)(?= *(?:$|[^\w ]|(?:for|to|so|because|please)\b))|withheld|undisclosed"
-    r"|(?:not|never|cannot) (?:to |be )*(?:published|disclosed|public|for publication))\b"
-    rf"|{ADDRESS} (?:is|are) (?:kept |strictly )*(?:confidential|secret)\b"
-    r"|\b(?:confidential|secret|undisclosed) (?:address|location)\b"
-    r"|\b(?:not|never|don['’]t) (?:publish|show|share|disclose|give out) (?:the |this |our )?(?:address|location)\b",
-    re.IGNORECASE,
+_LINKING_WORD = r"(?:is|are|kept|strictly|remains?|must|will|to|be)"
+_END_OR_REASON = r" *(?:$|[^\w ]|(?:for|to|so|because|please)\b)"
+_WITHHELD = rf"(?:confidential|secret|private)(?={_END_OR_REASON})|withheld|undisclosed"
+_NOT_PUBLISHED = r"(?:not|never|cannot) (?:to |be )*(?:published|disclosed|public|for publication)"
+_ADDRESS_WITHHELD = rf"{ADDRESS}[ :(–-]+(?:{_LINKING_WORD} )*(?:{_WITHHELD}|{_NOT_PUBLISHED})\b"
+_ADDRESS_IS_HIDDEN = rf"{ADDRESS} (?:is|are) (?:kept |strictly )*(?:confidential|secret)\b"
+_HIDDEN_ADDRESS = r"\b(?:confidential|secret|undisclosed) (?:address|location)\b"
+_DO_NOT_PUBLISH = (
+    r"\b(?:not|never|don['’]t) (?:publish|show|share|disclose|give out) (?:the |this |our )?(?:address|location)\b"
 )
+STATEMENT = re.compile(rf"{_ADDRESS_WITHHELD}|{_ADDRESS_IS_HIDDEN}|{_HIDDEN_ADDRESS}|{_DO_NOT_PUBLISH}", re.IGNORECASE)
 SAFE_HOUSE = r"(?:safe[ -]?house|(?:women['’]?s|domestic (?:abuse|violence)) (?:refuge|shelter))\b"
 REFUGE_NAME = re.compile(rf"\b{SAFE_HOUSE}|(?<!animal )(?<!wildlife )\brefuge$", re.IGNORECASE)
 # Only the opening words count, because an advice service may mention refuges that it refers people to.

@@ -135,7 +135,9 @@ class Entry:
         if "closed" in heading.casefold() and CLOSED_DAYS.fullmatch(cell):
             self.warn(heading, f"“{cell[:40]}” is not Yes or No, so the row is taken to be open")
             return "open"
-        return "open" if cell.casefold() in NO else "closed" if cell.casefold() in YES else cell
+        if cell.casefold() in NO:
+            return "open"
+        return "closed" if cell.casefold() in YES else cell
 
     @property
     def group_key(self) -> object:

@@ -108,7 +108,12 @@ def find_respondent_columns(headings: Collection[str]) -> list[str]:
     A plain “Email” or “Phone” belongs to whichever was named last. A form starts with the person.
     """
     keys = list(map(_key, headings))
-    automatic = MICROSOFT_FORMS if "completiontime" in keys else GOOGLE_FORMS if keys[:1] == ["timestamp"] else set()
+    if "completiontime" in keys:
+        automatic = MICROSOFT_FORMS
+    elif keys[:1] == ["timestamp"]:
+        automatic = GOOGLE_FORMS
+    else:
+        automatic = set()
     if not (automatic or any(map(SERVICE_NAME.fullmatch, keys))):
         return []
     found = []

@@ -104,7 +104,7 @@ def _read_cells(entry: Entry, cells: dict[str, str], kinds: set[Kind]) -> Readin
         doubts.append(Doubt.NO_END)
     likely_hours = find_likely_hours(entry.fields.get("name", ""), entry.fields.get("description", ""))
     reading = read_when(*cells.values(), other_dates=entry.other_dates, likely_hours=likely_hours)
-    has_assumed_days = not _names_days(cells, kinds) and any("byday" in each for each in reading.sessions)
+    has_assumed_days = not _names_days(cells, kinds) and any("byday" in session for session in reading.sessions)
     if has_assumed_days and ("period" in cells or _may_not_be_daily(entry)):
         doubts.append(Doubt.NO_DAYS)
     is_written_as_morning = entry.fields.get("opens", "").startswith("07:")

@@ -83,7 +83,8 @@ def _build_service(entries: list[Entry], source: str, status: str) -> TableRow:
     own_id = first.fields.get("id")
     name = next(iter(_distinct(entries, "name")), first.default_name)
     service = TableRow({"id": derive_id(first, source), "name": name, "status": status})
-    service.row, service.has_key = first.row, bool(own_id)
+    service.row = first.row
+    service.has_key = bool(own_id)
     service["id at the source"] = own_id
     service |= nest_by_api_path({field.name: _read_plain(entries, code) for code, field in PLAIN_FIELDS.items()})
     service["fees"] = _read_fees(entries) or None
@@ -178,16 +179,16 @@ def _split_list(entries: list[Entry], code: str) -> list[str]:
 
 def _add_ages(service: TableRow, ages: list[cells.Ages]) -> None:
     """Set the range that covers every session. Ages that need their wording go in the eligibility description."""
-    stated = [each for each in ages if each.is_stated]
+    stated = [age for age in ages if age.is_stated]
     for name, limits, widest in (
-        ("minimum_age", [each.limits.minimum for each in stated], min),
-        ("maximum_age", [each.limits.maximum for each in stated], max),
+        ("minimum_age", [age.limits.minimum for age in stated], min),
+        ("maximum_age", [age.limits.maximum for age in stated], max),
     ):
         if limits and None not in limits:
             service[name] = widest(limit for limit in limits if limit is not None)
-    if with_plan := [each.limits.maximum_with_plan for each in stated if each.limits.maximum_with_plan]:
+    if with_plan := [age.limits.maximum_with_plan for age in stated if age.limits.maximum_with_plan]:
         service.setdefault("send", {})["maximum_age_with_plan"] = max(with_plan)
-    lines = (service["eligibility_description"], *dict.fromkeys(each.text for each in ages))
+    lines = (service["eligibility_description"], *dict.fromkeys(age.text for age in ages))
     service["eligibility_description"] = "\n".join(filter(None, lines)) or None
 
 
@@ -230,7 +231,7 @@ def _add_sessions(service: TableRow, entries: list[Entry], ages: list[cells.Ages
 
 def _read_session_details(entries: list[Entry], ages: list[cells.Ages]) -> Iterator[dict[str, Any]]:
     """Yield each row's ages and cost, where the rows differ."""
-    ages_differ = len({each for each in ages if each.is_stated}) > 1
+    ages_differ = len({age for age in ages if age.is_stated}) > 1
     costs_differ = len(_distinct(entries, "fees")) > 1
     for entry, age in zip(entries, ages, strict=True):
         details: dict[str, Any] = {}

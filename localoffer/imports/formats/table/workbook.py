@@ -26,7 +26,8 @@ class EntryReader:
     """Build entries that publish only what the author sees."""
 
     def __init__(self, headings: list[str], mapping: Mapping[str, str], hidden_columns: Collection[int]) -> None:
-        self.headings, self.mapping = headings, dict(mapping)
+        self.headings = headings
+        self.mapping = dict(mapping)
         self.hidden = [heading for column, heading in enumerate(headings) if column in hidden_columns]
         for heading in self.hidden:
             if mapping[heading] in ALWAYS_READ:
