@@ -5,7 +5,9 @@ from typing import Any
 
 from signpost.exports.outline import Bullets, CommentExtract, Heading, Outline, Paragraph, Part, Table
 
-_KINDS: dict[str, type[Part]] = {each.kind: each for each in (Heading, Paragraph, Bullets, Table, CommentExtract)}
+_KINDS: dict[str, type[Part]] = {
+    block_type.kind: block_type for block_type in (Heading, Paragraph, Bullets, Table, CommentExtract)
+}
 
 
 def serialize_report(paper: Outline) -> dict[str, Any]:
