@@ -38,7 +38,14 @@ class ComparisonRow:
 
 
 def compare(plan: MergePlan) -> list[ComparisonRow]:
-    names = [*(each.name for each in FIELDS), "organization", "statutory", "photo", "logo", "checked_on"]
+    names = [
+        *(listing_field.name for listing_field in FIELDS),
+        "organization",
+        "statutory",
+        "photo",
+        "logo",
+        "checked_on",
+    ]
     rows = [_compare_field(plan, name) for name in dict.fromkeys(names)]
     rows += [_compare_relation(plan, relation) for relation in RELATIONS]
     theirs = _describe_records(plan.duplicate)
