@@ -41,7 +41,9 @@ def describe_release_1_waiting(is_open: bool | None, weeks: int | None, as_of: d
     if weeks:
         start = {None: "Waiting", True: "List open: waiting", False: "Full: waiting"}[is_open]
         return f"{start} about {weeks} week{pluralize(weeks)}{known}"
-    return "" if is_open is None else f"{'Places now' if is_open else 'Full now'}{known}"
+    if is_open is None:
+        return ""
+    return f"Places now{known}" if is_open else f"Full now{known}"
 
 
 def append_generated_text(own: str, generated: str) -> str:
