@@ -41,11 +41,13 @@ _STREET_PATTERNS = {word: f"(?:{'|'.join(words)})" for words in _STREETS for wor
 _POSTCODE = re.compile(r"^\s*([A-Za-z]{1,2}[0-9][A-Za-z0-9]?)\s*([0-9][A-Za-z]{2})\s*$")
 _NUMBER = re.compile(r"^\s*\d+\s?[A-Za-z]?\b[\s,]*")
 _WORDS = re.compile(r"\w+")
+_REFUGE = r"safe[ -]house|(?:women['’]?s )?refuge"
+_HOME = r"(?:(?:private|family|own|childminder['’]?s) )?home"
+_ADDRESS_WITHHELD = r"address (?:confidential|withheld)"
+_PRIVATE_ADDRESS = r"(?:confidential|secret|private|home) (?:address|location|venue)"
 # These say what sort of place a venue is, and not where.
 _GENERIC_VENUE = re.compile(
-    r"(?:(?:the|a|our|my) )?(?:safe[ -]house|(?:women['’]?s )?refuge|address (?:confidential|withheld)"
-    r"|(?:(?:private|family|own|childminder['’]?s) )?home|(?:confidential|secret|private|home) (?:address|location|venue))",
-    re.IGNORECASE,
+    rf"(?:(?:the|a|our|my) )?(?:{_REFUGE}|{_ADDRESS_WITHHELD}|{_HOME}|{_PRIVATE_ADDRESS})", re.IGNORECASE
 )
 # A quick pre-filter for names that might contain an email or phone number. An import checks thousands.
 _CONTACT_HINT = r"@|(\d\W*){10}"
@@ -92,7 +94,9 @@ class _SecretCollector:
                 self.places[at.location_id] = at.location
         self.places |= {place.pk: place for place in service.left_places.all() if place.mask_exact_address}
         for part in _parts(service):
-            self.people |= {(each.phone, each.email): each for each in part.contacts.all() if not each.is_public}
+            self.people |= {
+                (contact.phone, contact.email): contact for contact in part.contacts.all() if not contact.is_public
+            }
 
     def merge(self, other: "_SecretCollector") -> None:
         self.places |= other.places
