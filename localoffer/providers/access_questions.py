@@ -36,13 +36,17 @@ class AccessQuestions:
 
     def __init__(self, services: Iterable[Service], data: Mapping[str, str]) -> None:
         self._questions = list(_build_questions(services))
-        self.answers = {each.key: data[each.key] for each in self._questions if data.get(each.key) in ANSWERS}
+        self.answers = {
+            question.key: data[question.key] for question in self._questions if data.get(question.key) in ANSWERS
+        }
 
     def get_by_venue(self) -> list[list[_Question]]:
         """Return the questions to show. One whose answer is already with a moderator is not asked again."""
         waiting = PatchRow.objects.filter(state=RowState.WAITING, key__startswith="access-")
         waiting_keys = set(waiting.values_list("key", flat=True))
-        unknown = [each for each in self._questions if not each.is_known and each.key not in waiting_keys]
+        unknown = [
+            question for question in self._questions if not question.is_known and question.key not in waiting_keys
+        ]
         by_venue: dict[Location, list[_Question]] = {}
         for question in unknown[:MAX_QUESTIONS]:
             by_venue.setdefault(question.venue, []).append(question)

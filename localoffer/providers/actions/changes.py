@@ -90,11 +90,9 @@ def save_draft_page(*, service: Service, provider: Provider, page: Iterable[tupl
         if draft is None:
             draft = Patch.objects.create(service=service, provider=provider)
         row = existing.get(key) or PatchRow(patch=draft, key=key)
-        row.based_on, row.proposed, row.label = (
-            original,
-            value,
-            editable_fields.get_row_label(service, key, original, value),
-        )
+        row.based_on = original
+        row.proposed = value
+        row.label = editable_fields.get_row_label(service, key, original, value)
         row.save()
     if draft and not draft.rows.exists():
         draft.delete()
@@ -228,7 +226,10 @@ def decide(*, patch: Patch, choices: Mapping[int, RowDecision], by: AbstractBase
     now = timezone.now()
     for pk, choice in choices.items():
         row = rows[pk]
-        row.state, row.reason, row.decided_at, row.decided_by = choice.act, choice.reason.strip(), now, by.pk
+        row.state = choice.act
+        row.reason = choice.reason.strip()
+        row.decided_at = now
+        row.decided_by = by.pk
         row.taken = values.get(row.key)
         row.save()
     if len(choices) == len(rows):
@@ -346,7 +347,9 @@ def _publish_rows(patch: Patch, service: Service, rows: list[PatchRow], *, waiti
     values = {row.key: row.proposed for row in rows}
     _write(service, values, by=None, reason=_history_reason(patch), waiting=waiting)
     for row in rows:
-        row.state, row.taken, row.decided_at = RowState.AT_ONCE, row.proposed, timezone.now()
+        row.state = RowState.AT_ONCE
+        row.taken = row.proposed
+        row.decided_at = timezone.now()
         row.save()
 
 

@@ -213,7 +213,10 @@ def _lock_pending_claim(claim: Claim) -> Claim:
 
 
 def _decide(claim: Claim, state: ClaimState, reason: str, by: AbstractBaseUser) -> None:
-    claim.state, claim.reason, claim.decided_on, claim.decided_by = state, reason.strip(), dates.today(), by.pk
+    claim.state = state
+    claim.reason = reason.strip()
+    claim.decided_on = dates.today()
+    claim.decided_by = by.pk
     claim.save()
 
 

@@ -96,8 +96,12 @@ class Column(Field):
 
 class AvailabilityColumn(Column):
     def format(self, value: Value) -> str:
-        return "" if value is None else "Spaces available" if value else "Full"
+        if value is None:
+            return ""
+        return "Spaces available" if value else "Full"
 
 
 def _to_json(value: Any) -> Value:
-    return value.isoformat() if isinstance(value, date) else clean_text(value) if isinstance(value, str) else value
+    if isinstance(value, date):
+        return value.isoformat()
+    return clean_text(value) if isinstance(value, str) else value

@@ -119,8 +119,11 @@ class ProposeForm(ClaimForm):
         if own := self.provider.organisations() | of_listings:
             self.fields["organization"] = forms.TypedChoiceField(
                 label="Who runs it?",
-                choices=[*((str(each.pk), each.name) for each in own), ("other", "Another organisation")],
-                coerce={str(each.pk): each for each in own}.get,
+                choices=[
+                    *((str(organisation.pk), organisation.name) for organisation in own),
+                    ("other", "Another organisation"),
+                ],
+                coerce={str(organisation.pk): organisation for organisation in own}.get,
                 initial=own[0].pk if len(own) == 1 else None,
                 widget=forms.RadioSelect,
                 error_messages={"required": "Select who runs it"},
