@@ -19,7 +19,7 @@ def process_bounce(report: bytes) -> int:
     After any other failure the request stays open for its reminders. Delays are ignored. Raises LimitError.
     """
     parsed = read_report(report)
-    if not any(mail_errors.is_mailbox_error(each.status, each.explanation) for each in parsed.failures):
+    if not any(mail_errors.is_mailbox_error(failure.status, failure.explanation) for failure in parsed.failures):
         if parsed.failures:
             code = mail_errors.read_status(parsed.failures[0].status) or "no status code"
             mail_errors.record_fault(code)
