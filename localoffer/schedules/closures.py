@@ -12,14 +12,14 @@ _DAYS_SHOWN = 2
 
 
 def describe_imminent_closures(cancellations: Iterable[Cancellation], today: date) -> str:
-    return _join([str(each) for each in cancellations if each.day <= today + _SOON])
+    return _join([str(cancellation) for cancellation in cancellations if cancellation.day <= today + _SOON])
 
 
 def serialize_closures(cancellations: Sequence[Cancellation]) -> str:
     """Return the card's "closures" field, which the index stores as text."""
     if not cancellations:
         return ""
-    return json.dumps([(each.day.isoformat(), str(each)) for each in cancellations])
+    return json.dumps([(cancellation.day.isoformat(), str(cancellation)) for cancellation in cancellations])
 
 
 def with_requested_closures(hit: Hit, request: SearchRequest) -> Hit:
