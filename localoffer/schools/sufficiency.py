@@ -60,7 +60,11 @@ def list_specialist_schools(authority: str) -> list[School]:
 
 
 def add_up(schools: Sequence[School], label: str = "Total") -> Totals:
-    known = [(each.specialist_places, each.specialist_pupils) for each in schools if each.specialist_places is not None]
+    known = [
+        (school.specialist_places, school.specialist_pupils)
+        for school in schools
+        if school.specialist_places is not None
+    ]
     compared = [(places, pupils) for places, pupils in known if pupils is not None]
     return Totals(
         label=label,
