@@ -38,11 +38,9 @@ BUILDING_NAME = re.compile(r"\b(?:church|chapel|mosque|synagogue|temple|gurdwara
 EVENT_CATEGORY = re.compile(r"(?:(?:family|community|special|seasonal|local|one.off) )?events?", re.IGNORECASE)
 LINE_NAME = re.compile(r"(?<!\bon)line$", re.IGNORECASE)
 PHONE_TEXT = re.compile(r"\b(?:call|ring|phone|telephone|text|listen)", re.IGNORECASE)
-_SERVICE_TEXT = re.compile(
-    r"\b(?:advi[cs]|appointment|assess|clinic|therap|enquir|office|services?\b|help with|one.to.one"
-    r"|(?:call|ring|phone|telephone|text)\b(?![^.]*\b(?:book|join|details|first)))",
-    re.IGNORECASE,
-)
+_SERVICE_WORD = r"advi[cs]|appointment|assess|clinic|therap|enquir|office|services?\b|help with|one.to.one"
+_CALL_NOT_TO_BOOK = r"(?:call|ring|phone|telephone|text)\b(?![^.]*\b(?:book|join|details|first))"
+_SERVICE_TEXT = re.compile(rf"\b(?:{_SERVICE_WORD}|{_CALL_NOT_TO_BOOK})", re.IGNORECASE)
 
 
 def suggest_kind(evidence: Evidence, clues: Clues) -> str:
@@ -58,7 +56,7 @@ def suggest_kind(evidence: Evidence, clues: Clues) -> str:
     if is_one_off and kind in ("", Kind.ACTIVITY):
         return Kind.EVENT.value
     # An event with weekly times would be in What's on every week.
-    if not kind and is_filed_as_event(evidence) and not any(each.get("byday") for each in evidence.schedules):
+    if not kind and is_filed_as_event(evidence) and not any(schedule.get("byday") for schedule in evidence.schedules):
         return Kind.EVENT.value
     return str(kind or Kind.SERVICE)
 

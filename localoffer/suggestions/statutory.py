@@ -8,13 +8,12 @@ from localoffer.models import Kind, SchoolPhase, SchoolType
 from localoffer.suggestions.types import Clues, Evidence
 
 OLDEST_AGE = 25
+_ACRONYM = r"(?-i:SEND?)|sendiass?|camhs|ehcp?"
+_CONDITION = r"autis\w+|adhd|neurodiver\w+|deaf|visually impaired|disabilit(?:y|ies)(?! access)"
+_SEND_TERM = r"(?:additional|special|educational|complex) needs|parent carers?|supported internships?"
+_DISABLED_PEOPLE = r"disabled (?:child\w*|young|teen\w*|people|pupils|students)"
 # "Disabled parking" and "SENCO on staff" do not say who a listing is for.
-ABOUT_SEND = re.compile(
-    r"\b(?:(?-i:SEND?)|sendiass?|camhs|ehcp?|autis\w+|adhd|neurodiver\w+|deaf|visually impaired|disabilit(?:y|ies)(?! access)"
-    r"|(?:additional|special|educational|complex) needs|parent carers?|supported internships?"
-    r"|disabled (?:child\w*|young|teen\w*|people|pupils|students))\b",
-    re.IGNORECASE,
-)
+ABOUT_SEND = re.compile(rf"\b(?:{_ACRONYM}|{_CONDITION}|{_SEND_TERM}|{_DISABLED_PEOPLE})\b", re.IGNORECASE)
 ABOUT_CHILDREN = re.compile(r"\b(?:child|paediatric|young people)", re.IGNORECASE)
 ABOUT_OTHERS = re.compile(
     r"\b(?:older (?:people|adults)|elderly|dementia|retired|over [4-7][05]s?|not suitable|unsuitable|unable to|cannot take)\b",
