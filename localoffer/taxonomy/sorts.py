@@ -14,12 +14,11 @@ from signpost.resources import package_path
 # Later sentences mention other things in passing.
 _OPENING_SENTENCES = 2
 _MAX_CHARACTERS = 400
+_PREPOSITION = r"(?<!drop )in|at|on|of|to|for|from|with|by|near|beside|inside|around"
+_RELATIVE_WORD = r"where|that|which|who"
+_VERB = r"has|offers?|offering|provides?|providing|runs?|running|holds?|hosts?|open(?! (?:farm|space|air))"
 # What a name or sentence is about comes before these: "Trips to the zoo", "A park with a cafe".
-_AFTER_SUBJECT = re.compile(
-    r"\s(?:(?<!drop )in|at|on|of|to|for|from|with|by|near|beside|inside|around|where|that|which|who"
-    r"|has|offers?|offering|provides?|providing|runs?|running|holds?|hosts?|open(?! (?:farm|space|air)))\s.*",
-    re.IGNORECASE,
-)
+_AFTER_SUBJECT = re.compile(rf"\s(?:{_PREPOSITION}|{_RELATIVE_WORD}|{_VERB})\s.*", re.IGNORECASE)
 _INTRODUCTION = re.compile(r"^.{0,60}?\b(?:is|are) (?=an? |the )", re.IGNORECASE)
 _BREAK = re.compile(r"[,:(&/]|\s[-–]\s|\s(?:and(?! (?:play|ride)\b))\s", re.IGNORECASE)
 _PLACE_CATEGORY = re.compile(
@@ -74,7 +73,7 @@ def read_description(description: str) -> Reading:
     if " and " in phrase:
         # A list goes on to amenities, as in "A farm park, cafe and shop".
         first = _find_mentions(_BREAK.split(phrase)[0])
-        subject = tuple(each for each in subject if each in first or each.role != Role.NOT_A_PLACE)
+        subject = tuple(mention for mention in subject if mention in first or mention.role != Role.NOT_A_PLACE)
     return Reading(subject, _find_mentions(", ".join(sentences)))
 
 
