@@ -172,7 +172,9 @@ def _list_pages(page: TopicPage) -> list[Entry]:
     """Return all the topic's listed pages, unless this page is about only part of the topic."""
     match page.get_search_filters():
         case [("topic", code)]:
-            return [Entry(each.title, each.address, "") for each in get_listed_pages() if code in each.topic_codes]
+            return [
+                Entry(listed.title, listed.address, "") for listed in get_listed_pages() if code in listed.topic_codes
+            ]
     return []
 
 
