@@ -113,7 +113,8 @@ def _record_attempt(message: WebhookMessage, status: int, result: str, now: date
         if delivered_since.exists():
             message.state = MessageState.GIVEN_UP  # the receiver works, and rejects only this message
         else:
-            message.attempts, message.next_at = 0, now  # retry from scratch when the webhook is switched back on
+            message.attempts = 0  # retry from scratch when the webhook is switched back on
+            message.next_at = now
             _switch_off(message.webhook, f"Deliveries failed for 3 days: {result}"[:255])
     else:
         message.next_at = now + RETRY_DELAYS[message.attempts - 1]

@@ -98,7 +98,12 @@ def _changes(
         now = digests.get(key)
         if before == now or (before is None and key in known):
             continue
-        kind = ChangeKind.ADDED if before is None else ChangeKind.GONE if now is None else ChangeKind.CHANGED
+        if before is None:
+            kind = ChangeKind.ADDED
+        elif now is None:
+            kind = ChangeKind.GONE
+        else:
+            kind = ChangeKind.CHANGED
         yield ListingChange(service_id=key, kind=kind, happened_at=moment)
 
 
