@@ -31,10 +31,10 @@ def resolve_dates(
     if days != sorted(days) or any(day.year not in _YEARS for day in days):
         return [], Doubt.BAD_DATE
     codes = [get_day_code(day) for day in days]
-    if any(each.weekday not in ("", code) for each, code in zip(written, codes, strict=True)):
+    if any(day.weekday not in ("", code) for day, code in zip(written, codes, strict=True)):
         return days, Doubt.DISAGREE
     is_confirmed = (
-        any(each.year or each.weekday for each in written)
+        any(day.year or day.weekday for day in written)
         or (weekdays and codes[0] == weekdays[0] and codes[-1] == weekdays[-1])
         or any(abs(other - days[0]) <= _NEARBY for other in other_dates)
     )
@@ -68,8 +68,8 @@ def _add_years(written: Sequence[WrittenDate]) -> list[date]:
     earliest = date(first.year, first.month, first.day) if first.year else today() - _LOOK_BACK
     year = earliest.year + ((last.month, last.day) < (earliest.month, earliest.day))
     days: list[date] = []
-    for each in reversed(written):
+    for day in reversed(written):
         if days:
-            year = days[0].year - (each.month > days[0].month)
-        days.insert(0, date(each.year or year, each.month, each.day))
+            year = days[0].year - (day.month > days[0].month)
+        days.insert(0, date(day.year or year, day.month, day.day))
     return days

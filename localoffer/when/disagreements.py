@@ -54,15 +54,20 @@ def check_session(
     stated += [Disagreement(claim) for claim in find_claims(note) if not says_weekly(claim)]
     stated += [Disagreement(claim, heading) for heading, text in cells.items() for claim in find_claims(text)]
     days = get_days(session, *others)
-    stated = [each for each in stated if _is_about(each.claim, session, days)]
-    against = [each for each in stated if not fits(each.claim, session, days)]
+    stated = [disagreement for disagreement in stated if _is_about(disagreement.claim, session, days)]
+    against = [disagreement for disagreement in stated if not fits(disagreement.claim, session, days)]
     if is_trusted and len(description) > SHORT_TEXT_LENGTH:
-        against = [each for each in against if each.claim.kind in _EXPLICIT and each.claim.is_plain]
+        against = [
+            disagreement
+            for disagreement in against
+            if disagreement.claim.kind in _EXPLICIT and disagreement.claim.is_plain
+        ]
     if not against:
         return Verdict([], [session], is_sure=True)
-    guesses = apply_claims(session, [each.claim for each in against])
-    is_settled = len(guesses) == 1 and all(fits(each.claim, guesses[0], days) for each in stated)
-    return Verdict(against, guesses, is_settled and all(_is_detail(each, session, others) for each in against))
+    guesses = apply_claims(session, [disagreement.claim for disagreement in against])
+    is_settled = len(guesses) == 1 and all(fits(disagreement.claim, guesses[0], days) for disagreement in stated)
+    is_sure = is_settled and all(_is_detail(disagreement, session, others) for disagreement in against)
+    return Verdict(against, guesses, is_sure)
 
 
 def _find_shared_claims(session: Values, others: list[Values], name: str, description: str) -> list[Claim]:

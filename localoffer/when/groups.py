@@ -87,7 +87,7 @@ def _may_limit_something_else(parts: Group) -> bool:
             return True
         if kind != Kind.MONTH_RANGE:
             continue
-        if Kind.EXCEPTION in takewhile(lambda each: each not in (Kind.BREAK, Kind.HOURS), before):
+        if Kind.EXCEPTION in takewhile(lambda earlier: earlier not in (Kind.BREAK, Kind.HOURS), before):
             return True
         if before[:1] in ([Kind.LABEL], [Kind.AND]) or before[:2] == [Kind.BRACKET, Kind.LABEL]:
             return True

@@ -35,7 +35,7 @@ def _is_aside(part: Part, before: Sequence[Part], after: Sequence[Part]) -> bool
             return bool(after) and after[0].kind == Kind.REMARK
         case Kind.NUMBER:  # “only 12 places”, “limited to 12”
             counted = after[:1] or before[:1]
-            return any(each.kind in (Kind.REMARK, Kind.WORD, Kind.LABEL) for each in counted)
+            return any(neighbour.kind in (Kind.REMARK, Kind.WORD, Kind.LABEL) for neighbour in counted)
         case Kind.ORDINAL:  # “call first”
             return part.text.lower() == "first" and not after
         case Kind.UNIT:  # “pay on the day”

@@ -89,7 +89,7 @@ class SessionBuilder:
         periods = self._take(Kind.PERIOD)
         first = self._agree([start for start, _ in periods if start])
         last = self._agree([end for _, end in periods if end])
-        days = self._resolve([each for each in (first, last) if each]) if periods else []
+        days = self._resolve([day for day in (first, last) if day]) if periods else []
         if not days:
             return None, None
         if first and last and first.weekday and last.weekday and 0 < (days[-1] - days[0]).days < 7:
