@@ -10,7 +10,9 @@ from governance.models import Attendance, LedgerEntry, Meeting
 
 def add_headcount_changes(meeting: Meeting, lines: list[Line]) -> list[Line]:
     """Return the meeting's timeline lines, with a sentence added to each one that changed the headcount."""
-    attendance = {f"attendance:{each.pk}": each for each in meeting.attendance.select_related("membership")}
+    attendance = {
+        f"attendance:{attendance.pk}": attendance for attendance in meeting.attendance.select_related("membership")
+    }
     entries = LedgerEntry.objects.filter(subject__in=attendance, payload__isnull=False).order_by("seq")
     notes: dict[int, str] = {}
     present: dict[str, bool] = {}

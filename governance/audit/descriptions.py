@@ -70,7 +70,7 @@ def _changes(
 ) -> dict[int, tuple[FieldChange, ...]]:
     """Return the fields that each entry changed, keyed by entry number."""
     listed_seqs = {entry.seq for entry in listed}
-    models = {str(each._meta.model_name): each for each in ledger_registry.recorded_models()}
+    models = {str(model._meta.model_name): model for model in ledger_registry.recorded_models()}
     last: dict[str, dict[str, Any]] = {}
     pairs = {}
     for seq, (subject, payload) in history.items():

@@ -108,7 +108,7 @@ def display_value(field: Field, value: Any, names: RelatedNames) -> str:
         return str(dict(field.flatchoices).get(value, value))
     if isinstance(value, dict) and set(value) == {"sha256"}:
         return f"text with the hash {value['sha256'][:12]}"
-    if isinstance(value, list) and all(isinstance(each, dict) for each in value):
-        return "; ".join(", ".join(str(part) for part in each.values() if part) for each in value)
+    if isinstance(value, list) and all(isinstance(row, dict) for row in value):
+        return "; ".join(", ".join(str(part) for part in row.values() if part) for row in value)
     text = canonical(value).decode() if isinstance(value, list | dict) else str(value)
     return minutes_text.to_plain_text(text)

@@ -213,7 +213,8 @@ def _check_histories(chain: _Chain) -> Iterator[str]:
 
 def _latest_history_rows(model: type[Model]) -> Iterator[tuple[str, dict[str, Any]]]:
     """Yield each subject with the values in its latest history record."""
-    history, key = model.history.model._base_manager, model._meta.pk.attname  # type: ignore[attr-defined]
+    history = model.history.model._base_manager  # type: ignore[attr-defined]
+    key = model._meta.pk.attname
     if not _has_rows(history.model):
         return
     newest = history.values(key).annotate(newest=Max("history_id")).values("newest")

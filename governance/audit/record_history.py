@@ -41,5 +41,5 @@ def _serialize(value: Any) -> Any:
 
 
 def _user_names(records: list[Any]) -> dict[int, str]:
-    accounts = get_user_model().objects.filter(pk__in={each.history_user_id for each in records})
+    accounts = get_user_model().objects.filter(pk__in={record.history_user_id for record in records})
     return {user.pk: user.get_full_name() or str(user) for user in accounts}

@@ -79,7 +79,10 @@ def of_edition(edition: Edition) -> list[Line]:
         *edition.prior_approvals.all(),
         *TextCorrection.objects.filter(pin__edition=edition),
         *decisions,
-        *(each.confirmation for each in decisions.filter(confirmation__isnull=False).select_related("confirmation")),
+        *(
+            decision.confirmation
+            for decision in decisions.filter(confirmation__isnull=False).select_related("confirmation")
+        ),
     )
     return draft_history.fold_saves(merge(_with_text_changes(edition, ledger_lines), draft_history.lines(edition)))
 
@@ -102,9 +105,9 @@ def _with_text_changes(edition: Edition, lines: list[Line]) -> list[Line]:
 def _text_changes(before: Pin, after: Pin) -> tuple[FieldChange, ...]:
     changes = []
     for section in text_diff.between(before, after).sections:
-        for each in section.changed:
-            label = f"{section.heading}. {each.label.removesuffix('.')}"
-            changes.append(FieldChange(label, each.before, each.after, each.words))
+        for change in section.changed:
+            label = f"{section.heading}. {change.label.removesuffix('.')}"
+            changes.append(FieldChange(label, change.before, change.after, change.words))
     return tuple(changes)
 
 

@@ -81,7 +81,7 @@ def compare(versions: list[Version], first: str = "", second: str = "") -> Compa
     chosen = [first or "1", second or str(len(versions))]
     if not numbers.keys() >= set(chosen):
         return None
-    earlier, later = sorted(numbers[each] for each in chosen)
+    earlier, later = sorted(numbers[key] for key in chosen)
     difference = text_diff.between(versions[earlier - 1].pin, versions[later - 1].pin)
     return Comparison(versions, earlier, later, difference)
 
