@@ -115,7 +115,8 @@ def unlink_account(*, user: Any, by: Actor | None = None) -> None:
     """Unlink a user account that is being deleted from its person. The actor defaults to the system."""
     with chain.write_transaction():
         for person in Person.objects.select_for_update().filter(user=user):
-            person.user, person.salt = None, new_salt()
+            person.user = None
+            person.salt = new_salt()
             chain.save_with_entry(person, action="person.account_deleted", by=by or System("accounts"))
 
 
