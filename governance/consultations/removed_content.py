@@ -27,7 +27,7 @@ def find_removed_content(copy: Pin) -> RemovedContent:
 
     kept_text = normalize_text(f"{draft.title} {draft.readable_html()} {cleaned_copies.get_cleared_text(copy.pk)}")
     paragraphs = [stored_value(copy, "title"), *split_paragraphs(stored_value(copy, "html"))]
-    removed = [each for each in paragraphs if normalize_text(each).strip() not in kept_text]
+    removed = [paragraph for paragraph in paragraphs if normalize_text(paragraph).strip() not in kept_text]
 
     kept_hashes = [file.sha256 for file in draft.attachments()]
     files = copy.files.exclude(sha256__in=kept_hashes).exclude(pk__in=cleaned_copies.list_cleared_files([copy.pk]))

@@ -40,7 +40,9 @@ def count_agreement(consultation: Consultation) -> list[CountTable]:
     tables = []
     for number, heading in section_headings(consultation.pin).items():
         if number in answered:
-            rows = [(groups[group], [round_count(counts[number, group, each]) for each in Answer]) for group in groups]
+            rows = [
+                (groups[group], [round_count(counts[number, group, answer]) for answer in Answer]) for group in groups
+            ]
             tables.append(CountTable(heading, [str(label) for label in Answer.labels], rows))
     return tables
 

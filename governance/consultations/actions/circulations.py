@@ -52,8 +52,8 @@ def add_reviewers(*, consultation: Consultation, reviewers: Sequence[Invitee], b
     with chain.write_transaction():
         current = Consultation.objects.get(pk=consultation.pk)
         raise_if_errors(validate_add_reviewers(consultation=current, by=by))
-        existing = {_identify(each): each for each in current.reviewers.all() if not each.is_revoked}
-        invitees = {_identify(each): each for each in reviewers}
+        existing = {_identify(reviewer): reviewer for reviewer in current.reviewers.all() if not reviewer.is_revoked}
+        invitees = {_identify(reviewer): reviewer for reviewer in reviewers}
         if len(existing.keys() | invitees.keys()) > MAX_REVIEWERS:
             message = f"A circulation can have up to {MAX_REVIEWERS} reviewers."
             raise_if_errors([ErrorDetail(message, code="too_many_reviewers")])
