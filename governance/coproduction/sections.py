@@ -54,7 +54,7 @@ def section_headings(pin: Pin, *, at_subheadings: bool = False) -> dict[int, str
 
 def select_for_agreement(sections: list[Section]) -> list[Section]:
     """Leave out the notes that a Word import adds. Return the whole draft if it has no other heading."""
-    return [each for each in sections[1:] if each.heading not in ("Footnotes", "Endnotes")] or sections[:1]
+    return [section for section in sections[1:] if section.heading not in ("Footnotes", "Endnotes")] or sections[:1]
 
 
 def _ends_inside_block(markup: str) -> bool:

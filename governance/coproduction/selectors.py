@@ -51,8 +51,12 @@ class CoproductionRecord:
     @property
     def activity_count(self) -> int:
         """The number of activities. A workshop or consultation counts once, however many groups took part."""
-        events = {(each.workshop_id, each.consultation_id) for each in self.engagements if each.is_linked}
-        others = [each for each in self.engagements if not each.is_linked]
+        events = {
+            (engagement.workshop_id, engagement.consultation_id)
+            for engagement in self.engagements
+            if engagement.is_linked
+        }
+        others = [engagement for engagement in self.engagements if not engagement.is_linked]
         return len(events) + len(others)
 
     @property

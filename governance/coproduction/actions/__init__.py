@@ -99,7 +99,8 @@ def save_engagement(
         row.group = group
         row.method = method
         row.held_on = held_on
-        row.number_reached, row.summary = number_reached, summary.strip()
+        row.number_reached = number_reached
+        row.summary = summary.strip()
         return chain.save_with_entry(row, action="engagement.updated" if engagement else "engagement.logged", by=by)
 
 
@@ -224,7 +225,9 @@ def respond_to_theme(
             row.due_on = None
         elif due_on or action:
             row.due_on = due_on
-        row.response_type, row.response, row.responded_on = response_type, response.strip(), timezone.localdate()
+        row.response_type = response_type
+        row.response = response.strip()
+        row.responded_on = timezone.localdate()
         row.section = section.strip()
         row.action = action
         return chain.save_with_entry(row, action="feedbacktheme.responded", by=by)
