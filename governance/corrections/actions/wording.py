@@ -205,7 +205,11 @@ def _list_submitted_copies(item: AgendaItem) -> list[Submission]:
     if item.submission is None:
         return []
     same_wording = item.submission.passage.submissions.filter(recommendation=item.recommendation)
-    return [each for each in same_wording if each == item.submission or each.state == SubmissionState.PROPOSED]
+    return [
+        submission
+        for submission in same_wording
+        if submission == item.submission or submission.state == SubmissionState.PROPOSED
+    ]
 
 
 def _is_lead(submission: Submission, by: Person) -> bool:
