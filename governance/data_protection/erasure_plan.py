@@ -54,8 +54,8 @@ def list_other_versions(request: ErasureRequest, row: Model) -> list[Model]:
 def list_repeats(request: ErasureRequest, row: Model, own: ErasureTarget) -> list[ErasureTarget]:
     """Return the text to erase from other rows. A disposal covers only rows with no retention period of their own."""
     if is_disposal(request):
-        return [each for each in map(erasure_scope.target_for, erasure_scope.disposed_with(row)) if each.words]
-    return [each for each in erasure_scope.find_repeats(own, request.also_in) if each.subject not in request.left]
+        return [target for target in map(erasure_scope.target_for, erasure_scope.disposed_with(row)) if target.words]
+    return [repeat for repeat in erasure_scope.find_repeats(own, request.also_in) if repeat.subject not in request.left]
 
 
 def list_files(request: ErasureRequest, row: Model) -> list[Model]:

@@ -210,7 +210,7 @@ def _get_unused_titles(document: Document, uploads: Collection[PriorApproval]) -
         if {"", "title"}.isdisjoint(parts.get(subject_of(other), {})):
             shown.append(slugify(other.title))
     titles = {title for upload in uploads for title in target_for(upload, "title").words}
-    return {title for title in titles if not any(slugify(title) in each for each in shown)}
+    return {title for title in titles if not any(slugify(title) in shown_slug for shown_slug in shown)}
 
 
 def is_copy_of_current_draft(row: Model) -> TypeGuard[Pin]:
@@ -232,7 +232,7 @@ def get_words_to_erase_elsewhere(taken: ErasureTarget) -> tuple[str, ...]:
         return taken.words
     chosen = normalize_text(" ".join(taken.words))
     removed = find_removed_content(taken.row).paragraphs
-    return tuple(each for each in removed if normalize_text(each) in chosen)
+    return tuple(paragraph for paragraph in removed if normalize_text(paragraph) in chosen)
 
 
 def ambiguous_mentions(taken: ErasureTarget) -> list[ErasureTarget]:
@@ -345,8 +345,8 @@ def _files_of(row: Model) -> list[KeptFile | PinnedFile]:
 
 
 def _needed_by_papers(own_files: Sequence[Model], rows: Sequence[Model]) -> set[str]:
-    papers = Paper.objects.filter(file__in=[each.pk for each in own_files if isinstance(each, KeptFile)])
-    gone = [each.pk for each in rows if isinstance(each, Paper)]
+    papers = Paper.objects.filter(file__in=[file.pk for file in own_files if isinstance(file, KeptFile)])
+    gone = [row.pk for row in rows if isinstance(row, Paper)]
     return set(papers.exclude(pk__in=gone).values_list("file__sha256", flat=True))
 
 
@@ -506,7 +506,7 @@ def texts_of_rows() -> Iterator[tuple[str, list[str | None]]]:
     for model in ledger_registry.recorded_models():
         history = getattr(model, "history", None)
         sources += [
-            (model, each._base_manager.all()) for each in (model, *([history.model] if history is not None else []))
+            (model, table._base_manager.all()) for table in (model, *([history.model] if history is not None else []))
         ]
     for model, rows in sources:
         if columns := text_columns(model):
@@ -541,7 +541,7 @@ def entries_containing(taken: ErasureTarget, payloads: Iterable[tuple[int, str]]
     return [
         entry
         for entry, text in payloads
-        if any(words in text for words in exactly) or any(each.is_in(unescape_payload(text)) for each in copies)
+        if any(words in text for words in exactly) or any(matcher.is_in(unescape_payload(text)) for matcher in copies)
     ]
 
 

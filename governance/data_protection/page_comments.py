@@ -34,7 +34,7 @@ class PageComment:
 def find_comments(page_ids: Collection[int] | None = None) -> list[PageComment]:
     """Return the current, earlier and deleted comments on these pages, or on all, oldest first."""
     found: dict[tuple[int, int | None, str], PageComment] = {}
-    for comment in sorted(_iter_versions(page_ids), key=lambda each: each.at):
+    for comment in sorted(_iter_versions(page_ids), key=lambda comment: comment.at):
         if comment.text != ERASED:
             found.setdefault((comment.page_id, comment.author_id, comment.text), comment)
     return list(found.values())

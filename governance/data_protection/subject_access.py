@@ -100,9 +100,9 @@ def search_by_name(
     if not name:
         return []
     names_by_person = {
-        pk: {normalize_text(each).strip() for each in names} for pk, names in erasure_scope.all_names().items()
+        pk: {normalize_text(name).strip() for name in names} for pk, names in erasure_scope.all_names().items()
     }
-    persons = {pk for pk, names in names_by_person.items() if any(name in each for each in names)}
+    persons = {pk for pk, names in names_by_person.items() if any(name in known_name for known_name in names)}
     references: References = {
         Person: persons,
         Membership: set(Membership.objects.filter(person__in=persons).values_list("pk", flat=True)),
@@ -128,7 +128,11 @@ def search_by_name(
 
 def _quote_snapshot(match: SearchMatch, pin: Pin, names: Collection[str]) -> SearchMatch:
     """Quote the paragraphs that have a name, because the whole text would bury it."""
-    paragraphs = [each for each in extract_paragraphs(pin.html) if any(name in normalize_text(each) for name in names)]
+    paragraphs = [
+        paragraph
+        for paragraph in extract_paragraphs(pin.html)
+        if any(name in normalize_text(paragraph) for name in names)
+    ]
     if not paragraphs:
         return match
     return replace(match, says=f"in “{pin}”: {' … '.join(paragraphs)}")
@@ -270,8 +274,8 @@ def iter_strings(value: Any) -> Iterator[str]:
     if isinstance(value, str):
         yield value
     elif isinstance(value, list | dict):
-        for each in value.values() if isinstance(value, dict) else value:
-            yield from iter_strings(each)
+        for nested in value.values() if isinstance(value, dict) else value:
+            yield from iter_strings(nested)
 
 
 def _rows_for_body(model: type[Model], body: Body | None) -> QuerySet:

@@ -24,7 +24,12 @@ def list_pages_to_clear(row: Model, *, is_over: bool) -> list[Model]:
     """Return the draft page to clear, if the row is a snapshot or a disposed edition and the edition has ended."""
     if erasure_scope.is_copy_of_current_draft(row):
         return []
-    edition = row.edition if isinstance(row, Pin) else row if isinstance(row, Edition) and is_over else None
+    if isinstance(row, Pin):
+        edition = row.edition
+    elif isinstance(row, Edition) and is_over:
+        edition = row
+    else:
+        return []
     return [edition.page.specific] if edition and edition.page and edition.state in ENDED_STATES else []
 
 
@@ -36,7 +41,10 @@ def clear_page(page: Model) -> None:
     Comment.objects.filter(page=page.pk).delete()
     for name in page.pinned_fields:  # type: ignore[attr-defined]
         field = page._meta.get_field(name)
-        setattr(page, name, ERASED if name == "title" else field.to_python("") if hasattr(field, "to_python") else "")
+        if name == "title":
+            setattr(page, name, ERASED)
+        else:
+            setattr(page, name, field.to_python("") if hasattr(field, "to_python") else "")
     page.draft_title = ERASED  # type: ignore[attr-defined]
     page.save()
     # The log holds the titles of earlier drafts.
@@ -97,7 +105,8 @@ def _rename_page(edition: Edition, phrases: Iterable[str]) -> None:
             draft.created_comments.update(revision_created=None)  # or they could be deleted with it
             draft.delete()
     page = Page.objects.get(pk=edition.page_id).specific
-    page.title, page.draft_title = redact_json(page.title, copies), redact_json(page.draft_title, copies)
+    page.title = redact_json(page.title, copies)
+    page.draft_title = redact_json(page.draft_title, copies)
     for field in (page._meta.get_field(name) for name in page.pinned_fields if name != "title"):
         setattr(page, field.name, field.to_python(stored_text.erase_from_json(field.value_to_string(page), phrases)))
     page.slug = neutral_slug(edition)
