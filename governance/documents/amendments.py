@@ -60,7 +60,9 @@ def get_open_text_conditions() -> QuerySet[Condition]:
 def find_decision_awaiting_changes(edition: Edition) -> Decision | None:
     """Return the decision whose changes the lead officer may make now. Recording a sign-off stops further edits."""
     conditions = list(get_open_text_conditions().filter(decision__submission__passage__edition=edition))
-    return conditions[0].decision if conditions and not any(each.discharge_id for each in conditions) else None
+    return (
+        conditions[0].decision if conditions and not any(condition.discharge_id for condition in conditions) else None
+    )
 
 
 def is_valid_substitute(pin: Pin, accepted: Pin, *, stage: int) -> bool:

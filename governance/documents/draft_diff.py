@@ -44,8 +44,8 @@ def compare(edition: Edition, *, is_read: bool = True) -> Draft:
     return Draft(
         pin,
         is_same=False,
-        removed=tuple(each.before for each in difference.changed if each.before),
-        added=tuple(each.after for each in difference.changed if each.after),
+        removed=tuple(change.before for change in difference.changed if change.before),
+        added=tuple(change.after for change in difference.changed if change.after),
         difference=difference,
     )
 

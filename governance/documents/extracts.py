@@ -73,7 +73,7 @@ def _parse_blocks(markup: str) -> list[Tag]:
         element.insert_before(" ")
     for element in soup.select("div, blockquote"):
         element.unwrap()
-    return [each for each in soup.children if isinstance(each, Tag) and _get_text(each)]
+    return [child for child in soup.children if isinstance(child, Tag) and _get_text(child)]
 
 
 def _get_text(element: Tag) -> str:
@@ -90,17 +90,19 @@ def _get_items(element: Tag) -> list[Tag]:
 
 def _find_section(blocks: list[Tag], title: re.Pattern[str], levels: tuple[str, ...] = _HEADINGS) -> list[Tag]:
     """Return the blocks under the heading with this title, if there is exactly one."""
-    starts = [index for index, each in enumerate(blocks) if each.name in levels and title.fullmatch(_get_title(each))]
+    starts = [
+        index for index, block in enumerate(blocks) if block.name in levels and title.fullmatch(_get_title(block))
+    ]
     if len(starts) != 1:
         return []
     heading, *following = blocks[starts[0] :]
     closing_levels = _HEADINGS[: _HEADINGS.index(heading.name) + 1]
-    return list(takewhile(lambda each: each.name not in closing_levels, following))
+    return list(takewhile(lambda sibling: sibling.name not in closing_levels, following))
 
 
 def _is_bold_heading(block: Tag) -> bool:
     """Return whether a paragraph is a bold line that is not a sentence. Many Word files have such headings."""
-    bold = "".join(each.get_text() for each in block.select("b, strong"))
+    bold = "".join(bold.get_text() for bold in block.select("b, strong"))
     title = _get_title(block)
     is_bold = "".join(title.split()) in "".join(bold.split())
     return block.name == "p" and is_bold and not title.endswith((".", "!", "”", "’", '"'))
@@ -123,7 +125,7 @@ def _quote_opening(blocks: list[Tag]) -> list[str | list[str]]:
         quoted.append(block)
     if quoted and _get_text(quoted[-1]).endswith(":"):
         quoted.pop()
-    return [_quote_block(each) for each in quoted]
+    return [_quote_block(block) for block in quoted]
 
 
 def _quote_block(block: Tag) -> str | list[str]:
@@ -134,7 +136,7 @@ def _quote_block(block: Tag) -> str | list[str]:
 
 def _find_priorities(blocks: list[Tag]) -> list[Priority]:
     section = _find_section(blocks, _PRIORITIES)
-    headings = [each for each in blocks if each.name in _HEADINGS]
+    headings = [block for block in blocks if block.name in _HEADINGS]
     return (
         _read_opening_list(section)
         or _read_numbered(section)
@@ -210,7 +212,7 @@ def _read_numbered(blocks: list[Tag]) -> list[Priority]:
 
 
 def _read_priorities_block(blocks: list[Tag]) -> list[Priority]:
-    lists = [each for each in blocks if _is_priorities_block(each)]
+    lists = [block for block in blocks if _is_priorities_block(block)]
     if len(lists) != 1:
         return []
     return [_read_item(item) for item in _get_items(lists[0])]

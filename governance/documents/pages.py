@@ -162,7 +162,7 @@ class GovernedPage(Page):
         A snapshot's revision cannot be changed, so comment text in it could not be erased.
         """
         data: dict[str, Any] = super().serializable_data()
-        positions = [{"pk": each["pk"], "position": each["position"]} for each in data[COMMENTS_RELATION_NAME]]
+        positions = [{"pk": comment["pk"], "position": comment["position"]} for comment in data[COMMENTS_RELATION_NAME]]
         return data | {COMMENTS_RELATION_NAME: positions}
 
     # Snapshots

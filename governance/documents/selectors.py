@@ -80,8 +80,8 @@ def documents(on: date | None = None) -> list[DocumentOverview]:
 
 def list_referred_back(document: Document) -> list[Edition]:
     """Return the drafts that a board has referred back in public."""
-    drafts = [each for each in document.editions.all() if each.state == EditionState.DRAFTING]
-    return [each for each in drafts if get_referrals(each).open().exists()]
+    drafts = [edition for edition in document.editions.all() if edition.state == EditionState.DRAFTING]
+    return [draft for draft in drafts if get_referrals(draft).open().exists()]
 
 
 def get_referrals(edition: Edition) -> DecisionQuerySet:

@@ -109,7 +109,7 @@ def since_last(decisions: DecisionQuerySet, pin: Pin) -> Difference | None:
     made = (
         decisions.exclude_voided().filter(on_text).select_related("pin").order_by("-pin__edition_id", "-pin_id", "-pk")
     )
-    views = [each for each in made if each.outcome != Outcome.DEFERRED]
+    views = [decision for decision in made if decision.outcome != Outcome.DEFERRED]
     last = next(iter(views or made), None)
     return between(last.pin, pin, since=last) if last and last.pin else None
 
@@ -140,7 +140,9 @@ def _find_previous_decision(decisions: DecisionQuerySet, submission: Submission,
     current = exclude_sign_offs(on_text.filter(body=previous.body_id)).latest_versions().exclude_voided()
     current = current.select_related("body", "submission__pin")
     made = list(current.exclude(kind=Decision.Kind.RESCISSION).order_by("-pin_id", "-pk"))
-    by_members = [each for each in made if each.original.basis not in (Basis.CHAIRS_ACTION, Basis.DELEGATED)]
+    by_members = [
+        decision for decision in made if decision.original.basis not in (Basis.CHAIRS_ACTION, Basis.DELEGATED)
+    ]
     return next(iter(by_members or made), None)
 
 

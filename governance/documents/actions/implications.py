@@ -97,7 +97,8 @@ def review_implications(*, edition: Edition, implication_reviews: Sequence[Revie
                 _renew(edition.implications.get(kind=review.kind), review, by=by)
                 continue
             for implication in edition.implications.filter(kind__in=implications.kinds_answered_by(review.kind)):
-                implication.predates_text, implication.confirmed_on = True, timezone.localdate()
+                implication.predates_text = True
+                implication.confirmed_on = timezone.localdate()
                 chain.save_with_entry(implication, action="implication.confirmed", by=by)
         return edition
 
