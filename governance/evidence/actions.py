@@ -171,7 +171,7 @@ def restore_judgements(*, pin: Pin, by: Actor) -> None:
         judgements = snapshot.read_snapshot(pin)
         if judgements is None:
             return
-        approved = {each.pk: each for each in judgements}
+        approved = {judgement.pk: judgement for judgement in judgements}
         for row in pin.edition.judgements.filter(is_removed=False).exclude(pk__in=approved):
             _remove(row, by)
             _remove_citations(row, by)
@@ -356,7 +356,7 @@ def move_citations(*, by: Person, include_approved: bool = False) -> None:
         found = replacements.list_replacements([post.body for post in posts if post.body], today)
         if not include_approved:
             found = [replacement for replacement in found if not replacement.is_in_approved_plan]
-        moves = {each.citation: each.new for each in found if each.new}
+        moves = {replacement.citation: replacement.new for replacement in found if replacement.new}
         if not moves:
             plans = "plans" if include_approved else "draft plans"
             raise ActionError([ErrorDetail(f"Your {plans} have no citations to move.", code="nothing_to_move")])

@@ -71,9 +71,11 @@ class _Matcher:
         of_document = Finding.objects.filter(edition__document=access.edition.document_id)
         self._sources: dict[int, int | None] = dict(of_document.values_list("pk", "copied_from"))
         findings = access.edition.findings.filter(is_removed=False)
-        self._by_origin = {self._get_origin(each.pk): each for each in findings}
-        self._by_title = {each.title: each for each in findings}
-        self._by_criterion = {each.criterion_id: each for each in selectors.list_public_judgements(access)}
+        self._by_origin = {self._get_origin(finding.pk): finding for finding in findings}
+        self._by_title = {finding.title: finding for finding in findings}
+        self._by_criterion = {
+            judgement.criterion_id: judgement for judgement in selectors.list_public_judgements(access)
+        }
 
     def find(self, old: Finding | Judgement) -> Finding | Judgement | None:
         if isinstance(old, Judgement):

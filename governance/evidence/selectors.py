@@ -68,7 +68,7 @@ def list_public_judgements(access: PublicAccess) -> list[Judgement]:
     approved = _read_approved(access)
     if approved is not None:
         return approved
-    return [redacted(each) for each in snapshot.list_judgements(access.edition)]
+    return [redacted(judgement) for judgement in snapshot.list_judgements(access.edition)]
 
 
 def _read_approved(access: PublicAccess) -> list[Judgement] | None:
@@ -77,7 +77,7 @@ def _read_approved(access: PublicAccess) -> list[Judgement] | None:
         return None
     if is_field_withheld(access.pin, "html"):
         return []
-    return [redacted(each) for each in approved]
+    return [redacted(judgement) for judgement in approved]
 
 
 def find_previous_edition(edition: Edition) -> PublicAccess | None:
@@ -124,7 +124,7 @@ def get_evidence_by_priority(priorities: Iterable[Priority], on: date | None = N
 def _find_approved_copy(item: Finding | Judgement, approved: list[Judgement] | None) -> Finding | Judgement | None:
     if approved is None:
         return item
-    return next((each for each in approved if each == item), None)
+    return next((version for version in approved if version == item), None)
 
 
 def find_public_editions(ids: Collection[int], on: date) -> dict[int, tuple[PublicAccess, PublicAccess | None]]:
