@@ -177,7 +177,7 @@ def _item(
     if exempt_information.is_private(item):
         yield Paragraph(exempt_information.describe_ground(item))
         return
-    public_papers = [each for each in item_papers if not exempt_information.is_private_paper(each)]
+    public_papers = [paper for paper in item_papers if not exempt_information.is_private_paper(paper)]
     yield from item_details(item, public_papers, corrected_on)
     if not has_cover_reports:
         yield from _implications(item, public_papers)
@@ -206,9 +206,11 @@ def _name_minutes(earlier: Meeting) -> str:
 
 
 def _implications(item: AgendaItem, item_papers: list[Paper]) -> Iterator[Part]:
-    if item.submission and any(each.pin_id for each in item_papers):
-        for each in implications.before_meeting(item.meeting, item.submission.passage.edition):
-            yield Paragraph(f"{each.text} {each.signed_off}".strip(), f"Implications ({each.name})")
+    if item.submission and any(paper.pin_id for paper in item_papers):
+        for implication in implications.before_meeting(item.meeting, item.submission.passage.edition):
+            yield Paragraph(
+                f"{implication.text} {implication.signed_off}".strip(), f"Implications ({implication.name})"
+            )
         if gap := coproduction_selectors.get_gap(item.submission):
             yield Paragraph(f"{gap.summary} Reason: {gap.reason}", "Stakeholder groups")
 

@@ -25,7 +25,7 @@ def list_members(meeting: Meeting) -> Iterator[Part]:
     rank = {person: position for position, person in enumerate(roles)}
     seats = attendance_rules.members(meeting).order_by("seat", "pk")
     groups: dict[str, list[Membership]] = {"Members": [], "Non-voting members": [], "Substitutes": []}
-    for seat in sorted(seats, key=lambda each: rank.get(each.person_id, len(rank))):
+    for seat in sorted(seats, key=lambda seat: rank.get(seat.person_id, len(rank))):
         if seat.substitute:
             groups["Substitutes"].append(seat)
         elif seat.voting:
@@ -39,7 +39,7 @@ def list_members(meeting: Meeting) -> Iterator[Part]:
 
 def describe_apologies(meeting: Meeting, rows: Iterable[Attendance]) -> str:
     """Return a sentence that names the members who sent apologies, or "" if none did."""
-    members = [each.membership for each in rows if each.state == Attendance.State.APOLOGIES]
+    members = [attendance.membership for attendance in rows if attendance.state == Attendance.State.APOLOGIES]
     if not members:
         return ""
     return f"Apologies for absence were received from {_join_names(members, _roles(meeting))}."
@@ -71,15 +71,16 @@ def build_attendance(meeting: Meeting, marks: Mapping[int, str] | None = None) -
     rank = {person: position for position, person in enumerate(roles)}
     rows = meeting.attendance.select_related("membership__person", "in_place_of__person")
     recorded = sorted(
-        rows.order_by("membership__seat", "pk"), key=lambda each: rank.get(each.membership.person_id, len(rank))
+        rows.order_by("membership__seat", "pk"),
+        key=lambda attendance: rank.get(attendance.membership.person_id, len(rank)),
     )
-    present = [each for each in recorded if each.state == Attendance.State.PRESENT]
+    present = [attendance for attendance in recorded if attendance.state == Attendance.State.PRESENT]
     yield Heading("Attendance")
     if present:
         withdrawals = _withdrawals(meeting)
         table = (
-            (_attendee(each, roles, marks), _presence(each, withdrawals.get(each.membership_id, [])))
-            for each in present
+            (_attendee(attendance, roles, marks), _presence(attendance, withdrawals.get(attendance.membership_id, [])))
+            for attendance in present
         )
         yield Table("Present", ("Member", "Attendance"), tuple(table))
     if removed := retention.removed_attendance(meeting):
@@ -87,7 +88,9 @@ def build_attendance(meeting: Meeting, marks: Mapping[int, str] | None = None) -
     elif not present:
         yield Paragraph("Attendance was not recorded.")
     for state, label in ((Attendance.State.APOLOGIES, "Apologies"), (Attendance.State.ABSENT, "Absent")):
-        if names := [_member(each.membership, roles, marks) for each in recorded if each.state == state]:
+        if names := [
+            _member(attendance.membership, roles, marks) for attendance in recorded if attendance.state == state
+        ]:
             yield Paragraph("; ".join(names), label)
 
 
@@ -159,7 +162,7 @@ def _member(membership: Membership, roles: dict[int, str], marks: Mapping[int, s
     role = ", ".join(filter(None, (roles.get(membership.person_id), marks.get(membership.pk))))
     name = attendance_rules.display_name(membership) + (f" ({role})" if role else "")
     details = (membership.post_title, membership.person.organisation) if _is_named(membership) else ()
-    return ", ".join([name, *(each for each in details if each and ERASED not in each)])
+    return ", ".join([name, *(detail for detail in details if detail and ERASED not in detail)])
 
 
 def _attendee(attendance: Attendance, roles: dict[int, str], marks: Mapping[int, str]) -> str:
@@ -174,9 +177,9 @@ def _withdrawals(meeting: Meeting) -> dict[int, list[int]]:
     """
     interests = Interest.objects.current().filter(agenda_item__in=meeting.agenda, left_room=True)
     numbers: dict[int, list[int]] = {}
-    for each in interests.select_related("membership__person", "agenda_item").order_by("agenda_item__number"):
-        if _is_named(each.membership) and not exempt_information.is_private(each.agenda_item):
-            numbers.setdefault(each.membership_id, []).append(each.agenda_item.number)
+    for interest in interests.select_related("membership__person", "agenda_item").order_by("agenda_item__number"):
+        if _is_named(interest.membership) and not exempt_information.is_private(interest.agenda_item):
+            numbers.setdefault(interest.membership_id, []).append(interest.agenda_item.number)
     return numbers
 
 

@@ -188,10 +188,10 @@ def _build(report: _Report, *, with_checkpoint: bool = True) -> Outline:
 
 def _purpose(report: _Report, body: str) -> Iterator[Part]:
     submission = report.submission
-    stages = {each["number"]: each for each in submission.passage.stages}
+    stages = {stage["number"]: stage for stage in submission.passage.stages}
     purpose = stages.get(submission.stage, {}).get("purpose", "")
     yield Paragraph(f"This report presents “{report.title}” to the {body} {_PURPOSES.get(purpose, 'for decision')}.")
-    later = [each["body_name"] for number, each in stages.items() if number > submission.stage]
+    later = [stage["body_name"] for number, stage in stages.items() if number > submission.stage]
     if later:
         yield Paragraph(f"It is then due to go to the {', then the '.join(later)}.")
     yield from paragraphs(get_summary(report.pin), label="Summary of the draft")
@@ -226,7 +226,7 @@ def _earlier_decisions(report: _Report) -> Iterator[Part]:
         .select_related("body", "agenda_item")
         .prefetch_related(Prefetch("conditions", Condition.objects.select_related("discharge")))
     )
-    for decision in sorted(decisions, key=lambda each: each.original.pk):
+    for decision in sorted(decisions, key=lambda decision: decision.original.pk):
         yield from _decision(decision, report.as_at)
 
 
@@ -246,7 +246,7 @@ def _decision(decision: Decision, as_at: date) -> Iterator[Part]:
         lines = [f"{decision.wording_heading}: {decision.wording}"] if decision.wording else []
         if decision.reasons and taken == decision:
             lines.append(f"Reasons: {decision.reasons}")
-        lines += [_condition(each, as_at) for each in decision.conditions.all()]
+        lines += [_condition(condition, as_at) for condition in decision.conditions.all()]
     yield Paragraph(" ".join(sentences), label)
     if any(lines):
         yield Bullets(tuple(" ".join(line.split()) for line in lines))
@@ -307,13 +307,13 @@ def _workshop(edition: Edition, as_at: date) -> Iterator[Part]:
 
 def _consultations(edition: Edition, as_at: date) -> Iterator[Part]:
     opened = edition.consultations.filter(is_private=False, cancelled_on=None, opens_on__lte=as_at)
-    for each in opened.order_by("opens_on"):
-        verb = "ran" if each.closes_on < as_at else "runs"
-        text = f"A public consultation {verb} from {format_date(each.opens_on)} to {format_date(each.closes_on)}."
-        if each.results_published_on and each.results_published_on <= as_at:
-            count = each.comments.counted().count()
+    for consultation in opened.order_by("opens_on"):
+        verb = "ran" if consultation.closes_on < as_at else "runs"
+        text = f"A public consultation {verb} from {format_date(consultation.opens_on)} to {format_date(consultation.closes_on)}."
+        if consultation.results_published_on and consultation.results_published_on <= as_at:
+            count = consultation.comments.counted().count()
             yield Paragraph(f"{text} It received {count:,} comment{pluralize(count)}.")
-            yield from paragraphs(each.results, label="Results")
+            yield from paragraphs(consultation.results, label="Results")
         else:
             yield Paragraph(text)
 
@@ -333,9 +333,9 @@ def _is_told_by_tally(engagement: Engagement, tally: Tally) -> bool:
 
 
 def _implications(statements: list[implications.Line]) -> Iterator[Part]:
-    for each in statements:
-        sign_off = f"({each.signed_off})" if each.signed_off else ""
-        yield from paragraphs(f"{each.text.strip()} {sign_off}", label=each.name)
+    for statement in statements:
+        sign_off = f"({statement.signed_off})" if statement.signed_off else ""
+        yield from paragraphs(f"{statement.text.strip()} {sign_off}", label=statement.name)
 
 
 def _appendices(report: _Report) -> Iterator[Part]:

@@ -23,10 +23,10 @@ def describe(pin: Pin) -> Iterator[Part]:
     if not versions:
         return
     lines = [
-        f"{each.action.reference} {each.action.title} (due: {each.due_text}; status: {each.status_label})"
+        f"{progress.action.reference} {progress.action.title} (due: {progress.due_text}; status: {progress.status_label})"
         for priority in selectors.priorities_with_progress(versions[-1], day)
-        for each in priority.actions
-        if each.is_unfinished and each.action.key not in kept
+        for progress in priority.actions
+        if progress.is_unfinished and progress.action.key not in kept
     ]
     if lines:
         yield Paragraph(f"This plan leaves out the following unfinished work from {versions[-1].short_name}:")

@@ -98,7 +98,7 @@ def _mark_parts(html: str, content: dict[str, Any]) -> str:
     """Mark the summary and the plan or judgements, which a snapshot's HTML does not set apart from the body."""
     opening = ""
     if plan := content.get("plan"):
-        first = [{"number": each["number"], "title": each["title"]} for each in plan["priorities"][:1]]
+        first = [{"number": priority["number"], "title": priority["title"]} for priority in plan["priorities"][:1]]
         opening = render_to_string("governance/snapshots/plan.html", plan | {"priorities": first}).strip()
     elif content.get("judgements"):
         opening = sef_snapshot.HEADING

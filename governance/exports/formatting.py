@@ -80,8 +80,13 @@ def fingerprint(pin: Pin) -> Paragraph:
 
 def tabulate_engagements(engagements: Iterable[Engagement]) -> Table:
     rows = tuple(
-        (format_date(each.held_on), each.group.name, each.get_method_display(), each.number_display)
-        for each in engagements
+        (
+            format_date(engagement.held_on),
+            engagement.group.name,
+            engagement.get_method_display(),
+            engagement.number_display,
+        )
+        for engagement in engagements
     )
     return Table("Engagement", ("Date", "Group", "Method", "Number reached"), rows)
 

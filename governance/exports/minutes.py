@@ -192,7 +192,7 @@ def _get_sections(meeting: Meeting, written: Minutes | None) -> dict[str, list[P
         return minutes_record.build_sections(meeting, minutes_text.read_notes(written.text))
     stored = minutes_text.read_sections(written.text)
     sections = {name: minutes_record.to_parts(html) for name, html in stored.items()}
-    corrected = {minutes_text.get_decisions_name(each.agenda_item) for each in _find_corrected(meeting)}
+    corrected = {minutes_text.get_decisions_name(decision.agenda_item) for decision in _find_corrected(meeting)}
     if corrected:
         corrected.add(minutes_text.SHORTFALLS)
         current = minutes_record.build_sections(meeting, {})
@@ -230,7 +230,9 @@ def _corrected_actions(written: Minutes | None) -> Iterator[Part]:
         if corrected_on < timezone.localdate(written.written_at):
             continue
         line = formatting.format_action(action)
-        is_in_text = any(each.endswith(line) for each in minutes_text.to_plain_text(written.text).splitlines())
+        is_in_text = any(
+            written_line.endswith(line) for written_line in minutes_text.to_plain_text(written.text).splitlines()
+        )
         if not is_in_text or corrections.get_corrected_on(written):
             yield Paragraph(
                 f"{correction_notes.describe_action(action)} “{line}”", corrections.format_note(corrected_on)

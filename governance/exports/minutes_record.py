@@ -127,8 +127,8 @@ def introduce_item(item: AgendaItem) -> Iterator[Part]:
         yield from paragraphs(item.exclusion_resolution, label="Exclusion of press and public")
         yield from paragraphs(item.public_summary, label="Public summary")
     else:
-        for each in item.interests.all():
-            yield Paragraph(attendance_rules.describe_interest(each), "Declaration of interest")
+        for interest in item.interests.all():
+            yield Paragraph(attendance_rules.describe_interest(interest), "Declaration of interest")
 
 
 def list_actions(item: AgendaItem) -> list[str]:

@@ -44,7 +44,7 @@ def for_round(pk: int) -> tuple[str, bytes]:
             this.year = selectors.version_in_force(this.year)
             position = f"Provisional position at {format_date(timezone.localdate())}: the round is still open."
         plan = selectors.progress_in_round(this)
-        previous = next((each for each in reversed(selectors.closed_rounds(this.year)) if each.pk < pk), None)
+        previous = next((closed for closed in reversed(selectors.closed_rounds(this.year)) if closed.pk < pk), None)
         sheets = [_summary(plan), _progress(plan, previous), _approved(plan, True), _changes(this.year, plan)]
         return build_file(
             f"{this.year}, {this}", f"{_period(this)}. {position}", [*sheets, _measures(plan, measures.for_round(this))]
@@ -66,8 +66,11 @@ def build_file(title: str, subtitle: str, sheets: list[Worksheet]) -> tuple[str,
 
 
 def _summary(plan: Plan) -> Worksheet:
-    counts = [[len(each.actions), *(each.status_counts.get(status, 0) for status in STATUS_LABELS)] for each in plan]
-    rows: list[Row] = [[str(each.priority), *row] for each, row in zip(plan, counts, strict=True)]
+    counts = [
+        [len(progress.actions), *(progress.status_counts.get(status, 0) for status in STATUS_LABELS)]
+        for progress in plan
+    ]
+    rows: list[Row] = [[str(progress.priority), *row] for progress, row in zip(plan, counts, strict=True)]
     if len(plan) > 1:
         rows.append(["All priorities", *map(sum, zip(*counts, strict=True))])
     columns = {"Priority": 60, "Actions": 12, **dict.fromkeys(STATUS_LABELS.values(), 12)}
@@ -80,33 +83,37 @@ def _progress(plan: Plan, previous: ReportingRound | None = None) -> Worksheet:
     columns |= {"Status": 17, "Progress": 50, "Updated": 19}
     rows: list[Row] = [
         [
-            *_identify(each.action),
-            ", ".join(filter(None, (each.action.owner_title, each.action.organisation))),
-            _describe_due(each) if each.is_counted else "",
-            *([_status(previous.status_of(each.action) or "")] if previous else []),
-            each.uncounted_label or _status(each.status),
-            *((each.latest_update.text, each.latest_update.dated) if each.latest_update else (each.earlier_note, "")),
+            *_identify(progress.action),
+            ", ".join(filter(None, (progress.action.owner_title, progress.action.organisation))),
+            _describe_due(progress) if progress.is_counted else "",
+            *([_status(previous.status_of(progress.action) or "")] if previous else []),
+            progress.uncounted_label or _status(progress.status),
+            *(
+                (progress.latest_update.text, progress.latest_update.dated)
+                if progress.latest_update
+                else (progress.earlier_note, "")
+            ),
         ]
-        for each in _all_actions(plan)
+        for progress in _all_actions(plan)
     ]
     return Worksheet("Progress", columns, rows, "The plan has no actions.")
 
 
 def _approved(plan: Plan, is_approved: bool) -> Worksheet:
-    actions = [each for each in _all_actions(plan) if each.action.in_snapshot]
-    labels = list(dict.fromkeys(label for each in actions for label, _ in each.action.details))
+    actions = [progress for progress in _all_actions(plan) if progress.action.in_snapshot]
+    labels = list(dict.fromkeys(label for progress in actions for label, _ in progress.action.details))
     columns = {"Ref": 9, "Priority": 24, "Action": 34, "Description": 36, "Responsible post or team": 22}
     columns |= dict.fromkeys(labels, 26) | {"Due": 20, "Milestones": 30}
     rows: list[Row] = [
         [
-            *_identify(each.action),
-            each.action.description,
-            each.action.owner_title,
-            *map(dict(each.action.details).get, labels),
-            each.action.due_text,
-            "\n".join(f"{milestone}, by {format_date(milestone.due_on)}" for milestone in each.milestones),
+            *_identify(progress.action),
+            progress.action.description,
+            progress.action.owner_title,
+            *map(dict(progress.action.details).get, labels),
+            progress.action.due_text,
+            "\n".join(f"{milestone}, by {format_date(milestone.due_on)}" for milestone in progress.milestones),
         ]
-        for each in actions
+        for progress in actions
     ]
     return Worksheet("Approved actions" if is_approved else "Draft actions", columns, rows, "There are none.")
 
@@ -115,24 +122,24 @@ def _list_corrections(plan: Plan) -> Iterator[tuple[date, str, str]]:
     for group in plan:
         if group.priority.corrected_on:
             yield group.priority.corrected_on, "", str(group.priority)
-    for each in _all_actions(plan):
-        if each.corrected_on:
-            yield each.corrected_on, each.action.reference, each.action.title
-        for milestone in each.milestones:
+    for progress in _all_actions(plan):
+        if progress.corrected_on:
+            yield progress.corrected_on, progress.action.reference, progress.action.title
+        for milestone in progress.milestones:
             if milestone.corrected_on:
-                yield milestone.corrected_on, each.action.reference, f"Milestone: {milestone}"
+                yield milestone.corrected_on, progress.action.reference, f"Milestone: {milestone}"
 
 
 def _changes(year: PlanYear, plan: Plan) -> Worksheet:
     rows: list[tuple[date, str, str, str, str]] = [
-        (each.dated, each.action.reference, each.action.title, each.summary, each.reason)
-        for each in selectors.amendments_in(plan)
+        (amendment.dated, amendment.action.reference, amendment.action.title, amendment.summary, amendment.reason)
+        for amendment in selectors.amendments_in(plan)
     ]
     rows += [(day, reference, title, "Wording corrected", "") for day, reference, title in _list_corrections(plan)]
     rows += [
-        (each.edition.effective_on, "", "Whole plan", "Revised plan came into force", each.revision_reason)
-        for each in selectors.revisions_of(year)
-        if each.original_id and each.pk <= year.pk and each.edition.effective_on
+        (revision.edition.effective_on, "", "Whole plan", "Revised plan came into force", revision.revision_reason)
+        for revision in selectors.revisions_of(year)
+        if revision.original_id and revision.pk <= year.pk and revision.edition.effective_on
     ]
     columns = {"Date": 19, "Ref": 9, "Action": 40, "Change": 36, "Reason": 56}
     return Worksheet("Changes", columns, sorted(rows, key=itemgetter(0)), "No changes have been recorded.")
@@ -143,22 +150,22 @@ def _measures(plan: Plan, by_priority: measures.ByPriority) -> Worksheet:
     rows: list[Row] = [
         [
             str(group.priority),
-            each.title,
-            _figure(each.baseline),
-            _figure(each.latest),
-            each.period,
-            "\n".join(map(str, each.targets)),
-            Cell(each.verdict.label, FILLS.get(each.verdict.colour, "")),
-            each.verdict.reason,
+            measure.title,
+            _figure(measure.baseline),
+            _figure(measure.latest),
+            measure.period,
+            "\n".join(map(str, measure.targets)),
+            Cell(measure.verdict.label, FILLS.get(measure.verdict.colour, "")),
+            measure.verdict.reason,
         ]
         for group in plan
-        for each in by_priority[group.priority.pk]
+        for measure in by_priority[group.priority.pk]
     ]
     return Worksheet("Measures", columns | {"Position": 16, "Explanation": 44}, rows, "There are no public measures.")
 
 
 def _all_actions(plan: Plan) -> Iterator[ActionProgress]:
-    return (each for priority in plan for each in priority.all_actions)
+    return (progress for priority in plan for progress in priority.all_actions)
 
 
 def _identify(action: PlanAction) -> list[str]:

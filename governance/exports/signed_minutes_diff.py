@@ -53,7 +53,7 @@ def get_differences(minutes: Minutes, letterhead: Letterhead) -> list[Paragraph]
         never_printed = set(_list_standing_lines(public)) - set(signed)
         printed = [line for line in printed if line not in never_printed]
     compared = text_diff.between_lines(_drop_generated(printed), _drop_generated(signed))
-    return [each for each in compared if each.change != Change.SAME]
+    return [comparison for comparison in compared if comparison.change != Change.SAME]
 
 
 def _list_standing_lines(minutes: Minutes) -> Iterator[str]:
@@ -103,4 +103,4 @@ def _lines(blocks: Iterable[BaseOxmlElement]) -> Iterator[str]:
 
 def _text(block: BaseOxmlElement) -> str:
     """Return the block's text, with tracked insertions and without tracked deletions."""
-    return "".join(each.text or " " for each in block.xpath(".//w:t | .//w:br | .//w:tab[not(ancestor::w:pPr)]"))
+    return "".join(node.text or " " for node in block.xpath(".//w:t | .//w:br | .//w:tab[not(ancestor::w:pPr)]"))

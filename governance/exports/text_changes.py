@@ -9,8 +9,8 @@ from signpost.exports.outline import Outline, Paragraph, Part
 
 def build_outline(decision: Decision, version: Pin) -> Outline:
     parts: list[Part] = [
-        Paragraph(formatting.format_condition(each), f"Condition {each.number}")
-        for each in text_changes.list_open(decision)
+        Paragraph(formatting.format_condition(condition), f"Condition {condition.number}")
+        for condition in text_changes.list_open(decision)
     ]
     difference = text_changes.compare(decision, version)
     parts.append(Paragraph(f"The lead officer sent this version on {formatting.format_datetime(version.pinned_at)}."))
