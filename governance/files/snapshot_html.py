@@ -68,7 +68,9 @@ def insert_images(markup: str, sources: dict[str, str]) -> SafeString:
 
 def _wrap_tables(markup: str) -> str:
     """Let a wide table scroll on a phone, instead of widening the page."""
-    return _TABLE.sub(lambda each: each[0] if each[1] else f'<div class="scrolls" tabindex="0">{each[0]}</div>', markup)
+    return _TABLE.sub(
+        lambda table: table[0] if table[1] else f'<div class="scrolls" tabindex="0">{table[0]}</div>', markup
+    )
 
 
 def with_images(pin: Pin, get_url: Callable[[PinnedFile], str]) -> SafeString:

@@ -57,9 +57,9 @@ def validate_pdf(name: str, data: bytes) -> list[str]:
 def _has_photo_location(reader: "PdfReader") -> bool:
     from pypdf.generic import StreamObject  # noqa: PLC0415
 
-    for each in _dictionaries(reader):
-        if isinstance(each, StreamObject) and each.get("/Filter") in ("/DCTDecode", ["/DCTDecode"]):
-            photo = each.get_data()
+    for dictionary in _dictionaries(reader):
+        if isinstance(dictionary, StreamObject) and dictionary.get("/Filter") in ("/DCTDecode", ["/DCTDecode"]):
+            photo = dictionary.get_data()
             if blank_location(photo) != photo:
                 return True
     return False
