@@ -27,7 +27,9 @@ def hand_over(*, leaver: Person, successor: Person, keys: Collection[str], start
     """
     with chain.write_transaction():
         raise_if_errors(validate_handover(by=by))
-        chosen = [each for each in list_responsibilities(leaver, by=by) if each.key in keys]
+        chosen = [
+            responsibility for responsibility in list_responsibilities(leaver, by=by) if responsibility.key in keys
+        ]
         raise_if_errors(_validate_choice(chosen, keys) + _validate_successor(chosen, leaver, successor, by))
         held = []
         work = []

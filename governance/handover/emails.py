@@ -23,7 +23,7 @@ def notify_successor(
     if successor == by or not successor.contact_email:
         return
     lines = [f"- {describe_held(row)}" for row in held]
-    lines += [f"- {each.label}: {len(each.rows)}" for each in work]
+    lines += [f"- {responsibility.label}: {len(responsibility.rows)}" for responsibility in work]
     paragraphs = [f"{by} has recorded that you are taking these over from {leaver}:", "\n".join(lines)]
     for problem in access.list_problems(held):
         if problem.code == "role_missing":

@@ -93,7 +93,9 @@ def _list_delivery_work(person: Person, by: Person) -> Iterator[Responsibility]:
     if actions := _list_plan_actions(person):
         yield Responsibility("plan-actions", "Plan actions", actions, errors, [action.title for action in actions])
     if indicators := list(person.indicators.all()):
-        yield Responsibility("indicators", "Indicators", indicators, errors, [str(each) for each in indicators])
+        yield Responsibility(
+            "indicators", "Indicators", indicators, errors, [str(indicator) for indicator in indicators]
+        )
 
 
 def _list_plan_actions(person: Person) -> list[PlanAction]:
