@@ -100,7 +100,9 @@ def is_in_use(item: AgendaItem) -> bool:
     if item.submission_id:
         return True
     relations = AgendaItem._meta.related_objects
-    return any(each.field.model._default_manager.filter(**{each.field.name: item}).exists() for each in relations)
+    return any(
+        relation.field.model._default_manager.filter(**{relation.field.name: item}).exists() for relation in relations
+    )
 
 
 def _could_have_seen(published: PublishedMeeting, submission: Submission) -> bool:

@@ -24,27 +24,31 @@ _BODY = (
     r"(?:board|(?:sub-)?committee|forum|panel|partnership|cabinet|council|members)"
 )
 
+_QUALIFYING_NOTE = r"[^()]{0,80}\b(?:subject|principle|if|recommend)\b"
+_VOTE = rf"(?:\((?!{_QUALIFYING_NOTE})[^()\n]{{3,80}}\)|unanimously|by a majority)"
 # “RESOLVED”, with any note of the vote.
-_MARKER = re.compile(
-    r"\bresolved\b(?:[ ,]*(?:\((?![^()]{0,80}\b(?:subject|principle|if|recommend)\b)[^()\n]{3,80}\)"
-    r"|unanimously|by a majority))?(?P<colon> ?[:;–—-]+)?[ ,]*",
-    re.IGNORECASE,
-)
+_MARKER = re.compile(rf"\bresolved\b(?:[ ,]*{_VOTE})?(?P<colon> ?[:;–—-]+)?[ ,]*", re.IGNORECASE)
 # The words before “resolved” when the meeting itself resolves.
 _INTRODUCTION = re.compile(
     rf"(?:^[\W\d]*|\bit (?:was|is) |\band |(?:^|, ){_BODY} ){_ADVERBS}$|[,:–—-] ?$",
     re.IGNORECASE,
 )
+_ANOTHER_TIME = r"previous\w*|earlier|last|meeting (?:of|on|in|held)|(?:19|20)\d\d"
+_RECOUNTED = r"recalled|reminded|reported|heard"
+_PROPOSED = r"subject to|if|unless|provided|be"
+_TOLD = r"noted|told|informed|advised"
+_ANOTHER_BODY = r"(?:cabinet|council)(?= \w* ?$)"
 # Signs that a resolution was only proposed, had a condition, or was passed at another meeting.
 _REPORTED = re.compile(
-    r"\b(had|not|previous\w*|earlier|last|meeting (?:of|on|in|held)|(?:19|20)\d\d|recalled|reminded|reported|heard"
-    r"|subject to|if|unless|provided|be|noted|told|informed|advised|(?:cabinet|council)(?= \w* ?$))\b",
+    rf"\b(had|not|{_ANOTHER_TIME}|{_RECOUNTED}|{_PROPOSED}|{_TOLD}|{_ANOTHER_BODY})\b",
     re.IGNORECASE,
 )
+_REASONS_HEADING = r"reasons?(?: for [\w ()]{1,40})? ?(?::|$)"
+_OPTIONS_HEADING = r"(?:alternative|other) options\b|options considered\b"
+_MEETING_CLOSED = r"\(?the meeting (?:closed|ended)\b"
 # Headings and closing words that follow a resolution and are no part of it.
 _END = re.compile(
-    r"(?:^|(?<=\. ))(?:reasons?(?: for [\w ()]{1,40})? ?(?::|$)|(?:alternative|other) options\b|options considered\b"
-    r"|\(?the meeting (?:closed|ended)\b)",
+    rf"(?:^|(?<=\. ))(?:{_REASONS_HEADING}|{_OPTIONS_HEADING}|{_MEETING_CLOSED})",
     re.IGNORECASE | re.MULTILINE,
 )
 _CLAUSE_BREAK = re.compile(r"\n|;|(?<=[a-z)]{2})\. (?=[A-Z(\d])")
@@ -60,16 +64,19 @@ _ANY_VERB = re.compile(rf"\b{_VERB}")
 # “The proposal to refuse the grant be approved” has two outcomes.
 _INFINITIVE = re.compile(rf"\bto ({_VERB})")
 _OTHER_ACTION = re.compile(rf"\bbe (?!{_ADVERBS}{_VERB})")
-_QUALIFIED = re.compile(
-    # Negations
-    r"\b(?:not|no|none|nothing|never|nor|neither|cannot|declin\w+|unable|fail(?:ed|s)?|fell|lost|defeated"
-    # Conditions and exceptions
-    r"|subject(?:,[^,]*,)? to|in principle|condition\w*|provisional\w*|provid(?:ed|ing) that|proviso|if|unless|once"
+_NEGATIONS = r"not|no|none|nothing|never|nor|neither|cannot|declin\w+|unable|fail(?:ed|s)?|fell|lost|defeated"
+_CONDITIONS = (
+    r"subject(?:,[^,]*,)? to|in principle|condition\w*|provisional\w*|provid(?:ed|ing) that|proviso|if|unless|once"
     r"|when|whether|as long as|so long as|on the (?:basis|understanding)|dependent|contingent|minded|should|would"
-    r"|could|(?:may|might|will|can|to) be|but|except\w*|save|apart from|other than|in part|partly|partially"
-    # Recommendations and delegations
-    r"|(?:re)?commend(?:s|ed|ing)?|recommendations? to|(?:submission|referral|onward \w+) to|for (?:approval|adoption)"
-    r"|(?:forwarded|submitted|referred|sent|presented) to|delegat\w+)\b|n[’']t\b"
+    r"|could|(?:may|might|will|can|to) be"
+)
+_EXCEPTIONS = r"but|except\w*|save|apart from|other than|in part|partly|partially"
+_RECOMMENDATIONS = (
+    r"(?:re)?commend(?:s|ed|ing)?|recommendations? to|(?:submission|referral|onward \w+) to|for (?:approval|adoption)"
+)
+_DELEGATIONS = r"(?:forwarded|submitted|referred|sent|presented) to|delegat\w+"
+_QUALIFIED = re.compile(
+    rf"\b(?:{_NEGATIONS}|{_CONDITIONS}|{_EXCEPTIONS}|{_RECOMMENDATIONS}|{_DELEGATIONS})\b|n[’']t\b"
     # Someone else decides, or the verb only introduces what was decided.
     rf"|\b{_VERB} by\b|\bagree[ds]? (?:to|that)\b"
 )

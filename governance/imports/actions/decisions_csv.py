@@ -303,8 +303,9 @@ def _find_edition(document: str, edition: str) -> Edition | None:
     if exact := (editions.filter(title__iexact=edition) | editions.filter(slug=edition)).first():
         return exact
     matches = [
-        each
-        for each in Edition.objects.select_related("document")
-        if (_match_key(each.document.title), _match_key(each.title)) == (_match_key(document), _match_key(edition))
+        candidate
+        for candidate in Edition.objects.select_related("document")
+        if (_match_key(candidate.document.title), _match_key(candidate.title))
+        == (_match_key(document), _match_key(edition))
     ]
     return matches[0] if len(matches) == 1 else None

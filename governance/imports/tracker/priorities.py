@@ -11,9 +11,11 @@ from governance.plan import selectors, validators
 from signpost.errors import ErrorDetail
 
 # A number is part of the title in "0 - 25 pathway" and "20 week timescales".
+_REST_OF_RANGE = r" ?(?:[-–]|to) ?\d\d? "
+_UNIT = r"[ -](?:week|year|month|day|plus)s?\b"
 NUMBERED = re.compile(
     rf"(?:{PRIORITY_WORD} ?)?0?(?P<number>[1-9]\d{{0,3}})(?:\.0+)?"
-    r"(?! ?(?:[-–]|to) ?\d\d? |[ -](?:week|year|month|day|plus)s?\b|\.\d)(?:$|[\s.:)–—-]+(?P<title>.*))",
+    rf"(?!{_REST_OF_RANGE}|{_UNIT}|\.\d)(?:$|[\s.:)–—-]+(?P<title>.*))",
     re.IGNORECASE,
 )
 LEADING_NUMBER = re.compile(r"[a-z]{0,3} ?([1-9]\d?)\.\d", re.IGNORECASE)
@@ -57,7 +59,9 @@ class PriorityMatcher:
         )
         if not any(map(str.isalpha, title)):
             raise ValueError(f"{quote(title)} is not a priority’s number or title." if title else "Enter its title.")
-        priority = next((each for each in self.priorities if match_key(each.title) == match_key(title)), None)
+        priority = next(
+            (priority for priority in self.priorities if match_key(priority.title) == match_key(title)), None
+        )
         if priority and number in {0, priority.number}:
             return priority
         if not priority and (priority := self._find_renamed(number, rows, named)):

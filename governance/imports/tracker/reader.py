@@ -85,7 +85,7 @@ def _complete_references(preview: Preview) -> None:
 
 def _warn_of_references(preview: Preview, unmatched: list[PlanAction]) -> None:
     counts = Counter(filter(None, (action.row.cells.get("own_reference") for action in preview.actions)))
-    counts.update(each.reference for each in unmatched)
+    counts.update(action.reference for action in unmatched)
     if repeated := [reference for reference, count in counts.items() if count > 1]:
         preview.warnings.append(f"These references are used more than once: {', '.join(repeated)}.")
 
@@ -101,8 +101,8 @@ def _match_actions(preview: Preview, existing: list[PlanAction], hidden_titles: 
     Return the existing actions that no row matches, hidden or not.
     """
     by_title = defaultdict(list)
-    for each in existing:
-        by_title[each.priority.number, match_key(each.title)].append(each)
+    for existing_action in existing:
+        by_title[existing_action.priority.number, match_key(existing_action.title)].append(existing_action)
     first_rows: dict[tuple[int, str], TrackerRow] = {}
     for action in preview.actions:
         row = action.row
@@ -117,24 +117,30 @@ def _match_actions(preview: Preview, existing: list[PlanAction], hidden_titles: 
             preview.errors.append(ErrorDetail(message, code="ambiguous_row"))
         elif by_title[key]:
             action.existing = by_title[key].pop()
-    unmatched = [each for (_, title), group in by_title.items() if title not in hidden_titles for each in group]
+    unmatched = [
+        candidate for (_, title), group in by_title.items() if title not in hidden_titles for candidate in group
+    ]
     for action in preview.actions:
         if not action.existing and (reference := action.row.cells.get("own_reference")):
             same = [
-                each for each in unmatched if (each.priority_id, each.own_reference) == (action.priority.pk, reference)
+                candidate
+                for candidate in unmatched
+                if (candidate.priority_id, candidate.own_reference) == (action.priority.pk, reference)
             ]
             if len(same) == 1:
                 action.existing = same[0]
                 unmatched.remove(same[0])
     if unmatched:
-        names = ", ".join(f"{each.reference} {quote(each.title)}" for each in unmatched)
+        names = ", ".join(f"{candidate.reference} {quote(candidate.title)}" for candidate in unmatched)
         preview.warnings.append(f"These actions are not in the file, and stay in the plan: {names}.")
     return unmatched
 
 
 class _RowReader:
     def __init__(self, year: PlanYear, rows: list[TrackerRow], preview: Preview, *, from_workbook: bool) -> None:
-        self.year, self.preview, self.leads = year, preview, LeadReader()
+        self.year = year
+        self.preview = preview
+        self.leads = LeadReader()
         self.parse_date = date_parser(((row.line, row.cells["due_on"]) for row in rows), from_workbook=from_workbook)
         if self.parse_date.month_first:
             preview.warnings.append(MONTH_FIRST_WARNING)
