@@ -227,7 +227,8 @@ def correct_reading(*, reading: Reading, value: Decimal, by: Actor) -> Reading:
             reading.previous_value = reading.value
             reading.value = value
             reading.symbol = ""
-            reading.release, reading.revised_on = LOCAL_RELEASE, timezone.localdate()
+            reading.release = LOCAL_RELEASE
+            reading.revised_on = timezone.localdate()
             reading.save()
             why = f"{reading}: from {before} to {_describe(value, '', indicator)}"
             chain.save_with_entry(indicator, action="indicator.reading_changed", by=by, why=why)
@@ -248,11 +249,11 @@ def validate_import(*, indicator: Indicator, extract: Extract, release: str, by:
         errors.append(
             ErrorDetail("The release and the column name must each be 200 characters or fewer.", code="too_long")
         )
-    errors += validate_periods(indicator, {each.period for each in extract.observations})
+    errors += validate_periods(indicator, {observation.period for observation in extract.observations})
     bad_values = (
-        ErrorDetail(f"Line {each.line}: {error}", code="invalid_value")
-        for each in extract.observations
-        for error in validate_value(each.value, indicator.unit)
+        ErrorDetail(f"Line {observation.line}: {error}", code="invalid_value")
+        for observation in extract.observations
+        for error in validate_value(observation.value, indicator.unit)
     )
     if listed := list(islice(bad_values, MAX_ERRORS)):
         errors += [*listed, ErrorDetail("Check the column, and the unit of the indicator.", code="invalid_value")]
@@ -269,7 +270,7 @@ def import_readings(
     published_on: date | None = None,
 ) -> ImportResult:
     """Store all of an extract or none of it, creating `indicator` if it is unsaved. The later release wins."""
-    latest = max(each.period for each in extract.observations)
+    latest = max(observation.period for observation in extract.observations)
     result = ImportResult(skipped=extract.skipped)
     with chain.write_transaction():
         indicator = _reload(indicator) if indicator.pk else indicator
@@ -344,24 +345,24 @@ def _merge(
     published_on: date | None,
 ) -> Iterator[Reading]:
     """Yield the readings to write, and count them in `result`. Stored readings are loaded a batch at a time."""
-    observations = sorted(extract.observations, key=lambda each: each.area_code)
+    observations = sorted(extract.observations, key=lambda observation: observation.area_code)
     for start in range(0, len(observations), BATCH_SIZE):
         batch = observations[start : start + BATCH_SIZE]
         matching = Reading.objects.filter(indicator_id=indicator.pk or 0, area_code__in={o.area_code for o in batch})
         stored = {(reading.area_code, reading.period): reading for reading in matching}
-        for each in batch:
-            old = stored.get((each.area_code, each.period.label))
+        for observation in batch:
+            old = stored.get((observation.area_code, observation.period.label))
             reading = Reading(
                 indicator_id=indicator.pk,
-                level=each.level,
-                area_code=each.area_code,
-                area_name=each.area_name,
-                region_code=each.region_code,
-                dfe_code=each.dfe_code or (old.dfe_code if old else ""),
-                period=each.period.label,
-                period_start=each.period.start,
-                value=each.value,
-                symbol=each.symbol,
+                level=observation.level,
+                area_code=observation.area_code,
+                area_name=observation.area_name,
+                region_code=observation.region_code,
+                dfe_code=observation.dfe_code or (old.dfe_code if old else ""),
+                period=observation.period.label,
+                period_start=observation.period.start,
+                value=observation.value,
+                symbol=observation.symbol,
                 release=release or f"Data to {latest.label}",
                 release_period_start=latest.start,
             )
@@ -371,7 +372,7 @@ def _merge(
             elif old.release_period_start and old.release_period_start > latest.start:
                 result.kept += 1
                 continue
-            elif (old.value, old.symbol) != (each.value, each.symbol):
+            elif (old.value, old.symbol) != (observation.value, observation.symbol):
                 result.revised += 1
                 reading.previous_value = old.value
                 if len(result.revisions) < MAX_LISTED_REVISIONS:
@@ -397,7 +398,7 @@ def _find_misfit(indicator: Indicator, periods: Iterable[Period]) -> Period | No
     cycle = indicator.frequency
     if cycle not in START_MONTHS:
         return None
-    return next((each for each in periods if each not in list_periods(cycle, each.start, each.start)), None)
+    return next((period for period in periods if period not in list_periods(cycle, period.start, period.start)), None)
 
 
 def _get_imported_values(reading: Reading) -> list[Any]:

@@ -242,7 +242,9 @@ def _plot(axes: "Axes", panel: Panel, layout: Layout) -> None:
 
 def _format_tick(value: float, unit: str) -> str:
     number = f"{value / 1e6:,g}m" if abs(value) >= 1e6 else f"{value:,g}"
-    return f"£{number}" if unit == Unit.POUNDS else f"{number}%" if unit == Unit.PERCENT else number
+    if unit == Unit.POUNDS:
+        return f"£{number}"
+    return f"{number}%" if unit == Unit.PERCENT else number
 
 
 def _replace_inline_styles(svg: bytes) -> bytes:

@@ -149,4 +149,4 @@ DEFAULT_INDICATORS = (
 def get_file_name(indicator: Indicator) -> str:
     """Return the name of the DfE file that has the indicator's column, or "" if it is not known."""
     column = indicator.import_column.casefold()
-    return next((each.file_name for each in DEFAULT_INDICATORS if each.column.casefold() == column), "")
+    return next((default.file_name for default in DEFAULT_INDICATORS if default.column.casefold() == column), "")

@@ -50,7 +50,7 @@ def load_series(stored: dict[str, Any], *, public: bool) -> dict[int, Series]:
         indicator = redact_for_reader(version.instance)
         if version.is_count_now:
             indicator.unit = Unit.COUNT
-        points = (_load_point(each, indicator.unit, public) for each in stored[str(version.history_id)])
+        points = (_load_point(point, indicator.unit, public) for point in stored[str(version.history_id)])
         found[indicator.pk] = Series(indicator, Line(indicator.title, tuple(points)))
     return found
 

@@ -85,7 +85,9 @@ def periods_due(indicator: Indicator, starts_on: date, ends_on: date) -> list[Pe
     if cycle == PART_YEARS:
         return []
     known = line.known if line else {}
-    return [each for each in list_periods(cycle, starts_on, ends_on) if each.end <= ends_on and each not in known]
+    return [
+        period for period in list_periods(cycle, starts_on, ends_on) if period.end <= ends_on and period not in known
+    ]
 
 
 def iter_public_readings(indicator: Indicator) -> Iterator[PublicReading]:
@@ -130,10 +132,12 @@ def _load_neighbours(
 ) -> dict[int, Neighbours | None]:
     """Return the comparable neighbours by indicator. A small count is left out, as an average could reveal it."""
     figures: dict[int, dict[str, Values]] = defaultdict(lambda: {name: {} for name in names.values()})
-    for each in readings:
-        if each.value is not None and not is_small_count(each.value, indicators[each.indicator_id].unit):
-            figures[each.indicator_id][names[each.dfe_code]][Period(each.period_start, each.period)] = each.value
-    return {pk: select_comparable(each) for pk, each in figures.items()}
+    for reading in readings:
+        if reading.value is not None and not is_small_count(reading.value, indicators[reading.indicator_id].unit):
+            figures[reading.indicator_id][names[reading.dfe_code]][Period(reading.period_start, reading.period)] = (
+                reading.value
+            )
+    return {pk: select_comparable(by_area) for pk, by_area in figures.items()}
 
 
 def _make_point(reading: Reading, indicator: Indicator, public: bool) -> Point:

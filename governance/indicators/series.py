@@ -185,7 +185,7 @@ def _average_line(label: str, areas: list[Values], unit: str) -> Line:
 def _compare_growth(groups: dict[str, list[Values]]) -> Growth | None:
     """Index every area to the first period that they all have, then average each group's indexes."""
     areas = [values for group in groups.values() for values in group]
-    base = next((period for period in list(areas[0])[:-1] if all(each.get(period, 0) > 0 for each in areas)), None)
+    base = next((period for period in list(areas[0])[:-1] if all(area.get(period, 0) > 0 for area in areas)), None)
     if base is None or len(groups) == 1:
         return None
 

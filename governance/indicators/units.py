@@ -20,7 +20,7 @@ def guess_unit(extract: Extract) -> str:
         return extract.marked_unit
     heading = [word.lower() for word in WORD.findall(extract.column)]
     words = set(heading)
-    values = [each.value for each in extract.observations if each.value is not None]
+    values = [observation.value for observation in extract.observations if observation.value is not None]
     fits_percent = all(0 <= value <= 100 for value in values)
     # The DfE starts percentages with “pt_”, but the letters can also mean part time.
     if words & PERCENT_WORDS or (heading[:1] == ["pt"] and fits_percent):
@@ -30,7 +30,7 @@ def guess_unit(extract: Extract) -> str:
     if words & AVERAGE_WORDS or any(value < 0 or value % 1 for value in values):
         return Unit.NUMBER
     # A council may have under 100 of something, but England or a region rarely does.
-    is_local = all(each.level == Level.LOCAL_AUTHORITY for each in extract.observations)
+    is_local = all(observation.level == Level.LOCAL_AUTHORITY for observation in extract.observations)
     return Unit.COUNT if not fits_percent or words & COUNT_WORDS or (is_local and words & COUNTED_THINGS) else ""
 
 

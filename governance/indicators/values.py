@@ -23,7 +23,9 @@ SYMBOLS = {
     **dict.fromkeys(("low", "k", "~"), "Rounds to 0"),
     **dict.fromkeys(("x", "z", ":", "", "-", ".", "..", "na", "n/a"), NO_FIGURE),
 }
-NUMBER = re.compile(r"[-+]?£?(([1-9][0-9]{0,2}(,[0-9]{3})+|[0-9]+)(\.[0-9]*)?|\.[0-9]+)([eE][-+]?[0-9]{1,3})?\s?%?")
+_WHOLE_PART = r"([1-9][0-9]{0,2}(,[0-9]{3})+|[0-9]+)"
+_EXPONENT = r"([eE][-+]?[0-9]{1,3})"
+NUMBER = re.compile(rf"[-+]?£?({_WHOLE_PART}(\.[0-9]*)?|\.[0-9]+){_EXPONENT}?\s?%?")
 
 
 def is_symbol(text: str) -> bool:
