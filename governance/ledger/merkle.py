@@ -30,7 +30,8 @@ class Tree:
 
     def append(self, data: bytes) -> None:
         """Add a leaf and each subtree that it completes."""
-        self.last, node = data, leaf_hash(data)
+        self.last = data
+        node = leaf_hash(data)
         for level in self._levels:
             level += node
             if len(level) // SIZE % 2:
