@@ -43,7 +43,8 @@ class Command(QuickStartCommand):
 
     def handle(self, *args: Any, file: Path, dry_run: bool, **options: Any) -> None:
         try:
-            column, filters = options["column"], dfe.parse_filters(options["where"])
+            column = options["column"]
+            filters = dfe.parse_filters(options["where"])
             if not column:
                 saved = Indicator.objects.filter(slug=options["indicator"]).exclude(import_column="").first()
                 if saved is None:

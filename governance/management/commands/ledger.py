@@ -88,7 +88,9 @@ class Command(BaseCommand):
             self.stdout.write(f"{table.table} {'guarded' if table.is_intact else 'NOT GUARDED'}")
         guarded = sum(table.is_intact for table in statuses)
         self.stdout.write(f"{len(statuses)} tables, {guarded} guarded, {len(statuses) - guarded} not")
-        return 0 if guarded == len(statuses) else 1 if guarded else 2
+        if guarded == len(statuses):
+            return 0
+        return 1 if guarded else 2
 
     def checkpoint(self, *, mail_to: list[str], **options: Any) -> int:
         checkpoint, is_new = checkpoints.issue()
