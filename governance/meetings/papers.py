@@ -135,8 +135,8 @@ def printed_papers(meeting: Meeting) -> list[Paper]:
     current = list(current_papers(meeting).select_related(*for_cover_reports).for_the_public())
     if meeting.papers_published_at is None:
         return current
-    versions = (each if is_to_follow(each) else _last_published(each) for each in current)
-    return [each for each in versions if each]
+    versions = (paper if is_to_follow(paper) else _last_published(paper) for paper in current)
+    return [version for version in versions if version]
 
 
 def _last_published(paper: Paper | None) -> Paper | None:

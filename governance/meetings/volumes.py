@@ -46,8 +46,8 @@ class Volume:
 def list_volumes(meeting: Meeting) -> list[Volume]:
     """Return the volumes in order. A published paper stays in its volume when it is replaced."""
     related = meeting.papers.filter(is_removed=False).select_related("agenda_item", "file", "replaced_by")
-    papers = [each for each in related.order_by("agenda_item__number", "number") if not is_to_follow(each)]
-    late = sorted({each.published_at for each in papers if each.is_supplementary and each.published_at})
+    papers = [paper for paper in related.order_by("agenda_item__number", "number") if not is_to_follow(paper)]
+    late = sorted({paper.published_at for paper in papers if paper.is_supplementary and paper.published_at})
     dates = [meeting.papers_published_at, *late, None]
     groups: dict[tuple[int, bool], list[Paper]] = defaultdict(list, {(0, False): []})
     if meeting.agenda.filter(access__in=CLOSED).exists():
@@ -74,4 +74,4 @@ def list_supplements(meeting: Meeting) -> list[Volume]:
 
 
 def get_volume(meeting: Meeting, slug: str) -> Volume | None:
-    return next((each for each in list_volumes(meeting) if each.slug == slug), None)
+    return next((volume for volume in list_volumes(meeting) if volume.slug == slug), None)

@@ -44,7 +44,8 @@ def write_minutes(*, meeting: Meeting, text: str, by: Person) -> Minutes:
         meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
         raise_if_errors(validate_draft(meeting=meeting, text=text, by=by))
         minutes = latest(meeting) or Minutes(meeting=meeting, is_unpublished=True)
-        minutes.text, minutes.written_at = text, timezone.now()
+        minutes.text = text
+        minutes.written_at = timezone.now()
         return chain.save_with_entry(minutes, action="minutes.written", by=by)
 
 

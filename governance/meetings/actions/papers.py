@@ -59,7 +59,7 @@ def attach_paper(
     """
     with chain.write_transaction():
         meeting = Meeting.objects.select_for_update().get(pk=agenda_item.meeting_id)
-        title = title or (pin.title if pin else file.name if file else "")
+        title = title or _get_default_title(pin, file)
         raise_if_errors(validate_paper(agenda_item=agenda_item, by=by, title=title, file=file, pin=pin))
         if not is_carried:
             raise_if_errors(validate_not_withheld(file))
@@ -423,3 +423,9 @@ def unpublished_exists() -> Exists:
     )
     is_waiting = Q(Exists(unpublished)) | Q(submission__state=SubmissionState.SCHEDULED)
     return Exists(AgendaItem.objects.listed().filter(is_waiting, meeting=OuterRef("pk")))
+
+
+def _get_default_title(pin: Pin | None, file: KeptFile | None) -> str:
+    if pin:
+        return pin.title
+    return file.name if file else ""

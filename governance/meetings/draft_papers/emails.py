@@ -51,4 +51,4 @@ def _find_leads(item: AgendaItem) -> set[Person]:
     body = item.meeting.body
     authors = BoardReport.history.filter(body=body).values("history_user_id")
     leads = Appointment.objects.on(today).filter(post=Post.LEAD_OFFICER).select_related("person")
-    return {each.person for each in leads.filter(Q(body=body) | Q(person__user__in=authors))}
+    return {lead.person for lead in leads.filter(Q(body=body) | Q(person__user__in=authors))}
