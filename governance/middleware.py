@@ -43,8 +43,8 @@ class OfficerReadingMiddleware:
             return permission_denied(request)
         page_ids = {value for name, value in named.items() if "page" in name}
         if named.get("model_name") == "page":
-            page_ids |= {int(each) for each in request.GET.getlist("id") if each.isdecimal()}
-        page_ids = {each for each in page_ids if isinstance(each, int)}
+            page_ids |= {int(value) for value in request.GET.getlist("id") if value.isdecimal()}
+        page_ids = {page_id for page_id in page_ids if isinstance(page_id, int)}
         return (
             permission_denied(request)
             if page_ids and page_ids & redaction_permissions.private_pages(request.user)
