@@ -57,12 +57,12 @@ class BlockReader:
     def _read_list(self, tag: Tag) -> Iterator[Tag]:
         for number, entry in enumerate(tag.find_all("li", recursive=False), start=1):
             block = _parse(f'<{tag.name} start="{number}">{entry}</{tag.name}>')
-            nested = [each.extract() for each in entry.find_all(_LISTS, recursive=False)]
+            nested = [sublist.extract() for sublist in entry.find_all(_LISTS, recursive=False)]
             alone = _parse(f'<{tag.name} start="{number}">{entry}</{tag.name}>')
             if nested and self.is_item_heading(alone):
                 yield alone
-                for each in nested:
-                    yield from self._read_list(each)
+                for sublist in nested:
+                    yield from self._read_list(sublist)
             else:
                 yield block
 

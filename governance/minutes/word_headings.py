@@ -13,10 +13,10 @@ from governance.rules import exempt_information
 
 HEADING_TAGS = ("h2", "h3", "h4")
 _MAX_LENGTH = 300
+_NUMBER_PREFIX = r"(?:(?i:agenda item|item|minute)\s+|[A-Z]{1,5}[/.]?)"
+_NUMBER_END = r"(?!\.?\d)(?:[.:)]\s*|\s+)"
 # "4.", "Item 4a:", or a minute number such as "HWB/23/26". "4.1" numbers a paragraph, not an item.
-_NUMBER = re.compile(
-    r"(?:(?i:agenda item|item|minute)\s+|[A-Z]{1,5}[/.]?)?(\d{1,3}[a-z]?)(?:/\d+)*(?!\.?\d)(?:[.:)]\s*|\s+)"
-)
+_NUMBER = re.compile(rf"{_NUMBER_PREFIX}?(\d{{1,3}}[a-z]?)(?:/\d+)*{_NUMBER_END}")
 _BRACKETED_END = re.compile(r"\([^()]*\)$")
 _OTHER_BUSINESS = re.compile(r"a ?o ?(u ?)?b|any other (urgent )?business( aou?b)?")
 _SIMILAR = 0.85
@@ -37,7 +37,7 @@ def is_heading(block: Tag) -> bool:
     if block.name in HEADING_TAGS:
         return True
     title = _remove_number(get_text(block))
-    bold = "".join(each.get_text() for each in block.find_all("b"))
+    bold = "".join(bold.get_text() for bold in block.find_all("b"))
     is_bold = bool(bold) and to_key(title) in to_key(bold)
     return len(title) <= _MAX_LENGTH and (is_bold or title.isupper())
 
@@ -55,7 +55,7 @@ def find_item(block: Tag, items: Sequence[AgendaItem], *, seen: Collection[Agend
     if block.name == "ul" or len(text) > _MAX_LENGTH:
         return None
     title = _remove_number(text)
-    keys = {to_key(each) for each in (text, title, _BRACKETED_END.sub("", title))} - {""}
+    keys = {to_key(wording) for wording in (text, title, _BRACKETED_END.sub("", title))} - {""}
     number = read_number(block)
     stands_out = is_heading(block)
     ranks = {}
@@ -65,7 +65,7 @@ def find_item(block: Tag, items: Sequence[AgendaItem], *, seen: Collection[Agend
         if keys & titles or (_is_other_business(keys) and _is_other_business(titles)):
             similarity = 1.0
         elif stands_out and (item not in seen or has_number or exempt_information.is_private(item)):
-            similarity = max(_compare(to_key(title), each) for each in titles)
+            similarity = max(_compare(to_key(title), known_title) for known_title in titles)
         else:
             continue
         if similarity >= (_SIMILAR_WITH_SAME_NUMBER if has_number else _SIMILAR):

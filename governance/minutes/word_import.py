@@ -23,10 +23,10 @@ MARKED_PRIVATE = "Marked as exempt or confidential"
 RESOLUTIONS = "Resolutions (the minutes use the recorded wording)"
 _REASONS = (MARKED_PRIVATE, NOT_ON_AGENDA, RESOLUTIONS, FRONT_MATTER)
 
-_PRIVATE = re.compile(
-    r"\b(exempt|confidential|not for publication|part (2|ii|two|b)|in private|(private|closed) (session|minutes?|business)"
-    r"|exclusion of (the )?(press|public))\b|^(private|restricted)$"
-)
+_PRIVATE_MARKING = r"exempt|confidential|not for publication|part (2|ii|two|b)"
+_PRIVATE_SESSION = r"in private|(private|closed) (session|minutes?|business)"
+_EXCLUSION = r"exclusion of (the )?(press|public)"
+_PRIVATE = re.compile(rf"\b({_PRIVATE_MARKING}|{_PRIVATE_SESSION}|{_EXCLUSION})\b|^(private|restricted)$")
 _OTHERS_PRESENT = re.compile(r"(also (present|in attendance)|in attendance|officers|others present|observers)\b")
 _MEMBERS_PRESENT = re.compile(r"(members|present|apologies|absent|quorum|agenda|item|no)\b")
 _CLOSED = re.compile(r"(the )?meeting (closed|ended|finished|concluded) at [\d ]+([ap] ?m|noon)?")
