@@ -349,7 +349,7 @@ class Measure(Ledgered):
     @property
     def dated_targets(self) -> list[tuple[date, float]]:
         """The due date and figure of each interim target, earliest first."""
-        return sorted((date.fromisoformat(each["due_on"]), each["value"]) for each in self.interim_targets)
+        return sorted((date.fromisoformat(target["due_on"]), target["value"]) for target in self.interim_targets)
 
     @staticmethod
     def serialize_targets(targets: Iterable[tuple[date, float]]) -> list[dict[str, Any]]:

@@ -18,7 +18,7 @@ from governance.models.redaction.versions import find_versions
 
 def find_kept_versions() -> dict[str, str]:
     """Map each redacted subject to its corrected version, if that was left public."""
-    left_public = [each.kept_version for each in list_cached_redactions() if each.kept_version]
+    left_public = [redaction.kept_version for redaction in list_cached_redactions() if redaction.kept_version]
     kept: dict[str, str] = {}
     for subject, versions in find_versions(left_public).items():
         kept |= dict.fromkeys(versions.earlier, subject)

@@ -111,12 +111,12 @@ _cached_late_counts = cache_until_changed(indicators.list_late_count_titles)
 
 
 def _collect_parts(withholdings: Collection[Redaction]) -> dict[str, dict[str, str]]:
-    redacted_titles = {each.subject for each in withholdings if each.part in ("", "public_title")}
+    redacted_titles = {withholding.subject for withholding in withholdings if withholding.part in ("", "public_title")}
     made_private = _model("Decision").objects.made_private(redacted_titles)
     parts = {f"decision:{pk}": dict(notices) for pk, notices in made_private.items()}
     for subject, part, notice, _ in withholdings:
         parts.setdefault(subject, {})[part] = notice
-    versions = find_versions({each.subject for each in withholdings})
+    versions = find_versions({withholding.subject for withholding in withholdings})
     for subject, part, notice, _ in withholdings:
         if part != FILE_PART:  # taking down a wrong upload leaves the paper that it replaced
             for earlier in versions[subject].earlier:
@@ -185,7 +185,7 @@ def _build_matchers(
     else:
         cleared = cleaned_copies.get_kept_texts()
     rows = _list_versions(kind, numbers, columns).order_by("id")
-    texts = ((f"{kind}:{pk}", *each) for pk, *row in rows for each in zip(columns, row, strict=True))
+    texts = ((f"{kind}:{pk}", *cell) for pk, *row in rows for cell in zip(columns, row, strict=True))
     for subject, column, text in dict.fromkeys(texts):
         if column == SLUG_COLUMN and not has_letters(text):
             continue
@@ -230,7 +230,9 @@ def shared_labels(subject: str, parts: dict[str, dict[str, str]]) -> set[str]:
         return set()
     rows = _model(name)._base_manager.order_by()
     own = rows.filter(pk=pk)
-    others = rows.exclude(pk=pk).exclude(pk__in=by_kind(each for each in parts if "" in parts[each]).get(name, ()))
+    others = rows.exclude(pk=pk).exclude(
+        pk__in=by_kind(subject for subject in parts if "" in parts[subject]).get(name, ())
+    )
     if kind.is_copied and "title" in kind.public:  # a row with the same title is another year's copy
         others = others.exclude(title__in=own.values("title"))
     versions = _model(name).history.filter(id=pk).order_by()

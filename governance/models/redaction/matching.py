@@ -140,7 +140,7 @@ class TextMatcher:
         object.__setattr__(self, "address", slugify(self.said))
         plain = normalize_text(self.said).strip()
         object.__setattr__(self, "plain", plain)
-        start, end = (r"\b" if each.isalnum() else "" for each in (plain[0], plain[-1]))
+        start, end = (r"\b" if character.isalnum() else "" for character in (plain[0], plain[-1]))
         object.__setattr__(self, "words", re.compile(f"{start}{re.escape(plain)}{end}"))
 
     def is_in(self, text: str) -> bool:
@@ -179,7 +179,7 @@ class TextMatcher:
     def find_in(self, text: str) -> list[str]:
         """Return each match exactly as it appears in `text`."""
         places = self._match_positions(text) if self.is_in(text) else ()
-        return [text[each[0] : each[-1] + 1] for each in places]
+        return [text[place[0] : place[-1] + 1] for place in places]
 
     def _match_positions(self, text: str) -> Iterator[list[int]]:
         """Yield the character indexes of each match in `text`."""
@@ -199,7 +199,7 @@ class TextMatcher:
 
 def has_letters(address: str) -> bool:
     """Return whether a slug has letters. One of only digits, such as `2022-2025`, identifies nobody."""
-    return any(each.isalpha() for each in address)
+    return any(character.isalpha() for character in address)
 
 
 def redact_json(value: Any, copies: Iterable[TextMatcher]) -> Any:
@@ -244,7 +244,12 @@ def matchers_for(
 
     A paragraph must be long enough and contain more than boilerplate and `titles`. Names skip the boilerplate check.
     """
-    shortest = _SHORTEST_PARAGRAPH if is_text else _SHORTEST_NAME if is_name else _SHORTEST
+    if is_text:
+        shortest = _SHORTEST_PARAGRAPH
+    elif is_name:
+        shortest = _SHORTEST_NAME
+    else:
+        shortest = _SHORTEST
     lines = {line.strip() for line in (split_paragraphs(words) if is_text else words.splitlines())}
     if not is_text:  # also look for each line as a report prints it
         lines |= {str(linkify(line, {}, is_typed=True)).removeprefix(ORIGIN_OPENING) for line in lines}

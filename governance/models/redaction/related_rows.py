@@ -103,8 +103,8 @@ def _quoted_by(subject: str, near: dict[str, list[int]]) -> set[str]:
         *compared.values_list("compare_with", flat=True),
     }
     return {
-        *(f"document:{each}" for each in plans.values_list("year__edition__document", flat=True)),
-        *(f"indicator:{each}" for each in indicators),
+        *(f"document:{document_id}" for document_id in plans.values_list("year__edition__document", flat=True)),
+        *(f"indicator:{indicator_id}" for indicator_id in indicators),
     }
 
 
@@ -122,8 +122,12 @@ def editions_of(
     Pass the subjects' `related_subjects` if they are already loaded.
     """
     belong = related or related_subjects(subjects)
-    containers = _follow_lookups(_matters(each for belongs in belong.values() for each in belongs), _CONTAINERS)
-    about = {row: belongs.union(*(containers.get(each, ()) for each in belongs)) for row, belongs in belong.items()}
+    containers = _follow_lookups(
+        _matters(container for belongs in belong.values() for container in belongs), _CONTAINERS
+    )
+    about = {
+        row: belongs.union(*(containers.get(container, ()) for container in belongs)) for row, belongs in belong.items()
+    }
     return {row: frozenset(by_kind(named).get("edition", ())) for row, named in about.items()}
 
 
@@ -144,7 +148,7 @@ def dependent_decisions(subjects: Iterable[str]) -> set[int]:
 
 
 def _matters(subjects: Iterable[str]) -> set[str]:
-    return {each for each in subjects if _kind(each) in _MATTERS}
+    return {subject for subject in subjects if _kind(subject) in _MATTERS}
 
 
 def _kind(subject: str) -> str:
@@ -169,7 +173,7 @@ def _dependency_graph(subjects: Iterable[str], load: _Loader = _load_targets) ->
     while unseen:
         new = _follow_lookups(unseen, _DEPENDENCIES, load)
         graph |= new
-        unseen = {each for above in new.values() for each in above} - graph.keys()
+        unseen = {container for above in new.values() for container in above} - graph.keys()
     return graph
 
 

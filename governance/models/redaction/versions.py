@@ -101,13 +101,13 @@ def _group_conditions(pks: Iterable[int]) -> _Groups:
 
 def _match_condition(condition: _Condition, siblings: list[_Condition], candidates: list[_Condition]) -> list[int]:
     """Return the IDs of the candidates that may be this condition. A correction can reword and renumber them."""
-    sibling_texts = {each.text for each in siblings}
-    unchanged = [each for each in candidates if each.text == condition.text]
-    reworded = [each for each in candidates if each.text not in sibling_texts]
+    sibling_texts = {sibling.text for sibling in siblings}
+    unchanged = [candidate for candidate in candidates if candidate.text == condition.text]
+    reworded = [candidate for candidate in candidates if candidate.text not in sibling_texts]
     matches = unchanged or reworded
     if len(siblings) == len(candidates):
-        matches = [each for each in matches if each.number == condition.number] or matches
-    return [each.pk for each in matches]
+        matches = [candidate for candidate in matches if candidate.number == condition.number] or matches
+    return [match.pk for match in matches]
 
 
 def _rows(name: str) -> Any:
