@@ -49,7 +49,7 @@ class Results:
     @property
     def by_outcome(self) -> dict[Outturn.Outcome, list[ActionResult]]:
         """The actions with each outcome that occurs."""
-        groups = {outcome: [each for each in self.actions if each.outcome == outcome] for outcome in Outcome}
+        groups = {outcome: [action for action in self.actions if action.outcome == outcome] for outcome in Outcome}
         return {outcome: group for outcome, group in groups.items() if group}
 
     @property

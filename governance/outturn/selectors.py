@@ -26,7 +26,7 @@ def find_outturn(year: PlanYear, as_at: date | None = None) -> Outturn | None:
 
 def find_public_successor(year: PlanYear, as_at: date) -> PlanYear | None:
     """Return the plan that was started from this one, if it was public by the date."""
-    return next((each for each in plans.approved_years(as_at) if each.follows_id == year.key), None)
+    return next((later_year for later_year in plans.approved_years(as_at) if later_year.follows_id == year.key), None)
 
 
 def draft_outturn(year: PlanYear, as_at: date) -> Outturn:
@@ -36,7 +36,7 @@ def draft_outturn(year: PlanYear, as_at: date) -> Outturn:
         published_on=as_at,
         last_update_id=ProgressUpdate.objects.aggregate(last=Max("pk", default=0))["last"],
         last_amendment_id=PlanAmendment.objects.aggregate(last=Max("pk", default=0))["last"],
-        figures=frozen.dump_series([each.indicator for each in list_measures(year)], year.ends_on),
+        figures=frozen.dump_series([measure.indicator for measure in list_measures(year)], year.ends_on),
     )
     successor = find_public_successor(year, as_at)
     continued = map_continued_actions(successor, as_at)
@@ -75,15 +75,17 @@ def map_continued_actions(successor: PlanYear | None, as_at: date) -> dict[int, 
     """Return the next plan's actions, by the key of the action that each continues. Leave out withdrawn ones."""
     if successor is None:
         return {}
-    actions = (each for priority in plans.priorities_with_progress(successor, as_at) for each in priority.actions)
-    return {each.action.carried_from_id: each for each in actions if each.action.carried_from_id}
+    actions = (
+        progress for priority in plans.priorities_with_progress(successor, as_at) for progress in priority.actions
+    )
+    return {progress.action.carried_from_id: progress for progress in actions if progress.action.carried_from_id}
 
 
 def list_promised_actions(outturn: Outturn) -> list[ActionProgress]:
     """Return every action that the plan has had, including those that were withdrawn or left out of a revision."""
     earlier = []
     if outturn.year.original_id:
-        earlier = [each for each in plans.revisions_of(outturn.year) if each.pk < outturn.year.pk]
+        earlier = [revision for revision in plans.revisions_of(outturn.year) if revision.pk < outturn.year.pk]
     by_key: dict[int, ActionProgress] = {}
     for version in (outturn.year, *reversed(earlier)):
         # An outturn cuts off progress in the same way as a closed round.
