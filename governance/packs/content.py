@@ -73,10 +73,10 @@ def load_content(meeting_id: int, slug: str) -> Content | None:
     with unredacted(), as_the_public():
         meeting = Meeting.objects.select_related("body").get(pk=meeting_id)
         volumes = list_volumes(meeting)
-        volume = next((each for each in volumes if each.slug == slug), None)
+        volume = next((volume for volume in volumes if volume.slug == slug), None)
         if volume is None:
             return None
-        published = [each for each in volumes if each.published_at and each.is_exempt == volume.is_exempt]
+        published = [other for other in volumes if other.published_at and other.is_exempt == volume.is_exempt]
         markings = ("EXEMPT: NOT FOR PUBLICATION", volume.is_exempt), ("DRAFT", volume.published_at is None)
         return Content(
             cover=_cover(volume, published),
@@ -91,7 +91,9 @@ def load_content(meeting_id: int, slug: str) -> Content | None:
 
 def list_files(paper: Paper) -> list[KeptFile | PinnedFile]:
     """Return the paper's uploaded file, or the attachments of its submitted draft."""
-    return [*snapshot_html.list_attachments(paper.pin)] if paper.pin else [paper.file] if paper.file else []
+    if paper.pin:
+        return [*snapshot_html.list_attachments(paper.pin)]
+    return [paper.file] if paper.file else []
 
 
 def get_extension(file: KeptFile | PinnedFile) -> str:
@@ -100,8 +102,8 @@ def get_extension(file: KeptFile | PinnedFile) -> str:
 
 def _cover(volume: Volume, published: list[Volume]) -> Outline:
     meeting = volume.meeting
-    later = [each for each in published if each.supplement > volume.supplement]
-    links = (formatting.link(each.title, each.url, label="Published later") for each in later)
+    later = [other for other in published if other.supplement > volume.supplement]
+    links = (formatting.link(supplement.title, supplement.url, label="Published later") for supplement in later)
     status = agenda.describe_status(meeting, volume.published_at, "Issued" if volume.is_exempt else "Published")
     return Outline(volume.title, formatting.format_meeting(meeting), (*agenda.details(meeting), *links), status)
 
@@ -113,7 +115,7 @@ def _exempt_items(volume: Volume) -> Iterator[Part]:
     for item in volume.meeting.agenda.filter(access__in=CLOSED).order_by("number"):
         yield Heading(f"{item.display_number}. {item.display_title}")
         yield Paragraph(exempt_information.describe_ground(item))
-        yield from agenda.item_details(item, [each for each in volume.papers if each.agenda_item_id == item.pk])
+        yield from agenda.item_details(item, [paper for paper in volume.papers if paper.agenda_item_id == item.pk])
 
 
 def _list_sections(volume: Volume, published: list[Volume]) -> Iterator[Section]:
@@ -134,10 +136,12 @@ def _status(paper: Paper, published: list[Volume]) -> str:
         return "withdrawn"
     newer = getattr(paper, "replaced_by", None)
     while newer:
-        if volume := next((each for each in published if newer in each.papers), None):
+        if volume := next((candidate for candidate in published if newer in candidate.papers), None):
             return f"replaced by paper {newer.number} in {volume.title.lower()}"
         newer = getattr(newer, "replaced_by", None)
-    return "background paper" if paper.is_background else "corrected" if paper.replaces_id else ""
+    if paper.is_background:
+        return "background paper"
+    return "corrected" if paper.replaces_id else ""
 
 
 def _sections(paper: Paper, status: str) -> Iterator[Section]:

@@ -11,7 +11,7 @@ from governance.redaction.permissions import can_open_files
 def readable_volumes(meeting: Meeting, user: Any) -> list[Volume]:
     """Exempt volumes are for those who may read the body's private items. Drafts also need access to governance."""
     return [
-        each
-        for each in list_volumes(meeting)
-        if each.is_public or ((each.published_at or user.has_perm(PERMISSION)) and can_open_files(meeting, user))
+        volume
+        for volume in list_volumes(meeting)
+        if volume.is_public or ((volume.published_at or user.has_perm(PERMISSION)) and can_open_files(meeting, user))
     ]

@@ -33,7 +33,7 @@ _REDRAWN_NOTICE = "Some answers in the form had to be redrawn. Check them agains
 
 def needs_flattening(reader: PdfReader) -> bool:
     annotations = chain.from_iterable(map(_list_annotations, reader.pages))
-    return any(lookup(each, "/Subtype") != "/Link" for each in annotations)
+    return any(lookup(annotation, "/Subtype") != "/Link" for annotation in annotations)
 
 
 def flatten(reader: PdfReader) -> tuple[BytesIO, list[str]]:
@@ -46,7 +46,7 @@ def flatten(reader: PdfReader) -> tuple[BytesIO, list[str]]:
         if draw_missing_values(writer, page):
             notices.add(_REDRAWN_NOTICE)
         _flatten_page(writer, page, annotations)
-        originals += [each for each in annotations if lookup(each, "/Subtype") != "/Link"]
+        originals += [annotation for annotation in annotations if lookup(annotation, "/Subtype") != "/Link"]
     for annotation in originals:
         notices.update(_describe(annotation))
     # Accessibility tags refer to annotations too, and would carry them into the pack.
@@ -58,7 +58,7 @@ def flatten(reader: PdfReader) -> tuple[BytesIO, list[str]]:
 
 
 def _list_annotations(page: PageObject) -> list[Any]:
-    return [each for each in as_list(page, "/Annots") if isinstance(each, dict)]
+    return [annotation for annotation in as_list(page, "/Annots") if isinstance(annotation, dict)]
 
 
 def _describe(annotation: Any) -> list[str]:

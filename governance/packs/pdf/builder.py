@@ -30,7 +30,7 @@ def write(content: Content, published: dict[str, int], file: BinaryIO) -> tuple[
     """
     removed = Section("", "No longer in this pack", "Paper removed", parts=(Paragraph("Ask the clerk for details."),))
     sections = {key: replace(removed, key=key) for key in published if key != FRONT}
-    sections |= {each.key: each for each in content.sections}
+    sections |= {section.key: section for section in content.sections}
     rendered = {key: _render(section) for key, section in sections.items()}
     try:
         while True:
@@ -47,10 +47,10 @@ def write(content: Content, published: dict[str, int], file: BinaryIO) -> tuple[
                 rendered[key].file.close()
                 rendered[key] = render_link(sections[key], UNREADABLE)
             else:
-                return allotted, {key: each.notices for key, each in rendered.items()}
+                return allotted, {key: section.notices for key, section in rendered.items()}
     finally:
-        for each in rendered.values():
-            each.file.close()
+        for rendering in rendered.values():
+            rendering.file.close()
 
 
 def number_pages(first: int, allotted: int, actual: int) -> list[str]:
@@ -79,7 +79,7 @@ def _render_front(content: Content, sections: dict[str, Section], allotted: dict
     rows = format_html_join(
         "",
         '<tr><td><a href="{}{}">{}: {}</a></td><td>{}</td></tr>',
-        ((SECTION_LINK, key, each.label, each.title, first_pages[key]) for key, each in sections.items()),
+        ((SECTION_LINK, key, section.label, section.title, first_pages[key]) for key, section in sections.items()),
     )
     table = '<table class="pack-contents"><thead><tr><th scope="col">Paper</th><th scope="col">Page</th></tr></thead>{}</table>'
     parts: list[Part] = [*content.cover.parts]
@@ -87,7 +87,7 @@ def _render_front(content: Content, sections: dict[str, Section], allotted: dict
         parts += [Heading("Contents"), PinnedText(format_html(table, rows))]
     if content.agenda:
         parts.append(Heading("Agenda"))
-        parts += (replace(each, level=3) if isinstance(each, Heading) else each for each in content.agenda)
+        parts += (replace(block, level=3) if isinstance(block, Heading) else block for block in content.agenda)
     parts += content.closing
     return render_outline(replace(content.cover, parts=tuple(parts)), content.letterhead)
 

@@ -29,5 +29,5 @@ def copy_layers(reader: PdfReader, writer: PdfWriter) -> None:
 
 
 def _copy_references(parent: object, key: str, writer: PdfWriter) -> list[object]:
-    layers = [each for each in as_list(parent, key) if isinstance(each, DictionaryObject)]
+    layers = [layer for layer in as_list(parent, key) if isinstance(layer, DictionaryObject)]
     return [layer.clone(writer).indirect_reference for layer in layers]

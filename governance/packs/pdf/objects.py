@@ -27,11 +27,13 @@ def lookup(parent: Any, key: str) -> Any:
 def as_list(parent: Any, key: str) -> list[Any]:
     """Return the objects in an entry that may hold none, one or an array of them."""
     value = lookup(parent, key)
-    return [each.get_object() for each in value] if isinstance(value, list) else [] if value is None else [value]
+    if isinstance(value, list):
+        return [element.get_object() for element in value]
+    return [] if value is None else [value]
 
 
 def format_operands(numbers: Iterable[float]) -> str:
-    return " ".join(f"{each:.4f}" for each in numbers)
+    return " ".join(f"{number:.4f}" for number in numbers)
 
 
 def add_resource(page: PageObject, kind: str, resource: PdfObject) -> str:
@@ -50,7 +52,7 @@ def add_resource(page: PageObject, kind: str, resource: PdfObject) -> str:
 def wrap_content(writer: PdfWriter, page: PageObject, *, before: list[str], after: list[str]) -> None:
     """Add operators on either side of the page's content."""
     streams = [_add_stream(writer, before), *as_list(page, "/Contents"), _add_stream(writer, after)]
-    page.update(entries(Contents=ArrayObject(each.indirect_reference for each in streams)))
+    page.update(entries(Contents=ArrayObject(stream.indirect_reference for stream in streams)))
 
 
 def _add_stream(writer: PdfWriter, operators: list[str]) -> Any:

@@ -84,7 +84,7 @@ def _describe_missing(characters: list[str]) -> str:
 
 
 def _render_parts(section: Section, *parts: Part) -> Rendered:
-    parts = tuple(prepare_text(each.html) if isinstance(each, PinnedText) else each for each in parts)
+    parts = tuple(prepare_text(part.html) if isinstance(part, PinnedText) else part for part in parts)
     return render_outline(Outline(section.title, section.reference, parts))
 
 

@@ -15,12 +15,13 @@ BASELINE = 15
 def stamp(writer: PdfWriter, page: PageObject, *, header: str, footer: str, number: str, shrink: bool) -> None:
     """Stamp the page. With `shrink`, first reduce its content, so that the stamp covers none of it."""
     # The middle two edges bound the overlap of the two boxes, which is what a viewer shows.
-    edges = [float(each) for each in (*page.mediabox, *page.cropbox)]
-    (left, right), (bottom, top) = sorted(edges[0::2])[1:3], sorted(edges[1::2])[1:3]
+    edges = [float(edge) for edge in (*page.mediabox, *page.cropbox)]
+    left, right = sorted(edges[0::2])[1:3]
+    bottom, top = sorted(edges[1::2])[1:3]
     size = (right - left, top - bottom)
     centre = ((left + right) / 2, (bottom + top) / 2)
     unit = min(size) / A4_WIDTH
-    width, height = (each / unit for each in (size[::-1] if page.rotation % 180 else size))
+    width, height = (length / unit for length in (size[::-1] if page.rotation % 180 else size))
     upright = Transformation().translate(-width / 2, -height / 2).scale(unit).rotate(page.rotation).translate(*centre)
     font = _add_font(page)
     before = [
@@ -55,13 +56,13 @@ def _move_annotations(page: PageObject, move: Transformation) -> None:
             if values := as_list(annotation, key):
                 annotation[NameObject(key)] = _move_points(values, move)
         if strokes := as_list(annotation, "/InkList"):
-            annotation[NameObject("/InkList")] = ArrayObject(_move_points(each, move) for each in strokes)
+            annotation[NameObject("/InkList")] = ArrayObject(_move_points(stroke, move) for stroke in strokes)
 
 
 def _move_points(values: list[float], move: Transformation) -> ArrayObject:
     moved = ArrayObject()
     for point in zip(values[0::2], values[1::2], strict=False):
-        moved.extend(FloatObject(each) for each in move.apply_on(point))
+        moved.extend(FloatObject(coordinate) for coordinate in move.apply_on(point))
     return moved
 
 
