@@ -40,10 +40,14 @@ class PlanPriorityBlock(LiveBlock):
                 "status": str(progress.status),
                 "status_label": measures.describe_status(progress, measures.for_plan(priority.year)),
                 "unreported_count": progress.status_counts.get(selectors.NO_UPDATE, 0),
-                "stale_count": sum(each.is_stale(rounds) for each in progress.actions),
+                "stale_count": sum(action.is_stale(rounds) for action in progress.actions),
                 "actions": [
-                    {"title": each.action.title, "status": str(each.status), "status_label": str(each.status_label)}
-                    for each in progress.actions
+                    {
+                        "title": action_progress.action.title,
+                        "status": str(action_progress.status),
+                        "status_label": str(action_progress.status_label),
+                    }
+                    for action_progress in progress.actions
                 ],
             }
 

@@ -37,14 +37,16 @@ class Copies:
 
     def __init__(self, year: PlanYear) -> None:
         saved = [year] if year.pk else []
-        self.priorities = {each.retained_from_id: each for plan in saved for each in selectors.priorities(plan)}
-        self.actions = {each.carried_from_id: each for each in selectors.actions_in(saved)}
-        self._measures = [each for plan in saved for each in list_measures(plan)]
+        self.priorities = {
+            priority.retained_from_id: priority for plan in saved for priority in selectors.priorities(plan)
+        }
+        self.actions = {action.carried_from_id: action for action in selectors.actions_in(saved)}
+        self._measures = [measure for plan in saved for measure in list_measures(plan)]
 
     def find_measure(self, source: Measure) -> Measure | None:
-        for each in self._measures:
-            if each.priority.retained_from_id == source.priority.key and each.indicator_id == source.indicator_id:
-                return each
+        for measure in self._measures:
+            if measure.priority.retained_from_id == source.priority.key and measure.indicator_id == source.indicator_id:
+                return measure
         return None
 
 
@@ -93,12 +95,12 @@ def move_into(year: PlanYear, day: date) -> date:
 def load_latest_figures(year: PlanYear) -> list[tuple[Measure, Point | None]]:
     """Return each measure with the council's latest reading that has a value."""
     measures = list_measures(year)
-    series = load_series([each.indicator for each in measures], as_at=timezone.localdate(), public=False)
+    series = load_series([measure.indicator for measure in measures], as_at=timezone.localdate(), public=False)
     found = []
     for measure in measures:
         line = series[measure.indicator_id].council
         points = line.points if line else ()
-        found.append((measure, next((each for each in reversed(points) if each.value is not None), None)))
+        found.append((measure, next((point for point in reversed(points) if point.value is not None), None)))
     return found
 
 

@@ -87,7 +87,7 @@ class MeasureProgress:
         return reverse("governance:measure-chart", args=[self.measure.pk])
 
     def render_chart(self, image_format: charts.Format = "png", *, wide: bool = False) -> bytes:
-        targets = [(each.due_on, each.value) for each in (self.trajectory.baseline, *self.targets)]
+        targets = [(target.due_on, target.value) for target in (self.trajectory.baseline, *self.targets)]
         return charts.draw((charts.build_target_panel(self.indicator, self.points, targets),), image_format, wide=wide)
 
 
@@ -103,7 +103,7 @@ def for_plan(
     """
     as_at = as_at or timezone.localdate()
     measures = list_measures(year)
-    series = load_series([each.indicator for each in measures], as_at=as_at, published_by=as_at, public=public)
+    series = load_series([measure.indicator for measure in measures], as_at=as_at, published_by=as_at, public=public)
     return _group(year, measures, series, as_at, public, approved)
 
 
@@ -119,21 +119,22 @@ def for_round(round: ReportingRound, *, public: bool = True) -> ByPriority:
         series = frozen.load_series(stored.figures, public=public)
         path_only = frozen.is_judged_by_path_only(stored.figures)
     else:
-        series = load_series([each.indicator for each in measures], as_at=round.ends_on, public=public)
+        series = load_series([measure.indicator for measure in measures], as_at=round.ends_on, public=public)
     return _group(round.year, measures, series, round.closed_on or timezone.localdate(), public, path_only=path_only)
 
 
 def for_outturn(outturn: Outturn) -> ByPriority:
     """Return the public measures as the outturn froze them."""
     series = frozen.load_series(outturn.figures, public=True)
-    measures = [each for each in list_measures(outturn.year) if each.indicator_id in series]
+    measures = [measure for measure in list_measures(outturn.year) if measure.indicator_id in series]
     path_only = frozen.is_judged_by_path_only(outturn.figures)
     return _group(outturn.year, measures, series, outturn.published_on, public=True, path_only=path_only)
 
 
 def in_order(by_priority: ByPriority) -> list[MeasureProgress]:
     return sorted(
-        (each for group in by_priority.values() for each in group), key=lambda each: each.measure.priority.number
+        (progress for group in by_priority.values() for progress in group),
+        key=lambda progress: progress.measure.priority.number,
     )
 
 
@@ -161,20 +162,20 @@ def build_trajectory(measure: Measure, year: PlanYear, unit: str, *, public: boo
         value, symbol = suppress(Decimal(str(figure)), "", unit) if public else (Decimal(str(figure)), "")
         return Target(due_on, value, format_value(value, unit, symbol))
 
-    targets = tuple(build(*each) for each in (*measure.dated_targets, (year.ends_on, measure.target)))
+    targets = tuple(build(*target) for target in (*measure.dated_targets, (year.ends_on, measure.target)))
     return Trajectory(build(year.starts_on, measure.baseline), targets, measure.direction, unit)
 
 
 def list_earlier_measures(year: PlanYear) -> list[Measure]:
     """Return the measures in the public editions before a revised one, oldest first."""
-    earlier = [each for each in revisions_of(year) if each.pk < year.pk] if year.original_id else []
+    earlier = [revision for revision in revisions_of(year) if revision.pk < year.pk] if year.original_id else []
     return list(Measure.objects.filter(priority__year__in=earlier, is_removed=False).select_related("priority__year"))
 
 
 def describe_revision(measure: Measure, now: Trajectory, earlier: Iterable[Measure], *, public: bool = True) -> str:
     """Give the targets as first approved, or "" if they are unchanged. An eased target must not pass for progress."""
-    same = (each for each in earlier if each.indicator_id == measure.indicator_id)
-    first = min(same, key=lambda each: each.priority.key != measure.priority.key, default=None)
+    same = (candidate for candidate in earlier if candidate.indicator_id == measure.indicator_id)
+    first = min(same, key=lambda candidate: candidate.priority.key != measure.priority.key, default=None)
     was = build_trajectory(first, first.priority.year, now.unit, public=public) if first else now
     if (was.baseline, was.targets) == (now.baseline, now.targets):
         return ""
@@ -191,17 +192,19 @@ def _list_shared_measures(
     if year.ends_on < as_at:
         return []
     shared = (
-        Measure.objects.filter(indicator__in=[each.indicator_id for each in measures], is_removed=False)
+        Measure.objects.filter(indicator__in=[measure.indicator_id for measure in measures], is_removed=False)
         .exclude(priority__year__edition__document=year.edition.document_id)
         .select_related("priority__year")
     )
-    running = [each for each in shared if each.priority.year.starts_on <= as_at <= each.priority.year.ends_on]
+    running = [
+        measure for measure in shared if measure.priority.year.starts_on <= as_at <= measure.priority.year.ends_on
+    ]
     if not running:
         return []
     if approved is None:
         approved = approved_years(as_at)
-    public = [each for each in approved if not each.edition.is_withheld]
-    return [each for each in running if each.priority.year in public]
+    public = [year for year in approved if not year.edition.is_withheld]
+    return [measure for measure in running if measure.priority.year in public]
 
 
 def _describe_other_targets(measure: Measure, own: Trajectory, shared: list[Measure], *, public: bool) -> str:
@@ -235,8 +238,8 @@ def _group(
         if public and not (measure.indicator.is_public and series.indicator.is_public):
             continue
         readings = series.council.points if series.council else ()
-        earlier = [each for each in readings if each.period.midpoint < year.starts_on]
-        during = [each for each in readings if year.starts_on <= each.period.midpoint <= year.ends_on]
+        earlier = [point for point in readings if point.period.midpoint < year.starts_on]
+        during = [point for point in readings if year.starts_on <= point.period.midpoint <= year.ends_on]
         points = (*earlier[-EARLIER_READINGS:], *during)
         trajectory = build_trajectory(measure, year, series.indicator.unit, public=public)
         latest = points[-1] if points else None

@@ -91,7 +91,9 @@ class ActionProgress:
     @property
     def is_added(self) -> bool:
         """Whether it was added by an amendment, and no edition has approved it since."""
-        return not self.action.in_snapshot and any(each.kind == each.Kind.ADDED for each in self.amendments)
+        return not self.action.in_snapshot and any(
+            amendment.kind == amendment.Kind.ADDED for amendment in self.amendments
+        )
 
     @property
     def is_withdrawn(self) -> bool:
@@ -217,7 +219,7 @@ class ActionProgress:
         """Return whether an unfinished action's status in one of the `closed` rounds was reported before it."""
         if round.status_of(self.action) in (None, NO_UPDATE, Status.COMPLETE):
             return False
-        previous = next((each for each in reversed(closed) if each.pk < round.pk), None)
+        previous = next((earlier for earlier in reversed(closed) if earlier.pk < round.pk), None)
         return self.missed_round(round, previous)
 
     def is_stale(self, closed: Sequence[ReportingRound]) -> bool:
@@ -265,7 +267,7 @@ class PriorityProgress:
         counts = self.status_counts
         worst = next(iter(counts), NO_UPDATE)
         if worst == Status.NOT_STARTED and Status.COMPLETE in counts:
-            return Status.AMBER if any(each.is_overdue for each in self.actions) else Status.GREEN
+            return Status.AMBER if any(progress.is_overdue for progress in self.actions) else Status.GREEN
         return worst
 
     @property
@@ -275,12 +277,12 @@ class PriorityProgress:
     @property
     def status_counts(self) -> dict[str, int]:
         """The number of actions with each status, worst first."""
-        counts = Counter(each.status for each in self.actions)
+        counts = Counter(progress.status for progress in self.actions)
         return {status: counts[status] for status in STATUS_LABELS if counts[status]}
 
     @property
     def latest_update(self) -> ProgressUpdate | None:
-        updates = (each.updates[0] for each in self.actions if each.updates)
+        updates = (progress.updates[0] for progress in self.actions if progress.updates)
         return max(updates, key=lambda update: (update.dated, update.pk), default=None)
 
 
@@ -335,7 +337,7 @@ def plans_in_force() -> list[PlanYear]:
 def version_in_force(year: PlanYear) -> PlanYear:
     """Return the plan's latest revised edition that has come into force, or else its first version."""
     first, *revised = year.versions().select_related("edition__document")
-    return next((each for each in reversed(revised) if approval_status.has_begun(each.edition)), first)
+    return next((revision for revision in reversed(revised) if approval_status.has_begun(revision.edition)), first)
 
 
 def pending_revision(year: PlanYear) -> PlanYear | None:
@@ -402,7 +404,9 @@ def latest_progress_in(years: Iterable[PlanYear], as_at: date) -> list[ActionPro
 def progress_of_actions(year: PlanYear, keys: Collection[int]) -> list[ActionProgress]:
     """Return the plan's actions that have these keys and are counted, in its order."""
     chosen = actions().filter(Q(pk__in=keys) | Q(original__in=keys))
-    return [each for priority in _by_priority(priorities(year), None, among=chosen) for each in priority.actions]
+    return [
+        progress for priority in _by_priority(priorities(year), None, among=chosen) for progress in priority.actions
+    ]
 
 
 def priority_progress(priority: Priority, as_at: date | None = None) -> PriorityProgress:
@@ -437,7 +441,7 @@ def completed_earlier(plan: Iterable[PriorityProgress]) -> list[ActionProgress]:
 
 def amendments_in(plan: Iterable[PriorityProgress]) -> list[PlanAmendment]:
     """Return the amendments in the result of `priorities_with_progress`, oldest first."""
-    found = (each.amendments for priority in plan for each in priority.all_actions)
+    found = (progress.amendments for priority in plan for progress in priority.all_actions)
     return sorted(chain.from_iterable(found), key=lambda amendment: amendment.pk)
 
 
@@ -457,7 +461,7 @@ def actions_owned_by(person: Person) -> list[ActionProgress]:
     """Return a person's actions in approved plans that ran last academic year or later. The newest plan comes first."""
     since = AcademicYear.containing(timezone.localdate()).before.first
     years = [year for year in plans_in_force() if year.ends_on >= since]
-    return [each for each in load_progress(actions_in(years).filter(owner=person), None) if each.is_counted]
+    return [progress for progress in load_progress(actions_in(years).filter(owner=person), None) if progress.is_counted]
 
 
 def actions_in(years: Iterable[PlanYear]) -> QuerySet[PlanAction]:
@@ -476,7 +480,7 @@ def _by_priority(
     if among is None:
         among = actions()
     plan = {priority.pk: PriorityProgress(priority, []) for priority in rows}
-    retained = [each.priority for each in plan.values() if each.priority.retained_from_id]
+    retained = [progress.priority for progress in plan.values() if progress.priority.retained_from_id]
     prefetch_related_objects(retained, "retained_from__year")
     for progress in load_progress(among.filter(priority__in=plan), as_at, frozen_by, latest_only=latest_only):
         group = plan[progress.action.priority_id]
@@ -559,10 +563,10 @@ def _find_earlier_updates(
     sources = {action.key: action.carried_from_id for action in kept if action.carried_from_id and action.is_carried}
     while sources:
         of_sources = updates.filter(_any_version("action", set(sources.values()))).order_by("dated", "pk")
-        latest = {each.key: each for each in of_sources.annotate(key=Coalesce("action__original", "action"))}
+        latest = {update.key: update for update in of_sources.annotate(key=Coalesce("action__original", "action"))}
         found.update({key: latest[source] for key, source in sources.items() if source in latest})
         unreported = PlanAction.objects.filter(pk__in=set(sources.values()) - set(latest)).exclude(first_due_on=None)
-        older = {each.pk: each.carried_from_id for each in unreported if each.carried_from_id}
+        older = {action.pk: action.carried_from_id for action in unreported if action.carried_from_id}
         sources = {key: older[source] for key, source in sources.items() if source in older}
     return found
 

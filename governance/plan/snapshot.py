@@ -76,12 +76,13 @@ def _read(page_id: int | None, *, for_display: bool) -> Row | None:
         del milestone["pk"]
     for priority in priorities:
         pk = priority.pop("pk")
-        priority["actions"], priority["measures"] = actions[pk], measures[pk]
+        priority["actions"] = actions[pk]
+        priority["measures"] = measures[pk]
         _omit_if_empty(priority, "retained_from_id")
         for action in actions[pk]:
             _omit_if_empty(action, *_CARRIED_FIELDS)
             action["milestones"] = milestones[action.pop("pk")]
-    ambitions = [each.text for each in Ambition.objects.filter(year=year, is_removed=False)]
+    ambitions = [ambition.text for ambition in Ambition.objects.filter(year=year, is_removed=False)]
     fields = ("start_year", "title", "first_day", "last_day", "summary", "revision_reason")
     return {name: getattr(plan, name) for name in fields} | {"ambitions": ambitions, "priorities": priorities}
 

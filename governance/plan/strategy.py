@@ -33,7 +33,7 @@ def list_strategies() -> list[Document]:
     """Return the strategies that a plan can deliver. They may be drafts, but not exempt or redacted."""
     hidden = visibility.grounds()
     strategies = Document.objects.filter(kind=Document.Kind.STRATEGY)
-    return [each for each in strategies if subject_of(each) not in hidden]
+    return [strategy for strategy in strategies if subject_of(strategy) not in hidden]
 
 
 def find_public_strategy(document_id: int | None, on: date | None = None) -> PublicStrategy | None:
@@ -67,6 +67,6 @@ def choose_public_titles(priorities: Collection[Priority], strategy: PublicStrat
 
 def _list_titles(markup: str) -> list[str]:
     if priorities := find_extracts(markup).priorities:
-        return [each.title for each in priorities]
+        return [priority.title for priority in priorities]
     _, headings = with_contents(markup)
-    return [each.text for each in headings if each.text.strip()]
+    return [heading.text for heading in headings if heading.text.strip()]

@@ -139,7 +139,7 @@ class Trajectory:
             return Verdict("No figure" if has_ended else "No figure yet", "No figure has been reported.")
         period = latest.period
         is_stale = _is_stale(latest, as_at)
-        outdated = "No final figure" if has_ended else "No recent figure" if is_stale else ""
+        outdated = _describe_outdated(has_ended=has_ended, is_stale=is_stale)
         figure = f"The figure for {period.label} is {latest.marked_text}"
         if latest.value is None:
             return Verdict("Not assessed", f"The figure for {period.label} is not published.")
@@ -187,6 +187,12 @@ class Trajectory:
 
     def _meets(self, value: Decimal, target: Decimal) -> bool:
         return value >= target if self.direction == Measure.Direction.HIGHER else value <= target
+
+
+def _describe_outdated(*, has_ended: bool, is_stale: bool) -> str:
+    if has_ended:
+        return "No final figure"
+    return "No recent figure" if is_stale else ""
 
 
 def _is_stale(point: Point, day: date) -> bool:

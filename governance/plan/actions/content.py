@@ -116,9 +116,9 @@ def remove_item(*, item: Item, by: Actor) -> Item:
     with chain.write_transaction():
         item = _reload(item)
         raise_if_errors(validate_removal(item=item, by=by))
-        for each in (*descendants(item), item):
-            each.is_removed = True
-            chain.save_with_entry(each, action=f"{each._meta.model_name}.removed", by=by)
+        for removed in (*descendants(item), item):
+            removed.is_removed = True
+            chain.save_with_entry(removed, action=f"{removed._meta.model_name}.removed", by=by)
         return item
 
 
@@ -137,7 +137,7 @@ def validate_change(*, item: PlanItem, by: Actor) -> list[str]:
     if item.is_removed or (not isinstance(parent, PlanYear) and parent.is_removed):
         return [ErrorDetail("This has been removed from the plan.", code="item_removed")]
     errors = validate_plan_editor(edition=edition, by=by)
-    if not errors and any(isinstance(each, PlanAction) and not each.in_snapshot for each in (item, parent)):
+    if not errors and any(isinstance(row, PlanAction) and not row.in_snapshot for row in (item, parent)):
         message = "This action was added or withdrawn by an amendment, so it is not part of this revised plan."
         return [ErrorDetail(message, code="not_in_edition")]
     return errors

@@ -21,5 +21,5 @@ def freeze_figures(*, round: ReportingRound, by: Actor) -> RoundFigures:
     """Store the readings up to the end of the round. `round.year` must already be the version in force."""
     with chain.write_transaction():
         raise_if_errors(validate_freeze(round=round, by=by))
-        figures = frozen.dump_series([each.indicator for each in list_measures(round.year)], round.ends_on)
+        figures = frozen.dump_series([measure.indicator for measure in list_measures(round.year)], round.ends_on)
         return chain.save_with_entry(RoundFigures(round=round, figures=figures), action="roundfigures.created", by=by)

@@ -62,7 +62,7 @@ def remove_update(*, update: ProgressUpdate, by: Actor) -> ProgressUpdate:
 def validate_removal(*, update: ProgressUpdate, by: Actor) -> list[str]:
     if errors := validate_progress_reporter(action=update.action, by=by):
         return errors
-    if any(update.pk <= each.last_update_id for each in selectors.closed_rounds(update.action.priority.year)):
+    if any(update.pk <= closed.last_update_id for closed in selectors.closed_rounds(update.action.priority.year)):
         message = "This update is part of a closed round. Add a new one, or ask the monitoring officer to redact it."
         return [ErrorDetail(message, code="round_closed")]
     if Outturn.objects.filter(year__in=update.action.priority.year.versions(), last_update_id__gte=update.pk).exists():

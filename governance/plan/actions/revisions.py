@@ -41,7 +41,7 @@ def start_revision(*, year: PlanYear, reason: str, by: Person) -> PlanYear:
             by=by,
         )
         plan = selectors.priorities_with_progress(year)
-        last_amendment_id = max((each.pk for each in selectors.amendments_in(plan)), default=0)
+        last_amendment_id = max((amendment.pk for amendment in selectors.amendments_in(plan)), default=0)
         revised = _copy(year, by, edition=edition, revision_reason=reason, last_amendment_id=last_amendment_id)
         for ambition in selectors.ambitions(year):
             _copy(ambition, by, year=revised)
@@ -65,9 +65,11 @@ def _copy_priority(source: selectors.PriorityProgress, revised: PlanYear, by: Ac
     priority_copied.send(type(priority), source=source.priority, copy=priority, by=by)
     for measure in selectors.measures(source.priority):
         _copy(measure, by, priority=priority)
-    for each in source.all_actions:
-        action = _copy(each.action, by, priority=priority, in_snapshot=not each.is_withdrawn, **each.due._asdict())
-        for milestone in each.milestones:
+    for progress in source.all_actions:
+        action = _copy(
+            progress.action, by, priority=priority, in_snapshot=not progress.is_withdrawn, **progress.due._asdict()
+        )
+        for milestone in progress.milestones:
             _copy(milestone, by, action=action)
 
 

@@ -83,5 +83,5 @@ def _match_with_copies(priority: Priority, section: str, by: Actor) -> None:
     """Include its other editions, and next year's copy unless that has been given a match of its own."""
     versions = list(priority.versions())
     retained = Priority.objects.filter(retained_from__in=versions, strategy_section=priority.strategy_section)
-    for each in (*versions, *retained):
-        _match(each, section, by)
+    for matched in (*versions, *retained):
+        _match(matched, section, by)

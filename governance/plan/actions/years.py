@@ -218,7 +218,8 @@ def edit_year(
         year.revision_reason = revision_reason or year.revision_reason
         if not year.is_annual:
             year.title = title or year.title
-            year.first_day, year.last_day = first_day or year.first_day, last_day or year.last_day
+            year.first_day = first_day or year.first_day
+            year.last_day = last_day or year.last_day
             raise_if_errors(validators.validate_plan_dates(year.starts_on, year.ends_on))
             year.start_year = AcademicYear.containing(year.starts_on).begins
         is_redefined = year.title != old_title or (year.starts_on, year.ends_on) != old_dates
