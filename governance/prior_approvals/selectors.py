@@ -27,7 +27,9 @@ def find_with_public_file(edition: Edition | None) -> PriorApproval | None:
 def list_editions_with_file() -> frozenset[int]:
     """Return the IDs of the editions whose page offers a file. That page checks it against the ledger."""
     accepted = PriorApproval.objects.filter(state=PriorApproval.State.ACCEPTED).select_related("file")
-    return frozenset(each.edition_id for each in accepted if each.edition_id and is_available(each.file))
+    return frozenset(
+        approval.edition_id for approval in accepted if approval.edition_id and is_available(approval.file)
+    )
 
 
 def is_available(file: KeptFile) -> bool:
