@@ -104,9 +104,11 @@ def public_record(
     record |= {name: text for name, text in optional.items() if text}
     if considered := papers.for_decision(decision):
         record["papers"] = [
-            {"number": each.number, "title": each.title, "sha256": each.file.sha256} for each in considered if each.file
+            {"number": paper.number, "title": paper.title, "sha256": paper.file.sha256}
+            for paper in considered
+            if paper.file
         ]
-    notes = [each.sentence for each in decision.rectifications.for_the_public()]
+    notes = [rectification.sentence for rectification in decision.rectifications.for_the_public()]
     return record | ({"rectifications": notes} if notes else {})
 
 
@@ -210,7 +212,7 @@ def _later_events(decision: Decision, reading: PublicAccess | None) -> list[str]
     if hasattr(decision, "confirmation"):
         events.append(_describe_confirmation(decision.confirmation))
     met = decision.conditions.filter(state=ConditionState.MET).select_related("discharge")
-    events.extend(f"Condition {each.number} was met{_on_date(each.discharge)}." for each in met)
+    events.extend(f"Condition {condition.number} was met{_on_date(condition.discharge)}." for condition in met)
     if decision.submission is None or reading is None or not decision.is_settled:
         return events
     later = (
@@ -220,8 +222,8 @@ def _later_events(decision: Decision, reading: PublicAccess | None) -> list[str]
         .filter(submission__passage=decision.submission.passage_id, submission__stage__gt=decision.submission.stage)
     )
     events.extend(
-        f"{each.body_name}: {', '.join(filter(None, (each.get_outcome_display().lower(), each.date_text)))}."
-        for each in later.select_related("body").order_by("submission__stage")
+        f"{later_decision.body_name}: {', '.join(filter(None, (later_decision.get_outcome_display().lower(), later_decision.date_text)))}."
+        for later_decision in later.select_related("body").order_by("submission__stage")
     )
     edition = reading.edition
     if edition.state in approval_status.BEGUN and edition.effective_on and _is_adopted(reading, decision):

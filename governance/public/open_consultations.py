@@ -24,10 +24,10 @@ def list_for_topics(codes: Collection[str]) -> list[Consultation]:
 
 
 def list_for_document(document_id: int) -> list[Consultation]:
-    return [each for each in list_open() if each.edition.document_id == document_id]
+    return [consultation for consultation in list_open() if consultation.edition.document_id == document_id]
 
 
 @cache_as_public
 def _load_open(today: date) -> list[Consultation]:
     current = Consultation.objects.public().filter(closes_on__gte=today).select_related("edition")
-    return [each for each in current.order_by("closes_on", "pk") if not each.is_withheld]
+    return [consultation for consultation in current.order_by("closes_on", "pk") if not consultation.is_withheld]

@@ -243,12 +243,13 @@ def _step(
     accepted = approval_routes.can_advance(
         stage, outcome=decision.outcome, quorum_met=decision.quorum_of_outcome.get("met")
     )
-    state = "done" if decision.is_settled and accepted else "stopped" if passage.ended_at else "here"
+    unfinished = "stopped" if passage.ended_at else "here"
+    state = "done" if decision.is_settled and accepted else unfinished
     detail = decision.get_outcome_display() + (f", {decision.taken_back}" if decision.taken_back else "")
     if note := decision.correction_note:
         detail = f"{detail}. {note}"
     if decision.taken_back:
-        state = "stopped" if passage.ended_at else "here"
+        state = unfinished
     return Step(
         body.name_on(decision.decided_on or timezone.localdate(decision.recorded_at)),
         state,
@@ -283,7 +284,7 @@ def _waiting_step(body: Body, submission: Submission, last: Decision | None) -> 
     if last and last.outcome == Outcome.DEFERRED and last.decided_on and is_open(last) and not last.taken_back:
         deferral = " ".join([f"Deferred on {last.date_text}.", *follow_up.describe_correction(last), ""])
     items = submission.agenda_items.all() if submission.state in ON_AN_AGENDA else ()
-    if item := max(items, key=lambda each: each.pk, default=None):
+    if item := max(items, key=lambda decision: decision.pk, default=None):
         status = "Sent for decision" if body.is_recorded_elsewhere else "On the agenda"
         return Step(body.name, "here", timezone.localdate(item.meeting.starts_at), f"{deferral}{status}")
     return Step(body.name, "here", detail=f"{deferral}Meeting date to be confirmed")

@@ -47,7 +47,8 @@ def build_page(body: Body) -> BodyPage:
         quorum="" if body.is_recorded_elsewhere else _quorum(in_force),
         binding=terms_of_reference.powers_of(in_force).binding,
         called_before="; ".join(
-            f"{each['name']}, until {date_format(date.fromisoformat(each['until']))}" for each in body.former_names
+            f"{former['name']}, until {date_format(date.fromisoformat(former['until']))}"
+            for former in body.former_names
         ),
         members=tuple(_list_members(seats)),
         to_come=tuple(ahead),

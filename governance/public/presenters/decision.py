@@ -116,7 +116,7 @@ class DecisionPage:
     def status_notices(self) -> list[str]:
         """The sentences on whether and when the decision applies."""
         recording = follow_up.describe_recording(self.aftermath)
-        return [each for each in describe_status(self.aftermath) if each not in recording]
+        return [notice for notice in describe_status(self.aftermath) if notice not in recording]
 
     def describe_next_step(self, route: Sequence[Step]) -> str:
         """Return a sentence on what happens next, or "" if the status notices already say."""
@@ -239,7 +239,11 @@ def build_page(decision: Decision) -> DecisionPage:
     rows = _load_related_rows(effective_dates.granted_by(decision).pk, decision.agenda_item_id)
     holds = getattr(decision, "is_still_valid", None)
     aftermath = follow_up.for_decision(decision, rows=rows, holds=holds)
-    changed = [each for each in aftermath.conditions if each.changes_text and each.state == ConditionState.MET]
+    changed = [
+        condition
+        for condition in aftermath.conditions
+        if condition.changes_text and condition.state == ConditionState.MET
+    ]
     return DecisionPage(
         decision=decision,
         edition=edition,
@@ -256,7 +260,9 @@ def build_page(decision: Decision) -> DecisionPage:
         binds_nobody=_binds_nobody(decision),
         quorums=quorum.describe_decision_quorum(decision),
         unchanged_notice=text_changes.describe_unchanged(decision) if decision.submission_id is None else "",
-        unchanged_conditions={each.number: text_changes.describe_unchanged(each.discharge) for each in changed},
+        unchanged_conditions={
+            condition.number: text_changes.describe_unchanged(condition.discharge) for condition in changed
+        },
         corrections=list_corrections(decision),
     )
 
@@ -314,12 +320,12 @@ def describe_status(status: FollowUp) -> list[str]:
     if day is None or day >= timezone.localdate():
         return notices
     future = follow_up.describe_effective_date(day)
-    return [f"This decision took effect on {format_date(day)}." if each == future else each for each in notices]
+    return [f"This decision took effect on {format_date(day)}." if notice == future else notice for notice in notices]
 
 
 def _describe_route_progress(route: Sequence[Step]) -> str:
     """Return a sentence on where the document has reached, or "" if its route does not show that."""
-    step = next((each for each in route if each.state in ("here", "ahead")), route[-1] if route else None)
+    step = next((step for step in route if step.state in ("here", "ahead")), route[-1] if route else None)
     if step is None:
         return ""
     day = step.date if isinstance(step.date, date) else None

@@ -89,7 +89,7 @@ def build_page(params: Mapping[str, str]) -> RegisterPage:
         bodies=choices["body"],
         outcomes=choices["outcome"],
         years=choices["year"],
-        in_part=tuple((each, exempt_information.safe_title(each)) for each in in_part),
+        in_part=tuple((decision, exempt_information.safe_title(decision)) for decision in in_part),
     )
 
 

@@ -20,14 +20,14 @@ class Delivery:
     def matched_to(self, title: str) -> list[Priority]:
         """Return the priorities that deliver the strategy's section with this title."""
         key = section_key(title)
-        return [each for each in self.priorities if each.strategy_section == key]
+        return [priority for priority in self.priorities if priority.strategy_section == key]
 
 
 @cache_as_public
 def load_delivery(document_id: int, today: date) -> Delivery:
     linked = [year for year in selectors.list_years() if _delivers(year, document_id)]
     plans = selectors.current_years(today, years=selectors.approved_years(today, years=linked))
-    priorities = [each for year in plans for each in selectors.priorities(year) if not each.is_withheld]
+    priorities = [priority for year in plans for priority in selectors.priorities(year) if not priority.is_withheld]
     return Delivery(plans, priorities)
 
 

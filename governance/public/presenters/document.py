@@ -55,7 +55,7 @@ _editions_with_file = cache_as_public(prior_approvals.list_editions_with_file)
 
 
 def build_page(overview: DocumentOverview) -> DocumentPage:
-    routes = [(each, get_route_steps(each)) for each in overview.on_its_route]
+    routes = [(edition, get_route_steps(edition)) for edition in overview.on_its_route]
     routes += _list_drafts_in_development(overview.document)
     approved = None
     if overview.in_force and overview.text and not overview.text.is_withheld:
@@ -73,7 +73,7 @@ def list_changes(edition: Edition) -> list[FeedbackTheme]:
 
 def _find_latest_draft(document: Document, pending: list[Edition]) -> PublicText | None:
     """Return the newest draft that a decision, a meeting's papers or a consultation has already made public."""
-    drafts = [each for each in document.editions.all() if each in pending or each.state in DRAFT_STATES]
+    drafts = [edition for edition in document.editions.all() if edition in pending or edition.state in DRAFT_STATES]
     if not drafts:
         return None
     decisions = Decision.objects.open().exclude_replaced().exclude_voided().filter(pin__edition__in=pending)
@@ -101,8 +101,8 @@ def _list_drafts_in_development(document: Document) -> list[tuple[Edition, tuple
     workshops = approval_selectors.public_workshops().filter(
         edition__document=document, edition__state=EditionState.DRAFTING, edition__passages=None
     )
-    drafts = [*list_referred_back(document), *(each.edition for each in workshops)]
-    return [(each, tuple(map(_reopen_step, get_route_steps(each)))) for each in drafts]
+    drafts = [*list_referred_back(document), *(workshop.edition for workshop in workshops)]
+    return [(draft, tuple(map(_reopen_step, get_route_steps(draft)))) for draft in drafts]
 
 
 def _reopen_step(step: Step) -> Step:

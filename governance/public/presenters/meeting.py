@@ -92,7 +92,7 @@ def build_page(meeting: Meeting) -> MeetingPage:
         items=tuple(_items(meeting)) if meeting.has_public_agenda else (),
         attendance=_attendance(meeting),
         printed=tuple((kind, export_registry.KINDS[kind].title) for kind in export_registry.get_public_kinds(meeting)),
-        packs=tuple(each for each in list_volumes(meeting) if each.published_at),
+        packs=tuple(volume for volume in list_volumes(meeting) if volume.published_at),
         notes=tuple(meeting.rectifications.for_the_public()),
         removed_attendance=retention.removed_attendance(meeting) if meeting.state in HAS_MET else "",
         call_ins=call_ins,
@@ -143,9 +143,11 @@ def _item(
     has_unpublished: bool,
 ) -> PublicItem:
     private = exempt_information.is_private(item)
-    recorded = [each for each in decided if each.agenda_item_id == item.pk]
+    recorded = [decision for decision in decided if decision.agenda_item_id == item.pk]
     item_decisions = tuple(decision_selectors.list_as_corrected(recorded))
-    to_follow = [each.title for each in current_papers if each.agenda_item_id == item.pk and papers.is_to_follow(each)]
+    to_follow = [
+        paper.title for paper in current_papers if paper.agenda_item_id == item.pk and papers.is_to_follow(paper)
+    ]
     return PublicItem(
         number=item.number,
         display_number=item.display_number,
@@ -157,13 +159,13 @@ def _item(
         why_urgent=exempt_information.public_urgency_reason(item),
         ground=exempt_information.describe_ground(item),
         summary=item.public_summary if private else "",
-        papers=tuple(each for each in readable if each.agenda_item_id == item.pk),
+        papers=tuple(paper for paper in readable if paper.agenda_item_id == item.pk),
         to_follow=() if private else tuple(to_follow),
         decisions=() if private else item_decisions,
         exclusion=item.exclusion_resolution if private else "",
         is_withdrawn=item.is_withdrawn,
         in_part=item_decisions if private else (),
-        scrutiny=tuple(each for each in scrutiny if each.action.agenda_item_id == item.pk),
+        scrutiny=tuple(raised for raised in scrutiny if raised.action.agenda_item_id == item.pk),
     )
 
 
@@ -174,7 +176,10 @@ def _attendance(meeting: Meeting) -> tuple[tuple[str, str], ...]:
     recorded = meeting.attendance.select_related("membership__person", "in_place_of__person").order_by(
         "membership__seat", "pk"
     )
-    return tuple((attendance_rules.display_name(each.membership), _describe_attendance(each)) for each in recorded)
+    return tuple(
+        (attendance_rules.display_name(attendance.membership), _describe_attendance(attendance))
+        for attendance in recorded
+    )
 
 
 def _describe_attendance(attendance: Attendance) -> str:

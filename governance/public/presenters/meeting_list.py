@@ -37,10 +37,12 @@ def build_page(params: Mapping[str, str]) -> MeetingsPage:
     bodies = tuple(Choice(body.slug, body.name) for body in boards)
     years = tuple(Choice(str(first.year), str(first.year)) for first in queryset.datetimes("starts_at", "year", "DESC"))
     if body := chosen["body"]:
-        queryset = queryset.filter(body__slug=body) if body in {each.value for each in bodies} else queryset.none()
+        queryset = queryset.filter(body__slug=body) if body in {choice.value for choice in bodies} else queryset.none()
     if year := chosen["year"]:
         queryset = (
-            queryset.filter(starts_at__year=int(year)) if year in {each.value for each in years} else queryset.none()
+            queryset.filter(starts_at__year=int(year))
+            if year in {choice.value for choice in years}
+            else queryset.none()
         )
     shown = Paginator(queryset, PAGE_SIZE).get_page(params.get("page", 1))
     return MeetingsPage(

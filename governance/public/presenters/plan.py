@@ -56,7 +56,7 @@ class Overview:
 
     @cached_property
     def counts(self) -> dict[str, int]:
-        return count_statuses(each.status for each in self.actions)
+        return count_statuses(progress.status for progress in self.actions)
 
     @cached_property
     def late(self) -> Lateness:
@@ -76,7 +76,7 @@ class Overview:
 
     @cached_property
     def carried(self) -> list[ActionProgress]:
-        return [each for each in self.actions if each.counts_as_carried]
+        return [progress for progress in self.actions if progress.counts_as_carried]
 
     @property
     def has_status(self) -> bool:
@@ -86,8 +86,8 @@ class Overview:
     @cached_property
     def recently_updated(self) -> list[ActionProgress]:
         """The actions that have an update, most recently updated first."""
-        updated = (each for each in self.actions if each.updates)
-        return sorted(updated, key=lambda each: (each.updates[0].dated, each.updates[0].pk), reverse=True)
+        updated = (progress for progress in self.actions if progress.updates)
+        return sorted(updated, key=lambda progress: (progress.updates[0].dated, progress.updates[0].pk), reverse=True)
 
     @cached_property
     def news(self) -> list[ActionProgress]:
@@ -98,7 +98,7 @@ class Overview:
     @cached_property
     def stale_keys(self) -> set[int]:
         """The keys of the actions that missed the last closed round, and have had no update since."""
-        return {each.action.key for each in self.actions if each.is_stale(self.rounds)}
+        return {progress.action.key for progress in self.actions if progress.is_stale(self.rounds)}
 
     @property
     def round_groups(self) -> list[Sequence[ReportingRound]]:
@@ -133,7 +133,7 @@ class Timeline:
 def group_origins(plan: Iterable[PriorityProgress]) -> dict[str, list[int]]:
     """Return the numbers of the priorities that share each origin."""
     origins: dict[str, list[int]] = {}
-    for each in plan:
-        if each.priority.origin:
-            origins.setdefault(each.priority.origin, []).append(each.priority.number)
+    for progress in plan:
+        if progress.priority.origin:
+            origins.setdefault(progress.priority.origin, []).append(progress.priority.number)
     return origins

@@ -112,11 +112,11 @@ def _redirect_to_saved(request: HttpRequest, token: LinkKey, saved: list[Consult
     """Return to the reviewer's place in the draft, unless a comment needs the help on its own page."""
     url = request.path
     flagged = _find_flagged(saved)
-    pressed = next((each for each in saved if str(each.section) == request.POST.get("send")), saved[-1])
+    pressed = next((comment for comment in saved if str(comment.section) == request.POST.get("send")), saved[-1])
     response = redirect(flagged.get_private_url() if flagged else f"{url}#sent-{pressed.pk}")
     response.set_signed_cookie(
         COOKIE,
-        ".".join(map(str, _get_own_ids(request, token) | {each.pk for each in saved})),
+        ".".join(map(str, _get_own_ids(request, token) | {comment.pk for comment in saved})),
         salt=token.as_sent,
         max_age=COOKIE_AGE,
         path=url,

@@ -29,8 +29,8 @@ COMMENTS_PER_PAGE = 50
 def index(request: HttpRequest) -> HttpResponse:
     consultations = list(Consultation.objects.public())
     context = {
-        "open": [each for each in reversed(consultations) if each.is_open],
-        "closed": [each for each in consultations if not each.is_open],
+        "open": [consultation for consultation in reversed(consultations) if consultation.is_open],
+        "closed": [consultation for consultation in consultations if not consultation.is_open],
     }
     return render(request, "governance/consultations/index.html", context)
 
@@ -44,9 +44,9 @@ def detail(request: HttpRequest, pk: int) -> HttpResponse:
 
 @require_safe
 def file(request: HttpRequest, pk: int, sha256: str, name: str) -> FileResponse:
-    for each in _get_consultation(pk).pin.files.filter(sha256=sha256):
-        if each.name == name:
-            return serve_file(each)
+    for attachment in _get_consultation(pk).pin.files.filter(sha256=sha256):
+        if attachment.name == name:
+            return serve_file(attachment)
     raise Http404
 
 

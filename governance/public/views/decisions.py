@@ -35,7 +35,7 @@ def register_json(request: HttpRequest) -> JsonResponse:
     page = decision_list.build_page(request.GET)
     records = decision_records.public_summaries(page.decisions)
     data = {"total": page.total, "page": page.page, "pages": page.pages, "decisions": records}
-    in_part = [decision_records.public_part(each) for each, _ in page.in_part]
+    in_part = [decision_records.public_part(partly_public) for partly_public, _ in page.in_part]
     return JsonResponse(data | ({"in_part": in_part} if in_part else {}))
 
 

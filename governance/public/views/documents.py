@@ -46,17 +46,17 @@ def document(request: HttpRequest, document: str) -> HttpResponse:
     overview = document_selectors.get_document_overview(found)
     entry = presenters.build_page(overview)
     coproduced = list(coproduction_selectors.editions_with_public_record().filter(document=found).order_by("-pk"))
-    coproduced.sort(key=lambda each: each != overview.in_force)  # next to the text that the page quotes
-    current = [overview.in_force, *(each for each, _ in entry.routes)]
+    coproduced.sort(key=lambda version: version != overview.in_force)  # next to the text that the page quotes
+    current = [overview.in_force, *(version for version, _ in entry.routes)]
     context = {
         "entry": entry,
         "delivery": load_delivery(found.pk, overview.on) if overview.in_force else None,
         "extracts": find_extracts(entry.text.pin.html) if entry.text and entry.is_strategy else None,
         "consultations": open_consultations.list_for_document(found.pk),
         "coproduced": coproduced,
-        "changes": {each: presenters.list_changes(each) for each in coproduced if each in current},
-        "text_versions": {each: load_versions(each.pk, timezone.localdate()) for each, _ in entry.routes},
-        "assumptions": {each: document_selectors.assumption(each) for each in overview.on_its_route},
+        "changes": {version: presenters.list_changes(version) for version in coproduced if version in current},
+        "text_versions": {version: load_versions(version.pk, timezone.localdate()) for version, _ in entry.routes},
+        "assumptions": {version: document_selectors.assumption(version) for version in overview.on_its_route},
     }
     return render(request, "governance/documents/document.html", context)
 

@@ -51,9 +51,11 @@ def chart(request: HttpRequest, slug: str) -> HttpResponse:
 def measure_chart(request: HttpRequest, pk: int) -> HttpResponse:
     priority = get_object_or_404(Priority, measures=pk)
     if priority.year in revisions_of(priority.year):
-        for each in measures.for_priority(priority):
-            if each.measure.pk == pk:
-                return HttpResponse(each.render_chart("svg", wide="wide" in request.GET), content_type="image/svg+xml")
+        for progress in measures.for_priority(priority):
+            if progress.measure.pk == pk:
+                return HttpResponse(
+                    progress.render_chart("svg", wide="wide" in request.GET), content_type="image/svg+xml"
+                )
     raise Http404
 
 

@@ -59,7 +59,7 @@ def paper(request: HttpRequest, pk: int, number: int) -> HttpResponse:
         recorded.with_later_status().select_related("body", "confirmation")
     )
     # Prefer a confirmed decision to an unconfirmed one.
-    decision = min(decisions, key=lambda each: not each.is_settled, default=None)
+    decision = min(decisions, key=lambda decision: not decision.is_settled, default=None)
     context = {
         "paper": public_paper,
         "file": papers.public_file(public_paper),

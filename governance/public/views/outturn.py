@@ -14,7 +14,7 @@ from governance.public.presenters.plan import SHORT_LABELS
 @require_safe
 def detail(request: HttpRequest, year: str) -> HttpResponse:
     with as_the_public():
-        plan_year = next((each for each in approved_years() if each.slug == year), None)
+        plan_year = next((approved for approved in approved_years() if approved.slug == year), None)
         outturn = find_outturn(plan_year) if plan_year else None
         if outturn is None:
             raise Http404

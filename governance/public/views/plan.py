@@ -51,7 +51,7 @@ def priority(request: HttpRequest, year: str, number: int) -> HttpResponse:
         "timeline": Timeline(plan_year, today),
         "measures": priority_measures,
         "measure_totals": count_measures(priority_measures),
-        "listings": listings.find_by_ids({pk for each in progress.actions for pk in each.action.listing_ids}),
+        "listings": listings.find_by_ids({pk for listed in progress.actions for pk in listed.action.listing_ids}),
         "decisions": _find_cited_decisions([progress]),
         "labels": SHORT_LABELS,
     }
@@ -110,7 +110,7 @@ def _load_ambitions(year: PlanYear) -> list[Ambition]:
 def _load_difference(year: PlanYear, today: date) -> text_diff.Difference | None:
     """Compare a revised plan with its first public edition."""
     first = _load_revisions(year, today)[0]
-    before, after = (approval_status.public_pin(each.edition, today) for each in (first, year))
+    before, after = (approval_status.public_pin(version.edition, today) for version in (first, year))
     return text_diff.between(before, after) if before and after and before != after else None
 
 
@@ -121,7 +121,9 @@ def _load_decisions(ids: frozenset[int]) -> dict[int, Decision]:
 
 def _find_cited_decisions(plan: list[selectors.PriorityProgress]) -> dict[int, Decision]:
     """Return the public decisions that amendments cite, by ID."""
-    return _load_decisions(frozenset(each.decision_id for each in selectors.amendments_in(plan) if each.decision_id))
+    return _load_decisions(
+        frozenset(amendment.decision_id for amendment in selectors.amendments_in(plan) if amendment.decision_id)
+    )
 
 
 @cache_as_public
@@ -133,9 +135,9 @@ def _load_priority_context(year: str, number: int, today: date) -> dict[str, Any
 
 
 def _find_year(slug: str, years: list[PlanYear]) -> PlanYear:
-    for each in years:
-        if each.slug == slug:
-            return each
+    for candidate in years:
+        if candidate.slug == slug:
+            return candidate
     raise Http404
 
 
@@ -156,25 +158,25 @@ def _render_year(request: HttpRequest, year: PlanYear, years: list[PlanYear]) ->
     today = timezone.localdate()
     plan = _load_progress(year, today)
     rounds = _load_rounds(year)
-    others = [each for each in years if each != year]
-    running = [each for each in others if each.starts_on <= today <= each.ends_on]
-    previous = next((each for each in years if each.key == year.follows_id), None)
+    others = [other for other in years if other != year]
+    running = [other for other in others if other.starts_on <= today <= other.ends_on]
+    previous = next((other for other in years if other.key == year.follows_id), None)
     by_priority = _load_measures(year, today)
     context = {
         **_build_plan_context(year, today),
         "previous_outturn": _load_outturn(previous, today) if previous else None,
         "other_current": running,
-        "other_years": [each for each in others if each not in running],
-        "overview": Overview([action for each in plan for action in each.actions], rounds),
+        "other_years": [other for other in others if other not in running],
+        "overview": Overview([action for progress in plan for action in progress.actions], rounds),
         "round_corrections": _load_round_corrections(year),
         "open_round": _load_open_round(year),
-        "cards": [(each, Overview(each.actions, rounds)) for each in plan],
+        "cards": [(progress, Overview(progress.actions, rounds)) for progress in plan],
         "measures": by_priority,
         "off_course": [measure for measure in measures.in_order(by_priority) if measure.verdict.is_on_course is False],
         "measure_totals": count_measures(chain.from_iterable(by_priority.values())),
         "priority_measure_totals": {pk: count_measures(group) for pk, group in by_priority.items()},
         "completed_earlier_count": len(selectors.completed_earlier(plan)),
-        "withdrawn_count": sum(len(each.withdrawn) for each in plan),
+        "withdrawn_count": sum(len(progress.withdrawn) for progress in plan),
         "amendments": selectors.amendments_in(plan)[::-1],
         "decisions": _find_cited_decisions(plan),
         "revisions": _load_revisions(year, today) if year.original_id else [],

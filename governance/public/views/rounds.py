@@ -41,7 +41,7 @@ def update(request: HttpRequest, token: str, item_key: str) -> HttpResponse:
         except ActionError as error:
             form.add_error(None, str(error))
         else:
-            following = (f"{each.key}/" for each in items[items.index(listed) + 1 :] if each.is_outstanding)
+            following = (f"{later.key}/" for later in items[items.index(listed) + 1 :] if later.is_outstanding)
             return redirect(f"{link.get_private_url()}{next(following, '')}?sent={item.key}")
     return _render(request, "update", link, items, item=item, form=form, position=items.index(listed) + 1)
 
