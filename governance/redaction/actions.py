@@ -71,7 +71,7 @@ def find_current_version(row: models.Model) -> str:
         later = [version for version in later if version in accepted]
     if isinstance(row, PriorApproval | KeptFile):
         approvals = PriorApproval.objects.filter(state=PriorApproval.State.ACCEPTED).select_related("file")
-        public = {subject_of(each) for approval in approvals for each in (approval, approval.file)}
+        public = {subject_of(row) for approval in approvals for row in (approval, approval.file)}
         later = [version for version in later if version in public]
     return later[-1] if later else ""
 

@@ -39,11 +39,11 @@ def _contains(file: KeptFile, matchers: Collection[TextMatcher]) -> bool:
     if not (matchers and is_report and storage.is_intact(file.sha256)):
         return False
     pages = _read_pages(file.sha256, file.media_type)
-    found = [each for each in matchers if _is_printed(_words(each.plain), pages)]
+    found = [matcher for matcher in matchers if _is_printed(_words(matcher.plain), pages)]
     if not found:
         return False
     scopes = {REPORTS}.union(*(repeat_scopes(subject_of(paper)) for paper in file.papers.all()))
-    return any(not each.within or each.within & scopes for each in found)
+    return any(not matcher.within or matcher.within & scopes for matcher in found)
 
 
 def _is_printed(words: list[str], pages: Sequence[str]) -> bool:
