@@ -63,7 +63,7 @@ def _validate_scope(report: BoardReport) -> list[str]:
     if (closed_on := report.round.closed_on) and report.as_at < closed_on and _has_new_scope(report):
         message = f"That round closed on {format_date(closed_on)}. Choose a later date or an earlier round."
         return [ErrorDetail(message, code="dated_before_round")]
-    if set(report.indicator_ids) - {each.indicator_id for each in selectors.measures(report.round.year)}:
+    if set(report.indicator_ids) - {measure.indicator_id for measure in selectors.measures(report.round.year)}:
         return [ErrorDetail("A report on a round can chart only the plan’s measures.", code="chart_not_a_measure")]
     return []
 
@@ -190,9 +190,11 @@ def record_inspection_pack(*, fingerprint: str, by: Actor) -> LedgerEntry:
 
 def _validate_wording(report: BoardReport, as_at: date) -> list[str]:
     return [
-        ErrorDetail(f"The facts have changed since “{each.label}” was reworded. Check it first.", code="stale_wording")
-        for each in briefing_note.list_paragraphs(report, as_at)
-        if each.is_stale
+        ErrorDetail(
+            f"The facts have changed since “{paragraph.label}” was reworded. Check it first.", code="stale_wording"
+        )
+        for paragraph in briefing_note.list_paragraphs(report, as_at)
+        if paragraph.is_stale
     ]
 
 

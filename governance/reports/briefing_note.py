@@ -20,7 +20,7 @@ def build(report: BoardReport, as_at: date) -> Outline:
     with as_the_public():
         report = redacted(report)
         paragraphs = list_paragraphs(report, as_at)
-        standing = STALE if any(each.is_stale for each in paragraphs) else ""
+        standing = STALE if any(paragraph.is_stale for paragraph in paragraphs) else ""
         return Outline("Briefing note", report.title, tuple(_parts(report, paragraphs, as_at)), standing)
 
 
@@ -51,8 +51,8 @@ def _parts(report: BoardReport, paragraphs: Sequence[GeneratedParagraph], as_at:
     body = report.body.name_on(as_at)
     prose = sections.prose
     generated: dict[str, list[Part]] = defaultdict(list)
-    for each in paragraphs:
-        generated[each.section] += each.parts
+    for paragraph in paragraphs:
+        generated[paragraph.section] += paragraph.parts
     subject = documents.get_noun(report.document) if report.document else "strategy"
     content: dict[str, list[Part]] = {
         "Purpose of the note": prose(report.purpose),

@@ -75,7 +75,11 @@ def _list_versions(report: BoardReport, current: ReportingRound | None, as_at: d
     if current is None:
         return versions
     shown = current.year
-    return [each for each in versions if each.pk <= max(shown.pk, report.plan_id or 0)] if shown in versions else []
+    return (
+        [version for version in versions if version.pk <= max(shown.pk, report.plan_id or 0)]
+        if shown in versions
+        else []
+    )
 
 
 def _plan(
@@ -100,9 +104,13 @@ def _plan(
     yield from plan_sections.measures(by_priority)
     ordered = measures.in_order(by_priority)
     if not report.indicator_ids:
-        yield from plan_sections.charts(each for each in ordered if each is by_priority[each.measure.priority_id][0])
+        yield from plan_sections.charts(
+            progress for progress in ordered if progress is by_priority[progress.measure.priority_id][0]
+        )
     elif current:
-        yield from plan_sections.charts(each for each in ordered if each.indicator.pk in report.indicator_ids)
+        yield from plan_sections.charts(
+            progress for progress in ordered if progress.indicator.pk in report.indicator_ids
+        )
     if status:
         yield from status.appendix()
 
@@ -113,8 +121,10 @@ def _amendments(
     made = selectors.amendments(versions, as_at)
     later = []
     if current and current.closed_on:
-        later = [each for each in made if current.last_amendment_id < each.pk <= report.last_amendment_id]
-        made = [each for each in made if each.pk <= current.last_amendment_id]
+        later = [
+            amendment for amendment in made if current.last_amendment_id < amendment.pk <= report.last_amendment_id
+        ]
+        made = [amendment for amendment in made if amendment.pk <= current.last_amendment_id]
     return [
         *plan_sections.amendments("Amendments", made),
         *plan_sections.amendments("Amendments since the round closed, which the other tables do not include", later),
@@ -158,7 +168,7 @@ def _changes(
             changes[f"Changes of status in the {other.label} plan"] = list(
                 status_changes.find_changes(other_plan, previous)
             )
-    tables: list[Part] = [_changes_table(caption, each) for caption, each in changes.items() if each]
+    tables: list[Part] = [_changes_table(caption, group) for caption, group in changes.items() if group]
     yield from tables or [Paragraph("No action has changed status.")]
 
 
@@ -166,12 +176,12 @@ def _changes_table(caption: str, changes: Sequence[StatusChange]) -> Table:
     worst_first = list(STATUS_LABELS)
     rows = tuple(
         (
-            sections.action_name(each.progress),
-            sections.status_cell(each.before),
-            sections.status_cell(each.after),
-            format_date(each.dated) if each.dated else "The last update was removed",
+            sections.action_name(change.progress),
+            sections.status_cell(change.before),
+            sections.status_cell(change.after),
+            format_date(change.dated) if change.dated else "The last update was removed",
         )
-        for each in sorted(changes, key=lambda each: worst_first.index(each.progress.status))
+        for change in sorted(changes, key=lambda status_change: worst_first.index(status_change.progress.status))
     )
     return Table(caption, ("Action", "From", "To", "Date"), rows)
 
@@ -180,12 +190,12 @@ def _late(plan: Sequence[PriorityProgress]) -> Iterator[Part]:
     yield Heading("Late actions")
     rows = tuple(
         (
-            sections.action_name(each),
-            sections.responsible(each),
-            capfirst(each.promise_text),
-            sections.latest_update(each),
+            sections.action_name(progress),
+            sections.responsible(progress),
+            capfirst(progress.promise_text),
+            sections.latest_update(progress),
         )
-        for each in lateness.count_late_in_plan(plan).actions
+        for progress in lateness.count_late_in_plan(plan).actions
     )
     table = Table("Longest late first", ("Action", "Responsible", "Due", "Latest update"), rows[:MAX_OVERDUE])
     yield table if rows else Paragraph("No actions are late.")

@@ -91,8 +91,8 @@ def _year(decision: Decision) -> str:
 
 def _subjects(shelves: Sequence[DocumentOverview], decisions: Sequence[Decision]) -> set[str]:
     """Return the rows whose ledger entries keep their contents. The ledger also holds drafts and officers' notes."""
-    public = [each for each in decisions if not exempt_information.is_private_decision(each)]
-    confirmations = [each.confirmation for each in public if hasattr(each, "confirmation")]
+    public = [decision for decision in decisions if not exempt_information.is_private_decision(decision)]
+    confirmations = [decision.confirmation for decision in public if hasattr(decision, "confirmation")]
     return {subject_of(row) for row in (*public, *confirmations, *(shelf.text for shelf in shelves if shelf.text))}
 
 

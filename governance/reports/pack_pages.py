@@ -108,7 +108,8 @@ def document(shelf: DocumentOverview) -> Outline:
     parts += _findings(edition)
     if sef_snapshot.is_summary(edition) and (judgements := sef_snapshot.list_judgements(edition)):
         judged = tuple(
-            (each.heading, each.get_rating_display(), _marked(each.reasons, each.is_invented)) for each in judgements
+            (judgement.heading, judgement.get_rating_display(), _marked(judgement.reasons, judgement.is_invented))
+            for judgement in judgements
         )
         parts.append(Table("Judgements", ("Criterion", "Judgement", "Reasons"), judged))
     return _outline(edition.title, shelf.on, [*parts, *_changes(history)])
@@ -127,16 +128,16 @@ def _findings(edition: Edition) -> Iterator[Part]:
 
 def _versions(history: list[versions.Version]) -> Iterator[Part]:
     if history:
-        rows = tuple((each.stage, format_date(each.on), each.who, each.summary) for each in history)
+        rows = tuple((version.stage, format_date(version.on), version.who, version.summary) for version in history)
         yield Table("Versions", ("Stage", "Date", "Who", "What changed"), rows)
-    if any(each.difference and each.difference.changed for each in history):
+    if any(version.difference and version.difference.changed for version in history):
         yield Paragraph("The changes are set out at the end of this page.")
 
 
 def _changes(history: list[versions.Version]) -> Iterator[Part]:
     for version in history:
         if version.difference and version.difference.changed:
-            rows = tuple((each.before, each.after) for each in version.difference.changed)
+            rows = tuple((change.before, change.after) for change in version.difference.changed)
             yield Table(f"What changed ({version.label})", ("Before", "After"), rows)
 
 
@@ -162,23 +163,25 @@ def _plan(year: PlanYear, as_at: date) -> Iterator[Part]:
     yield from paragraphs(year.summary)
     yield from plan_sections.approval(versions, as_at)
     yield from plan_sections.amendments("Amendments", selectors.amendments(versions, as_at))
-    if ambitions := tuple(each.text for each in plan_selectors.ambitions(year)):
+    if ambitions := tuple(ambition.text for ambition in plan_selectors.ambitions(year)):
         yield Heading("Ambitions")
         yield Bullets(ambitions)
     by_priority = measures.for_plan(year, as_at)
-    for each in plan_selectors.priorities_with_progress(year, as_at):
-        yield Heading(str(each.priority))
-        yield Paragraph(measures.describe_status(each, by_priority), "Status")
-        yield from paragraphs(each.priority.retained_note)
-        yield from paragraphs(each.priority.description)
-        yield from paragraphs(each.priority.origin, label="Why it is a priority")
-        if each.actions:
-            yield sections.actions_table(f"Actions for priority {each.priority.number}", each.actions)
+    for progress in plan_selectors.priorities_with_progress(year, as_at):
+        yield Heading(str(progress.priority))
+        yield Paragraph(measures.describe_status(progress, by_priority), "Status")
+        yield from paragraphs(progress.priority.retained_note)
+        yield from paragraphs(progress.priority.description)
+        yield from paragraphs(progress.priority.origin, label="Why it is a priority")
+        if progress.actions:
+            yield sections.actions_table(f"Actions for priority {progress.priority.number}", progress.actions)
     ordered = measures.in_order(by_priority)
     yield from plan_sections.measures(by_priority, target_checks.map_previous_targets(year, as_at))
     yield from plan_sections.charts(ordered)
-    all_series = load_series([each.indicator for each in ordered], published_by=as_at).values()
-    yield from sections.charts(each for each in all_series if each.has_chart and (each.benchmarks or each.comparison))
+    all_series = load_series([measure.indicator for measure in ordered], published_by=as_at).values()
+    yield from sections.charts(
+        series for series in all_series if series.has_chart and (series.benchmarks or series.comparison)
+    )
 
 
 def indicators(as_at: date) -> Outline:
@@ -229,12 +232,12 @@ def _workshop(edition: Edition, as_at: date) -> Iterator[Part]:
 
 
 def _consultations(edition: Edition, as_at: date) -> Iterator[Part]:
-    for each in Consultation.objects.public().filter(edition=edition, opens_on__lte=as_at):
-        yield Heading(f"Consultation: {each.title}", level=3)
-        yield Paragraph(f"{format_date(each.opens_on)} to {format_date(each.closes_on)}", "Dates")
-        if each.results_published_on and each.results_published_on <= as_at:
-            yield Paragraph(f"{each.comments.counted().count():,}", "Comments received")
-            yield from paragraphs(each.results, label="Results")
+    for consultation in Consultation.objects.public().filter(edition=edition, opens_on__lte=as_at):
+        yield Heading(f"Consultation: {consultation.title}", level=3)
+        yield Paragraph(f"{format_date(consultation.opens_on)} to {format_date(consultation.closes_on)}", "Dates")
+        if consultation.results_published_on and consultation.results_published_on <= as_at:
+            yield Paragraph(f"{consultation.comments.counted().count():,}", "Comments received")
+            yield from paragraphs(consultation.results, label="Results")
 
 
 def _engagement(edition: Edition, as_at: date) -> Iterator[Part]:

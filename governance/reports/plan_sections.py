@@ -30,18 +30,22 @@ def approval(versions: Sequence[PlanYear], as_at: date) -> Iterator[Part]:
 
 def amendments(caption: str, changes: Sequence[PlanAmendment]) -> Iterator[Table]:
     """Set each amendment beside the edition that it changed."""
-    public = Decision.objects.open().select_related("body").in_bulk({each.decision_id for each in changes} - {None})
+    public = (
+        Decision.objects.open()
+        .select_related("body")
+        .in_bulk({amendment.decision_id for amendment in changes} - {None})
+    )
     rows = []
-    for each in changes:
-        action = each.action
-        decision = public.get(each.decision_id)
-        due = f" (due: {each.due_text})" if each.kind == each.Kind.ADDED else ""
+    for amendment in changes:
+        action = amendment.action
+        decision = public.get(amendment.decision_id)
+        due = f" (due: {amendment.due_text})" if amendment.kind == amendment.Kind.ADDED else ""
         rows.append(
             (
                 f"{action.reference} {action.title}",
                 f"Due: {action.due_text}" if action.in_snapshot else "Not in the plan",
-                f"{format_date(each.dated)}: {each.summary}{due}",
-                each.reason + (f" (Decision of the {sections.who_and_when(decision)}.)" if decision else ""),
+                f"{format_date(amendment.dated)}: {amendment.summary}{due}",
+                amendment.reason + (f" (Decision of the {sections.who_and_when(decision)}.)" if decision else ""),
             )
         )
     if rows:
@@ -59,12 +63,12 @@ def measures_table(
 ) -> Table:
     rows = tuple(
         (
-            f"{each.title}{' (invented example data)' if each.indicator.is_invented else ''}",
-            str(each.measure.priority.number),
-            ColouredText(each.verdict.label, each.verdict.colour),
-            _describe_figures(each, previous_targets or {}),
+            f"{progress.title}{' (invented example data)' if progress.indicator.is_invented else ''}",
+            str(progress.measure.priority.number),
+            ColouredText(progress.verdict.label, progress.verdict.colour),
+            _describe_figures(progress, previous_targets or {}),
         )
-        for each in ordered
+        for progress in ordered
     )
     return Table(caption, ("Measure", "Priority", "Position", "Figures"), rows)
 
@@ -77,6 +81,6 @@ def _describe_figures(progress: MeasureProgress, previous_targets: Mapping[int, 
 
 
 def charts(chosen: Iterable[MeasureProgress]) -> Iterator[Part]:
-    for each in chosen:
-        if each.points:
-            yield Image(each.render_chart(), each.description, sections.source_note(each.indicator))
+    for progress in chosen:
+        if progress.points:
+            yield Image(progress.render_chart(), progress.description, sections.source_note(progress.indicator))

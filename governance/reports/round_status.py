@@ -40,35 +40,39 @@ class RoundStatus:
         self.plan = plan
         self.current = current
         self.previous = previous
-        self.actions = [each for priority in plan for each in priority.actions]
+        self.actions = [progress for priority in plan for progress in priority.actions]
 
     def overview(self, by_priority: ByPriority | None = None) -> Iterator[Part]:
         earlier = selectors.progress_in_round(self.previous) if self.previous else []
-        before = {each.priority.key: each.status for each in earlier}
+        before = {progress.priority.key: progress.status for progress in earlier}
         directions = [
             "Not reported"
-            if each.actions and all(map(self._is_unreported, each.actions))
-            else describe_direction(before.get(each.priority.key), each.status)
-            for each in self.plan
+            if progress.actions and all(map(self._is_unreported, progress.actions))
+            else describe_direction(before.get(progress.priority.key), progress.status)
+            for progress in self.plan
         ]
         yield sections.overall_position(self.plan)
         if self.previous:
             yield Paragraph(f"Direction is the change since the last round, {self.previous}.")
         yield self._add_directions(sections.status_table(self.plan, by_priority), directions)
         yield Heading("Actions that need attention")
-        if concerns := sorted(filter(_needs_attention, self.actions), key=lambda each: each.status != Status.RED):
+        if concerns := sorted(
+            filter(_needs_attention, self.actions), key=lambda progress: progress.status != Status.RED
+        ):
             yield self._table("Off track, at risk or late", concerns)
         else:
             yield Paragraph("No action is reported as off track or at risk, and none is late.")
         if missing := self.list_unreported():
             rows = tuple(
-                (_name_with_origin(each), sections.responsible(each), sections.status_cell(each.status))
-                for each in missing
+                (_name_with_origin(progress), sections.responsible(progress), sections.status_cell(progress.status))
+                for progress in missing
             )
             yield Table("Not reported on in this round", ("Action", "Responsible", "Last known status"), rows)
 
     def appendix(self) -> Iterator[Part]:
-        if others := [each for each in self.actions if not (_needs_attention(each) or self._is_unreported(each))]:
+        if others := [
+            progress for progress in self.actions if not (_needs_attention(progress) or self._is_unreported(progress))
+        ]:
             yield Heading("Appendix")
             yield self._table("Progress on the other actions", others)
 

@@ -95,14 +95,14 @@ def status_cell(status: str) -> ColouredText:
 
 
 def overall_position(plan: Sequence[PriorityProgress]) -> Paragraph:
-    actions = [each for priority in plan for each in priority.actions]
+    actions = [progress for priority in plan for progress in priority.actions]
     if not actions:
         return Paragraph("The plan has no actions.")
     return Paragraph(f"{describe_totals(actions)} A priority takes the worst status among its actions.")
 
 
 def describe_totals(actions: Sequence[ActionProgress]) -> str:
-    counts = Counter(each.status for each in actions)
+    counts = Counter(progress.status for progress in actions)
     labelled = {
         action_statuses.STATUSES[value].wording: counts[value] for value in action_statuses.list_complete_first()
     }
@@ -114,11 +114,11 @@ def describe_totals(actions: Sequence[ActionProgress]) -> str:
 def status_table(plan: Sequence[PriorityProgress], by_priority: ByPriority | None = None) -> Table:
     rows = tuple(
         (
-            f"{each.priority.number}. {priority_title(each.priority)}",
-            ColouredText(describe_status(each, by_priority or {}), status_cell(each.status).colour),
-            _describe_completion(each),
+            f"{progress.priority.number}. {priority_title(progress.priority)}",
+            ColouredText(describe_status(progress, by_priority or {}), status_cell(progress.status).colour),
+            _describe_completion(progress),
         )
-        for each in plan
+        for progress in plan
     )
     return Table("Status of each priority", ("Priority", "Status", "Actions complete"), rows)
 
@@ -166,12 +166,12 @@ def latest_update(progress: ActionProgress) -> str:
 def actions_table(caption: str, actions: Iterable[ActionProgress]) -> Table:
     rows = tuple(
         (
-            action_name(each) + (f" ({owner})" if (owner := responsible(each)) else ""),
-            due(each),
-            status_cell(each.status),
-            latest_update(each),
+            action_name(progress) + (f" ({owner})" if (owner := responsible(progress)) else ""),
+            due(progress),
+            status_cell(progress.status),
+            latest_update(progress),
         )
-        for each in actions
+        for progress in actions
     )
     return Table(caption, ("Action", "Due", "Status", "Latest update"), rows)
 

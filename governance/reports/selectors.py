@@ -54,7 +54,7 @@ def new_report(kind: BoardReport.Kind, as_at: date, author: Person | None = None
     last = reports().filter(kind=kind).first()
     if kind == BoardReport.Kind.HIGHLIGHT and (plans := current_plans(as_at)):
         rounds = [each for year in plans if (each := previous_round(year, None, as_at))]
-        report.round = max(rounds, key=lambda each: (each.closed_on, each.pk), default=None)
+        report.round = max(rounds, key=lambda closed: (closed.closed_on, closed.pk), default=None)
         report.plan = report.round.year if report.round else plans[0]
         report.title = "Progress on the action plan"
     if last:
@@ -112,9 +112,9 @@ def find_ended_plan(year: PlanYear, as_at: date) -> PlanYear | None:
     if year.ends_on < as_at:
         return year
     ended = last_ended_plans(as_at)
-    before = [each for each in ended if _is_same_series(year, each)]
+    before = [other for other in ended if _is_same_series(year, other)]
     if ended and not before and year == plan_year(as_at):  # a longer plan has become the main one
-        before = [each for each in ended if each.is_annual]
+        before = [other for other in ended if other.is_annual]
     return next(iter(before), None)
 
 
@@ -133,8 +133,12 @@ def report_plan(report: BoardReport, as_at: date) -> PlanYear | None:
 
 def previous_round(year: PlanYear, current: ReportingRound | None, as_at: date) -> ReportingRound | None:
     """Return the last round that had closed by the date, and that came before `current` if there is one."""
-    closed = [each for each in plan_selectors.closed_rounds(year) if each.closed_on and each.closed_on <= as_at]
-    return next((each for each in reversed(closed) if current is None or each.pk < current.pk), None)
+    closed = [
+        closed_round
+        for closed_round in plan_selectors.closed_rounds(year)
+        if closed_round.closed_on and closed_round.closed_on <= as_at
+    ]
+    return next((earlier for earlier in reversed(closed) if current is None or earlier.pk < current.pk), None)
 
 
 def amendments(versions: Sequence[PlanYear], as_at: date) -> list[PlanAmendment]:
@@ -165,7 +169,9 @@ def chart_series(report: BoardReport, year: PlanYear | None, as_at: date) -> lis
     if report.indicator_ids:
         indicators = list(Indicator.objects.public().filter(pk__in=report.indicator_ids).order_by("pk"))
     else:
-        indicators = list(dict.fromkeys(each.indicator for each in measures(year)))[:DEFAULT_CHARTS] if year else []
+        indicators = (
+            list(dict.fromkeys(measure.indicator for measure in measures(year)))[:DEFAULT_CHARTS] if year else []
+        )
     return [series for series in load_series(indicators, published_by=as_at).values() if series.has_chart]
 
 
@@ -184,7 +190,9 @@ def drafts(document: Document, as_at: date) -> list[Edition]:
     """Return the document's publicly known editions that were not in force yet, unless they have been abandoned."""
     editions = coproduction_selectors.public_editions().filter(document=document)
     editions = editions.exclude(state__in=(EditionState.WITHDRAWN, EditionState.REJECTED))
-    return [each for each in editions if not approval_status.has_begun(each, as_at) and not each.was_overtaken]
+    return [
+        edition for edition in editions if not approval_status.has_begun(edition, as_at) and not edition.was_overtaken
+    ]
 
 
 def decisions_on(edition: Edition, as_at: date, *, is_frozen: bool = False) -> list[Decision]:
@@ -196,8 +204,12 @@ def decisions_on(edition: Edition, as_at: date, *, is_frozen: bool = False) -> l
     queryset = valid.exclude_voided().filter(submission__passage__edition=edition)
     queryset = queryset.filter(kind__in=(Decision.Kind.RESOLUTION, Decision.Kind.CORRECTION))
     decisions = queryset.select_related("body", "submission", "confirmation")
-    ordered = sorted(decisions, key=lambda each: (each.submission.stage, each.original.pk))
-    by_stage = {each.submission.stage: each for each in ordered if each.submission and was_decided_by(each, as_at)}
+    ordered = sorted(decisions, key=lambda decision: (decision.submission.stage, decision.original.pk))
+    by_stage = {
+        decision.submission.stage: decision
+        for decision in ordered
+        if decision.submission and was_decided_by(decision, as_at)
+    }
     return list(by_stage.values())
 
 
@@ -208,8 +220,8 @@ def public_decisions(as_at: date) -> list[Decision]:
     related = ("body", "agenda_item", "confirmation", "opening", "mover__person", "seconder__person", "concerns")
     decisions = queryset.exclude_text_corrections().select_related(*related).prefetch_related("conditions")
     return sorted(
-        (each for each in decisions if was_decided_by(each, as_at)),
-        key=lambda each: (decision_date(each) or date.min, each.pk),
+        (decision for decision in decisions if was_decided_by(decision, as_at)),
+        key=lambda decision: (decision_date(decision) or date.min, decision.pk),
     )
 
 

@@ -43,7 +43,10 @@ class Coverage:
         return [
             replace(
                 priority,
-                actions=[replace(each, updates=list(filter(self.includes, each.updates))) for each in priority.actions],
+                actions=[
+                    replace(progress, updates=list(filter(self.includes, progress.updates)))
+                    for progress in priority.actions
+                ],
             )
             for priority in plan
         ]
@@ -67,11 +70,11 @@ def later_reports(report: BoardReport, as_at: date) -> QuerySet[BoardReport]:
 
 def find_changes(plan: Sequence[PriorityProgress], previous: Coverage | None) -> Iterator[StatusChange]:
     """Yield each action's changes since the previous report, oldest first."""
-    actions = [each for priority in plan for each in priority.actions]
+    actions = [progress for priority in plan for progress in priority.actions]
     reported = defaultdict(list)
     if previous:
         # With removed updates, because the previous report may have shown one.
-        keys = [each.action.key for each in actions]
+        keys = [progress.action.key for progress in actions]
         updates = ProgressUpdate.objects.annotate(key=Coalesce("action__original", "action")).filter(key__in=keys)
         for row in updates:
             if previous.includes(row):
@@ -111,7 +114,7 @@ def _get_issue_entry(report: BoardReport) -> int:
     """
     entries = LedgerEntry.objects.values_list("seq", flat=True)
     own = entries.filter(subject=subject_of(report))
-    closed = entries.filter(subject__in=[subject_of(each) for each in later_reports(report, report.as_at)]).first()
+    closed = entries.filter(subject__in=[subject_of(later) for later in later_reports(report, report.as_at)]).first()
     if closed:
         own = own.filter(seq__lt=closed)
     return own.filter(action="report.attached").last() or own.last() or closed or 0

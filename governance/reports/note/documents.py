@@ -41,7 +41,7 @@ def evidence(report: BoardReport, as_at: date) -> Iterator[GeneratedParagraph]:
                 text = sections.sentences(
                     text, sections.approvals(edition, as_at), _review_cycle(document), edition.age_notice(as_at)
                 )
-            findings = [each.title for each in edition.findings.filter(is_removed=False, is_invented=False)]
+            findings = [finding.title for finding in edition.findings.filter(is_removed=False, is_invented=False)]
             if len(findings) == 1:
                 text += f" Its key finding is: “{findings[0].rstrip('.')}.”"
             elif findings:

@@ -12,11 +12,11 @@ from governance.reports.note.paragraphs import GeneratedParagraph
 
 
 def national(all_series: Sequence[Series]) -> Iterator[GeneratedParagraph]:
-    return _figures("national", "Published figures show:", [each for each in all_series if each.benchmarks])
+    return _figures("national", "Published figures show:", [series for series in all_series if series.benchmarks])
 
 
 def local(all_series: Sequence[Series]) -> Iterator[GeneratedParagraph]:
-    return _figures("local", "Local figures show:", [each for each in all_series if not each.benchmarks])
+    return _figures("local", "Local figures show:", [series for series in all_series if not series.benchmarks])
 
 
 def tabulate_scorecard(as_at: date) -> Iterator[GeneratedParagraph]:
@@ -33,7 +33,7 @@ def charts(all_series: Sequence[Series]) -> Iterator[GeneratedParagraph]:
 
 def _figures(section: str, lead: str, all_series: Sequence[Series]) -> Iterator[GeneratedParagraph]:
     if trends := list(filter(None, map(_trend, all_series))):
-        links = sections.links_to(*(each.indicator for each in all_series))
+        links = sections.links_to(*(series.indicator for series in all_series))
         yield GeneratedParagraph(
             f"{section}-figures", f"{section.title()} figures", sections.bulleted(lead, trends), links
         )

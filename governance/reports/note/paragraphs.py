@@ -29,7 +29,7 @@ class GeneratedParagraph:
 
     @property
     def fingerprint(self) -> str:
-        shown = [each.rows if isinstance(each, Table) else each.alt for each in self.exhibits]
+        shown = [exhibit.rows if isinstance(exhibit, Table) else exhibit.alt for exhibit in self.exhibits]
         return hashlib.sha256(json.dumps([self.text, shown]).encode()).hexdigest()
 
     @property
@@ -59,8 +59,8 @@ class GeneratedParagraph:
 
 def apply_edits(report: BoardReport, generated: Iterable[GeneratedParagraph]) -> list[GeneratedParagraph]:
     """Add the officer's changes. Wording outlives the paragraph that it replaced, until the officer removes it."""
-    edits = {each.code: each for each in report.paragraphs.all()} if report.pk else {}
-    current = [replace(each, edit=edits.pop(each.code, None)) for each in generated]
+    edits = {edit.code: edit for edit in report.paragraphs.all()} if report.pk else {}
+    current = [replace(paragraph, edit=edits.pop(paragraph.code, None)) for paragraph in generated]
     return current + [
         GeneratedParagraph(code, "Your own paragraph", edit=edit) for code, edit in edits.items() if edit.text
     ]

@@ -51,16 +51,18 @@ def describe(year: PlanYear, as_at: date) -> Iterator[GeneratedParagraph]:
     if origins := sections.sentences(*_origins(priorities)):
         yield GeneratedParagraph("local-origins", "Reasons for the priorities", origins)
     if cited := selectors.national_documents(year, as_at):
-        titles = sections.join(f"“{each.title}” ({each.published_year})" for each in cited)
+        titles = sections.join(f"“{finding.title}” ({finding.published_year})" for finding in cited)
         # A URL often spells out the title, so a redacted title has no link.
-        links = {each.title: each.source_url for each in cited if each.title == stored_value(each, "title")}
+        links = {
+            finding.title: finding.source_url for finding in cited if finding.title == stored_value(finding, "title")
+        }
         yield GeneratedParagraph(
             "local-policy",
             "National policy",
             f"The plan takes account of national policy, as set out in {titles}.",
             links,
         )
-    if ambitions := [each.text for each in plan_selectors.ambitions(year)]:
+    if ambitions := [ambition.text for ambition in plan_selectors.ambitions(year)]:
         lead = f"The plan sets out {pluralize(ambitions, 'this ambition,these ambitions')}:"
         yield GeneratedParagraph("local-ambitions", "Ambitions", sections.bulleted(lead, ambitions))
 
@@ -103,9 +105,9 @@ def _basis(year: PlanYear) -> str:
 def _origins(priorities: Sequence[Priority]) -> Iterator[str]:
     """Yield each origin once, naming the priorities that share it."""
     groups = defaultdict(list)
-    for each in priorities:
-        if origin := sections.sentences(each.origin).rstrip("."):
-            groups[origin].append(each.number)
+    for priority in priorities:
+        if origin := sections.sentences(priority.origin).rstrip("."):
+            groups[origin].append(priority.number)
     for origin, numbers in groups.items():
         is_run = len(numbers) > 2 and numbers[-1] - numbers[0] == len(numbers) - 1
         listed = f"{numbers[0]} to {numbers[-1]}" if is_run else sections.join(map(str, numbers))
