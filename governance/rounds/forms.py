@@ -47,7 +47,8 @@ class UpdateForm(forms.Form):
 
     def __init__(self, *args: Any, item: Item, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.item, self.initial["version"] = item, item.version
+        self.item = item
+        self.initial["version"] = item.version
         # After a concurrent edit, the labels and text of the other person's version.
         self.conflict: list[tuple[str, str]] = []
         self.periods = {f"figure-{period.start}": period for period in item.periods}
@@ -81,8 +82,11 @@ class UpdateForm(forms.Form):
         )
         if progress.milestones:
             self.fields["completed_milestones"] = forms.TypedMultipleChoiceField(
-                choices=[(each.key, f"{each} (due {format_date(each.due_on)})") for each in progress.milestones],
-                initial=[each.key for each in progress.milestones if each.completed_on],
+                choices=[
+                    (milestone.key, f"{milestone} (due {format_date(milestone.due_on)})")
+                    for milestone in progress.milestones
+                ],
+                initial=[milestone.key for milestone in progress.milestones if milestone.completed_on],
                 coerce=int,
                 required=False,
                 widget=forms.CheckboxSelectMultiple,
@@ -98,7 +102,9 @@ class UpdateForm(forms.Form):
         figures = {period: values.pop(name) for name, period in self.periods.items()}
         values["figures"] = {period: value for period, value in figures.items() if value is not None}
         if item.progress and (keys := values.get("completed_milestones")) is not None:
-            values["completed_milestones"] = [each for each in item.progress.milestones if each.key in keys]
+            values["completed_milestones"] = [
+                milestone for milestone in item.progress.milestones if milestone.key in keys
+            ]
         try:
             return updates.submit_update(year=item.year, round=item.round, subject=item.subject, **values)
         except ActionError as error:

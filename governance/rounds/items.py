@@ -47,14 +47,14 @@ class Item:
     @property
     def pending(self) -> SubmittedUpdate | None:
         """The update that is waiting for review or was returned, from this round or before it."""
-        return next((each for each in self.updates if each.state in each.PENDING), None)
+        return next((update for update in self.updates if update.state in update.PENDING), None)
 
     @property
     def published(self) -> SubmittedUpdate | None:
         """The update that is published for this round."""
-        for each in reversed(self.updates):
-            if self.round and each.round_id == self.round.pk and each.state == State.PUBLISHED:
-                return None if each.published_as and each.published_as.is_removed else each
+        for update in reversed(self.updates):
+            if self.round and update.round_id == self.round.pk and update.state == State.PUBLISHED:
+                return None if update.published_as and update.published_as.is_removed else update
         return None
 
     @property
@@ -80,7 +80,9 @@ class Item:
     def notes(self) -> list[SubmittedUpdate]:
         """The answer's versions that have a private note. Correcting an answer leaves its notes in place."""
         answer = self.answer
-        return [each for each in self.updates if each.private_note and answer and each.round_id == answer.round_id]
+        return [
+            update for update in self.updates if update.private_note and answer and update.round_id == answer.round_id
+        ]
 
     @property
     def figures(self) -> dict[Period, Decimal]:
@@ -100,14 +102,14 @@ class Item:
         """Return the label and text of everything that publishing the update would make public."""
         if isinstance(self.subject, Indicator):
             return [
-                (each.label, format_value(value, self.subject.unit)) for each, value in load_figures(update).items()
+                (period.label, format_value(value, self.subject.unit)) for period, value in load_figures(update).items()
             ]
         lines = [("Status", update.get_status_display() or "Not given"), ("Progress", update.display_text)]
         if self.progress and update.completed_milestones is not None:
             lines += [
-                ("Milestone reopened" if each.completed_on else "Milestone completed", each.title)
-                for each in self.progress.milestones
-                if (each.key in update.completed_milestones) != bool(each.completed_on)
+                ("Milestone reopened" if milestone.completed_on else "Milestone completed", milestone.title)
+                for milestone in self.progress.milestones
+                if (milestone.key in update.completed_milestones) != bool(milestone.completed_on)
             ]
         return lines
 

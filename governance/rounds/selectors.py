@@ -61,7 +61,7 @@ def find_subject(year: PlanYear, key: str) -> Subject | None:
         *plans.actions().filter(priority__year__in=versions),
         *Indicator.objects.filter(measures__priority__year__in=versions),
     ]
-    return next((each for each in subjects if get_key(each) == key), None)
+    return next((subject for subject in subjects if get_key(subject) == key), None)
 
 
 def get_item(year: PlanYear, subject: Subject, round: ReportingRound | None) -> Item:
@@ -109,10 +109,10 @@ def list_owned(person: Person) -> list[Item]:
     if not owned.exists():  # most people own nothing, and every dashboard calls this
         return []
     asking = ReportingRound.objects.filter(closed_on=None, year__priorities__measures__indicator__owner=person)
-    years = [each.action.priority.year for each in plans.actions_owned_by(person)]
-    years += [each.year for each in asking.select_related("year")]
+    years = [progress.action.priority.year for progress in plans.actions_owned_by(person)]
+    years += [open_round.year for open_round in asking.select_related("year")]
     items = []
-    for year in {each.key: each for each in years}.values():
+    for year in {year.key: year for year in years}.values():
         round = get_open_round(year)
         if round or not Outturn.objects.filter(year=year).exists():
             items += _list_items(year, round)
@@ -133,7 +133,7 @@ def group_by_owner(round: ReportingRound) -> list[OwnerItems]:
 def _list_items(year: PlanYear, round: ReportingRound | None) -> list[Item]:
     """Return every action and measured indicator in force. Use `get_item` for one that is to be edited."""
     year = plans.version_in_force(year)
-    actions = [each for priority in plans.priorities_with_progress(year) for each in priority.actions]
+    actions = [progress for priority in plans.priorities_with_progress(year) for progress in priority.actions]
     return build_items(year, round, actions, _get_indicators(year))
 
 
@@ -149,9 +149,9 @@ def build_items(
     indicators: Iterable[Indicator] = (),
 ) -> list[Item]:
     """Return an item for each action and then each indicator, with its owner and current updates."""
-    prefetch_related_objects([each.action for each in actions], "owner__user")
-    items = [Item(year, round, each.action, each) for each in actions]
-    items += [Item(year, round, each) for each in indicators]
+    prefetch_related_objects([progress.action for progress in actions], "owner__user")
+    items = [Item(year, round, progress.action, progress) for progress in actions]
+    items += [Item(year, round, indicator) for indicator in indicators]
     # Closed rounds hold most of a plan's updates, and matter here only for pending ones and their notes.
     is_needed = Q(round__closed_on=None) | Q(state__in=SubmittedUpdate.PENDING) | ~Q(private_note="")
     by_key = {item.key: item for item in items}

@@ -44,7 +44,9 @@ def publish_item(*, item: Item, update: SubmittedUpdate, by: Actor) -> None:
             text=update.text,
             # A tracker may have been imported before its plan began.
             dated=max(update.dated, validators.get_earliest_update_date(item.year)),
-            completed_milestones=None if keys is None else [each for each in milestones if each.key in keys],
+            completed_milestones=None
+            if keys is None
+            else [milestone for milestone in milestones if milestone.key in keys],
             round=item.round,
             by=by,
         )

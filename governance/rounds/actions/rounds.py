@@ -70,7 +70,7 @@ def email_owners(*, round: ReportingRound, by: Actor, owner: Person | None = Non
 
 
 def get_or_create_link(round: ReportingRound, owner: Person) -> ReportingLink:
-    link = next((each for each in round.links.filter(owner=owner) if not each.is_revoked), None)
+    link = next((link for link in round.links.filter(owner=owner) if not link.is_revoked), None)
     if link is None:
         link = ReportingLink(round=round, owner=owner)
         link.fingerprint = link.digest_address()
@@ -99,12 +99,15 @@ def close_round(*, round: ReportingRound, by: Actor, closed_on: date | None = No
     with chain.write_transaction():
         round = _load_open(round, by)
         before = copy(round)
-        round.year, round.closed_on = plans.version_in_force(round.year), closed_on or timezone.localdate()
+        round.year = plans.version_in_force(round.year)
+        round.closed_on = closed_on or timezone.localdate()
         raise_if_errors(validators.validate_update_date(round.closed_on, round.year))
         round.last_update_id = ProgressUpdate.objects.aggregate(last=Max("pk", default=0))["last"]
         round.last_amendment_id = PlanAmendment.objects.aggregate(last=Max("pk", default=0))["last"]
         plan = plans.progress_in_round(round)
-        round.statuses = {str(each.action.key): each.status for priority in plan for each in priority.actions}
+        round.statuses = {
+            str(progress.action.key): progress.status for priority in plan for progress in priority.actions
+        }
         chain.save_with_entry(round, action="reportinground.closed", by=by)
         if before.is_reopened and _has_changed(round, before):
             corrections.save_correction(round, reason="It changed after it first closed.", was_public=True, by=by)

@@ -59,7 +59,7 @@ def submit_update(
             private_note=private_note.strip(),
         )
         if completed_milestones is not None:
-            update.completed_milestones = sorted(each.key for each in completed_milestones)
+            update.completed_milestones = sorted(milestone.key for milestone in completed_milestones)
         raise_if_errors(validate_submit(item=item, by=by) or _validate_content(item, update))
         if item.answer and not item.is_outstanding and _repeats(update, item.answer):
             update = item.answer
@@ -82,7 +82,7 @@ def hold_for_review(*, action: PlanAction, status: str, text: str, by: Actor) ->
             source=Source.IMPORT, dated=timezone.localdate(), status=status, text=text.strip() or IMPORTED_STATUS
         )
         raise_if_errors(permissions.validate_lead(year=year, by=by) or validators.validate_fields(update))
-        if any((each.status, each.text) == (update.status, update.text) for each in item.updates):
+        if any((earlier.status, earlier.text) == (update.status, update.text) for earlier in item.updates):
             return None
         item.subject = PlanAction.objects.get(pk=action.pk)
         _save(item, update, by)
@@ -101,7 +101,7 @@ def validate_date(dated: date, item: Item) -> list[str]:
     """Refuse a date that would leave an older status showing, or that is before the round's period."""
     replaced_id = item.published.published_as_id if item.published else None
     published = item.progress.updates if item.progress else []
-    latest = next((each for each in published if each.pk != replaced_id), None)
+    latest = next((other for other in published if other.pk != replaced_id), None)
     if latest and dated < latest.dated:
         message = (
             f"{format_date(dated)} is before the update of {format_date(latest.dated)}, so the plan would not show "
@@ -151,7 +151,9 @@ def _save(item: Item, update: SubmittedUpdate, by: Actor) -> None:
     if replaced := item.pending:
         replaced.state = State.REPLACED
         replaced.save()
-    update.year, update.round, update.author = item.year, item.round, person_of(by)
+    update.year = item.year
+    update.round = item.round
+    update.author = person_of(by)
     if isinstance(item.subject, Indicator):
         update.indicator = item.subject
     else:
