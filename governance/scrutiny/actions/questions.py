@@ -32,7 +32,8 @@ def record_question(
             body=meeting.body, agenda_item=agenda_item, text=text, owner_title=put_to, due_on=due_on
         )
         if response.strip():
-            question.answer, question.answered_on = response, timezone.localdate(meeting.starts_at)
+            question.answer = response
+            question.answered_on = timezone.localdate(meeting.starts_at)
             question.state = MeetingAction.State.DONE
             question.closed_at_meeting = meeting
         raise_if_errors(double_submit.validate_not_duplicate(question))
