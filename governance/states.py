@@ -53,7 +53,7 @@ class Outcome(TextChoices):
 
 
 # Outcomes of a resolution. "Entered by mistake" describes the record, not something that was resolved.
-RESOLVABLE = tuple(each for each in Outcome if each != Outcome.ENTERED_BY_MISTAKE)
+RESOLVABLE = tuple(outcome for outcome in Outcome if outcome != Outcome.ENTERED_BY_MISTAKE)
 # Outcomes that grant the request, and on which a text can be adopted or amended.
 GRANTING = frozenset(
     {
