@@ -39,10 +39,12 @@ def _get_corrected_on(pin: Pin) -> date | None:
         return pin.correction.checked_on
     # A register asks about the same snapshot for each of the edition's decisions.
     prefetch_related_objects([pin], "decisions")
-    decisions = [each for each in pin.decisions.all() if each.outcome in GRANTING]
-    if any(each.submission_id for each in decisions):
+    decisions = [decision for decision in pin.decisions.all() if decision.outcome in GRANTING]
+    if any(decision.submission_id for decision in decisions):
         return None  # A later board approved the corrected text.
-    return next((each.decided_on for each in decisions if each.is_text_correction and each.is_settled), None)
+    return next(
+        (decision.decided_on for decision in decisions if decision.is_text_correction and decision.is_settled), None
+    )
 
 
 def get_approved_version(adopted: Pin) -> Pin:
