@@ -95,7 +95,9 @@ def main(arguments: list[str] | None = None) -> int:
         verdict = str(error)
     for line in (*(findings or ()), verdict):
         print_line(line)
-    return EXIT_UNREADABLE if findings is None else EXIT_INVALID if findings else EXIT_OK
+    if findings is None:
+        return EXIT_UNREADABLE
+    return EXIT_INVALID if findings else EXIT_OK
 
 
 def run_checks(options: argparse.Namespace) -> tuple[list[str], str]:
@@ -403,7 +405,7 @@ class LinePatterns:
             self.known.setdefault(action, []).append(re.compile(self.entry_pattern(entry["payload"]).encode()))
 
     def entry_pattern(self, payload: dict[str, Any]) -> str:
-        inner = {key: self.value_pattern(each) for key, each in payload.items()} | {"salt": '"[0-9a-f]{16,}"'}
+        inner = {key: self.value_pattern(member) for key, member in payload.items()} | {"salt": '"[0-9a-f]{16,}"'}
         return (
             rf'(\{{"action":{self.WORD},"actor":{self.WORD},"at":"{INSTANT.pattern}",)"hash":{self.DIGEST},'
             rf'"payload":({self.object_pattern(inner)}),'
@@ -414,9 +416,9 @@ class LinePatterns:
     def value_pattern(self, value: Any) -> str:
         """Return the pattern for a value. Object keys and nesting are fixed, and everything else is a wildcard."""
         if isinstance(value, dict):
-            return self.object_pattern({key: self.value_pattern(each) for key, each in value.items()})
+            return self.object_pattern({key: self.value_pattern(member) for key, member in value.items()})
         if isinstance(value, list):
-            nested = any(isinstance(each, (dict, list)) for each in value)
+            nested = any(isinstance(element, (dict, list)) for element in value)
             return r"\[" + ",".join(map(self.value_pattern, value)) + r"\]" if nested else self.LIST
         if isinstance(value, bool):
             return "(?:true|false|null)"
@@ -486,7 +488,7 @@ def _check_pack_files(export: Path, fingerprint: str | None, checkpoint: str | N
         expected[name] = digest
     paths = (path for path in folder.rglob("*") if path.is_symlink() or not path.is_dir())
     found = {path.relative_to(folder).as_posix(): path for path in paths}
-    arguments = {Path(each).absolute() for each in (export, checkpoint) if each}
+    arguments = {Path(path).absolute() for path in (export, checkpoint) if path}
 
     findings = [f"{name} is missing." for name in expected if name not in found]
     for name, path in sorted(found.items()):
@@ -737,7 +739,8 @@ def check_extension(old: "Checkpoint", new: "Checkpoint", data: bytes, keys: "li
 def check_consistency_proof(old: "Checkpoint", new: "Checkpoint", proof: bytes) -> list[str]:
     try:
         first, *lines = proof.decode().partition("\n\n")[0].splitlines()
-        size, path = int(first.removeprefix("old ")), [decode_base64(line, 32) for line in lines]
+        size = int(first.removeprefix("old "))
+        path = [decode_base64(line, 32) for line in lines]
     except (ValueError, InvalidDataError):
         raise UnreadableError("The proof between the two checkpoints cannot be read.") from None
     if size != old.size:
@@ -751,7 +754,7 @@ def check_checkpoint_root(checkpoint: "Checkpoint", hashes: list[str], name: str
     """Check that the checkpoint's root matches the first of these entry hashes."""
     if checkpoint.size > len(hashes):
         return [f"{name} covers {checkpoint.size} entries, and there are {len(hashes)}: some were cut off. {REWRITTEN}"]
-    if merkle_root([bytes.fromhex(each) for each in hashes[: checkpoint.size]]) != checkpoint.root:
+    if merkle_root([bytes.fromhex(digest) for digest in hashes[: checkpoint.size]]) != checkpoint.root:
         return [f"{name} does not match this ledger. {REWRITTEN}"]
     return []
 
@@ -845,8 +848,10 @@ class Checkpoint:
             signed = [self.SIGNATURE.fullmatch(line) for line in lines]
             if form is None or not all(signed):
                 raise ValueError
-            self.origin, self.size, self.root = form[1], int(form[2]), decode_base64(form[3], 32)
-            self.signatures = [(each[1], decode_base64(each[2])) for each in signed if each]
+            self.origin = form[1]
+            self.size = int(form[2])
+            self.root = decode_base64(form[3], 32)
+            self.signatures = [(signature[1], decode_base64(signature[2])) for signature in signed if signature]
         except (ValueError, InvalidDataError):
             raise UnreadableError(
                 "The checkpoint cannot be read: it must have the ledger’s name, an entry count and a hash, "
@@ -867,7 +872,9 @@ class Key:
         try:
             self.name, number, key = text.strip().split("+", 2)
             material = decode_base64(key, 33)
-            self.number, self.kind, self.public = bytes.fromhex(number), material[0], material[1:]
+            self.number = bytes.fromhex(number)
+            self.kind = material[0]
+            self.public = material[1:]
             hashed = hashlib.sha256(self.name.encode() + b"\n" + material).digest()[:4]
             if hashed != self.number or self.kind not in (self.NOTE, self.COSIGNATURE):
                 raise ValueError
