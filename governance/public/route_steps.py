@@ -284,7 +284,7 @@ def _waiting_step(body: Body, submission: Submission, last: Decision | None) -> 
     if last and last.outcome == Outcome.DEFERRED and last.decided_on and is_open(last) and not last.taken_back:
         deferral = " ".join([f"Deferred on {last.date_text}.", *follow_up.describe_correction(last), ""])
     items = submission.agenda_items.all() if submission.state in ON_AN_AGENDA else ()
-    if item := max(items, key=lambda decision: decision.pk, default=None):
+    if item := max(items, key=lambda agenda_item: agenda_item.pk, default=None):
         status = "Sent for decision" if body.is_recorded_elsewhere else "On the agenda"
         return Step(body.name, "here", timezone.localdate(item.meeting.starts_at), f"{deferral}{status}")
     return Step(body.name, "here", detail=f"{deferral}Meeting date to be confirmed")
