@@ -17,7 +17,7 @@ from signpost.inputs import limits
 from signpost.inputs.uploads import FileSizeValidator
 
 # The outcomes that a resolution can have.
-OUTCOMES = [(each.value, each.label) for each in RESOLVABLE]
+OUTCOMES = [(outcome.value, outcome.label) for outcome in RESOLVABLE]
 
 
 class DayInput(forms.DateInput):

@@ -134,7 +134,7 @@ def _related_records(row: Model) -> list[tuple[str, Model, str]]:
         model = relation.related_model
         if issubclass(model, Ledgered) and model._meta.model_name in PUBLIC_TEXT_COLUMNS:
             rows += model._base_manager.filter(**{relation.field.name: row})
-    return [(str(each._meta.verbose_name), each, get_record_url(each)) for each in dict.fromkeys(rows)]
+    return [(str(row._meta.verbose_name), row, get_record_url(row)) for row in dict.fromkeys(rows)]
 
 
 def _file_fields(model: type) -> list[str]:
@@ -147,7 +147,11 @@ def _file_links(row: Model) -> list[tuple[str, str]]:
     """Return the name and URL of each of the record's files."""
     subject = str(row._meta.model_name), row.pk
     files = [(name, getattr(row, name)) for name in _file_fields(type(row))]
-    return [(str(each), reverse("governance_admin:record-file", args=[*subject, name])) for name, each in files if each]
+    return [
+        (str(stored), reverse("governance_admin:record-file", args=[*subject, name]))
+        for name, stored in files
+        if stored
+    ]
 
 
 def _label(field: Field) -> str:

@@ -44,7 +44,7 @@ def entries(request: HttpRequest) -> HttpResponse:
 
 
 def _row(line: timeline.Line) -> tuple[object, ...]:
-    changed = "; ".join(each.sentence for each in line.changes)
+    changed = "; ".join(change.sentence for change in line.changes)
     return line.seq, line.at.isoformat(), line.subject, line.sentence, line.why, changed
 
 

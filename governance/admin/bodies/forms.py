@@ -193,7 +193,7 @@ def _terms_initial(terms: Terms) -> dict[str, Any]:
 
 class AppointmentForm(forms.Form):
     person = forms.ModelChoiceField(selectable_people(), help_text=NEW_PERSON_HELP_TEXT)
-    post = forms.ChoiceField(choices=[each for each in Post.choices if each[0] not in COUNCIL_WIDE])
+    post = forms.ChoiceField(choices=[choice for choice in Post.choices if choice[0] not in COUNCIL_WIDE])
     valid_from = forms.DateField(widget=DayInput(), label="Start date")
     valid_to = forms.DateField(
         required=False, widget=DayInput(), label="End date", help_text="Leave blank if there is no end date."

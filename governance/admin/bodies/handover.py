@@ -47,9 +47,11 @@ class HandoverForm(forms.Form):
     def __init__(self, data: QueryDict | None, *, leaver: Person, offered: list[selectors.Responsibility]) -> None:
         super().__init__(data)
         set_queryset(self, "successor", selectable_people().exclude(pk=leaver.pk).select_related("user"))
-        for each in offered:
-            self.fields[each.key] = forms.BooleanField(label=each.label, required=False, initial=True)
-        self.checkboxes = [(self[each.key], each.details) for each in offered]
+        for responsibility in offered:
+            self.fields[responsibility.key] = forms.BooleanField(
+                label=responsibility.label, required=False, initial=True
+            )
+        self.checkboxes = [(self[responsibility.key], responsibility.details) for responsibility in offered]
 
     def clean_starts_on(self) -> date:
         starts_on: date = self.cleaned_data["starts_on"]
@@ -64,7 +66,7 @@ def hand_over(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     leaver = get_object_or_404(Person, pk=pk)
     errors = get_blocking_errors(actions.validate_handover, by=by)
     responsibilities = [] if errors else selectors.list_responsibilities(leaver, by=by)
-    offered = [each for each in responsibilities if not each.errors]
+    offered = [responsibility for responsibility in responsibilities if not responsibility.errors]
 
     def save(successor: Person, starts_on: date, **ticks: bool) -> Person:
         keys = [key for key, is_ticked in ticks.items() if is_ticked]
@@ -86,7 +88,7 @@ def hand_over(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
         next_url=_get_person_url,
         template="bodies/handover",
         leaver=leaver,
-        refused=[each for each in responsibilities if each.errors],
+        refused=[responsibility for responsibility in responsibilities if responsibility.errors],
         conditions=[] if errors else selectors.list_conditions(leaver, by=by),
     )
 
@@ -102,7 +104,7 @@ def _list_next_steps(leaver: Person, successor: Person, held: list[actions.Held]
     if not successor.contact_email:
         yield f"{successor} has no email address, so will get no papers or reminders."
     open_rounds = ReportingRound.objects.filter(closed_on=None).exclude(links__owner=successor)
-    if any(list_requested(each, successor) for each in open_rounds):
+    if any(list_requested(open_round, successor) for open_round in open_rounds):
         yield f"A reporting round is open. Email {successor} their link from “Reporting rounds”."
     if leaver.user and leaver.user.is_active:
         yield f"{leaver} can still sign in. If they are leaving, ask an administrator to deactivate their account."

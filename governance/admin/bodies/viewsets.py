@@ -64,15 +64,18 @@ class BodyInspect(Inspect):
         by = Person.objects.filter(user=self.request.user).first()
         appointments = body.appointments.select_related("person__user").order_by("-valid_from", "post")
         return super().get_context_data(
-            terms=[(each, " ".join(_describe_terms(each))) for each in body.terms.order_by("-valid_from")],
-            appointments=[(each, access.find_problem(each)) for each in appointments],
+            terms=[(terms, " ".join(_describe_terms(terms))) for terms in body.terms.order_by("-valid_from")],
+            appointments=[(appointment, access.find_problem(appointment)) for appointment in appointments],
             memberships=body.memberships.select_related("person").order_by("-valid_from", "seat"),
             today=today,
             has_clerk=permissions.has_clerk(body, today),
             may_keep=by is not None and not base.validate_register_access(by=by, body=body),
             history=timeline.of_body(body),
             available_actions=action_registry.get_available("body", body, by),
-            plans=[(each, action_registry.get_available("plan", each, by)) for each in body.planned_decisions.all()],
+            plans=[
+                (planned, action_registry.get_available("plan", planned, by))
+                for planned in body.planned_decisions.all()
+            ],
             **kwargs,
         )
 
@@ -120,7 +123,10 @@ class BodyAdmin(GovernanceModelAdmin):
         return self._holders(body, Post.CLERK)
 
     def _holders(self, body: Any, post: Post) -> str:
-        return ", ".join(each.person.name for each in body.appointments_today if each.post == post) or "None"
+        return (
+            ", ".join(appointment.person.name for appointment in body.appointments_today if appointment.post == post)
+            or "None"
+        )
 
 
 class PersonInspect(Inspect):
@@ -175,4 +181,4 @@ class PersonAdmin(GovernanceModelAdmin):
         return "; ".join(map(_describe_post, person.appointments_today)) or "None"
 
     def seats(self, person: Any) -> str:
-        return "; ".join(str(each.body) for each in person.memberships_today) or "None"
+        return "; ".join(str(membership.body) for membership in person.memberships_today) or "None"

@@ -143,7 +143,7 @@ class CirculationViewSet(LedgerViewSet):
             consultation=consultation,
             is_lead=not get_blocking_errors(consultations.validate_lead, by=by, edition=consultation.edition),
             link_errors=permissions.validate_links(consultation),
-            reviewers=[(each, absolute_url(each.get_private_url())) for each in reviewers],
+            reviewers=[(reviewer, absolute_url(reviewer.get_private_url())) for reviewer in reviewers],
             groups=participation.get_groups(consultation),
             counts=selectors.count_comments(consultation),
             text=snapshot_html.with_embedded_images(consultation.pin),

@@ -26,7 +26,7 @@ def step_tasks(clerked: list[Body], chaired: list[Body], person: Person, on: dat
     def build() -> Iterator[Task]:
         steps = []
         for meeting in meetings.select_related("body").order_by("starts_at"):
-            steps += [(each, meeting) for each in meeting_steps.list_steps(meeting, on) if each.is_task_for(person, on)]
+            steps += [(step, meeting) for step in meeting_steps.list_steps(meeting, on) if step.is_task_for(person, on)]
         # Steps are shared, so their records are loaded here, redacted for this reader.
         decisions = Decision.objects.in_bulk([step.decision_ids[0] for step, _ in steps if step.decision_ids])
         items = AgendaItem.objects.in_bulk([step.item_id for step, _ in steps if step.item_id])

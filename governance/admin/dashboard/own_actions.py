@@ -91,7 +91,7 @@ def describe_offline_step(task: Task, owner: Person, on: date) -> tuple[str, str
 
 
 def _describe_plan_step(subject: PlanAction | Indicator, owner: Person, on: date) -> tuple[str, str]:
-    item = next(each for each in rounds.list_owned(owner) if each.subject == subject)
+    item = next(owned for owned in rounds.list_owned(owner) if owned.subject == subject)
     if item.round:
         for link in item.round.links.filter(owner=owner):
             if not link.is_revoked:
@@ -101,5 +101,5 @@ def _describe_plan_step(subject: PlanAction | Indicator, owner: Person, on: date
 
 
 def _describe_contact(post: str, holders: Iterable[Person]) -> str:
-    contacts = " or ".join(f"{each} ({each.contact_email})" for each in holders if each.contact_email)
+    contacts = " or ".join(f"{holder} ({holder.contact_email})" for holder in holders if holder.contact_email)
     return f"Send your update to {post}, {contacts}" if contacts else f"Send your update to {post}"

@@ -27,7 +27,7 @@ def review_tasks(bodies: list[Body], on: date) -> TaskSource:
     years = PlanYear.objects.filter(pk__in=waiting, edition__state__in=BEGUN, edition__document__overseen_by__in=bodies)
 
     def build() -> Iterator[Task]:
-        for year in {each.key: each for each in years.select_related("edition")}.values():
+        for year in {year.key: year for year in years.select_related("edition")}.values():
             if count := len(selectors.list_waiting(year)):
                 title = "Review progress updates"
                 yield Task(
@@ -46,16 +46,16 @@ def open_round_tasks(bodies: list[Body]) -> TaskSource:
     rounds = ReportingRound.objects.filter(closed_on=None, year__edition__document__overseen_by__in=bodies)
 
     def build() -> Iterator[Task]:
-        for each in rounds.select_related("year__edition"):
-            url = reverse("rounds_admin:round", args=[each.pk])
+        for update_round in rounds.select_related("year__edition"):
+            url = reverse("rounds_admin:round", args=[update_round.pk])
             title = "Chase owners and close the reporting round"
             yield Task(
-                each.due_on,
+                update_round.due_on,
                 title,
                 "View round",
-                each.year.edition,
+                update_round.year.edition,
                 url,
-                context=f"{each} ({each.year})",
+                context=f"{update_round} ({update_round.year})",
                 is_deadline=True,
             )
 

@@ -66,7 +66,11 @@ def get_tasks(person: Person, *, on: date | None = None, extra_sources: Sequence
 
 
 def _bodies_with_post(appointments: list[Appointment], *posts: Post) -> list[Body]:
-    return list(dict.fromkeys(each.body for each in appointments if each.body and each.post in posts))
+    return list(
+        dict.fromkeys(
+            appointment.body for appointment in appointments if appointment.body and appointment.post in posts
+        )
+    )
 
 
 def _clerk_sources(bodies: list[Body], clerk: Person, on: date) -> list[TaskSource]:

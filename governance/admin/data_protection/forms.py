@@ -41,7 +41,7 @@ class EraseForm(BaseActionForm):
         help_text="Someone else has the same name. Check each record and tick those that the name should be erased from.",
     )
     basis = forms.ChoiceField(
-        choices=[each for each in ErasureRequest.Basis.choices if each[0] != ErasureRequest.Basis.RETENTION]
+        choices=[choice for choice in ErasureRequest.Basis.choices if choice[0] != ErasureRequest.Basis.RETENTION]
     )
     reason = forms.CharField(
         widget=textarea(3), help_text="The reason is retained, so do not repeat the data to be erased."
@@ -49,12 +49,14 @@ class EraseForm(BaseActionForm):
 
     def configure(self, about: Any) -> None:
         filled = [
-            each for each in text_columns(type(about)) if getattr(about, each) and about._meta.get_field(each).editable
+            column
+            for column in text_columns(type(about))
+            if getattr(about, column) and about._meta.get_field(column).editable
         ]
-        set_choices(self, "part", [("", "All text"), *((each, column_label(about, each)) for each in filled)])
+        set_choices(self, "part", [("", "All text"), *((column, column_label(about, column)) for column in filled)])
         self.initial["part"] = min(withheld_parts().get(subject_of(about), {}), default="")
         if ambiguous := erasure_scope.ambiguous_mentions(erasure_scope.target_for(about)):
-            set_choices(self, "also_in", [(each.subject, _record_link(each.row)) for each in ambiguous])
+            set_choices(self, "also_in", [(mention.subject, _record_link(mention.row)) for mention in ambiguous])
         else:
             del self.fields["also_in"]
 
@@ -71,7 +73,8 @@ class EraseCommentsForm(BaseActionForm):
 
     def configure(self, about: list[PageComment]) -> None:
         choices = [
-            (each.key, f"“{each.text}” by {each.author}, {format_date(timezone.localdate(each.at))}") for each in about
+            (comment.key, f"“{comment.text}” by {comment.author}, {format_date(timezone.localdate(comment.at))}")
+            for comment in about
         ]
         set_choices(self, "keys", choices)
 
@@ -108,20 +111,22 @@ class ApproveErasureForm(BaseActionForm):
     def _describe_losses(self, others: list[Model]) -> None:
         seen = self.fields["seen"]
         if others:
-            named = "; ".join(f"{each} ({subject_of(each)})" for each in others)
+            named = "; ".join(f"{record} ({subject_of(record)})" for record in others)
             seen.help_text = format_html("{} The same text will be erased from: {}.", seen.help_text, named)
-        if files := [each for each in others if isinstance(each, KeptFile | PinnedFile)]:
+        if files := [record for record in others if isinstance(record, KeptFile | PinnedFile)]:
             seen.help_text = format_html(
                 "{} These files will be deleted: {}.", seen.help_text, "; ".join(map(str, files))
             )
         if needed := [
-            each for each in others if isinstance(each, Edition | Pin) and erasure_scope.still_needed_errors(each)
+            record
+            for record in others
+            if isinstance(record, Edition | Pin) and erasure_scope.still_needed_errors(record)
         ]:
             seen.help_text = format_html(
                 "{} These drafts or documents are still in use and will permanently lose their title or other text: {}. To avoid "
                 "this, refuse the request and leave the text redacted, or ask for only another field to be erased.",
                 seen.help_text,
-                "; ".join(f"“{each}”" for each in needed),
+                "; ".join(f"“{record}”" for record in needed),
             )
 
     def _offer_to_leave(self, about: ErasureRequest, targets: list[ErasureTarget]) -> None:

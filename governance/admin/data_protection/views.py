@@ -39,7 +39,7 @@ def subject_access_search(request: HttpRequest) -> HttpResponse:
     search_form = SubjectAccessForm(request.GET or None)
     matches = subject_access.search_by_name(**search_form.cleaned_data) if not errors and search_form.is_valid() else []
     if matches and (file_format := request.GET.get("as")):
-        matches = [replace(each, url=request.build_absolute_uri(each.url)) for each in matches]
+        matches = [replace(match, url=request.build_absolute_uri(match.url)) for match in matches]
         return _download(file_format, matches)
     context: dict[str, Any] = {
         "blocking_errors": errors,
@@ -49,7 +49,7 @@ def subject_access_search(request: HttpRequest) -> HttpResponse:
     }
     if not errors and search_form.is_valid():
         filters = {name: value for name, value in search_form.cleaned_data.items() if name != "name"}
-        context["files"] = [(each, get_record_url(each)) for each in subject_access.files(**filters)]
+        context["files"] = [(file, get_record_url(file)) for file in subject_access.files(**filters)]
     return render_admin(request, "data_protection/subject_access", "Subject access search", **context)
 
 
@@ -58,9 +58,9 @@ def _download(file_format: str, matches: list[subject_access.SearchMatch]) -> Ht
     name = f"held-{timezone.localdate()}"
     if file_format == "json":
         headers = {"Content-Disposition": f'attachment; filename="{name}.json"'}
-        return JsonResponse({"held": [asdict(each) for each in matches]}, headers=headers)
+        return JsonResponse({"held": [asdict(match) for match in matches]}, headers=headers)
     headers = {"Content-Disposition": f'attachment; filename="{name}.csv"'}
-    text = csv_export.to_csv(COLUMNS, [astuple(each) for each in matches])
+    text = csv_export.to_csv(COLUMNS, [astuple(match) for match in matches])
     return HttpResponse(text, content_type="text/csv; charset=utf-8", headers=headers)
 
 
@@ -121,7 +121,7 @@ def request_disposal(request: HttpRequest, by: Person | None) -> HttpResponse:
 def approve_disposal(request: HttpRequest, by: Person | None) -> HttpResponse:
     """Approve the selected requests, or every retention request up to the last one that the page showed."""
     if request.method == "POST" and by is not None:
-        ticked = Q(pk__in=[each for each in request.POST.getlist("requests") if each.isdecimal()])
+        ticked = Q(pk__in=[pk for pk in request.POST.getlist("requests") if pk.isdecimal()])
         if (last := request.POST.get("every", "")).isdecimal():
             ticked |= Q(pk__lte=last, basis=Basis.RETENTION) & ~Q(asked_by=by)
         waiting = ErasureRequest.objects.filter(ticked, state=State.ASKED)
@@ -162,11 +162,11 @@ def _render_disposal(
     pending = ErasureRequest.objects.filter(state=State.ASKED).select_related("asked_by").order_by("pk")
     waiting = [
         (
-            each,
-            get_blocking_errors(erase.validate_erasure_approval, by=by, request=each),
-            get_record_url(each),
+            erasure,
+            get_blocking_errors(erase.validate_erasure_approval, by=by, request=erasure),
+            get_record_url(erasure),
         )
-        for each in pending[:BATCH_SIZE]
+        for erasure in pending[:BATCH_SIZE]
     ]
     return render_admin(
         request,
@@ -180,9 +180,10 @@ def _render_disposal(
         can_choose=any(not line.kept_because and not line.waits for _, line, *_ in due),
         waiting=waiting,
         last_over=max(
-            (each.pk for each, errors, _ in waiting if each.basis == Basis.RETENTION and not errors), default=None
+            (erasure.pk for erasure, errors, _ in waiting if erasure.basis == Basis.RETENTION and not errors),
+            default=None,
         ),
         can_agree=any(not errors for _, errors, _ in waiting),
-        holds=[(each, get_record_url(each)) for each in LegalHold.objects.filter(lifted_at=None)],
+        holds=[(hold, get_record_url(hold)) for hold in LegalHold.objects.filter(lifted_at=None)],
         blocking_errors=get_blocking_errors(erase.validate_officer, by=by),
     )

@@ -74,7 +74,7 @@ class DraftPapersForm(_AppendixForm, OptimisticLockForm):
     def configure(self, about: Edition) -> None:
         if note := about.cover_notes.last():
             self.initial.update(background=note.background, contact=note.contact)
-        self.appendices = [selectors.ListedAppendix(each) for each in selectors.current_appendices(about)]
+        self.appendices = [selectors.ListedAppendix(appendix) for appendix in selectors.current_appendices(about)]
         self.warning = _describe_issued_papers(about)
         self.fields["file"].required = bool(self["title"].data)
         self.fields["title"].required = bool(self["file"].data)

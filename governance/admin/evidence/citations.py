@@ -37,7 +37,7 @@ def move(request: HttpRequest, by: Person | None) -> HttpResponse:
         success="Citations moved.",
         next_url=request.path if unmatched else "",
         template="evidence/move",
-        matched=[each for each in found if each.new],
+        matched=[move for move in found if move.new],
         unmatched=unmatched,
         has_approved=any(move.new and move.is_in_approved_plan for move in found),
     )

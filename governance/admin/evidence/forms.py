@@ -100,7 +100,7 @@ class CitationsForm(BaseActionForm):
 
     def configure(self, about: Priority) -> None:
         citations = list(about.citations.filter(is_removed=False).values(*self.fields))
-        self.initial = {name: [each[name] for each in citations if each[name]] for name in self.fields}
+        self.initial = {name: [citation[name] for citation in citations if citation[name]] for name in self.fields}
         current = Q(edition__in=Edition.objects.exclude(state__in=ENDED).exclude(redacted_rows_filter("edition")))
         for name, model in (("finding", Finding), ("judgement", Judgement)):
             # Superseded evidence is offered only while it is cited, so that saving does not drop it unseen.

@@ -42,10 +42,14 @@ class JudgementsForm(OptimisticLockForm):
         self.previous = selectors.find_previous_edition(about)
         previous = {}
         if self.previous:
-            previous = {each.criterion_id: each for each in selectors.list_public_judgements(self.previous)}
-        current = {each.criterion_id: each for each in snapshot.list_judgements(about)}
+            previous = {
+                judgement.criterion_id: judgement for judgement in selectors.list_public_judgements(self.previous)
+            }
+        current = {judgement.criterion_id: judgement for judgement in snapshot.list_judgements(about)}
         criteria = InspectionCriterion.objects.filter(Q(is_removed=False) | Q(pk__in=list(current)))
-        self.rows = [self._add_row(each, current.get(each.pk), previous.get(each.pk)) for each in criteria]
+        self.rows = [
+            self._add_row(criterion, current.get(criterion.pk), previous.get(criterion.pk)) for criterion in criteria
+        ]
         if current and actions.is_corrected_directly(about):
             self.fields["reason"] = correction_reason_field()
             self.fields["reason"].required = False

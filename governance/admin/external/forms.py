@@ -130,7 +130,7 @@ class TheirDecisionForm(BaseActionForm):
             f"Enter what the {body} decided. Nobody confirms this: it is public and applies as soon as you save."
         )
         outcomes = approval_routes.allowed_outcomes(stage, quorum_met=None)
-        set_choices(self, "outcome", [("", "Choose"), *((each.value, each.label) for each in outcomes)])
+        set_choices(self, "outcome", [("", "Choose"), *((outcome.value, outcome.label) for outcome in outcomes)])
         if not body.terms.filter(call_in_days__gt=0).exists():
             del self.fields["published_on"]
 

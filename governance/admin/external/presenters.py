@@ -22,7 +22,7 @@ def get_meeting_context(request: HttpRequest, meeting: Meeting, by: Person | Non
     decisions = get_current_decisions(meeting)
     items = []
     for item in meeting.agenda.select_related("submission__passage__edition").prefetch_related("actions"):
-        follow_ups = [(each, action_registry.get_available("action", each, by)) for each in item.actions.all()]
+        follow_ups = [(action, action_registry.get_available("action", action, by)) for action in item.actions.all()]
         decision = decisions.get(item.pk)
         correct = {"title": action_registry.get_available("item", item, by, names=("correct-title",))}
         if decision:

@@ -70,8 +70,8 @@ def _list_preview_rows(extract: dfe.Extract, indicator: Indicator) -> list[tuple
     """List the council, its region and England, or the first rows if the council is not in the file."""
     shown = extract.observations
     council = areas.get_council()
-    if council and (own := [each for each in shown if each.area_code in areas.list_codes(council.code)]):
+    if council and (own := [figure for figure in shown if figure.area_code in areas.list_codes(council.code)]):
         codes = (*areas.list_codes(council.code), own[-1].region_code, areas.ENGLAND.code)
-        shown = [each for each in shown if each.area_code in codes]
-    latest = sorted(shown, key=lambda each: each.period, reverse=True)[:PREVIEW_ROWS]
+        shown = [figure for figure in shown if figure.area_code in codes]
+    latest = sorted(shown, key=lambda figure: figure.period, reverse=True)[:PREVIEW_ROWS]
     return [(o.period.label, o.area_name, format_value(o.value, indicator.unit, o.symbol)) for o in latest]

@@ -126,7 +126,7 @@ def _get_header_context(progress: Progress, due: MeetingStep | None, step: Step)
     if due and progress.by and not (due.is_inline and due.tab == step):
         main_action = next_step.build_main_action(due, meeting, progress.by)
         context["main_action"] = main_action
-        context["other_actions"] = [each for each in context["other_actions"] if each.url != main_action.url]
+        context["other_actions"] = [action for action in context["other_actions"] if action.url != main_action.url]
     if progress.unconfirmed:
         context["chair_status"] = sign_off_status.describe(meeting)
     return context

@@ -99,7 +99,7 @@ class Progress:
     def lines(self) -> list[ItemLine]:
         decisions = get_current_decisions(self.meeting)
         queried = set()
-        if unconfirmed := [each for each in decisions.values() if not each.is_settled]:
+        if unconfirmed := [decision for decision in decisions.values() if not decision.is_settled]:
             queries = sign_off.get_open_queries().filter(decision__in=unconfirmed)
             queried = set(queries.values_list("decision__agenda_item", flat=True))
         lines = []
@@ -185,7 +185,7 @@ class Progress:
 
     def _describe_attendance(self) -> tuple[str, bool]:
         if self.attendance:
-            present = [each.membership for each in self.attendance if each.state == Attendance.State.PRESENT]
+            present = [record.membership for record in self.attendance if record.state == Attendance.State.PRESENT]
             if non_voting := sum(not member.voting for member in present):
                 return f"{len(present)} present ({non_voting} non-voting)", True
             return f"{len(present)} present", True

@@ -43,7 +43,7 @@ def officers_and_members(view: View) -> View:
 def index(request: HttpRequest, meeting: Meeting) -> HttpResponse:
     is_officer = can_view_governance(request.user)
     crumbs = [(str(meeting), reverse("governance_admin:meeting", args=[meeting.pk]))] if is_officer else []
-    volumes = [_describe(each) for each in readable_volumes(meeting, request.user)]
+    volumes = [_describe(volume) for volume in readable_volumes(meeting, request.user)]
     return render_admin(
         request, "meetings/packs", "Meeting papers", *crumbs, meeting=meeting, volumes=volumes, is_officer=is_officer
     )
@@ -52,7 +52,7 @@ def index(request: HttpRequest, meeting: Meeting) -> HttpResponse:
 @officers_and_members
 @require_safe
 def file(request: HttpRequest, meeting: Meeting, slug: str = MAIN) -> HttpResponseBase:
-    volumes = {each.slug: each for each in readable_volumes(meeting, request.user)}
+    volumes = {volume.slug: volume for volume in readable_volumes(meeting, request.user)}
     if slug not in volumes:
         messages.error(request, "That pack does not exist, or is only for this board’s members and officers.")
     elif pdf := serve_volume(volumes[slug]):
@@ -67,9 +67,9 @@ def file(request: HttpRequest, meeting: Meeting, slug: str = MAIN) -> HttpRespon
 def original(request: HttpRequest, meeting: Meeting, sha256: str) -> HttpResponseBase:
     """Serve one of a volume's files as it was uploaded."""
     volumes = readable_volumes(meeting, request.user)
-    for each in (found for volume in volumes for paper in volume.papers for found in list_files(paper)):
-        if each.sha256 == sha256:
-            return serve_file(each)
+    for pack_file in (found for volume in volumes for paper in volume.papers for found in list_files(paper)):
+        if pack_file.sha256 == sha256:
+            return serve_file(pack_file)
     raise Http404
 
 
@@ -83,11 +83,11 @@ def _describe(volume: Volume) -> dict[str, Any]:
     notices = pack.read_notices()
     sections = [
         (
-            each,
-            get_warning(each.extension, each.sha256, is_public=not volume.is_exempt) if each.url else "",
-            (notices or {}).get(each.key, []),
+            section,
+            get_warning(section.extension, section.sha256, is_public=not volume.is_exempt) if section.url else "",
+            (notices or {}).get(section.key, []),
         )
-        for each in pack.content.sections
+        for section in pack.content.sections
     ]
     return {
         "volume": volume,

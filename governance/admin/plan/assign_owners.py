@@ -30,7 +30,9 @@ class AssignOwnersForm(forms.Form):
     def __init__(self, data: QueryDict | None, *, year: PlanYear) -> None:
         super().__init__(data)
         self.people = {str(person.pk): person for person in selectable_people().select_related("user")}
-        choices = [(pk, f"{each} ({each.contact_email or 'no email address'})") for pk, each in self.people.items()]
+        choices = [
+            (pk, f"{person} ({person.contact_email or 'no email address'})") for pk, person in self.people.items()
+        ]
         self.posts = []
         for title, actions in _group_by_post(year).items():
             key = actions[0].key
@@ -49,7 +51,7 @@ class AssignOwnersForm(forms.Form):
             names = [field.name for field in post.fields]
             if any(map(self.has_error, names)):
                 continue
-            chosen, name, email = (self.cleaned_data[each] for each in names)
+            chosen, name, email = (self.cleaned_data[field_name] for field_name in names)
             if chosen and (name or email):
                 message = f"Choose an owner for {post.title} or add a new person, but not both."
                 self.add_error(names[0], forms.ValidationError(message, code="two_owners"))
@@ -69,10 +71,12 @@ class AssignOwnersForm(forms.Form):
 
 def _group_by_post(year: PlanYear) -> dict[str, list[PlanAction]]:
     """Two organisations can have posts with the same title. An action with no post is listed on its own."""
-    actions = [each.action for priority in selectors.priorities_with_latest_progress(year) for each in priority.actions]
+    actions = [
+        progress.action for priority in selectors.priorities_with_latest_progress(year) for progress in priority.actions
+    ]
     prefetch_related_objects(actions, "owner")
     groups = defaultdict(list)
-    for action in sorted(actions, key=lambda each: (not each.owner_title, each.owner_title)):
+    for action in sorted(actions, key=lambda action: (not action.owner_title, action.owner_title)):
         post = action.owner_title or f"Action {action.reference}"
         groups[f"{post}, {action.organisation}" if action.organisation else post].append(action)
     return groups

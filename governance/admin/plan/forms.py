@@ -132,7 +132,7 @@ class ListingsForm(BaseActionForm):
 
     def configure(self, about: PlanAction) -> None:
         linked = listings.find_by_ids(about.listing_ids).values()
-        self.initial["listing_ids"] = "\n".join(self.request.build_absolute_uri(each.url) for each in linked)
+        self.initial["listing_ids"] = "\n".join(self.request.build_absolute_uri(listing.url) for listing in linked)
 
     def clean_listing_ids(self) -> list[str]:
         by_url = {url: listings.find_by_url(url) for url in self.cleaned_data["listing_ids"].split()}

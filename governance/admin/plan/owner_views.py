@@ -91,7 +91,7 @@ def process_update(
         needs_review=needs_review,
         can_return=not validate_owner_can_reply(item),
         is_lead=not get_blocking_errors(permissions.validate_lead, by=by, year=item.year),
-        unpublished=[(each, item.describe(each)) for each in item.updates[::-1] if each.state != each.State.PUBLISHED],
+        unpublished=[(sent, item.describe(sent)) for sent in item.updates[::-1] if sent.state != sent.State.PUBLISHED],
     )
 
 

@@ -27,7 +27,7 @@ class StrategyForm(OptimisticLockForm):
         self.fields["is_main"].help_text = _describe_main_plan()
         self.initial["strategy"] = document.delivers_id
         self.fields["strategy"] = forms.ModelChoiceField(
-            Document.objects.filter(pk__in=[each.pk for each in strategies]),
+            Document.objects.filter(pk__in=[strategy.pk for strategy in strategies]),
             label="Strategy that this plan delivers",
             help_text="You can match each priority to one of its sections once its approved text is on this website.",
             empty_label="None",

@@ -82,7 +82,7 @@ class RegisterView(ReportView):
 
     def _column_class(self, accessor: str) -> type[Column]:
         is_boolean = accessor in {
-            each.name for each in self.register.model._meta.concrete_fields if isinstance(each, BooleanField)
+            field.name for field in self.register.model._meta.concrete_fields if isinstance(field, BooleanField)
         }
         return BooleanColumn if is_boolean else Column
 
@@ -145,7 +145,7 @@ def _view(register: Register) -> type[RegisterView]:
 @read_only_view
 def registers(request: HttpRequest) -> HttpResponse:
     """List the everyday registers by section, with the number of entries in each."""
-    by_slug = {each.word: each for each in REGISTERS}
+    by_slug = {register.word: register for register in REGISTERS}
     sections = {
         heading: [
             (by_slug[slug], reverse(f"governance_admin:register-{slug}"), by_slug[slug].rows().count())

@@ -84,7 +84,9 @@ class ReportForm(ActionModelForm):
             self.fields[name].error_messages["required"] = error
         for name in self.fields.keys() & NARRATIVE:
             self.fields[name].validators.append(MaxLengthValidator(MAX_NARRATIVE_LENGTH))
-        set_choices(self, "indicator_ids", ((str(each.pk), each.title) for each in Indicator.objects.public()))
+        set_choices(
+            self, "indicator_ids", ((str(indicator.pk), indicator.title) for indicator in Indicator.objects.public())
+        )
 
     def _offer_documents(self) -> None:
         """Choose the only strategy. With several, the officer must choose."""
@@ -100,9 +102,11 @@ class ReportForm(ActionModelForm):
         self.scopes: dict[str, dict[str, Any]] = {"": {"plan": None, "round": None}}
         for year in plan_selectors.approved_years():
             rounds = list_rounds(year).reverse() if is_highlight else ()
-            for each in rounds:
-                labels[f"round-{each.pk}"] = f"{year}: {each} ({'closed' if each.closed_on else 'still open'})"
-                self.scopes[f"round-{each.pk}"] = {"round": each}
+            for update_round in rounds:
+                labels[f"round-{update_round.pk}"] = (
+                    f"{year}: {update_round} ({'closed' if update_round.closed_on else 'still open'})"
+                )
+                self.scopes[f"round-{update_round.pk}"] = {"round": update_round}
             labels[f"plan-{year.key}"] = f"{year}: position on the report’s date" if rounds else str(year)
             self.scopes[f"plan-{year.key}"] = {"plan": year, "round": None}
         set_choices(self, "scope", labels.items())

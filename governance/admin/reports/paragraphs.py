@@ -76,7 +76,9 @@ def index(request: HttpRequest, pk: int) -> HttpResponse:
 def edit(request: HttpRequest, by: Person | None, pk: int, code: str) -> HttpResponse:
     report = _get_note(pk)
     index_url = reverse("governance_reports:paragraphs", args=[pk])
-    paragraph = next((each for each in briefing_note.list_paragraphs(report, report.as_at) if each.code == code), None)
+    paragraph = next(
+        (paragraph for paragraph in briefing_note.list_paragraphs(report, report.as_at) if paragraph.code == code), None
+    )
     errors = base.get_blocking_errors(permissions.validate_partnership_officer, by=by)
     if paragraph is None:
         paragraph = GeneratedParagraph(code, "Paragraph")

@@ -114,7 +114,7 @@ def setting(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
 
 def _publish(request: HttpRequest, year: PlanYear, by: Person) -> None:
     posted = request.POST.getlist("shown" if "all" in request.POST else "selected")
-    ids = {int(each) for each in posted if each.isdecimal()}
+    ids = {int(pk) for pk in posted if pk.isdecimal()}
     try:
         published = review.publish_updates(year=year, update_ids=ids, by=by)
     except ActionError as error:

@@ -108,14 +108,14 @@ class _Tracker:
         return subject_of(record) not in self.private
 
     def build_row(self, document: Document) -> Row:
-        visible = [each for each in document.editions.all() if self.can_see(each)]
-        editions = [each for each in visible if each.state in _TRACKED_STATES]
+        visible = [edition for edition in document.editions.all() if self.can_see(edition)]
+        editions = [edition for edition in visible if edition.state in _TRACKED_STATES]
         editions.sort(key=lambda edition: _TRACKED_STATES.index(EditionState(edition.state)))
         candidates = [self._build_edition_row(edition) for edition in editions]
         if not candidates:
             candidates = [_build_empty_row(document)]
 
-        row = max(candidates, key=lambda each: each.days_late)
+        row = max(candidates, key=lambda candidate: candidate.days_late)
         row.edition_count = len(visible)
         row.boards.add(document.overseen_by_id)
         for other in candidates:

@@ -55,14 +55,14 @@ class NextStep:
     @property
     def others(self) -> list[AvailableAction]:
         """Every other link, once each."""
-        by_url = {each.url: each for each in (*self.actions[1:], *self.links)}
-        return [each for url, each in by_url.items() if self.main is None or url != self.main.url]
+        by_url = {offered.url: offered for offered in (*self.actions[1:], *self.links)}
+        return [offered for url, offered in by_url.items() if self.main is None or url != self.main.url]
 
 
 def get_next_step(facts: EditionFacts, tasks: list[DraftTask]) -> NextStep:
     """Return the reader's own step if they have one, or else the first."""
     steps = list(editions.iter_steps(facts, timezone.localdate()))
-    step = next((each for each in steps if _is_own(facts, each)), steps[0])
+    step = next((step for step in steps if _is_own(facts, step)), steps[0])
     meanwhile = {other.job: other for other in steps if other.waits_for and other.job is not step.job}
     shown = NextStep(step, step.detail, _list_actions(facts, step), step.links, list(meanwhile.values()))
     if facts.is_draft:

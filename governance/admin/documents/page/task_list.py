@@ -131,7 +131,7 @@ def _completed_actions(facts: SharedFacts) -> list[DraftTask]:
     completed = completed_earlier(priorities_with_latest_progress(year))
     if not completed:
         return []
-    references = ", ".join(each.action.reference for each in completed)
+    references = ", ".join(progress.action.reference for progress in completed)
     hint = f"Completed since being carried over: {references}."
     return [DraftTask("Actions", Status.TO_CONFIRM, hint, reverse("plan_admin:year", args=[year.pk]))]
 

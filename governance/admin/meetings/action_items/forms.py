@@ -65,7 +65,9 @@ class CloseActionForm(LaterMeetingForm):
 
     def configure(self, about: Any) -> None:
         super().configure(about)
-        set_choices(self, "state", [(each.value, each.label) for each in MeetingAction.State if each in CLOSED_STATES])
+        set_choices(
+            self, "state", [(state.value, state.label) for state in MeetingAction.State if state in CLOSED_STATES]
+        )
 
     def clean_state(self) -> MeetingAction.State:
         return MeetingAction.State(self.cleaned_data["state"])

@@ -63,7 +63,7 @@ def render_item(
     meeting = get_meeting(meeting_id)
     by = get_current_person(request)
     progress = Progress(meeting, by)
-    line = next((each for each in progress.lines if str(each.item.pk) == item_id), None)
+    line = next((line for line in progress.lines if str(line.item.pk) == item_id), None)
     if line is None or meeting.is_external:
         for error in errors:
             messages.error(request, error)
@@ -109,10 +109,14 @@ def _item_actions(item: AgendaItem, by: Person | None, decision: Decision | None
     attached = papers.for_item(item)
     declared = item.interests.select_related("membership__person").order_by("pk")
     return ItemActions(
-        interests=[(each, action_registry.get_available("interest", each, by, names=("void",))) for each in declared],
-        papers=[(each, action_registry.get_available("paper", each, by)) for each in attached],
+        interests=[
+            (interest, action_registry.get_available("interest", interest, by, names=("void",)))
+            for interest in declared
+        ],
+        papers=[(paper, action_registry.get_available("paper", paper, by)) for paper in attached],
         actions=[
-            (each, action_registry.get_available("action", each, by)) for each in item.actions.select_related("owner")
+            (action, action_registry.get_available("action", action, by))
+            for action in item.actions.select_related("owner")
         ],
         additions=action_registry.get_available("item", item, by, names=("paper", "action")),
         outstanding=action_registry.get_available("item", item, by, names=_OUTSTANDING_ITEM_ACTIONS),

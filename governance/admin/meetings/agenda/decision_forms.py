@@ -100,7 +100,7 @@ class DecisionForm(forms.Form):
         "the outcome and resolution as they should have been recorded.",
     )
     delegates = forms.ChoiceField(
-        choices=[("", "None"), *((each.value, each.label) for each in OUTSIDE_A_MEETING)],
+        choices=[("", "None"), *((basis.value, basis.label) for basis in OUTSIDE_A_MEETING)],
         required=False,
         label="Authority delegated",
     )
@@ -148,13 +148,13 @@ class DecisionForm(forms.Form):
         if "kind" in self.fields and earlier.filter(basis__in=OUTSIDE_A_MEETING).exists():
             # The minutes can be corrected to say that a decision between meetings was entered by mistake.
             outcomes = (*outcomes, Outcome.ENTERED_BY_MISTAKE)
-        set_choices(self, "outcome", [("", "Choose"), *((each.value, each.label) for each in outcomes)])
+        set_choices(self, "outcome", [("", "Choose"), *((outcome.value, outcome.label) for outcome in outcomes)])
         if "amended" in self.fields and item.submission and item.submission.pin:
             set_queryset(self, "amended", item.submission.pin.amended_by.order_by("-pinned_at"))
         if "kind" in self.fields:
             # A discharge is recorded from its condition.
             kinds = (Decision.Kind.RESOLUTION, Decision.Kind.RESCISSION, Decision.Kind.CORRECTION)
-            set_choices(self, "kind", [(each.value, each.label) for each in kinds])
+            set_choices(self, "kind", [(kind.value, kind.label) for kind in kinds])
             set_queryset(self, "concerns", earlier.select_related("agenda_item"))
 
     @staticmethod
@@ -340,7 +340,7 @@ class ConditionFormSet(_ConditionForms):
     @property
     def completed(self) -> list[NewCondition]:
         """The conditions that were filled in. Only available after validation."""
-        return [each.condition for each in self.forms if not each.is_empty] if self.is_bound else []
+        return [form.condition for form in self.forms if not form.is_empty] if self.is_bound else []
 
 
 class ItemForms:
@@ -359,7 +359,10 @@ class ItemForms:
         data: Any = None,
         presence_is_saved: bool = False,
     ) -> None:
-        self.item, self.outcomes, self.members, self.replaces = item, tuple(outcomes), members, replaces
+        self.item = item
+        self.outcomes = tuple(outcomes)
+        self.members = members
+        self.replaces = replaces
         self.prefix = f"item-{item.pk}"
         self.asks_for_more = False
         presence_data = None if presence_is_saved else data
@@ -485,7 +488,7 @@ def _decision_initial(item: AgendaItem) -> dict[str, Any]:
 
 def get_conditions_initial(earlier: Decision) -> list[dict[str, Any]]:
     return [
-        {name: getattr(each, name) for name in ConditionForm.base_fields}
-        | {"changes_text": "yes" if each.changes_text else "no"}
-        for each in earlier.conditions.all()
+        {name: getattr(condition, name) for name in ConditionForm.base_fields}
+        | {"changes_text": "yes" if condition.changes_text else "no"}
+        for condition in earlier.conditions.all()
     ]

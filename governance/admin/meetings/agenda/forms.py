@@ -64,7 +64,7 @@ class AgendaItemForm(forms.Form):
         usual = f"{get_default_purpose(meeting, title='').label}, unless it is a standing item"
         set_choices(self, "purpose", [("", usual), *AgendaItem.Purpose.choices])
         lawful = exempt_information.available_grounds(meeting.body, timezone.localdate(meeting.starts_at))
-        set_choices(self, "access", [(each.value, each.label) for each in (Access.OPEN, *lawful)])
+        set_choices(self, "access", [(access.value, access.label) for access in (Access.OPEN, *lawful)])
 
     def clean_purpose(self) -> AgendaItem.Purpose | None:
         return AgendaItem.Purpose(self.cleaned_data["purpose"]) if self.cleaned_data["purpose"] else None
@@ -92,7 +92,8 @@ class PrivateForm(BaseActionForm):
     """The exemption ground and the public title of a private item."""
 
     access = forms.ChoiceField(
-        choices=[(each.value, each.label) for each in Access if each != Access.OPEN], label="Ground for exclusion"
+        choices=[(access.value, access.label) for access in Access if access != Access.OPEN],
+        label="Ground for exclusion",
     )
     exempt_paragraph = build_paragraph_field(of="item")
     public_title = forms.CharField(
@@ -110,7 +111,7 @@ class CloseItemForm(PrivateForm):
             self.initial = {**{name: getattr(about, name) for name in self.fields}, **self.initial}
         lawful = exempt_information.available_grounds(about.meeting.body, timezone.localdate(about.meeting.starts_at))
         self.initial.setdefault("access", lawful[0])
-        set_choices(self, "access", [(each.value, each.label) for each in lawful])
+        set_choices(self, "access", [(access.value, access.label) for access in lawful])
         if Access.EXEMPT not in lawful:
             del self.fields["exempt_paragraph"]
         if public := private_session.describe_remaining_public(agenda_item=about):

@@ -118,7 +118,7 @@ class ItemPanel:
         if self.decision or self.item.submission_id:
             return []
         waiting = condition_items.get_waiting(self.item.meeting.body).filter(suspensive=True)
-        return [each for each in waiting if condition_items.get_candidates(each).contains(self.item)]
+        return [condition for condition in waiting if condition_items.get_candidates(condition).contains(self.item)]
 
     @cached_property
     def condition(self) -> Condition | None:

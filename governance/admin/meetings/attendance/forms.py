@@ -158,7 +158,7 @@ _ARIA_LABELS = {
 
 def attendance_forms(meeting: Meeting, data: Any = None) -> list[AttendanceForm]:
     """Return a form for each member of the body on the day of the meeting."""
-    recorded = {each.membership_id: each for each in meeting.attendance.all()}
+    recorded = {record.membership_id: record for record in meeting.attendance.all()}
     with_apologies = set(attendance.members_with_apologies(meeting))
     places = attendance.voting_seats(meeting).order_by("person__name")
     return [

@@ -91,9 +91,9 @@ def _add_conflict_errors(conflicts: list[AttendanceForm], meeting: Meeting, data
     data = data.copy()
     for row in conflicts:
         for name, value in row.get_hidden_initial().items():
-            data[name] = "" if value is None else f"{value:%H:%M}" if isinstance(value, time) else str(value)
+            data[name] = _format_input(value)
     rows = {row.membership.pk: row for row in attendance_forms(meeting, data)}
-    recorded = {each.membership_id: each for each in meeting.attendance.select_related("membership__person")}
+    recorded = {record.membership_id: record for record in meeting.attendance.select_related("membership__person")}
     for row in conflicts:
         saved = recorded[row.membership.pk]
         rows[row.membership.pk].full_clean()
@@ -104,6 +104,14 @@ def _add_conflict_errors(conflicts: list[AttendanceForm], meeting: Meeting, data
             "has not been saved. Save again to replace theirs.",
         )
     return list(rows.values())
+
+
+def _format_input(value: object) -> str:
+    if value is None:
+        return ""
+    if isinstance(value, time):
+        return f"{value:%H:%M}"
+    return str(value)
 
 
 def _presence(row: AttendanceForm) -> attendance_rules.Presence:

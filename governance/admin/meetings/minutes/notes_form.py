@@ -87,8 +87,8 @@ class NotesForm(OptimisticLockForm):
         """Yield the page in the order of the minutes: HTML from the record, or a field."""
         exempt_names = {minutes_text.get_note_name(item): _get_exempt_name(item) for item in self.items}
         for name, html in self.sections.items():
-            names = [each for each in (name, exempt_names.get(name, "")) if each in self.fields]
-            yield from ({"field": self[each]} for each in names)
+            names = [field_name for field_name in (name, exempt_names.get(name, "")) if field_name in self.fields]
+            yield from ({"field": self[field_name]} for field_name in names)
             if html and not names:
                 yield {"html": html}
         yield from ({"field": self[name]} for name in self.base_fields if name in self.fields)

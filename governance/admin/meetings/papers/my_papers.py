@@ -67,8 +67,8 @@ def own_papers(request: HttpRequest) -> HttpResponse:
         reads_papers=reads_papers,
         bodies=bodies,
         meetings=[
-            (each, Paper.objects.filter(meeting=each).public(), _count_private_papers(each))
-            for each in _meetings(bodies)
+            (meeting, Paper.objects.filter(meeting=meeting).public(), _count_private_papers(meeting))
+            for meeting in _meetings(bodies)
         ],
         actions=list(_build_action_forms(by, posted_form)) if by else [],
         answered=scrutiny_selectors.build_items(answered, public=False),

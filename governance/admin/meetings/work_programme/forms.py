@@ -47,7 +47,7 @@ class DraftAgendaForm(BaseActionForm):
     def configure(self, about: Meeting) -> None:
         work_items = work_programme.planned_for(about)
         set_queryset(self, "work_items", work_items)
-        self.initial["work_items"] = [each.pk for each in work_items if each.meeting_id == about.pk]
+        self.initial["work_items"] = [work_item.pk for work_item in work_items if work_item.meeting_id == about.pk]
 
 
 class RecurringItemsForm(BaseActionForm):
@@ -57,9 +57,9 @@ class RecurringItemsForm(BaseActionForm):
 
     def configure(self, about: Meeting) -> None:
         previous = work_programme.previous_items(about)
-        chosen = AgendaItem.objects.filter(pk__in=[each.pk for each in previous.items])
+        chosen = AgendaItem.objects.filter(pk__in=[item.pk for item in previous.items])
         set_queryset(self, "agenda_items", chosen.order_by("number", "pk"))
-        self.initial["agenda_items"] = [each.pk for each in previous.usual]
+        self.initial["agenda_items"] = [item.pk for item in previous.usual]
 
 
 def _upcoming_meetings(body: Any) -> Any:

@@ -59,11 +59,11 @@ class NextPlanForm(OptimisticLockForm):
         if not (self.year.pk or self.year.is_annual):
             self._add_details()
         plan = selectors.priorities_with_progress(about)
-        for each in plan:
-            priority = each.priority
+        for progress in plan:
+            priority = progress.priority
             is_kept = not self.year.pk or priority.key in self.copies.priorities
             keep = self._add_checkbox(f"priority-{priority.key}", f"Keep priority {priority.number}", is_kept)
-            self.groups[priority.pk] = PriorityFields(each, keep)
+            self.groups[priority.pk] = PriorityFields(progress, keep)
         for row in load_rows(about, plan):
             self.groups[row.action.priority_id].actions.append(self._add_action(row))
         for measure, latest in carry_over.load_latest_figures(about):
@@ -71,7 +71,7 @@ class NextPlanForm(OptimisticLockForm):
 
     def clean(self) -> dict[str, Any]:
         data = super().clean()
-        if any(each.errors for each in self.details):
+        if any(detail.errors for detail in self.details):
             return data
         year = self.year
         if self.details:
@@ -87,7 +87,7 @@ class NextPlanForm(OptimisticLockForm):
                     self._read_action(action, year, choices)
                 for measure in group.measures:
                     self._read_measure(measure, choices)
-        return {"choices": choices} | {each.name: data[each.name] for each in self.details}
+        return {"choices": choices} | {detail.name: data[detail.name] for detail in self.details}
 
     def _add(self, name: str, form_field: forms.Field, initial: object) -> forms.BoundField:
         self.fields[name] = form_field
@@ -155,14 +155,14 @@ class NextPlanForm(OptimisticLockForm):
         if not self.cleaned_data[fields.keep.name]:
             return
         values = []
-        for each in (fields.baseline, fields.target):
-            value = self.cleaned_data.get(each.name)
+        for value_field in (fields.baseline, fields.target):
+            value = self.cleaned_data.get(value_field.name)
             if value is not None:
                 values.append(value)
                 errors = validators.validate_measure_value(value, fields.measure.indicator)
-                self._add_errors(each, errors, "out_of_range")
-            elif not each.errors:
-                self._add_errors(each, ["Enter a figure, or untick the measure."], "required")
+                self._add_errors(value_field, errors, "out_of_range")
+            elif not value_field.errors:
+                self._add_errors(value_field, ["Enter a figure, or untick the measure."], "required")
         if not self.errors:
             choices.measures[fields.measure.pk] = carry_over.Figures(*values)
 

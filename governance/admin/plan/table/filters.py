@@ -34,8 +34,8 @@ class FilterForm(forms.Form):
     def __init__(self, data: QueryDict, *, plan: list[PriorityProgress], rows: list[ActionRow]) -> None:
         super().__init__(data)
         self.rows = rows
-        self.priorities = {str(each.priority.pk): each for each in plan}
-        titles = [(pk, Truncator(str(each.priority)).chars(70)) for pk, each in self.priorities.items()]
+        self.priorities = {str(progress.priority.pk): progress for progress in plan}
+        titles = [(pk, Truncator(str(progress.priority)).chars(70)) for pk, progress in self.priorities.items()]
         set_choices(self, "priority", [("", "All"), *titles])
         set_choices(self, "owner", [("", "All"), (NO_OWNER, "No owner"), *self._list_owners()])
 

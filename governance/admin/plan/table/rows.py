@@ -67,7 +67,7 @@ class ActionRow:
 
 def load_rows(year: PlanYear, plan: list[PriorityProgress]) -> list[ActionRow]:
     """Return every action in the plan's order. Only the version in force is reported on."""
-    actions = [each for priority in plan for each in priority.all_actions]
+    actions = [progress for priority in plan for progress in priority.all_actions]
     items = rounds.build_items(year, rounds.get_open_round(year), actions)
     is_in_force = selectors.version_in_force(year) == year
     rows = []

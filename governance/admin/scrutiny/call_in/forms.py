@@ -50,8 +50,8 @@ class CallInOutcomeForm(BaseActionForm):
         choices=[
             ("", "Choose"),
             *(
-                (each.value, each.label)
-                for each in (CallInState.UPHELD, CallInState.REFERRED_BACK, CallInState.TO_COUNCIL)
+                (state.value, state.label)
+                for state in (CallInState.UPHELD, CallInState.REFERRED_BACK, CallInState.TO_COUNCIL)
             ),
         ],
         label="Outcome",
