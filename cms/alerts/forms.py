@@ -25,7 +25,7 @@ class AlertBannerForm(WagtailAdminModelForm):
     def _offer(self, name: str, choices: QuerySet[Any]) -> None:
         """Limit a field to `choices` and whatever is already chosen. Remove it if that leaves nothing."""
         field = self.fields[name]
-        chosen = [each.pk for each in self.initial.get(name, [])]
+        chosen = [chosen.pk for chosen in self.initial.get(name, [])]
         field.queryset = field.queryset.filter(Q(pk__in=choices) | Q(pk__in=chosen))
         if not field.queryset.exists():
             del self.fields[name]

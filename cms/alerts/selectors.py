@@ -31,7 +31,7 @@ def get_alert_banners(request: HttpRequest | None, page: object) -> list[AlertBa
     if request is None:
         return []
     try:
-        banners = [each for each in _load_banners() if each.is_site_wide or _covers(each, request, page)]
+        banners = [banner for banner in _load_banners() if banner.is_site_wide or _covers(banner, request, page)]
     except DatabaseError:
         return []
     return [banner for banner in banners if banner.is_showing]

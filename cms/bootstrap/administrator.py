@@ -23,7 +23,7 @@ def create_first_administrator(email: str) -> str | None:
     if user is None:
         # An administrator with no way to sign in does not count, so that a mistyped address can be corrected.
         others = User.objects.filter(is_superuser=True, is_active=True)
-        if others.filter(socialaccount__isnull=False).exists() or any(each.has_usable_password() for each in others):
+        if others.filter(socialaccount__isnull=False).exists() or any(other.has_usable_password() for other in others):
             raise ValidationError(
                 "This site already has an administrator. They can invite others from Settings > Users.",
                 code="administrator_exists",

@@ -110,7 +110,9 @@ def build_priority_documents(pks: Collection[int] | None) -> list[SearchDocument
 def _build_priority(year: PlanYear, progress: plans.PriorityProgress, title: str, *, is_main: bool) -> SearchDocument:
     priority = progress.priority
     name = f"{year} (ended)" if year.edition.has_ended() else str(year)
-    actions = (f"{each.action.title}\n{each.action.description}" for each in progress.actions)
+    actions = (
+        f"{action_progress.action.title}\n{action_progress.action.description}" for action_progress in progress.actions
+    )
     return SearchDocument(
         id=f"{PRIORITY}:{priority.pk}",
         kind=PRIORITY,
@@ -131,17 +133,17 @@ def build_consultation_documents(pks: Collection[int] | None) -> list[SearchDocu
         consultations = Consultation.objects.public()
         return [
             SearchDocument(
-                id=f"{CONSULTATION}:{each.pk}",
+                id=f"{CONSULTATION}:{consultation.pk}",
                 kind=CONSULTATION,
-                url=each.get_absolute_url(),
-                title=each.title,
-                summary=f"Have your say by {format_date(each.closes_on)}. {opening_sentences(each.introduction)}",
+                url=consultation.get_absolute_url(),
+                title=consultation.title,
+                summary=f"Have your say by {format_date(consultation.closes_on)}. {opening_sentences(consultation.introduction)}",
                 terms="Open public consultation\nHave your say\nSurvey",
-                body=each.introduction,
+                body=consultation.introduction,
                 reach="city",
             )
-            for each in (consultations if pks is None else consultations.filter(pk__in=pks))
-            if each.is_open and not each.is_withheld
+            for consultation in (consultations if pks is None else consultations.filter(pk__in=pks))
+            if consultation.is_open and not consultation.is_withheld
         ]
 
 

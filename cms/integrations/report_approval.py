@@ -64,7 +64,8 @@ class GovernanceBoards:
         slug = slugify(period.replace("/", "-"))
         page = model(title=paper.title, slug=f"{document.slug}-{slug}", live=False, owner=by)
         assert isinstance(page, EditionPage)
-        page.summary, page.body = paper.summary, page.body.stream_block.to_python(list(_to_blocks(paper.printed_parts)))
+        page.summary = paper.summary
+        page.body = page.body.stream_block.to_python(list(_to_blocks(paper.printed_parts)))
         if errors := editions.validate_create_edition(document=document, slug=slug):
             raise LocalOfferError(" ".join(errors), code="draft_not_created")
         index_page.add_child(instance=page)

@@ -23,7 +23,7 @@ _CONTACT_URL = "/contact/"
 def find_unreachable_pages(request: HttpRequest) -> list[PageNode]:
     """Check the English pages that rely on an editor's link. The site's own menus list translations."""
     tree = get_page_tree()
-    page_types = [each for each in get_page_models() if issubclass(each, BasePage) and not each.is_always_linked]
+    page_types = [model for model in get_page_models() if issubclass(model, BasePage) and not model.is_always_linked]
     to_check = tree.get_public(*page_types)
     unvisited = {node.pk for node in tree.nodes if node.live and not tree.is_restricted(node)}
     links = _read_links(tree)

@@ -74,7 +74,7 @@ class SelfEvaluationPage(EditionPage):
         with unredacted():
             judgements = self._read_judgements()
         if judgements is not None:
-            content["judgements"] = [sef_snapshot.serialize(each) for each in judgements]
+            content["judgements"] = [sef_snapshot.serialize(judgement) for judgement in judgements]
         return content
 
     def generated_html(self) -> SafeString:

@@ -89,7 +89,9 @@ def _choose(url: str, entries: list[_Entry]) -> Redirect | None:
     destinations = [(old, redirect.redirect_page_id or redirect.redirect_link) for old, redirect in entries]
     closest = {old for old, _ in find_closest(wanted, destinations)}
     redirects = [redirect for old, redirect in entries if old in closest]
-    return max(redirects, key=lambda each: (compare_spelling(each.old_path, url), bool(each.site_id)), default=None)
+    return max(
+        redirects, key=lambda redirect: (compare_spelling(redirect.old_path, url), bool(redirect.site_id)), default=None
+    )
 
 
 def _allow_for_lost_capitals(wanted: OldUrl, entries: list[_Entry]) -> OldUrl:

@@ -30,8 +30,8 @@ def _redirect_public_urls(page: Page, old_url_path: str) -> None:
     pages = list(page.get_descendants().live().defer_streamfields().specific())
     if _was_public_at_old_url(page):
         pages.append(page.specific)
-    for each in pages:
-        _add_redirect(each, old_url_path + each.url_path.removeprefix(page.url_path))
+    for moved in pages:
+        _add_redirect(moved, old_url_path + moved.url_path.removeprefix(page.url_path))
 
 
 def _was_public_at_old_url(page: Page) -> bool:

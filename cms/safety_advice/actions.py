@@ -63,8 +63,8 @@ def read_corrections() -> tuple[Correction, ...]:
 def correct_safety_advice() -> None:
     """Replace each unedited sentence, wherever it was copied. Request a check of the rest, once per correction."""
     corrections = read_corrections()
-    for_pages = [each for each in corrections if not each.is_for_contact]
-    for_contacts = [each for each in corrections if each.is_for_contact]
+    for_pages = [correction for correction in corrections if not correction.is_for_contact]
+    for_contacts = [correction for correction in corrections if correction.is_for_contact]
 
     articles = Page.objects.type(*get_page_types("is_article"))
     pages = articles.not_type(GovernedPage).filter(alias_of=None)
@@ -75,14 +75,14 @@ def correct_safety_advice() -> None:
 
     # After a correction's first run, editors who reword the advice start from the corrected text.
     loaded, _ = LoadedTable.objects.get_or_create(name="safety advice", defaults={"version": "0"})
-    unchecked = [each for each in corrections if each.release > int(loaded.version)]
+    unchecked = [correction for correction in corrections if correction.release > int(loaded.version)]
     if not unchecked:
         return
     for page in pages.specific():
-        _request_page_check(page, [each for each in unchecked if not each.is_for_contact])
+        _request_page_check(page, [correction for correction in unchecked if not correction.is_for_contact])
     for contact in CrisisContact.objects.filter(phone="999"):
-        _request_check(contact, [contact.text], [each for each in unchecked if each.is_for_contact])
-    loaded.version = str(max(each.release for each in unchecked))
+        _request_check(contact, [contact.text], [correction for correction in unchecked if correction.is_for_contact])
+    loaded.version = str(max(correction.release for correction in unchecked))
     loaded.save()
 
 

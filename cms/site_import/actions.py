@@ -176,8 +176,8 @@ def create_drafts(*, site_import: SiteImport, by: Any) -> None:
 
 def change_parent(*, site_import: SiteImport, parent: Page, page_ids: Collection[int], by: Any) -> int:
     """Set the parent for new pages, and move these top pages to it. Return the number moved."""
-    for each in (site_import, *selectors.get_related_imports(site_import)):
-        _check_idle(each)
+    for related in (site_import, *selectors.get_related_imports(site_import)):
+        _check_idle(related)
     placement.validate_parent(parent, by)
     top_pages = moving.find_top_pages(site_import)
     to_move = [top for top in top_pages if top.page.pk in page_ids and top.parent.pk != parent.pk]

@@ -44,7 +44,11 @@ class StarterPage:
     def has_safety_update(self) -> bool:
         """Whether the starter text that the editor last accepted has safety advice that has since been corrected."""
         accepted = to_html(replace(self.file, text=self.record.text).fields["body"])
-        return any(each.apply(accepted) != accepted for each in read_corrections() if each.slug == self.file.key)
+        return any(
+            correction.apply(accepted) != accepted
+            for correction in read_corrections()
+            if correction.slug == self.file.key
+        )
 
     @property
     def status(self) -> str:

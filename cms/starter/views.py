@@ -197,7 +197,7 @@ def _get_or_404(progress: Progress, pk: int) -> StarterPage:
 
 def _render(request: HttpRequest, screen: str, title: str, progress: Progress, **context: object) -> HttpResponse:
     """Render a screen, with an Undo button for the page that has just been published."""
-    done = next((each for each in progress.pages if str(each.record.pk) == request.GET.get("done")), None)
+    done = next((page for page in progress.pages if str(page.record.pk) == request.GET.get("done")), None)
     breadcrumbs = [{"url": reverse("starter:index"), "label": TITLE}]
     context |= {
         "page_title": title,

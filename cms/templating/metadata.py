@@ -50,7 +50,8 @@ def page_metadata(context: Context, site: SiteSettings, title: Markup, head: Mar
     path = escape_uri_path(request.path)
     if page is None and (request.GET or request.method == "POST"):
         return PageMetadata(site.site_name, path=path, image=image)  # the title may repeat what the visitor typed
-    name, url = Markup(title).striptags(), settings.SITE_URL + path  # noqa: S704 (only converted to plain text)
+    name = Markup(title).striptags()  # noqa: S704 (only converted to plain text)
+    url = settings.SITE_URL + path
     description = _describe(page) or next(iter(getattr(context.get("listing"), "description", ())), DEFAULT_DESCRIPTION)
     if picture := _find_picture(page, context.get("listing")):
         image = urljoin(settings.SITE_URL, get_rendition_or_not_found(picture, PREVIEW_RENDITION).url)

@@ -35,7 +35,8 @@ class TranslatePageView(SubmitPageTranslationView):
         locales.widget.disabled_values = []
         locales.label = "Languages"
         locales.help_text = "An administrator can add a language under Settings > Advanced > Locales."
-        subtree.disabled, subtree.widget = True, forms.HiddenInput()
+        subtree.disabled = True
+        subtree.widget = forms.HiddenInput()
         form.show_submit = bool(locales.queryset)
         return form
 

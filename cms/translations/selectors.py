@@ -112,7 +112,9 @@ def language_links(versions: Iterable[Version], path: str) -> list[tuple[Languag
         return []
     english = _get_language(ENGLISH)
     lists = {language: reverse("language_pages", args=[language.code]) for language in languages}
-    current = next((each for each in languages if path.startswith((lists[each], f"/{each.code}/"))), english)
+    current = next(
+        (language for language in languages if path.startswith((lists[language], f"/{language.code}/"))), english
+    )
     urls = {english: "/", **lists, **{version.language: version.url for version in versions}, current: ""}
     return list(urls.items())
 

@@ -34,5 +34,5 @@ def _keep_english_locale(instance: Locale, **kwargs: Any) -> None:
 def _copy_home_permissions(instance: HomePage, created: bool, raw: bool, **kwargs: Any) -> None:
     """Give editors the same access to a language's pages, which are beside the English home page and not below it."""
     if created and instance.alias_of_id and not raw:
-        for each in GroupPagePermission.objects.filter(page=instance.alias_of_id):
-            GroupPagePermission.objects.get_or_create(group=each.group, page=instance, permission=each.permission)
+        for grant in GroupPagePermission.objects.filter(page=instance.alias_of_id):
+            GroupPagePermission.objects.get_or_create(group=grant.group, page=instance, permission=grant.permission)

@@ -53,7 +53,7 @@ def _show_report(request: HttpRequest) -> HttpResponse:
             {"label": "Home", "url": reverse("wagtailadmin_home")},
             {"label": TITLE, "url": ""},
         ],
-        "choices": {slug: name_period(each) for slug, each in periods.items()},
+        "choices": {slug: name_period(period) for slug, period in periods.items()},
         "period": period,
         "paper": report,
         "formats": available_formats() | {"csv": "CSV"},

@@ -30,7 +30,9 @@ class WordContent:
         for cover in soup.select("[data-block]:has(~ p.title)"):  # from the council's template
             cover.decompose()
         self.title = _extract_title(soup)
-        self.summary = "\n\n".join(get_plain_text(each.extract()) for each in soup.find_all("p", class_="summary"))
+        self.summary = "\n\n".join(
+            get_plain_text(paragraph.extract()) for paragraph in soup.find_all("p", class_="summary")
+        )
         for status in soup.find_all("p", class_="status"):
             notices.add("status", get_plain_text(status))
         for paragraph in soup.find_all("p", class_=True):

@@ -84,7 +84,7 @@ def _read_text(tag: Tag, notices: Notices) -> Part:
         case "div":
             return Part("callout", {"style": "information", "text": tag.decode_contents()})
         case "blockquote":
-            attribution = "".join(get_plain_text(each.extract()) for each in tag.find_all("figcaption"))
+            attribution = "".join(get_plain_text(caption.extract()) for caption in tag.find_all("figcaption"))
             return Part("quote", {"text": tag.decode_contents(), "attribution": attribution})
     return Part("paragraph", str(tag))
 

@@ -48,7 +48,7 @@ class CurrentDraft:
                 levels[strip_number(block["value"] or "")] = "h2"
             elif block["type"] == "paragraph":
                 subheadings = BeautifulSoup(block["value"], "html.parser").find_all("h3")
-                levels |= {strip_number(each.get_text()): "h3" for each in subheadings}
+                levels |= {strip_number(subheading.get_text()): "h3" for subheading in subheadings}
         return levels
 
     def get_alt_text(self, data_url: str) -> str:
@@ -58,11 +58,11 @@ class CurrentDraft:
         """Return the blocks of the next version."""
         parts = [self._reuse_picture(part) for part in parts]
         marked = {part.value for part in parts if part.type == KEPT}
-        unused = {key: [Part(KEPT, key)] if key in marked else each for key, each in self._parts.items()}
+        unused = {key: [Part(KEPT, key)] if key in marked else old_parts for key, old_parts in self._parts.items()}
         blocks: list[RawBlock] = []
         position = 0
         while position < len(parts):
-            matches = (key for key, each in unused.items() if each and parts[position : position + len(each)] == each)
+            matches = (key for key, old in unused.items() if old and parts[position : position + len(old)] == old)
             if key := next(matches, None):
                 if key in self.blocks:
                     blocks.append(self.blocks[key])
@@ -71,7 +71,7 @@ class CurrentDraft:
                 self._append(blocks, parts[position])
                 position += 1
         links = self._get_links()
-        blocks = [each if each["id"] in self.blocks else _replace_text(each, links) for each in blocks]
+        blocks = [block if block["id"] in self.blocks else _replace_text(block, links) for block in blocks]
         return self._restore_attachments(self._restore_ids(blocks))
 
     def _restore_attachments(self, blocks: list[RawBlock]) -> list[RawBlock]:
@@ -89,7 +89,7 @@ class CurrentDraft:
         used = {block["id"] for block in blocks}
         unused = [block for key, block in self.blocks.items() if key not in used]
         for block in blocks:
-            same = next((each for each in unused if _get_content(each) == _get_content(block)), None)
+            same = next((old for old in unused if _get_content(old) == _get_content(block)), None)
             if same and block["id"] not in self.blocks:
                 unused.remove(same)
                 block.update(same)
@@ -157,7 +157,7 @@ def _read_back(page: Page) -> dict[str, list[Part]]:
 
     download = FORMATS["docx"].render(build_marked_outline(page), Letterhead(""))
     soup = BeautifulSoup(read_word(download).html, "html.parser")
-    return {str(each["data-block"]): list(split_into_parts(each, Notices())) for each in soup.select("[data-block]")}
+    return {str(tag["data-block"]): list(split_into_parts(tag, Notices())) for tag in soup.select("[data-block]")}
 
 
 def _hash(data_url: str) -> str:
@@ -168,9 +168,9 @@ def _hash(data_url: str) -> str:
 def _replace_text(value: Any, replacements: dict[str, str]) -> Any:
     match value:
         case list():
-            return [_replace_text(each, replacements) for each in value]
+            return [_replace_text(child, replacements) for child in value]
         case dict():
-            return {key: _replace_text(each, replacements) for key, each in value.items()}
+            return {key: _replace_text(child, replacements) for key, child in value.items()}
         case str():
             for old, new in replacements.items():
                 value = value.replace(old, new)

@@ -23,9 +23,9 @@ def read_table(table: Tag) -> dict[str, Any]:
     return {
         "caption": get_plain_text(caption) if caption else "",
         "columns": [
-            {"type": "rich" if rich[x] else "text", "heading": _as_text(each)} for x, each in enumerate(headings)
+            {"type": "rich" if rich[x] else "text", "heading": _as_text(heading)} for x, heading in enumerate(headings)
         ],
-        "rows": [{"values": [(_as_html if rich[x] else _as_text)(each) for x, each in enumerate(row)]} for row in rows],
+        "rows": [{"values": [(_as_html if rich[x] else _as_text)(cell) for x, cell in enumerate(row)]} for row in rows],
     }
 
 
@@ -35,9 +35,9 @@ def flatten_nested_tables(table: Tag, notices: Notices) -> None:
         for cell in inner.find_all(["td", "th"]):
             if cell.find_next_sibling():
                 cell.append("|")
-        for each in inner.find_all(["thead", "tbody", "td", "th", "p", "ul", "ol", "li"]):
-            each.append(" ")
-            each.unwrap()
+        for tag in inner.find_all(["thead", "tbody", "td", "th", "p", "ul", "ol", "li"]):
+            tag.append(" ")
+            tag.unwrap()
         for row in inner.find_all(["tr", "caption"]):
             row.name = "p"
         inner.unwrap()
@@ -46,10 +46,14 @@ def flatten_nested_tables(table: Tag, notices: Notices) -> None:
 def _read_grid(table: Tag) -> list[list[Tag | str]]:
     """Return equally long rows, with a marker in each position that a merged cell covers."""
     rows = table.find_all("tr")
-    cells: dict[tuple[int, int], Tag | str] = {
-        (y, x): MERGE_UP if y > cell.rows.start else MERGE_LEFT if x > cell.columns.start else cell.tag
-        for (y, x), cell in place_cells(rows).items()
-    }
+    cells: dict[tuple[int, int], Tag | str] = {}
+    for (y, x), placed in place_cells(rows).items():
+        if y > placed.rows.start:
+            cells[y, x] = MERGE_UP
+        elif x > placed.columns.start:
+            cells[y, x] = MERGE_LEFT
+        else:
+            cells[y, x] = placed.tag
     # Word adds grid columns where borders do not quite line up. No cell starts in those.
     columns = sorted({x for (_, x), cell in cells.items() if isinstance(cell, Tag)})
     return [[cells.get((y, x), "") for x in columns] for y in range(len(rows))]

@@ -71,7 +71,7 @@ class WordImportView(ImportView):
         if dry_run:
             self._prepare_preview(options, blocks)
             return ImportResult(
-                presenters.summarise(blocks), "", [presenters.render_block(self.page, each) for each in blocks]
+                presenters.summarise(blocks), "", [presenters.render_block(self.page, block) for block in blocks]
             )
         self.page.title = options.cleaned_data["title"]
         setattr(self.page, self.page.summary_field, options.cleaned_data["summary"])

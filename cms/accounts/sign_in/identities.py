@@ -73,5 +73,7 @@ def _hash(scope: str, identifier: str) -> str:
 
 
 def _find_user(claims: dict[str, Any]) -> User | None:
-    matches = (User.objects.select_for_update().filter(email__iexact=each).first() for each in get_addresses(claims))
+    matches = (
+        User.objects.select_for_update().filter(email__iexact=address).first() for address in get_addresses(claims)
+    )
     return next(filter(None, matches), None)

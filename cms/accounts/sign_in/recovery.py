@@ -36,5 +36,5 @@ def unlink_identity(user: User, *, by: User | None) -> bool:
 
 def _end_sessions(user: User) -> None:
     current = Session.objects.filter(expire_date__gt=timezone.now())
-    keys = [each.pk for each in current.iterator() if each.get_decoded().get(SESSION_KEY) == str(user.pk)]
+    keys = [session.pk for session in current.iterator() if session.get_decoded().get(SESSION_KEY) == str(user.pk)]
     Session.objects.filter(pk__in=keys).delete()

@@ -455,7 +455,8 @@ def _schedule_submission(
     The papers of a held meeting are published on time, unless there is a `late_reason`.
     """
     day = weekday(day)
-    prepared_at = moment(day - timedelta(days=4 if late_reason else 16)) if is_held else timezone.now()
+    days_before = 4 if late_reason else 16
+    prepared_at = moment(day - timedelta(days=days_before)) if is_held else timezone.now()
     with as_of(prepared_at):
         meeting = schedule.schedule_meeting(
             body=body,

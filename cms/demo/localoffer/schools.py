@@ -18,6 +18,7 @@ def load() -> None:
     with FILE.open("rb") as file:
         plan = plan_school_import(extract=read_extract([(FILE.name, file)]), is_complete=True, by=editor)
     for row in plan.rows.probable_duplicates():
-        row.choice, row.same_as = Choice.SAME, row.duplicates[0]["id"]
+        row.choice = Choice.SAME
+        row.same_as = row.duplicates[0]["id"]
         row.save()
     apply(plan=plan, by=editor)

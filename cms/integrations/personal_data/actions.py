@@ -64,7 +64,7 @@ def erase_contact(*, names: Collection[str], places: Collection[str], by: Person
     """
     raise_if_errors(validate_officer(by))
     all_places = Places()
-    versions = [each for each in list_versions(all_places) if each.person in names and each.place in places]
+    versions = [version for version in list_versions(all_places) if version.person in names and version.place in places]
     if not versions:
         raise_if_errors([ErrorDetail("Select a listing that has this contact.", code="nothing_selected")])
     _erase(Eraser(versions), versions, places, all_places, by)
@@ -88,7 +88,7 @@ def erase_name(*, name: str, places: Collection[str], by: Person) -> int:
         for page_or_file in erase_from_website(Eraser([], [name]), website_places):
             log(instance=page_or_file, action=_NAME_LOG_ACTION, user=by.user)
     all_places = Places()
-    versions = [each for each in find_contacts_named(name, list_versions(all_places)) if each.place in places]
+    versions = [version for version in find_contacts_named(name, list_versions(all_places)) if version.place in places]
     _erase(Eraser(versions, [name]), versions, set(places) - website_places, all_places, by)
     log(instance=by, action=_NAME_LOG_ACTION, user=by.user)
     return len(places)

@@ -111,7 +111,7 @@ class EraseContactForm(_ErasePersonForm):
         places = Places()
         everyone = list_versions(places)
         self._offer_names(about, everyone)
-        versions = [each for each in everyone if each.person in self.initial["names"]]
+        versions = [version for version in everyone if version.person in self.initial["names"]]
         keys = self.offer_places(about.place, Eraser(versions), versions, places)
         self.initial["places"] = [key for key in keys if _is_same_person(about, key, versions)]
         self.intro = (
@@ -123,7 +123,7 @@ class EraseContactForm(_ErasePersonForm):
 
     def _offer_names(self, about: ContactVersion, everyone: list[ContactVersion]) -> None:
         """Offer the other names that the same contacts have had."""
-        contact_ids = {each.contact_id for each in everyone if each.person == about.person} - {None}
+        contact_ids = {version.contact_id for version in everyone if version.person == about.person} - {None}
         labels = {about.person: about.name or str(about)}
         for version in everyone:
             if version.contact_id in contact_ids:
@@ -136,8 +136,8 @@ def _is_same_person(about: ContactVersion, place: str, versions: list[ContactVer
     """Guess by email and phone if both places give one. Otherwise only a full name is enough."""
     if place == about.place:
         return True
-    here = {detail for each in versions if each.place == about.place for detail in each.details}
-    there = {detail for each in versions if each.place == place for detail in each.details}
+    here = {detail for version in versions if version.place == about.place for detail in version.details}
+    there = {detail for version in versions if version.place == place for detail in version.details}
     if here and there:
         return bool(here & there)
     return " " in about.person

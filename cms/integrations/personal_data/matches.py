@@ -60,7 +60,7 @@ def _mentions(text: str, names: Collection[str]) -> bool:
 
 def _select_contacts(names: Collection[str], places: Places) -> list[ContactVersion]:
     numbers = phone_keys(names)
-    return [each for each in list_versions(places) if _mentions(str(each), names) or numbers & each.details]
+    return [version for version in list_versions(places) if _mentions(str(version), names) or numbers & version.details]
 
 
 def _find_contacts(contacts: list[ContactVersion], places: Places, period: tuple[date, date]) -> Iterator[SearchMatch]:

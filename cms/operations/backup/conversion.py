@@ -91,7 +91,7 @@ def _copy_rows(database: sqlite3.Connection, cursor: Any, table: str) -> None:
                 for column, value in zip(is_decimal, row, strict=True):
                     if isinstance(value, str) and "\0" in value:
                         raise _build_value_error(database, table, position, f"{column} contains a NUL character")
-                copy.write_row([_convert(*each) for each in zip(row, is_decimal.values(), strict=True)])
+                copy.write_row([_convert(*pair) for pair in zip(row, is_decimal.values(), strict=True)])
     except (psycopg.DataError, psycopg.IntegrityError, psycopg.errors.ProgramLimitExceeded) as error:
         line = re.search(rf"COPY {re.escape(table)}, line (\d+)(?:, column (\w+))?", error.diag.context or "")
         reason = (error.diag.message_primary or str(error)) + (f" in {line[2]}" if line and line[2] else "")

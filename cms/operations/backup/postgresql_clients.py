@@ -41,7 +41,10 @@ def get_server_version() -> int:
 
 def find_all(program: str) -> list[Client]:
     """Return the installed copies of the program, those of the server's major version first. Raises BackupError."""
-    folders = [*os.get_exec_path(), *(str(each) for pattern in VERSIONED_FOLDERS for each in Path("/").glob(pattern))]
+    folders = [
+        *os.get_exec_path(),
+        *(str(folder) for pattern in VERSIONED_FOLDERS for folder in Path("/").glob(pattern)),
+    ]
     paths = dict.fromkeys(Path(path) for folder in folders if (path := shutil.which(program, path=folder)))
     clients = [Client(path, version) for path in paths if (version := _read_version(path))]
     server = get_server_version()

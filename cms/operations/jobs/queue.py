@@ -40,7 +40,8 @@ def claim_next(queue_name: str, worker_id: str) -> "StoredTask | None":
     """Claim the queue's next task with a conditional update, so that only one worker gets it."""
     ready = DBTaskResult.objects.ready().filter(queue_name=queue_name)
     while task := ready.first():
-        task.started_at, task.worker_ids = timezone.now(), [*task.worker_ids, worker_id]
+        task.started_at = timezone.now()
+        task.worker_ids = [*task.worker_ids, worker_id]
         if ready.filter(pk=task.pk).update(
             status=TaskResultStatus.RUNNING, started_at=task.started_at, worker_ids=task.worker_ids
         ):

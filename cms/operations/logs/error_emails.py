@@ -49,7 +49,7 @@ class OperatorEmailHandler(logging.Handler):
         """Return whether the limits allow an email about this record, and count it if so."""
         now = time.monotonic()
         kind = _identify(record)
-        self._sent_at = {each: at for each, at in self._sent_at.items() if now - at < PERIOD_SECONDS}
+        self._sent_at = {sent_kind: at for sent_kind, at in self._sent_at.items() if now - at < PERIOD_SECONDS}
         if kind in self._sent_at or len(self._sent_at) >= MAX_PER_PERIOD:
             return False
         self._sent_at[kind] = now
@@ -88,8 +88,8 @@ def _format_tracebacks(error: BaseException | None) -> list[str]:
         errors.append(error)
         error = error.__cause__ or error.__context__
     return [
-        f"Traceback (most recent call last):\n{''.join(traceback.format_tb(each.__traceback__))}{type(each).__name__}"
-        for each in reversed(errors)
+        f"Traceback (most recent call last):\n{''.join(traceback.format_tb(error.__traceback__))}{type(error).__name__}"
+        for error in reversed(errors)
     ]
 
 

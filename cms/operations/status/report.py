@@ -108,7 +108,8 @@ def _describe_index(replica: Replica, *, is_local: bool) -> Status:
     label = "Search index" if is_local else "Search cluster"
     unavailable = Status(label, "Unavailable", f"The {label.lower()} is not responding.")
     try:
-        waiting, refreshed_on = len(replica.due(Note.objects.untried())), replica.renewed_on()
+        waiting = len(replica.due(Note.objects.untried()))
+        refreshed_on = replica.renewed_on()
     except Exception:  # noqa: BLE001 the page must work when search does not
         logger.warning("The status page could not read %s.", replica.name)
         return unavailable

@@ -99,9 +99,9 @@ def _retarget_anchors(body: Tag) -> dict[str, str]:
 
 def _find_heading(target: Tag) -> Tag | None:
     """Return the heading that a link to this element brings into view."""
-    for each in target.next_elements:
-        if isinstance(each, NavigableString) and each.get_text().strip():
-            return each.find_parent([*HEADINGS, "summary"])
+    for node in target.next_elements:
+        if isinstance(node, NavigableString) and node.get_text().strip():
+            return node.find_parent([*HEADINGS, "summary"])
     return None
 
 
@@ -120,7 +120,7 @@ def _remove_contents_lists(body: Tag) -> None:
 
 def find_usable_anchors(page: Tag) -> set[str]:
     """Return the anchors that belong to exactly one heading."""
-    counts = Counter(slugify(get_text(each)) for each in page.find_all(["h2", "h3"], recursive=False))
+    counts = Counter(slugify(get_text(heading)) for heading in page.find_all(["h2", "h3"], recursive=False))
     return {anchor for anchor, count in counts.items() if anchor and count == 1}
 
 

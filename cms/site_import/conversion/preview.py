@@ -23,7 +23,7 @@ def _render_part(part: Part) -> SafeString:
         case "video":
             return format_html("<p><i>[Video: {title}]</i></p>", **part.value)
         case "accordion":
-            sections = [(each["title"], _render_part(Part("paragraph", each["text"]))) for each in part.value]
+            sections = [(section["title"], _render_part(Part("paragraph", section["text"]))) for section in part.value]
             return format_html_join("", "<details open><summary>{}</summary>{}</details>", sections)
     block = ContentStreamBlock.base_blocks[part.type]
     return format_html("{}", block.render(block.to_python(part.value)))

@@ -36,10 +36,10 @@ class Reader:
         found: list[Item | Paragraph] = [Paragraph()]
         self._collect(nodes, style, found)
         items = []
-        for each in found:
-            if isinstance(each, Item):
-                items.append(each)
-            elif html := each.render():
+        for piece in found:
+            if isinstance(piece, Item):
+                items.append(piece)
+            elif html := piece.render():
                 items.append(Item("p", html))
         return outline.separate_lists(items)
 

@@ -107,7 +107,7 @@ def _looks_like_label(tag: Tag) -> bool:
 
 def _find_next_panel(control: Tag, body: Tag) -> Tag | None:
     label = _find_label(control, body)
-    panel = next((each for each in label.next_siblings if each.get_text().strip()), None)
+    panel = next((sibling for sibling in label.next_siblings if sibling.get_text().strip()), None)
     if not isinstance(panel, Tag):
         return None
     if is_hidden(panel) or panel.name == "dd":

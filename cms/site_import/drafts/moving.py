@@ -35,7 +35,7 @@ def find_top_pages(site_import: SiteImport) -> list[TopPage]:
     pages = {old: old.page for old in old_pages if old.page and old.page.specific_class is StandardPage}
     paths = {page.path for page in pages.values()}
     parents = Page.objects.in_bulk({path[: -Page.steplen] for path in paths} - paths, field_name="path")
-    chosen_ids = {each.parent_id for each in (site_import, *selectors.get_related_imports(site_import))}
+    chosen_ids = {related.parent_id for related in (site_import, *selectors.get_related_imports(site_import))}
     top_pages = []
     for old_page, ancestors in walk_tree(list(pages)):
         page = pages[old_page]

@@ -33,21 +33,23 @@ _COMPONENT = re.compile(
 _COOKIES = re.compile(r"cookie|\b(?:consent|gdpr|ccc|onetrust)\b|\bdialog(?:,|$)")
 _FEEDBACK = re.compile(r"\b(?:feedback|rating|rate|helpful|useful|survey|report a problem)\b")
 _PROMOTION = re.compile(r"\b(?:promo|advert|newsletter|subscribe|sign ?up|chat|search|(?:site\w*|global) alerts?)\b")
-_TOOLS = re.compile(
-    r"crumb|\b(?:skip ?(?:links?|to|nav)|back to top|addthis|addtoany|sharedaddy|toolbar|page tools|google translate)\b"
-    r"|\b(?:share|sharing|social)(?:,|$| (?:links?|buttons?|icons?|this|bar|page|tools)\b)"
+_PAGE_TOOL = (
+    r"\b(?:skip ?(?:links?|to|nav)|back to top|addthis|addtoany|sharedaddy|toolbar|page tools|google translate)\b"
 )
+_SHARING_TOOL = r"\b(?:share|sharing|social)(?:,|$| (?:links?|buttons?|icons?|this|bar|page|tools)\b)"
+_TOOLS = re.compile(rf"crumb|{_PAGE_TOOL}|{_SHARING_TOOL}")
 _SECTION_LABEL = re.compile(r"\b(?:title context|caption x?l|eyebrow|kicker)\b")
 _HISTORY = re.compile(r"\b(?:change history|comments area|comment respond)\b")
 
-_TOOL_TEXT = re.compile(
-    r"(?:(?:go |back |return )to (?:the )?top|top of page|(?:print|share|email|listen to) this(?: page)?"
-    r"|skip to (?:main )?(?:content|navigation)|share on \w+|you are here.{0,150})\W*"
-)
-_FEEDBACK_TEXT = re.compile(
-    r"(?:was|is|did you find) this (?:\w+ )?(?:useful|helpful)|did you find what you|rate this (?:page|information)"
-    r"|how (?:useful|helpful) (?:was|is) this|(?:is there anything wrong|report a problem) with this page"
-)
+_TO_TOP = r"(?:go |back |return )to (?:the )?top|top of page"
+_PAGE_ACTION = r"(?:print|share|email|listen to) this(?: page)?"
+_SKIP_LINK = r"skip to (?:main )?(?:content|navigation)"
+_BREADCRUMB = r"you are here.{0,150}"
+_TOOL_TEXT = re.compile(rf"(?:{_TO_TOP}|{_PAGE_ACTION}|{_SKIP_LINK}|share on \w+|{_BREADCRUMB})\W*")
+_ASKS_IF_USEFUL = r"(?:was|is|did you find) this (?:\w+ )?(?:useful|helpful)|did you find what you"
+_ASKS_FOR_RATING = r"rate this (?:page|information)|how (?:useful|helpful) (?:was|is) this"
+_ASKS_FOR_PROBLEMS = r"(?:is there anything wrong|report a problem) with this page"
+_FEEDBACK_TEXT = re.compile(rf"{_ASKS_IF_USEFUL}|{_ASKS_FOR_RATING}|{_ASKS_FOR_PROBLEMS}")
 _ABOUT_PAGE = re.compile(r"\b(?:this page|webmaster|yes no)\b")
 _COOKIE_TEXT = re.compile(r"\b(?:we|site|website) uses? (?:\w+ ){0,2}cookies")
 _COPYRIGHT = re.compile(r"©|all rights reserved|\bcopyright \d")
@@ -123,7 +125,7 @@ def _is_frame(element: HtmlElement, names: str, layout: Layout) -> bool:
     if not is_header and not _FOOTER.search(names):
         return False
     lineage = get_lineage(element)
-    if layout.main in lineage or any(_COMPONENT.search(get_names(each)) for each in lineage[:2]):
+    if layout.main in lineage or any(_COMPONENT.search(get_names(ancestor)) for ancestor in lineage[:2]):
         return False
     # A side column may be named after its menu and hold a contact box too.
     is_column = "nav" in names and contains(element, *HEADINGS) and has_contact(element)

@@ -15,16 +15,20 @@ from signpost.tables.dates import parse_uk_date
 _VERB = r"(?:updated?|modified|edited|changed|reviewed)"
 _MONTH = r"(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*"
 _DAY = r"\d\d?(?:st|nd|rd|th)?"
+_STATEMENT_START = r"(?:^|(?<=[|•·.(])|(?<=\d{4}))\s*(?-i:(?=[A-Z]))"
+_STATEMENT_END = r"(?:\s*[|•·.)]|[\s–—-]*$|(?= (?:next )?review))"
+_SUBJECT = r"(?:(?:this )?page (?:was )?|date )"
+_LEAD_IN = rf"(?:{_SUBJECT}(?:last )?{_VERB}|last {_VERB}|{_VERB}(?= ?:))(?: on| date)?[\s:–-]*"
+_WEEKDAY = r"(?:[a-z]+day,? )?"
+_DAY_FIRST = rf"{_DAY}[ -]{_MONTH},?[ -]\d{{2,4}}"
+_MONTH_FIRST = rf"{_MONTH} {_DAY},? \d{{4}}"
+_IN_FIGURES = r"\d{1,4}[/.-]\d\d?[/.-]\d{2,4}"
+_DAY_OR_MONTH = rf"(?:(?P<day>{_DAY_FIRST}|{_MONTH_FIRST}|{_IN_FIGURES})|(?P<month>{_MONTH} \d{{4}}))"
+_TIME = r"(?:,? (?:at |- )?\d\d?[:.]\d\d(?::\d\d)? ?(?:[ap]m)?)?"
+_AUTHOR = r"(?: by(?: [\w'’-]+){1,4})?"
 # A label is a statement of its own, which "the policy was last updated on 3 May 2024" is not.
 _LABEL = re.compile(
-    r"(?:^|(?<=[|•·.(])|(?<=\d{4}))\s*(?-i:(?=[A-Z]))"
-    rf"(?:(?:(?:this )?page (?:was )?|date )(?:last )?{_VERB}|last {_VERB}|{_VERB}(?= ?:))(?: on| date)?[\s:–-]*"
-    r"(?:[a-z]+day,? )?"
-    rf"(?:(?P<day>{_DAY}[ -]{_MONTH},?[ -]\d{{2,4}}|{_MONTH} {_DAY},? \d{{4}}|\d{{1,4}}[/.-]\d\d?[/.-]\d{{2,4}})"
-    rf"|(?P<month>{_MONTH} \d{{4}}))"
-    r"(?:,? (?:at |- )?\d\d?[:.]\d\d(?::\d\d)? ?(?:[ap]m)?)?(?: by(?: [\w'’-]+){1,4})?"
-    r"(?:\s*[|•·.)]|[\s–—-]*$|(?= (?:next )?review))",
-    re.IGNORECASE,
+    _STATEMENT_START + _LEAD_IN + _WEEKDAY + _DAY_OR_MONTH + _TIME + _AUTHOR + _STATEMENT_END, re.IGNORECASE
 )
 _HAS_VERB = re.compile(_VERB, re.IGNORECASE)
 # The label, its colon and its date may each have an element.

@@ -17,12 +17,10 @@ CONTAINERS = ("div", "section", "article", "main", "aside", "header", "footer", 
 TRUNCATED = "data-import-truncated"
 
 # lxml refuses to write control characters, whether they were typed or escaped.
-_CONTROL = re.compile(
-    r"[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]"
-    r"|&#0*(?:[1-8]|1[124-9]|2\d|3[01]|6553[45])(?!\d);?"
-    r"|&#x0*(?:[1-8bcef]|1[\da-f]|fff[ef])(?![\da-f]);?",
-    re.IGNORECASE,
-)
+_TYPED_CONTROL = r"[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]"
+_DECIMAL_CONTROL = r"&#0*(?:[1-8]|1[124-9]|2\d|3[01]|6553[45])(?!\d);?"
+_HEX_CONTROL = r"&#x0*(?:[1-8bcef]|1[\da-f]|fff[ef])(?![\da-f]);?"
+_CONTROL = re.compile(rf"{_TYPED_CONTROL}|{_DECIMAL_CONTROL}|{_HEX_CONTROL}", re.IGNORECASE)
 # Browsers read on after these, which a pasted widget can put in the middle of a page.
 _END_TAG = re.compile(r"</(?:body|html)\s*>", re.IGNORECASE)
 _WORD = re.compile(r"[A-Z]?[a-z]+|[A-Z]+(?![a-z])")
@@ -30,10 +28,9 @@ _WORD = re.compile(r"[A-Z]?[a-z]+|[A-Z]+(?![a-z])")
 _STATE_WORDS = {"has", "with", "without", "no", "not", "is", "category", "tag", "d"}
 _EMAIL = re.compile(r"\w@\w[\w-]*\.\w")
 _CONTACT_LINK = re.compile(r"^tel:|^mailto:[^?]|/email-protection")
-_FILE_LINK = re.compile(
-    r"\.(?:pdf|docx?|xlsx?|pptx?|od[tsp]|rtf|csv|zip|ashx)(?:$|[?#&/])|/(?:download|file|getfile|attachment)s?[/?.].|/download$",
-    re.IGNORECASE,
-)
+_FILE_EXTENSION = r"\.(?:pdf|docx?|xlsx?|pptx?|od[tsp]|rtf|csv|zip|ashx)(?:$|[?#&/])"
+_DOWNLOAD_PATH = r"/(?:download|file|getfile|attachment)s?[/?.].|/download$"
+_FILE_LINK = re.compile(rf"{_FILE_EXTENSION}|{_DOWNLOAD_PATH}", re.IGNORECASE)
 _MAIN = etree.XPath(".//*[self::main or @role='main'][not(@hidden)]")
 _NOT_PROSE = ("button", "select", *HEADINGS[1:])
 
@@ -155,4 +152,4 @@ def contains(element: HtmlElement, *tags: str) -> bool:
 
 def get_lineage(element: HtmlElement) -> list[HtmlElement]:
     """Return the element and its ancestors inside the body, innermost first."""
-    return [each for each in (element, *element.iterancestors()) if each.tag not in ("body", "html")]
+    return [node for node in (element, *element.iterancestors()) if node.tag not in ("body", "html")]

@@ -10,10 +10,9 @@ from cms.site_import.extraction.layout import Layout
 
 _HIDING_STYLE = re.compile(r"display\s*:\s*none|(?<!-)visibility\s*:\s*hidden", re.IGNORECASE)
 _RESPONSIVE_CLASS = re.compile(r"\bd-\w+-|:|visible|show")
-_WIDGET = re.compile(
-    r"accordi[oa]n|expand|collaps|toggl|reveal|spoiler|dropdown|carousel|slide|(?:read|show) ?(?:more|hide)"
-    r"|\b(?:faqs?|tabs?|tab(?:bed|list|links|panel|content)|trigger|question)\b"
-)
+_WIDGET_STEM = r"accordi[oa]n|expand|collaps|toggl|reveal|spoiler|dropdown|carousel|slide|(?:read|show) ?(?:more|hide)"
+_WIDGET_WORD = r"\b(?:faqs?|tabs?|tab(?:bed|list|links|panel|content)|trigger|question)\b"
+_WIDGET = re.compile(rf"{_WIDGET_STEM}|{_WIDGET_WORD}")
 _PANEL = re.compile(r"\b(?:panel|pane|answer|more|modal|dialog|popup|tooltip|step|dd)\b")
 _LABEL = re.compile(r"\b(?:title|head|header|heading|label)\b")
 _CONTROL_TEXT = re.compile(r"\W*(?:(?:read|show|see|view) (?:more|all|less)|more|show|expand)\W*", re.IGNORECASE)
@@ -26,12 +25,14 @@ _NAME = re.compile(r"\.?[\w-]+")
 
 def find_withdrawn(layout: Layout, html: str) -> set[HtmlElement]:
     """Return the hidden elements that nothing appears to reveal. Call it before pruning, which may remove controls."""
-    hidden = [each for each in layout.body.iterdescendants() if _is_hidden(each) and each not in layout.protected]
+    hidden = [
+        element for element in layout.body.iterdescendants() if _is_hidden(element) and element not in layout.protected
+    ]
     if not hidden:
         return set()
     targets = set(_find_targets(layout.body, html))
     ids = set(layout.body.xpath(".//@id"))
-    return {each for each in hidden if get_text(each) and not _may_be_revealed(each, targets, ids)}
+    return {element for element in hidden if get_text(element) and not _may_be_revealed(element, targets, ids)}
 
 
 def remove_withdrawn(content: HtmlElement, withdrawn: set[HtmlElement]) -> list[str]:
@@ -76,7 +77,7 @@ def _may_be_revealed(element: HtmlElement, targets: set[str], ids: set[str]) -> 
         return True
     if _PANEL.search(get_names(element)) or _is_whole_answer(element):
         return True
-    if any(_WIDGET.search(get_names(each)) for each in get_lineage(element)[:3]):
+    if any(_WIDGET.search(get_names(ancestor)) for ancestor in get_lineage(element)[:3]):
         return True
     neighbours = [*_find_neighbours(element, preceding=True), *_find_neighbours(element, preceding=False)]
     return any(_has_spare_control(neighbour, ids) for neighbour in neighbours)

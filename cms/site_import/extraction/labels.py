@@ -10,11 +10,10 @@ from cms.site_import.extraction.layout import Layout
 MEDIA = ("img", "iframe", "object", "embed", "video", "audio", "lite-youtube")
 
 _THIS_PAGE = r"(?: this)?(?: page| article)?"
-_TOOL_LABEL = re.compile(
-    rf"(?:(?:(?:share|print|bookmark){_THIS_PAGE}|(?:email|save|translate|listen to) this page|follow us)"
-    r"(?: (?:on|via|by) (?:social media|\w+))?(?:\W+(?:or |and )?|$))+",
-    re.IGNORECASE,
-)
+_TOOL = rf"(?:(?:share|print|bookmark){_THIS_PAGE}|(?:email|save|translate|listen to) this page|follow us)"
+_CHANNEL = r"(?: (?:on|via|by) (?:social media|\w+))?"
+_JOIN_OR_END = r"(?:\W+(?:or |and )?|$)"
+_TOOL_LABEL = re.compile(rf"(?:{_TOOL}{_CHANNEL}{_JOIN_OR_END})+", re.IGNORECASE)
 _SCREEN_READER = re.compile(r"\b(?:visually ?hidden|sr only|screen ?reader|invisible|offscreen)\b")
 # A few words, with no number or full stop that would make them a statement.
 _NAME = re.compile(r"[^\s\d.!@]+(?: [^\s\d.!@]+){0,5}")

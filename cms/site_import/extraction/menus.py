@@ -75,10 +75,10 @@ def _is_landing_list(element: HtmlElement, links: list[str], layout: Layout) -> 
     """Say whether the links are what a section's front page is for, although the theme calls them navigation."""
     if _is_shared(element, links, layout):
         return False
-    surroundings = [each for each in get_lineage(element) if each not in layout.protected]
-    if any(SIDEBAR.search(get_names(each)) for each in surroundings):
+    surroundings = [ancestor for ancestor in get_lineage(element) if ancestor not in layout.protected]
+    if any(SIDEBAR.search(get_names(ancestor)) for ancestor in surroundings):
         return False
-    if any(_CARDS.search(get_names(each)) for each in element.iter()):
+    if any(_CARDS.search(get_names(descendant)) for descendant in element.iter()):
         return True
     return len(links) > 1 and all(is_below(link, layout.url) for link in links)
 

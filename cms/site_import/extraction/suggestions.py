@@ -28,7 +28,7 @@ def suggest_areas(html: str) -> list[Area]:
     for element in body.iter(*CONTAINERS):
         unique = [selector for selector in _get_selectors(element) if len(matches[selector]) == 1]
         prose = measure_prose(element) if unique else 0
-        is_footer = any("footer" in (each.tag, each.get("id")) for each in get_lineage(element))
+        is_footer = any("footer" in (ancestor.tag, ancestor.get("id")) for ancestor in get_lineage(element))
         if prose and not is_footer:
             text = get_text(element)
             score = prose * prose / len(text)
@@ -64,6 +64,6 @@ def _get_selectors(element: HtmlElement) -> list[str]:
                 selectors.append(f"{element.tag}{prefix}{name}")
     is_layout_cell = element.tag == "td" and element.find(".//p") is not None
     if is_layout_cell:
-        steps = [f":nth-child({each.getparent().index(each) + 1})" for each in (element.getparent(), element)]
+        steps = [f":nth-child({node.getparent().index(node) + 1})" for node in (element.getparent(), element)]
         selectors.append(f"tr{steps[0]} > td{steps[1]}:has(p)")
     return selectors

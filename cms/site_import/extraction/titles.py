@@ -54,7 +54,7 @@ def _is_alone_on_line(element: HtmlElement) -> bool:
 def _is_logo(element: HtmlElement) -> bool:
     if element.find("a[@href='/']") is not None:
         return True
-    return any(_LOGO.search(get_names(each)) for each in get_lineage(element)[:2])
+    return any(_LOGO.search(get_names(ancestor)) for ancestor in get_lineage(element)[:2])
 
 
 def _score_place(element: HtmlElement, main: HtmlElement | None) -> int:
@@ -68,9 +68,9 @@ def _score_place(element: HtmlElement, main: HtmlElement | None) -> int:
         score += 2
     elif main is not None and main in element.xpath("preceding::*"):
         score -= 6
-    elif any(_SITE_HEADER.search(get_names(each)) for each in lineage):
+    elif any(_SITE_HEADER.search(get_names(ancestor)) for ancestor in lineage):
         score -= 3
-    if any(_ELSEWHERE.search(get_names(each)) for each in lineage[:3]):
+    if any(_ELSEWHERE.search(get_names(ancestor)) for ancestor in lineage[:3]):
         score -= 3
     return score
 
@@ -126,6 +126,6 @@ def _find_first_paragraph(content: HtmlElement) -> HtmlElement | None:
         text = get_line(element)
         if measure_prose(element) < 20 or text.endswith(":") or DATE_LINE.match(text):
             continue
-        if not any(_NOT_INTRODUCTION.search(get_names(each)) for each in get_lineage(element)):
+        if not any(_NOT_INTRODUCTION.search(get_names(ancestor)) for ancestor in get_lineage(element)):
             return element
     return None

@@ -14,9 +14,9 @@ from cms.site_import.progress import Progress
 def update_list(site_import: SiteImport, progress: Progress) -> None:
     """Compare the stored pages, and follow other imports, because a page imported alone has nothing to compare."""
     answers: dict[str, bool] = {}
-    for each in SiteImport.objects.exclude(pk=site_import.pk).order_by("pk"):
-        answers |= dict.fromkeys(each.dropped_keys, True)
-        answers |= each.drop_answers
+    for other in SiteImport.objects.exclude(pk=site_import.pk).order_by("pk"):
+        answers |= dict.fromkeys(other.dropped_keys, True)
+        answers |= other.drop_answers
     answers |= site_import.drop_answers
     repeats = list_repeats(_read_pages(site_import, progress), answered=answers)
     site_import.repeated_text = [asdict(repeat) for repeat in repeats]
@@ -27,9 +27,9 @@ def update_list(site_import: SiteImport, progress: Progress) -> None:
 @transaction.atomic
 def save_answers(site_import: SiteImport, answers: Mapping[str, bool]) -> None:
     """Save them on every import, since any of them can update the drafts."""
-    for each in SiteImport.objects.all():
-        each.drop_answers.update(answers)
-        each.save(update_fields=["drop_answers"])
+    for saved_import in SiteImport.objects.all():
+        saved_import.drop_answers.update(answers)
+        saved_import.save(update_fields=["drop_answers"])
     site_import.refresh_from_db(fields=["drop_answers"])
 
 

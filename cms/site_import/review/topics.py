@@ -10,10 +10,10 @@ from localoffer.models import GuideTerm, Kind, Term
 from localoffer.suggestions.suggester import Suggester
 from localoffer.suggestions.types import Evidence
 
-_NOT_ADVICE = re.compile(
-    r"(?:latest )?news(?:letters?| and events)?|blog|privacy|cookies|accessibility|disclaimer|copyright|site ?map"
-    r"|terms (?:and conditions|of use)|.*\b(?:(?:privacy|cookies?) (?:notices?|policy)|accessibility statement)\b.*"
-)
+_NEWS = r"(?:latest )?news(?:letters?| and events)?|blog"
+_SMALL_PRINT = r"privacy|cookies|accessibility|disclaimer|copyright|site ?map|terms (?:and conditions|of use)"
+_NAMES_A_NOTICE = r".*\b(?:(?:privacy|cookies?) (?:notices?|policy)|accessibility statement)\b.*"
+_NOT_ADVICE = re.compile(rf"{_NEWS}|{_SMALL_PRINT}|{_NAMES_A_NOTICE}")
 
 
 def is_advice(old_page: OldPage) -> bool:

@@ -13,11 +13,12 @@ from signpost.pages.old_urls import OldUrl
 UNKNOWN_ORIGIN = "https://old-site.invalid"
 
 PAGE_SUFFIX = old_urls.PAGE_SUFFIX
-FILE_SUFFIX = re.compile(
-    r"\.(pdf|(doc|dot|xls|ppt|pps)[xm]?|od[tsp]|rtf|txt|csv|zip|ics|xml|rss|json|css|js"
-    r"|jpe?g|png|gif|webp|avif|svg|ico|bmp|tiff?|mp[34]|m4a|mov|wav|wmv|webm|woff2?|ttf|eot)$",
-    re.IGNORECASE,
-)
+_DOCUMENTS = r"pdf|(doc|dot|xls|ppt|pps)[xm]?|od[tsp]|rtf|txt"
+_DATA_AND_CODE = r"csv|zip|ics|xml|rss|json|css|js"
+_PICTURES = r"jpe?g|png|gif|webp|avif|svg|ico|bmp|tiff?"
+_RECORDINGS = r"mp[34]|m4a|mov|wav|wmv|webm"
+_FONTS = r"woff2?|ttf|eot"
+FILE_SUFFIX = re.compile(rf"\.({_DOCUMENTS}|{_DATA_AND_CODE}|{_PICTURES}|{_RECORDINGS}|{_FONTS})$", re.IGNORECASE)
 _URL_PUNCTUATION = "/%:;=&?@!$'()*+,[]"
 
 T = TypeVar("T", bound=Hashable)

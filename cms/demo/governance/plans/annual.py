@@ -320,7 +320,7 @@ def _add_priorities(year: PlanYear, by: Actor) -> dict[int, Priority]:
     add_ambitions(year, by)
     if year.follows:
         earlier = selectors.priorities(year.follows)
-        return {each.number: carry_over.carry_priority(source=each, year=year, by=by) for each in earlier}
+        return {priority.number: carry_over.carry_priority(source=priority, year=year, by=by) for priority in earlier}
     return {
         number: content.add_priority(year=year, number=number, title=title, origin=origin, by=by)
         for number, (title, origin) in enumerate(PRIORITIES, start=1)

@@ -56,7 +56,9 @@ PRIVATE_NOTES = {"1.1": "Saturday clinics rely on overtime. We need a decision o
 def load(today: date) -> None:
     """Run after the boards and indicators have been loaded."""
     quarters = list_periods("quarterly", months_after(today, -12), today)
-    people = {each.user.email.partition("@")[0]: each for each in Person.objects.select_related("user") if each.user}
+    people = {
+        person.user.email.partition("@")[0]: person for person in Person.objects.select_related("user") if person.user
+    }
     with (package_path("cms.demo", "data") / "reform_plan.csv").open(encoding="utf-8", newline="") as file:
         *approved, added = csv.DictReader(file)
     first_meeting = quarters[0].start - timedelta(weeks=5)
@@ -137,7 +139,7 @@ class Loader:
             note = PRIVATE_NOTES.get(action.reference, "")
             sent[action.reference] = updates.submit_update(**answer, private_note=note, by_link=True, by=action.owner)
         review.publish_updates(
-            year=self.year, update_ids=[sent[each].pk for each in ("1.2", "3.2", "5.1")], by=self.lead
+            year=self.year, update_ids=[sent[number].pk for number in ("1.2", "3.2", "5.1")], by=self.lead
         )
         review.return_update(update=sent["4.1"], reason="Please say when the new places will open.", by=self.lead)
 

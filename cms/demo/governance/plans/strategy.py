@@ -11,7 +11,7 @@ def load() -> None:
     """Run after the strategy and the plans have been loaded."""
     strategy = Document.objects.get(slug="strategy")
     lead = Person.objects.get(user__email="lead@example.org")
-    keys = [section_key(each["title"]) for each in read_interim_strategy().priorities]
+    keys = [section_key(priority["title"]) for priority in read_interim_strategy().priorities]
     for year in selectors.current_years():
         sections = {priority.pk: keys[priority.number - 1] for priority in selectors.priorities(year)}
         link_plan(year=year, strategy=strategy, sections=sections, is_main=year.is_annual, by=lead)

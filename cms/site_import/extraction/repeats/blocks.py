@@ -164,7 +164,7 @@ def find_sections(blocks: list[Block]) -> dict[Block, list[Block]]:
         for label in list(open_labels):
             if label not in boxes:
                 around_label = {label.holder, *label.holder.iterancestors()}
-                boxes[label] = next(each for each in wrappers if each in around_label)
+                boxes[label] = next(wrapper for wrapper in wrappers if wrapper in around_label)
             is_next_label = block.is_label and get_rank(block.holder) <= get_rank(label.holder)
             if is_next_label or boxes[label] not in wrappers:
                 open_labels.remove(label)
