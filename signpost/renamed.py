@@ -69,7 +69,7 @@ def _public_names(module: str) -> list[str]:
 def _resolve(module: str, name: str) -> Any:
     rows = renamed_modules().get(module, {})
     if name == "__all__":
-        own = [each for each in vars(sys.modules[module]) if not each.startswith("_")]
+        own = [attribute for attribute in vars(sys.modules[module]) if not attribute.startswith("_")]
         return own + _public_names(module)
     if name in rows:
         new_module, _, new_name = rows[name].partition(":")

@@ -75,7 +75,7 @@ def _merge_cells(grid: list[list[Any]]) -> list[list[Cell]]:
             cell.colspan += 1
         columns = range(x, x + cell.colspan)
         while remaining.get((y + cell.rowspan, x)) == MERGE_UP and all(
-            remaining.get((y + cell.rowspan, each)) for each in columns
+            remaining.get((y + cell.rowspan, column)) for column in columns
         ):
             cell.rowspan += 1
         for position in product(range(y, y + cell.rowspan), columns):

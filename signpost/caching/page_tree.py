@@ -79,7 +79,9 @@ class PageTree:
     def is_restricted(self, node: PageNode) -> bool:
         """Return whether a privacy setting applies. As in Wagtail, an alias has those of its source."""
         restricted = get_restricted_page_ids()
-        return bool(restricted) and any(self.get_source(each).pk in restricted for each in self._get_lineage(node))
+        return bool(restricted) and any(
+            self.get_source(ancestor).pk in restricted for ancestor in self._get_lineage(node)
+        )
 
     def _get_lineage(self, node: PageNode) -> Iterator[PageNode]:
         paths = (node.path[:length] for length in range(Page.steplen, len(node.path) + 1, Page.steplen))

@@ -48,7 +48,7 @@ def _pair_similar(old: dict[int, _Wording], new: dict[int, _Wording]) -> Iterato
     unmatched = list(old)
     added: list[Pair] = []
     for position, wording in new.items():
-        similar = next((each for each in unmatched if old[each].is_similar(wording)), None)
+        similar = next((candidate for candidate in unmatched if old[candidate].is_similar(wording)), None)
         if similar is None:
             added.append((None, position))
             continue

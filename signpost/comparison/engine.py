@@ -46,7 +46,7 @@ def _split_at_shared_headings(old: _Text, new: _Text) -> Iterator[tuple[_Text, _
 
 
 def _find_headings(text: _Text) -> list[int]:
-    return [position for position, each in enumerate(text) if isinstance(each, Block) and each.unit == Unit.HEADING]
+    return [position for position, block in enumerate(text) if isinstance(block, Block) and block.unit == Unit.HEADING]
 
 
 def _compare_section(old: _Text, new: _Text) -> Iterator[Paragraph]:

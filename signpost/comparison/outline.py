@@ -17,8 +17,7 @@ def tabulate_changes(sections: list[Section]) -> Iterator[Part]:
         yield Paragraph("Deleted text is red and crossed out. New text is green and underlined.")
     for section in sections:
         rows = tuple(
-            (each.label, _mark(each, without=Change.ADDED), _mark(each, without=Change.REMOVED))
-            for each in section.changed
+            (row.label, _mark(row, without=Change.ADDED), _mark(row, without=Change.REMOVED)) for row in section.changed
         )
         yield Table(section.heading, _COLUMNS, rows)
 

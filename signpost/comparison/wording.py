@@ -47,7 +47,7 @@ def _count_formats(block: Block, other: Block) -> Counter[str]:
     reworded = [mark for mark in other.marks if mark.text not in block.text]
     formats: Counter[str] = Counter()
     for mark in block.marks:
-        is_extended = any(each.name == mark.name and mark.text in each.text for each in reworded)
+        is_extended = any(other_mark.name == mark.name and mark.text in other_mark.text for other_mark in reworded)
         if not mark.text:
             formats[mark.name] += 1
         elif mark.text in other.text and not is_extended:

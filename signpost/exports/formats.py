@@ -41,4 +41,6 @@ FORMATS: dict[str, FileFormat] = {
 @cache
 def available_formats() -> dict[str, str]:
     """Return the label of each format that this server can produce, by extension."""
-    return {extension: each.label for extension, each in sorted(FORMATS.items()) if each.is_available()}
+    return {
+        extension: file_format.label for extension, file_format in sorted(FORMATS.items()) if file_format.is_available()
+    }

@@ -135,10 +135,10 @@ def map_text(node: Any, transform: Callable[[str], str]) -> Any:
         case str():
             return transform(node)
         case tuple():
-            return tuple(map_text(each, transform) for each in node)
+            return tuple(map_text(child, transform) for child in node)
         case int() | bytes():
             return node
-    return replace(node, **{each.name: map_text(getattr(node, each.name), transform) for each in fields(node)})
+    return replace(node, **{field.name: map_text(getattr(node, field.name), transform) for field in fields(node)})
 
 
 def as_text(outline: Outline) -> str:

@@ -9,11 +9,12 @@ from django.utils.text import slugify
 from signpost.exports.direction import add_directions
 from signpost.exports.outline import CONTROL_ATTRIBUTE, GENERATED, PinnedText
 
+_WHOLE_NUMBER = r"\d{1,3}[.)] "
+_DOTTED_NUMBER = r"(?:[A-Z]?\d{1,3}|[A-Z])(?:\.\d{1,3})+\.? "
+_NOT_A_QUANTITY = r"(?!million|billion|per |times|years|weeks|days|hours)"
+_SUBPARAGRAPH = r"(?P<sub>\(?(?:[a-z]|[ivx]{2,5})[.)]|\(\d{1,2}\)) "
 # "4. ", "4.2 ", "A.1 " or a subparagraph's "(a) ", but not the start of "2.5 million".
-PARAGRAPH_NUMBER = re.compile(
-    r"\d{1,3}[.)] |(?:[A-Z]?\d{1,3}|[A-Z])(?:\.\d{1,3})+\.? (?!million|billion|per |times|years|weeks|days|hours)"
-    r"|(?P<sub>\(?(?:[a-z]|[ivx]{2,5})[.)]|\(\d{1,2}\)) "
-)
+PARAGRAPH_NUMBER = re.compile(rf"{_WHOLE_NUMBER}|{_DOTTED_NUMBER}{_NOT_A_QUANTITY}|{_SUBPARAGRAPH}")
 
 
 def prepare_text(html: str) -> PinnedText:
@@ -30,8 +31,8 @@ def prepare_text(html: str) -> PinnedText:
 
 
 def _resolve_links(soup: BeautifulSoup) -> None:
-    headings = {f"#{slugify(each.text)}": each for each in reversed(soup.find_all(["h2", "h3"]))}
-    headings |= {f"#section-{number}": each for number, each in enumerate(soup.find_all("h2"), 1)}
+    headings = {f"#{slugify(heading.text)}": heading for heading in reversed(soup.find_all(["h2", "h3"]))}
+    headings |= {f"#section-{number}": heading for number, heading in enumerate(soup.find_all("h2"), 1)}
     for link in soup.find_all("a", href=True):
         href = str(link["href"])
         if href.startswith("/"):

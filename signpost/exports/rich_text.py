@@ -9,10 +9,9 @@ from django.utils.html import format_html, format_html_join
 # Pale enough for black text. print.css and the admin's meeting.css have a `fill-` class for each.
 FILLS = {"red": "F6B9B3", "amber": "FFDD99", "green": "B9E2C6", "blue": "C4DCF2", "grey": "E5E6E7"}
 _WEB_URL = re.compile(r"https?://")
-_TYPED_LINK = (
-    r"\[(?P<label>[^\[\]]+)\]\((?P<target>https?://(?:[^\s()]|\([^\s()]*\))+)\)"
-    r"|(?P<url>https?://[^\s<>]*[^\s<>.,;:!?)”’\"])"
-)
+_MARKDOWN_LINK = r"\[(?P<label>[^\[\]]+)\]\((?P<target>https?://(?:[^\s()]|\([^\s()]*\))+)\)"
+_BARE_URL = r"(?P<url>https?://[^\s<>]*[^\s<>.,;:!?)”’\"])"
+_TYPED_LINK = rf"{_MARKDOWN_LINK}|{_BARE_URL}"
 
 
 class LinkedText(str):

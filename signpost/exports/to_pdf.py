@@ -62,4 +62,4 @@ def list_missing_characters(document: Document) -> list[str]:
     code_points: set[int] = set()
     for font in document.fonts.values():
         code_points.update(font.missing)
-    return [chr(each) for each in sorted(code_points)]
+    return [chr(code_point) for code_point in sorted(code_points)]

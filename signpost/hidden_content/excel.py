@@ -36,7 +36,7 @@ def find_in_workbook(data: bytes) -> list[str] | None:
     try:
         with report_damage(), open_sheets(BytesIO(data)) as sheets, ZipFile(BytesIO(data)) as archive:
             found = [*_find_hidden_sheets(sheets), *_find_parts(archive), *find_embedded_files(archive)]
-            sheet_bytes = sum(each.file_size for each in archive.infolist() if "worksheets/" in each.filename)
+            sheet_bytes = sum(member.file_size for member in archive.infolist() if "worksheets/" in member.filename)
             if sheet_bytes > limits.MAX_CHECKED_SHEET_BYTES:
                 return [*found, "too many cells to check for hidden rows, columns and text"]
             for sheet in sheets:

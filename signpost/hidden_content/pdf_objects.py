@@ -24,7 +24,9 @@ def list_entry(node: Any, key: str) -> list[Any]:
 
 
 def list_comments(page: PageObject) -> list[Any]:
-    return [each for each in list_entry(page, "/Annots") if get_entry(each, "/Subtype") not in HARMLESS]
+    return [
+        annotation for annotation in list_entry(page, "/Annots") if get_entry(annotation, "/Subtype") not in HARMLESS
+    ]
 
 
 def list_hidden_layers(reader: PdfReader) -> list[Any]:

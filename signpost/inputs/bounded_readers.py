@@ -32,7 +32,7 @@ def read_file(path: Path, max_bytes: int) -> bytes:
 
 
 def check_archive(members: list[ZipInfo]) -> None:
-    if sum(each.file_size for each in members) > limits.MAX_UNPACKED_BYTES:
+    if sum(member.file_size for member in members) > limits.MAX_UNPACKED_BYTES:
         raise LimitError(f"is larger than {format_size(limits.MAX_UNPACKED_BYTES)} when unpacked", code="too_large")
 
 
@@ -43,16 +43,16 @@ def get_tag_limit(zipped_size: int) -> int:
 def check_word_archive(archive: ZipFile) -> None:
     check_archive(archive.infolist())
     # Parsed XML takes many times its own size in memory.
-    parts = [each for each in archive.infolist() if each.filename.endswith((".xml", ".rels"))]
-    if sum(each.file_size for each in parts) > limits.MAX_WORD_XML_BYTES:
+    parts = [member for member in archive.infolist() if member.filename.endswith((".xml", ".rels"))]
+    if sum(member.file_size for member in parts) > limits.MAX_WORD_XML_BYTES:
         raise LimitError(
             f"has more than {format_size(limits.MAX_WORD_XML_BYTES)} of text and formatting", code="too_much_text"
         )
     tags = 0
-    for each in parts:
-        with archive.open(each) as part:
-            tags += part.read(each.file_size).count(b"<")
-    if tags > get_tag_limit(sum(each.compress_size for each in parts)):
+    for member in parts:
+        with archive.open(member) as part:
+            tags += part.read(member.file_size).count(b"<")
+    if tags > get_tag_limit(sum(member.compress_size for member in parts)):
         raise LimitError("has too much empty or repeated content", code="too_much_text")
 
 

@@ -69,7 +69,8 @@ class ImportView(WagtailAdminTemplateMixin, View):
 
     def get(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
         is_post = request.method == "POST"
-        self.token, self.warnings = request.GET.get("upload", ""), list[str]()
+        self.token = request.GET.get("upload", "")
+        self.warnings = list[str]()
         if errors := self.get_blocking_errors():
             return self.render(HTTPStatus.FORBIDDEN if is_post else HTTPStatus.OK, blocking_errors=errors)
         try:
@@ -100,7 +101,8 @@ class ImportView(WagtailAdminTemplateMixin, View):
         form = self.get_form(self.request.POST, self.request.FILES) if is_post else self.get_form()
         if form.is_valid():
             file = form.cleaned_data["file"]
-            self.token, self.details = uuid4().hex, {"file_name": file.name, **self.get_details(form)}
+            self.details = {"file_name": file.name, **self.get_details(form)}
+            self.token = uuid4().hex
             self.upload.save(file, self.details)
             options = self.get_options_form({})
             if options.fields:

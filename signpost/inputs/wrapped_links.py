@@ -6,12 +6,11 @@ from urllib.parse import unquote
 from bs4 import Tag
 
 # Outlook's and Teams' Safe Links, which hold the recipient's email address, and Gmail's redirect.
-_WRAPPED_LINK = re.compile(
-    r"https?://(?:[\w.-]{0,60}safelinks\.protection\.(?:outlook\.com|office365\.us)/[\w/-]*"
-    r"|[\w.-]{1,60}/evergreen-assets/safelinks/[\w/.-]*|www\.google\.com/url)"
-    r"\?(?:[^\s&]*&){0,20}?(?:url|q)=([^\s&]+)(?:&\S*[\w=])?",
-    re.IGNORECASE,
-)
+_OUTLOOK = r"[\w.-]{0,60}safelinks\.protection\.(?:outlook\.com|office365\.us)/[\w/-]*"
+_TEAMS = r"[\w.-]{1,60}/evergreen-assets/safelinks/[\w/.-]*"
+_GMAIL = r"www\.google\.com/url"
+_QUERY_WITH_TARGET = r"\?(?:[^\s&]*&){0,20}?(?:url|q)=([^\s&]+)(?:&\S*[\w=])?"
+_WRAPPED_LINK = re.compile(rf"https?://(?:{_OUTLOOK}|{_TEAMS}|{_GMAIL}){_QUERY_WITH_TARGET}", re.IGNORECASE)
 # A link gains a wrapper each time that it is forwarded.
 _MAX_WRAPPERS = 5
 

@@ -58,7 +58,7 @@ def keep_orientation(exif: bytes) -> bytes:
 def _blank_gps(data: bytearray, base: int, order: str) -> None:
     for start, entries in _read_directories(data, base, order):
         pointers = (
-            each for each in entries if (each.tag, each.length) == (_GPS_TAG, 1) and each.type in _POINTER_TYPES
+            entry for entry in entries if (entry.tag, entry.length) == (_GPS_TAG, 1) and entry.type in _POINTER_TYPES
         )
         if pointer := next(pointers, None):
             gps = _read_entries(data, base + pointer.value, order)

@@ -16,11 +16,9 @@ TOTAL = re.compile(
 )
 FIGURE = re.compile(r"[\W\d]*(?:services|listings|clubs|actions|rows|records)?", re.IGNORECASE)
 FOOTNOTE = re.compile(r"(?:source|notes?) ?:|\* |(?:exported|generated|printed|last updated)\b.*\d", re.IGNORECASE)
-UNIT = re.compile(
-    r"[(\[]?(?:(?:in )?(?:years|yrs|months|weeks|days|hours|minutes|degrees|pounds)|gbp|[£$€%-]|hh:mm|dd/mm/yyyy|24 ?h|"
-    r"y/n|yes/no|text|number|units?|required|optional)[)\]]?",
-    re.IGNORECASE,
-)
+_MEASURE = r"(?:in )?(?:years|yrs|months|weeks|days|hours|minutes|degrees|pounds)|gbp|[£$€%-]"
+_FORMAT_HINT = r"hh:mm|dd/mm/yyyy|24 ?h|y/n|yes/no|text|number|units?|required|optional"
+UNIT = re.compile(rf"[(\[]?(?:{_MEASURE}|{_FORMAT_HINT})[)\]]?", re.IGNORECASE)
 
 
 def normalise_text(cell: str) -> str:

@@ -50,7 +50,8 @@ def read_csv_rows(
         lines = read_csv_lines(text)
         first_lines = list(islice(lines, MAX_ROWS_BEFORE_HEADINGS))
         if first_lines and (declared := SEP_LINE.fullmatch(first_lines[0].rstrip("\r\n"))):
-            delimiter, first_lines[0] = declared[1], "\n"
+            delimiter = declared[1]
+            first_lines[0] = "\n"
         else:
             delimiter = _detect_delimiter(first_lines, expected)
         yield from _RowParser(chain(first_lines, lines), delimiter, expected)
@@ -142,8 +143,13 @@ def _holds_rows(cells: list[str], delimiter: str, width: int, *, is_spaced: bool
     """
     if width < 2:
         return False
-    # With only two columns, an address with a comma at the end of each line would look like rows.
-    following = "" if is_spaced and width > 2 else "(?! )" if width > 2 else r"(?=\S)"
+    if width == 2:
+        # With only two columns, an address with a comma at the end of each line would look like rows.
+        following = r"(?=\S)"
+    elif is_spaced:
+        following = ""
+    else:
+        following = "(?! )"
     separator = re.compile(re.escape(delimiter) + following)
     line_count = 1
     separators = len(cells) - 1

@@ -207,7 +207,7 @@ class Table:
 
 def format_lines(lines: Iterable[int]) -> str:
     """Return ascending line numbers as "3, 7 to 9"."""
-    runs = [[line for _, line in run] for _, run in groupby(enumerate(lines), lambda each: each[1] - each[0])]
+    runs = [[line for _, line in run] for _, run in groupby(enumerate(lines), lambda pair: pair[1] - pair[0])]
     named = ", ".join(f"{run[0]} to {run[-1]}" if run[1:] else str(run[0]) for run in runs[:MAX_NAMED_RANGES])
     others = sum(map(len, runs[MAX_NAMED_RANGES:]))
     return f"{named} and {others:,} more" if others else named

@@ -94,7 +94,8 @@ def _read_worksheet(worksheet: Worksheet, expected: Collection[str], max_rows: i
     texts = {}
     cells = {}
     for line, row_texts, row_cells in islice(worksheet.read_rows(), max_rows + MAX_ROWS_BEFORE_HEADINGS + 1):
-        texts[line], cells[line] = row_texts, row_cells
+        texts[line] = row_texts
+        cells[line] = row_cells
     if not texts:
         return None
     table = Table(iter(texts.items()), expected, is_workbook=True, full_rows=False, layout=worksheet.layout)

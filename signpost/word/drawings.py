@@ -28,16 +28,16 @@ class DrawingReader:
         self.pictures = Pictures(package)
 
     def replace_all(self, root: Element) -> None:
-        for each in find_all(root, ".//w:altChunk"):
-            replace(each, self.placeholders.add_block(self._leave_out("file", each)))
+        for chunk in find_all(root, ".//w:altChunk"):
+            replace(chunk, self.placeholders.add_block(self._leave_out("file", chunk)))
         for paragraph in find_all(root, ".//w:p[.//w:drawing | .//w:pict | .//w:object | .//m:oMath]"):
             following: list[Element] = []
             while (
-                each := find(paragraph, ".//w:drawing | .//w:pict | .//w:object | .//m:oMathPara | .//m:oMath")
+                drawing := find(paragraph, ".//w:drawing | .//w:pict | .//w:object | .//m:oMathPara | .//m:oMath")
             ) is not None:
-                following += self._replace(each)
-            for each in reversed(following):
-                paragraph.addnext(each)
+                following += self._replace(drawing)
+            for block in reversed(following):
+                paragraph.addnext(block)
 
     def _replace(self, drawing: Element) -> list[Element]:
         """Replace a drawing with its pictures, and return what must follow its paragraph."""
@@ -68,7 +68,9 @@ class DrawingReader:
         lines = find_all(drawing, ".//v:textpath/@string")
         if part := self.package.parts.get(find(drawing, ".//dgm:relIds/@r:dm")):
             self.notices.add("diagram", _get_nearby_text(drawing), prefix="near ")
-            lines = ["".join(each.itertext()) for each in find_all(self.package.read_xml(part), ".//a:p[.//a:t]")]
+            lines = [
+                "".join(paragraph.itertext()) for paragraph in find_all(self.package.read_xml(part), ".//a:p[.//a:t]")
+            ]
         paragraphs = format_html_join("", "<p>{}</p>", ((line,) for line in lines))
         return [format_html('<div class="callout">{}</div>', paragraphs)] if lines else []
 

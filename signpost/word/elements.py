@@ -40,7 +40,7 @@ def find(element: Element, path: str) -> Any:
 
 def get_first(*candidates: Any) -> Any:
     """Return the first that is not None. `or` would skip an element that has no children."""
-    return next((each for each in candidates if each is not None), None)
+    return next((candidate for candidate in candidates if candidate is not None), None)
 
 
 def parse_points(value: str | None, *, per_point: int = 20) -> float:
@@ -63,7 +63,7 @@ def is_on(value: str | None) -> bool:
 
 
 def get_text(element: Element) -> str:
-    return " ".join("".join(each.text or " " for each in element.iter(w("t"), w("tab"), w("br"))).split())
+    return " ".join("".join(node.text or " " for node in element.iter(w("t"), w("tab"), w("br"))).split())
 
 
 def make(tag: str, /, *children: Element, **attributes: str) -> Element:
@@ -83,11 +83,11 @@ def make_paragraph(text: str, *properties: Element) -> Element:
 
 
 def replace(element: Element, *replacements: Element) -> None:
-    for each in replacements:
-        element.addprevious(each)
+    for replacement in replacements:
+        element.addprevious(replacement)
     element.getparent().remove(element)
 
 
 def remove_all(element: Element, path: str) -> None:
-    for each in find_all(element, path):
-        replace(each)
+    for found in find_all(element, path):
+        replace(found)

@@ -48,8 +48,10 @@ class Numbering:
     def __init__(self, root: Element, styles: Styles, notices: Notices) -> None:
         self._styles = styles
         self._notices = notices
-        self._lists = {each.get(w("numId")): each for each in find_all(root, "w:num")}
-        self._definitions = {each.get(w("abstractNumId")): each for each in find_all(root, "w:abstractNum")}
+        self._lists = {instance.get(w("numId")): instance for instance in find_all(root, "w:num")}
+        self._definitions = {
+            definition.get(w("abstractNumId")): definition for definition in find_all(root, "w:abstractNum")
+        }
         self._levels: dict[str, dict[int, _Level]] = {}
         self._counts: dict[Element, dict[int, int]] = defaultdict(dict)
         self._used: set[tuple[str, int]] = set()

@@ -72,9 +72,10 @@ class Package:
     def _read_relationships(self, source: str) -> None:
         folder, file_name = posixpath.split(source)
         name = self._names.get(posixpath.join(folder, "_rels", f"{file_name}.rels").lower())
-        for each in self._parse(name) if name else ():
-            key, target = f"{source}#{each.get('Id')}", each.get("Target", "")
-            part_type = each.get("Type", "").rpartition("/")[2]
+        for relationship in self._parse(name) if name else ():
+            key = f"{source}#{relationship.get('Id')}"
+            target = relationship.get("Target", "")
+            part_type = relationship.get("Type", "").rpartition("/")[2]
             path = posixpath.normpath(posixpath.join("/", folder, unquote(target)))
             if part_type == "hyperlink":
                 self.links[key] = target

@@ -62,9 +62,9 @@ class ParagraphWriter:
         self.styles = styles
         self.notices = notices
         self.paragraphs = find_all(body, ".//w:p")
-        self.is_download = any(styles.get_name(each) == "document status" for each in self.paragraphs)
+        self.is_download = any(styles.get_name(paragraph) == "document status" for paragraph in self.paragraphs)
         self.roles = _ROLES_BY_STYLE | (_DOWNLOAD_ROLES if self.is_download else {})
-        self.heading_levels = {each: self._get_heading_level(each) for each in self.paragraphs}
+        self.heading_levels = {paragraph: self._get_heading_level(paragraph) for paragraph in self.paragraphs}
         if not self.is_download:
             self._demote_body_text()
         used = set(filter(None, self.heading_levels.values()))
@@ -127,7 +127,7 @@ class ParagraphWriter:
             if level:
                 by_style[self.styles.get_id(paragraph), level, self._is_bold(paragraph)].append(paragraph)
         for (_, _, is_bold), paragraphs in by_style.items():
-            texts = [get_text(each) for each in paragraphs]
+            texts = [get_text(paragraph) for paragraph in paragraphs]
             sentences = sum(map(_is_sentence, texts))
             for paragraph, text in zip(paragraphs, texts, strict=True):
                 is_body_style = self.labels.get(paragraph) and not is_bold and sentences * 2 >= len(texts)
@@ -163,7 +163,7 @@ class ParagraphWriter:
         is_ordered = self.is_download and style_name.startswith("list number") and label.text == f"{count}. "
         if not (label.is_bullet or is_ordered):
             return None
-        self.open_lists = {each: items for each, items in self.open_lists.items() if each < level}
+        self.open_lists = {open_level: items for open_level, items in self.open_lists.items() if open_level < level}
         self.open_lists[level] = count if is_ordered else 0
         return f"{'ol' if is_ordered else 'ul'}{min(len(self.open_lists) - 1, _MAX_DEPTH)}"
 

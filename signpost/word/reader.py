@@ -154,7 +154,9 @@ def _read(package: Package) -> WordDocument:
     numbering = Numbering(package.read_first("numbering"), styles, notices)
     # Text boxes do not interrupt the main text's numbers, and a section break alone has no number.
     main_text = find_all(body, ".//w:p[not(ancestor::w:txbxContent)][not(w:pPr/w:sectPr) or .//w:t]")
-    labels = {each: numbering.count(each) for each in (*main_text, *find_all(body, ".//w:txbxContent//w:p"))}
+    labels = {
+        paragraph: numbering.count(paragraph) for paragraph in (*main_text, *find_all(body, ".//w:txbxContent//w:p"))
+    }
 
     _unwrap_content_controls(body, placeholders)
     name_statuses(body, page.palette, notices)
@@ -196,7 +198,7 @@ def _convert(package: Package, notices: Notices) -> str:
         archive.writestr("word/document.xml", etree.tostring(package.body.getparent()))
         archive.writestr("word/_rels/document.xml.rels", etree.tostring(links))
     result = mammoth.convert_to_html(file, style_map=STYLE_MAP, include_default_style_map=False)
-    for each in result.messages:
-        if "was ignored" in each.message:
+    for message in result.messages:
+        if "was ignored" in message.message:
             notices.add("unknown")
     return str(result.value)

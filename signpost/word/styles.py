@@ -30,12 +30,12 @@ class Styles:
     def get_element(self, style_id: str | None, path: str) -> Any:
         """Return the element or attribute from the style, or else from the nearest one that it is based on."""
         if (style_id, path) not in self._found:
-            found = (find(self._styles[each], path) for each in self.get_ancestry(style_id))
+            found = (find(self._styles[ancestor], path) for ancestor in self.get_ancestry(style_id))
             self._found[style_id, path] = get_first(*found)
         return self._found[style_id, path]
 
     def get_default(self, path: str) -> Any:
-        return get_first(*(find(each, path) for each in self._defaults))
+        return get_first(*(find(default, path) for default in self._defaults))
 
     def get_run_element(self, run: Element, paragraph_style: str | None, path: str) -> Any:
         run_style = get_value(run, "w:rPr/w:rStyle")
@@ -50,7 +50,7 @@ class Styles:
 
     def get_run_values(self, run: Element, paragraph_style: str | None, *names: str) -> dict[str, str | None]:
         """Return character properties, each from the run, its style or else the paragraph's style."""
-        own = {each.tag: each.get(w("val"), "1") for each in find_all(run, "w:rPr/*")}
+        own = {setting.tag: setting.get(w("val"), "1") for setting in find_all(run, "w:rPr/*")}
         run_style = own.get(w("rStyle"))
         return {
             name: own.get(w(name))

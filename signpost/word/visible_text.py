@@ -32,9 +32,9 @@ _PLAIN_PAGE = Page(Palette(make("theme")))
 
 def reduce_to_visible(root: Element, styles: Styles, notices: Notices, page: Page = _PLAIN_PAGE) -> None:
     # Newer content comes with a second copy for older programs.
-    for each in reversed(find_all(root, ".//mc:AlternateContent")):
-        is_known = find_all(each, "mc:Choice[1]//w:drawing") or not find_all(each, "mc:Fallback")
-        replace(each, *find_all(each, "mc:Choice[1]/*" if is_known else "mc:Fallback/*"))
+    for alternatives in reversed(find_all(root, ".//mc:AlternateContent")):
+        is_known = find_all(alternatives, "mc:Choice[1]//w:drawing") or not find_all(alternatives, "mc:Fallback")
+        replace(alternatives, *find_all(alternatives, "mc:Choice[1]/*" if is_known else "mc:Fallback/*"))
     _accept_changes(root, notices)
     _remove_hidden_text(root, styles, notices)
     remove_concealed(root, styles, page, notices)
@@ -46,8 +46,8 @@ def reduce_to_visible(root: Element, styles: Styles, notices: Notices, page: Pag
     etree.strip_elements(root, *map(w, ("commentReference", "bookmarkStart", "permStart", "permEnd", "smartTagPr")))
     etree.strip_elements(root, *map(w, ("softHyphen", "customXmlPr", "tblPrEx")))
     etree.strip_tags(root, *map(w, ("smartTag", "customXml", "dir", "bdo")))
-    for each in find_all(root, ".//w:ptab | .//w:cr | .//w:br[@w:type='page' or @w:type='column']"):
-        replace(each, make("tab" if each.tag == w("ptab") else "br"))
+    for separator in find_all(root, ".//w:ptab | .//w:cr | .//w:br[@w:type='page' or @w:type='column']"):
+        replace(separator, make("tab" if separator.tag == w("ptab") else "br"))
 
 
 def _accept_changes(root: Element, notices: Notices) -> None:
@@ -90,16 +90,16 @@ class _Field:
 
 def _resolve_fields(root: Element, styles: Styles, notices: Notices) -> None:
     for simple in find_all(root, ".//w:fldSimple"):
-        begin, separate, end = (make("fldChar", fldCharType=each) for each in ("begin", "separate", "end"))
+        begin, separate, end = (make("fldChar", fldCharType=step) for step in ("begin", "separate", "end"))
         code = make("instrText")
         code.text = simple.get(w("instr"))
         replace(simple, make("r", begin, code, separate), *simple, make("r", end))
     fields: list[_Field] = []
     contents = []
-    for each in list(root.iter(w("fldChar"), w("instrText"), w("t"))):
-        step = each.get(w("fldCharType"))
+    for element in list(root.iter(w("fldChar"), w("instrText"), w("t"))):
+        step = element.get(w("fldCharType"))
         if step == "begin":
-            fields.append(_Field(each))
+            fields.append(_Field(element))
         elif not fields:
             continue
         elif step == "separate":
@@ -107,10 +107,10 @@ def _resolve_fields(root: Element, styles: Styles, notices: Notices) -> None:
         elif step == "end":
             _finish_field(fields.pop(), notices)
         elif not fields[-1].has_result:
-            fields[-1].code += each.text or ""
-            replace(each)
+            fields[-1].code += element.text or ""
+            replace(element)
         elif fields[0].name == "TOC":
-            contents.append(each)
+            contents.append(element)
     # A field that never ends would take the rest of the document with it.
     _remove_contents([] if fields else contents, styles, notices)
 

@@ -164,7 +164,7 @@ class BodyWriter:
             elements = list(self._convert_all(cell.contents, inside)) or [self._make_paragraph([], inside)]
             # LibreOffice copies a table style's bold to the text, which an import would otherwise take for an edit.
             if cell.get("scope") == "row":
-                for run in (run for each in elements for run in each.iter(qn("w:r"))):
+                for run in (run for element in elements for run in element.iter(qn("w:r"))):
                     run.get_or_add_rPr().get_or_add_b()
             return elements
 
@@ -178,7 +178,7 @@ def _get_style(tag: Tag, context: _Context) -> str:
     if tag.name in _HEADINGS:
         return f"Heading {min(_HEADINGS[tag.name] + context.heading_offset, 4)}"
     selectors = tag.name, *(f".{name}" for name in tag.get_attribute_list("class"))
-    return next((_STYLES[each] for each in selectors if each in _STYLES), context.style)
+    return next((_STYLES[selector] for selector in selectors if selector in _STYLES), context.style)
 
 
 def _split_item(item: Tag) -> tuple[list[PageElement], list[PageElement]]:
@@ -193,6 +193,6 @@ def _split_item(item: Tag) -> tuple[list[PageElement], list[PageElement]]:
 
 
 def _keep_with_next(elements: list[Element]) -> None:
-    for each in elements:
-        if each.tag == qn("w:p"):
-            each.pPr.keepNext_val = True
+    for element in elements:
+        if element.tag == qn("w:p"):
+            element.pPr.keepNext_val = True

@@ -24,8 +24,8 @@ class Styles:
 
     def __init__(self, document: WordFile) -> None:
         self._root = document.styles.element
-        self._by_name = {(each.name_val or "").lower(): each for each in self._root.style_lst}
-        if not any(each.reltype == RELATIONSHIP_TYPE.NUMBERING for each in document.part.rels.values()):
+        self._by_name = {(style.name_val or "").lower(): style for style in self._root.style_lst}
+        if not any(relationship.reltype == RELATIONSHIP_TYPE.NUMBERING for relationship in document.part.rels.values()):
             part = Document().part.numbering_part
             remove_all(part.element, "*")
             document.part.relate_to(part, RELATIONSHIP_TYPE.NUMBERING)
@@ -55,7 +55,7 @@ class Styles:
         defaults: Element = parse_xml(package_path("signpost.exports.word", "styles.xml").read_bytes())
         if not self._root.xpath("w:docDefaults"):
             self._root.insert(0, defaults[0])
-        names = {each.styleId: each.name_val.lower() for each in defaults.style_lst}
+        names = {style.styleId: style.name_val.lower() for style in defaults.style_lst}
         references = defaults.xpath("w:style/w:basedOn | w:style/w:next")
         for style in defaults.style_lst:
             if (own := self._by_name.setdefault(style.name_val.lower(), style)) is style:
@@ -67,8 +67,8 @@ class Styles:
                 remove_all(own, "w:pPr[w:numPr]/w:ind | w:pPr/w:numPr")
                 # White text was meant for a coloured shape on a cover page.
                 remove_all(own, "self::*[not(.//w:shd)]/w:rPr/w:color[@w:val='FFFFFF']")
-        for each in references:
-            each.set(qn("w:val"), self.get_id(names[each.get(qn("w:val"))]))
+        for reference in references:
+            reference.set(qn("w:val"), self.get_id(names[reference.get(qn("w:val"))]))
         used = {self.get_id(name) for name in names.values()}
         for link in self._numbering.xpath(".//w:pStyle"):
             if link.val in used:

@@ -43,14 +43,16 @@ def make_table(table: Tag, style_id: str, width: int, write_cell: CellWriter) ->
         make("tblLayout", type="fixed"),
         make("tblLook", val=look, firstRow=first_row, firstColumn=first_column),
     )
-    result = make("tbl", properties, make("tblGrid", *(make("gridCol", w=each) for each in widths)))
+    result = make("tbl", properties, make("tblGrid", *(make("gridCol", w=width) for width in widths)))
     for number, source in enumerate(rows):
         flags = {"cantSplit": len(source.get_text()) <= _MAX_UNSPLIT_TEXT, "tblHeader": number < headings}
         row = make("tr", make("trPr", *(make(name) for name, is_set in flags.items() if is_set)))
         for column in range(len(widths)):
             cell = grid.get((number, column)) or Cell(Tag(name="td"), range(number, number), range(column, column + 1))
             if column == cell.columns.start:
-                row.append(_make_cell(cell, number, sum(widths[each] for each in cell.columns), text_style, write_cell))
+                row.append(
+                    _make_cell(cell, number, sum(widths[column] for column in cell.columns), text_style, write_cell)
+                )
         for paragraph in row.xpath("w:tc/w:p") if number < headings else ():
             paragraph.get_or_add_pPr().keepNext_val = True
         result.append(row)
@@ -73,7 +75,7 @@ def _make_cell(cell: Cell, row: int, width: int, style: str, write_cell: CellWri
 def _is_heading_row(row: Tag) -> bool:
     if row.parent and row.parent.name == "thead":
         return True
-    return row.th is not None and row.th.get("scope") != "row" and not any(each.text for each in row.find_all("td"))
+    return row.th is not None and row.th.get("scope") != "row" and not any(cell.text for cell in row.find_all("td"))
 
 
 def _measure_columns(grid: dict[tuple[int, int], Cell]) -> tuple[list[int], list[int]]:
@@ -100,4 +102,4 @@ def _share_width(total: int, minimums: list[int], ideals: list[int]) -> list[int
         share = (total - sum(minimums)) / (sum(ideals) - sum(minimums))
         return [int(low + (high - low) * share) for low, high in zip(minimums, ideals, strict=True)]
     basis = ideals if sum(ideals) <= total else minimums
-    return [total * each // sum(basis) for each in basis]
+    return [total * width // sum(basis) for width in basis]

@@ -28,7 +28,9 @@ def new_document(uploaded: str) -> WordFile:
     # The template's author, dates and preview picture do not describe the new file.
     remove_all(document.core_properties._element, "*")
     relationships = document.part.package.rels
-    for key in [key for key, each in relationships.items() if each.reltype == RELATIONSHIP_TYPE.THUMBNAIL]:
+    for key in [
+        key for key, relationship in relationships.items() if relationship.reltype == RELATIONSHIP_TYPE.THUMBNAIL
+    ]:
         del relationships[key]
     return document
 

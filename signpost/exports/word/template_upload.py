@@ -77,17 +77,18 @@ def _keep_main_section(body: Element) -> None:
     """Empty the body, leaving the layout of its last portrait section, and the first page's header and footer."""
     sections = body.xpath(".//w:pPr/w:sectPr | w:sectPr") or [make("sectPr")]
     first = sections[0]
-    main = next((each for each in reversed(sections) if not each.xpath("w:pgSz[@w:w > @w:h]")), first)
+    main = next((section for section in reversed(sections) if not section.xpath("w:pgSz[@w:w > @w:h]")), first)
     # A section inherits the headers and footers that it does not set.
     references = {
-        (each.tag, each.get(qn("w:type"))): each
+        (reference.tag, reference.get(qn("w:type"))): reference
         for section in sections[: sections.index(main) + 1]
-        for each in section.xpath(_REFERENCES)
+        for reference in section.xpath(_REFERENCES)
     }
-    for each in first.xpath(f"({_REFERENCES})[@w:type='{'first' if first.titlePg_val else 'default'}']"):
-        if each is not references.get((each.tag, "default")):
-            each.set(qn("w:type"), "first")
-            references[each.tag, "first"], main.titlePg_val = each, True
+    for reference in first.xpath(f"({_REFERENCES})[@w:type='{'first' if first.titlePg_val else 'default'}']"):
+        if reference is not references.get((reference.tag, "default")):
+            reference.set(qn("w:type"), "first")
+            references[reference.tag, "first"] = reference
+            main.titlePg_val = True
     remove_all(main, "*[not(self::w:pgSz or self::w:pgMar or self::w:pgBorders or self::w:titlePg)]")
     main[:0] = references.values()
     body[:] = [main]
@@ -98,9 +99,9 @@ def _remove_other_parts(document: WordFile) -> None:
     remove_all(document.settings.element, f"*[not({_DESIGN_SETTINGS})]")
     in_use = document.element.xpath("//@r:id")
     for relationships, kept in ((document.part.rels, in_use), (document.part.package.rels, ())):
-        for key, each in list(relationships.items()):
-            kind = each.reltype.rpartition("/")[2]
+        for key, relationship in list(relationships.items()):
+            kind = relationship.reltype.rpartition("/")[2]
             if kind == "settings":
-                each.target_part.rels.clear()
+                relationship.target_part.rels.clear()
             elif kind not in _DESIGN_PARTS and key not in kept:
                 del relationships[key]

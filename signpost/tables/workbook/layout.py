@@ -47,9 +47,11 @@ def read_layout(sheet: Any) -> Layout:
     """Raises LimitError."""
     from openpyxl.packaging.relationship import get_dependents, get_rels_path  # noqa: PLC0415 (slow to import)
 
-    archive, path = sheet.parent._archive, sheet._worksheet_path  # openpyxl has no public way to a sheet's XML.
+    # openpyxl has no public way to a sheet's XML.
+    archive = sheet.parent._archive
+    path = sheet._worksheet_path
     related = get_dependents(archive, get_rels_path(path)) if get_rels_path(path) in archive.namelist() else ()
-    targets = {each.Id: each.Target for each in related}
+    targets = {relationship.Id: relationship.Target for relationship in related}
     layout = Layout()
     line = 0
     linked = 0

@@ -54,8 +54,10 @@ def join_headings(
     group_end = -1
     for column, (above, below) in enumerate(zip_longest(upper, lower, fillvalue="")):
         if column > group_end:
-            group, (_, group_end) = above, layout.merged.get((top, column), (top, column))
+            group = above
+            _, group_end = layout.merged.get((top, column), (top, column))
         is_alone = bool(above) and column == group_end
-        names = (f"{group} {below}".strip(), f"{below} {group}", below, above if is_alone else "") if below else ()
+        own_heading = above if is_alone else ""
+        names = (f"{group} {below}".strip(), f"{below} {group}", below, own_heading) if below else ()
         headings.append(next((name for name in names if count_expected([name], expected)), below or above))
     return range(top, top + 2), headings

@@ -37,7 +37,7 @@ def _read_columns(table: Element, palette: Palette) -> list[list[_Cell]]:
     """Return the cells by column, without spacer rows or the bands of colour across headings and stripes."""
     columns = defaultdict(list)
     for number, row in enumerate(find_all(table, "w:tr")):
-        cells = [_read_cell(each, palette) for each in find_all(row, "w:tc")]
+        cells = [_read_cell(cell, palette) for cell in find_all(row, "w:tc")]
         colours = {cell.colour for cell in cells}
         is_band = len(colours) == 1 and all(colours)
         if is_band or not get_text(row):
@@ -89,7 +89,7 @@ def _has_words(cell: _Cell) -> bool:
 
 
 def _has_unnamed_statuses(table: Element, palette: Palette) -> bool:
-    cells = [_read_cell(each, palette) for each in find_all(table, "w:tr[position() > 1]/w:tc[.//w:shd]")]
+    cells = [_read_cell(cell, palette) for cell in find_all(table, "w:tr[position() > 1]/w:tc[.//w:shd]")]
     colours = {cell.colour for cell in cells if not _NAMES_A_COLOUR.search(cell.text)}
     return len(colours & _STATUSES) > 1
 
