@@ -46,7 +46,7 @@ def main(arguments: list[str]) -> int:
             print(f"\n== {name}", flush=True)
             results.append(_run(name, demo_dir, cache, is_full=options.full))
             print(results[-1], flush=True)
-    total = Result("total", all(each.passed for each in results), sum(each.seconds for each in results))
+    total = Result("total", all(result.passed for result in results), sum(result.seconds for result in results))
     print("\n== Summary", *results, total, sep="\n")
     return 0 if total.passed else 1
 

@@ -37,7 +37,8 @@ def write_document(path: Path, pages: int) -> None:
             paragraph = word.add_paragraph(style="List Number")
             for _ in range(5):
                 run = paragraph.add_run(words(10))
-                run.font.name, run.bold = "Arial", chance.random() < 0.1
+                run.font.name = "Arial"
+                run.bold = chance.random() < 0.1
         if page % 3 == 0:
             for row in word.add_table(8, 5, "Light Grid Accent 1").rows:
                 for cell in row.cells:

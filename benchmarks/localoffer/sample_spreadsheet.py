@@ -33,7 +33,7 @@ def build_spreadsheet(count: int, postcodes: Sequence[str], *, extra_sentences: 
         row = dict(rng.choice(samples))
         row["id"] = str(number)
         row["name"] += f" {number}"
-        row["description"] = ". ".join(each["description"] for each in (row, *rng.sample(samples, extra_sentences)))
+        row["description"] = ". ".join(sample["description"] for sample in (row, *rng.sample(samples, extra_sentences)))
         row["venue"] = f"Hall {number}, Sample Street"
         row["postcode"] = rng.choice(postcodes)
         table.writerow(row)

@@ -99,7 +99,9 @@ def _print_result(result: "Result") -> None:
     print(f"  POSTs interrupted by the kill: {posts}, of which saved: {result.interrupted_but_saved}")
     print(f"  GET responses cut off by the kill: {len(result.interrupted) - posts}")
     print(f"  other failed requests: {len(result.failed)}")
-    failures = Counter(f"{each.status} {'POST' if each.text else 'GET'} {each.path}" for each in result.failed)
+    failures = Counter(
+        f"{request.status} {'POST' if request.text else 'GET'} {request.path}" for request in result.failed
+    )
     for failure, count in failures.most_common(10):
         print(f"    {count} x {failure}")
     print(f"  acknowledged writes lost: {len(result.lost)}; writes saved twice: {result.saved_twice}")

@@ -72,8 +72,8 @@ def main() -> None:
         return
     with demo_site(demo_dir=options.demo_dir) as environment:
         usage = measure_server(environment, ROOT)
-    sizes = [each.pss / 1e6 for each in usage]
-    unshared = sum(each.rss for each in usage) / 1e6
+    sizes = [process.pss / 1e6 for process in usage]
+    unshared = sum(process.rss for process in usage) / 1e6
     print(f"PSS after {len(read_queries())} searches: {sum(sizes):.0f} MB")
     print(f"  master: {sizes[0]:.0f} MB; workers: {sizes[1]:.0f} and {sizes[2]:.0f} MB")
     print(f"  {sum(sizes) / unshared:.2f} times the {unshared:.0f} MB that they would use if they shared nothing")

@@ -69,7 +69,7 @@ def compare_memory(release: Side, today: Side, runs: int) -> None:
     totals = []
     for side in (release, today):
         usage = memory.measure_server(side.environment, side.code)
-        totals.append(sum(each.pss for each in usage) / 1e6)
+        totals.append(sum(process.pss for process in usage) / 1e6)
     before, after = totals
     print_row("server: memory, MB", before, after, after / before)
 

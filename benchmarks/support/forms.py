@@ -15,14 +15,14 @@ def read_form(html: str, field: str) -> dict[str, list[str]]:
     if control is None:
         raise LookupError(f"The page has no {field} field.")
     values: dict[str, list[str]] = {}
-    for each in control.find_parent("form").select("input[name], textarea[name], select[name]"):
-        if each.name == "textarea":
-            submitted = [each.text.removeprefix("\n")]
-        elif each.name == "select":
-            submitted = [option.get("value", "") for option in each.select("option[selected]")]
-        elif each.get("type") in ("checkbox", "radio"):
-            submitted = [each.get("value", "on")] if each.has_attr("checked") else []
+    for tag in control.find_parent("form").select("input[name], textarea[name], select[name]"):
+        if tag.name == "textarea":
+            submitted = [tag.text.removeprefix("\n")]
+        elif tag.name == "select":
+            submitted = [option.get("value", "") for option in tag.select("option[selected]")]
+        elif tag.get("type") in ("checkbox", "radio"):
+            submitted = [tag.get("value", "on")] if tag.has_attr("checked") else []
         else:
-            submitted = [each.get("value", "")]
-        values.setdefault(each["name"], []).extend(submitted)
+            submitted = [tag.get("value", "")]
+        values.setdefault(tag["name"], []).extend(submitted)
     return values

@@ -125,7 +125,8 @@ class Visitor:
             response = self.session.request(
                 method, self.url + path, data=data, allow_redirects=False, timeout=TIMEOUT_SECONDS
             )
-            status, page = response.status_code, response.text
+            status = response.status_code
+            page = response.text
             was_cached = "Cache-Status" in response.headers
         except requests.RequestException as error:
             status = type(error).__name__

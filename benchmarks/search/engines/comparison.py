@@ -67,7 +67,7 @@ def compare_queries(ours: Engine, peer: Engine, words: list[str], seconds: float
     pairs = []
     for query in _take_for(seconds, _generate_queries(words, ours, filtered=filtered)):
         both = [ours, peer] if len(pairs) % 2 else [peer, ours]
-        samples = {each.name: _time_call(each.ask, query) for each in both}
+        samples = {engine.name: _time_call(engine.ask, query) for engine in both}
         pairs.append((samples[ours.name], samples[peer.name]))
         if samples[peer.name].result == TIMED_OUT:
             break
