@@ -42,6 +42,7 @@ def _link_to_index_page(item: MenuItem) -> MenuItem:
 
 
 def arrange_settings_menu(request: HttpRequest, items: list[MenuItem]) -> None:
+    _add_locales(request, items)
     _move_to_submenu(
         items, lambda item: item.name in FOOTER_SETTINGS, "Footer and legal pages", icon="link", order=1000
     )
@@ -51,6 +52,13 @@ def arrange_settings_menu(request: HttpRequest, items: list[MenuItem]) -> None:
 
 def arrange_reports_menu(request: HttpRequest, items: list[MenuItem]) -> None:
     _move_to_submenu(items, lambda item: item.name in PAGE_REPORTS, "Page reports", icon="doc-empty", order=2000)
+
+
+def _add_locales(request: HttpRequest, items: list[MenuItem]) -> None:
+    """Link to Locales for those who can add one. Wagtail's own entry checks the permissions for sites instead."""
+    is_listed = any(item.name == "locales" for item in items)
+    if not is_listed and request.user.has_perm("wagtailcore.add_locale"):
+        items.append(MenuItem("Locales", reverse("wagtaillocales:index"), name="locales", icon_name="site", order=603))
 
 
 def _is_local_offer_setting(item: MenuItem) -> bool:

@@ -57,6 +57,17 @@ def read(client, url, **headers):
     return BeautifulSoup(response.content, "html.parser")
 
 
+@pytest.mark.parametrize(("role", "links"), [("Administrator", 1), ("Editor", 0)])
+def test_settings_links_to_locales_for_those_who_can_add_a_language(client, home, role, links):
+    user = get_user_model().objects.create_user("ada@example.org", "correct horse battery")
+    user.groups.add(Group.objects.get(name=role))
+    client.force_login(user)
+
+    page = read(client, reverse("settings-index"))
+
+    assert len(page.main.find_all(href=reverse("wagtaillocales:index"))) == links
+
+
 def test_an_editor_translates_a_guide_from_its_menu(editor, guide, urdu):
     assert read(editor, reverse("wagtailadmin_pages:edit", args=[guide.pk])).find(href=translate_url(guide))
     assert not read(editor, translate_url(guide)).find("input", {"name": "locales"}).has_attr("disabled")
