@@ -133,7 +133,7 @@ def _classify_wait(availability: Availability) -> str:
 
 
 def write_access(service: Service, venues: Collection[ServiceAtLocation], on: date) -> dict[str, str]:
-    """Return fields for the access answers that all these venues share."""
+    """Return the card fields for the access answers that all these venues share. `read_access()` parses them."""
     if not venues:
         return {}
     by_venue = get_access_by_venue(service, on)
@@ -193,8 +193,11 @@ def build_venue_card(service: Service, places: list[ServiceAtLocation], *, on: d
 def build_access_caveats(places: Iterable[ServiceAtLocation]) -> dict[str, str]:
     """Return a card field for each access need that these venues partly meet. The listing must be masked."""
     caveats: dict[str, list[str]] = {}
-    for fact in (fact for place in places for fact in place.location.accessibility.all()):
-        for code in fact.point.codes if fact.point and fact.answer == Answer.PARTLY else ():
+    facts = (fact for place in places for fact in place.location.accessibility.all())
+    for fact in facts:
+        if not fact.point or fact.answer != Answer.PARTLY:
+            continue
+        for code in fact.point.codes:
             caveats.setdefault(PARTLY_PREFIX + code, []).append(_format_caveat(fact))
     return {name: " ".join(dict.fromkeys(texts)) for name, texts in caveats.items()}
 
@@ -213,7 +216,10 @@ def summarise(text: str) -> str:
         return text
     start = text[:MAX_SUMMARY_LENGTH]
     end = max(start.rfind(mark) for mark in (". ", "! ", "? "))
-    return start[: end + 1] if end > MAX_SUMMARY_LENGTH // 3 else start.rsplit(" ", 1)[0].rstrip(",;:") + " …"
+    if end > MAX_SUMMARY_LENGTH // 3:
+        return start[: end + 1]
+    whole_words = start.rsplit(" ", 1)[0]
+    return whole_words.rstrip(",;:") + " …"
 
 
 def format_cost(service: Service, on: date) -> str:
@@ -225,12 +231,15 @@ def summarise_prices(service: Service, current: list[CostOption]) -> str:
     if "free" in classify_prices(service, current):
         return "Free"
     prices = [price for price in current if price.payer != Payer.CARER]
-    prices = [price for price in prices if price.payer in FULL_PRICE and price.amount is not None] or prices
+    full_prices = [price for price in prices if price.payer in FULL_PRICE and price.amount is not None]
+    prices = full_prices or prices
     amounts = sorted({price.amount for price in prices if price.amount})
     if not amounts:
         words = get_price_words(service, current)
         return words if len(words) <= 60 else ""
-    text = format_price(amounts[0]) + (f" to {format_price(amounts[-1])}" if len(amounts) > 1 else "")
+    text = format_price(amounts[0])
+    if len(amounts) > 1:
+        text += f" to {format_price(amounts[-1])}"
     matches = [PRICE_PERIOD.match(price.amount_description) for price in prices if price.amount]
     periods = {f" {match[0]}" if match else "" for match in matches}
     if len(periods) == 1:
@@ -257,7 +266,8 @@ def describe_availability(availability: Availability) -> str:
 def format_wait(is_open: bool | None, weeks: int | None, as_of: date | None) -> str:
     """Return "Waiting list: about 2 years (Nov 2026)", "Spaces available", or "" if unknown."""
     if weeks:
-        text = f"{'Full, with a wait of' if is_open is False else 'Waiting list:'} about {format_weeks(weeks)}"
+        label = "Full, with a wait of" if is_open is False else "Waiting list:"
+        text = f"{label} about {format_weeks(weeks)}"
     elif is_open is None:
         return ""
     else:
@@ -287,7 +297,10 @@ def format_times(timetable: Collection[Schedule], on: date) -> str:
     upcoming = join_day_runs(schedule for schedule in in_order if is_upcoming(schedule, on))
     labels = [_format_schedule(schedule, on) for schedule in upcoming]
     shown = list(dict.fromkeys(filter(None, labels)))
-    return "; ".join(shown[:PATTERNS_SHOWN]) + (" and other times" if len(shown) > PATTERNS_SHOWN else "")
+    text = "; ".join(shown[:PATTERNS_SHOWN])
+    if len(shown) > PATTERNS_SHOWN:
+        text += " and other times"
+    return text
 
 
 def format_cancellations(service: Service, on: date, places: Collection[ServiceAtLocation] | None = None) -> str:
@@ -347,7 +360,8 @@ def format_contact(service: Service, places: Iterable[ServiceAtLocation]) -> str
     ]
     options = [option for option in map(_format_phone, numbers) if option]
     addresses = [row.email for part in parts for row in part.contacts.all() if row.email] + [service.email]
-    return next(iter(options + [f"Email {address}" for address in addresses if address]), "")
+    options += [f"Email {address}" for address in addresses if address]
+    return options[0] if options else ""
 
 
 def _format_phone(part: Phone | Contact) -> str:

@@ -101,8 +101,11 @@ def links_in_blocks(data: object) -> set[str]:
         if _WHOLE_URL.fullmatch(data):
             return {data}
         return set(map(_unescape, _HREF.findall(data))) | links_in(_unescape(_HREF.sub(" ", data)))
-    children = data.values() if isinstance(data, dict) else data if isinstance(data, list) else ()
-    return {link for child in children for link in links_in_blocks(child)}
+    if isinstance(data, dict):
+        return links_in_blocks(list(data.values()))
+    if isinstance(data, list):
+        return {link for child in data for link in links_in_blocks(child)}
+    return set()
 
 
 def _unescape(html: str) -> str:
@@ -205,7 +208,8 @@ def _interleave_by_host(links: Iterable[WebLink]) -> list[WebLink]:
 
 
 def _save_result(link: WebLink, result: _Result, today: date, summary: CheckSummary) -> None:
-    link.checked_on, link.answered = today, strip_control_characters(result.answered)[:255]
+    link.checked_on = today
+    link.answered = strip_control_characters(result.answered)[:255]
     if result.leads is False:
         link.failures += 1
         summary.failing += 1

@@ -13,11 +13,11 @@ from localoffer.models.services.scenes import Scene
 from localoffer.taxonomy.sorts import PLACE_ROLES, Role, read_description, read_name
 from search.documents import LEISURE_TOPIC
 
-_DISTRESSING = re.compile(
-    rf"{ABUSE_PATTERN}|\b(?:bereave|grie[fv]|widow|died\b|dying|death|(?:baby|child|pregnancy) loss|miscarriage"
-    r"|stillbirth|funeral|hospice|palliative|end.of.life|life.(?:limit|shorten|threaten)|terminal(?:ly)? ill|crisis"
-    r"|suicid|self.?harm|eating disorder|rape\b|assault|exploit|neglect|trauma|child protection)"
-)
+_BEREAVEMENT = r"bereave|grie[fv]|widow|died\b|dying|death|(?:baby|child|pregnancy) loss|miscarriage|stillbirth|funeral"
+_END_OF_LIFE = r"hospice|palliative|end.of.life|life.(?:limit|shorten|threaten)|terminal(?:ly)? ill"
+_CRISIS = r"crisis|suicid|self.?harm|eating disorder"
+_HARM = r"rape\b|assault|exploit|neglect|trauma|child protection"
+_DISTRESSING = re.compile(rf"{ABUSE_PATTERN}|\b(?:{_BEREAVEMENT}|{_END_OF_LIFE}|{_CRISIS}|{_HARM})")
 _USUAL_SCENES: dict[str, str] = {Kind.ACTIVITY: Scene.YOUTH_CLUB, Kind.EVENT: Scene.FAIR}
 _USUAL_ILLUSTRATIONS: dict[str, str] = {
     Kind.CHILDCARE: Illustration.BLOCKS,

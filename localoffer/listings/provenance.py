@@ -41,9 +41,7 @@ def get_manually_cancelled_dates(schedule: Schedule) -> set[str]:
     history = schedule.history.order_by("history_id")
     for days, change_reason, user in history.values_list("except_dates", "history_change_reason", "history_user_id"):
         current = set(days or ())
-        if (change_reason or "").startswith(BY_PROVIDER) or (
-            user is not None and not (change_reason or "").startswith((IMPORTED, UNDONE))
-        ):
+        if _is_by_person(change_reason or "", user):
             manual |= current - before
         manual &= current
         before = current
@@ -76,11 +74,14 @@ def get_manually_edited_fields(
     for entry in history.filter(**{f"{owner}__in": owners}).order_by("history_id").values():
         before = last.get(entry[pk])
         last[entry[pk]] = entry
+        key = entry[owner]
         reason = entry["history_change_reason"]
-        if reason in (MERGED, TIMES_CHECKED) or (entry[owner], reason) in undone:
+        if reason in (MERGED, TIMES_CHECKED) or (key, reason) in undone:
             continue
         if entry["history_type"] == "+" and not whole:
-            edited[entry[owner]], replaced[entry[owner]], before = set(), set(), None
+            edited[key] = set()
+            replaced[key] = set()
+            before = None
         if before is None:
             changed = {name for name in names if entry[name] not in EMPTY_VALUES}
         elif entry["history_type"] == "-":
@@ -88,15 +89,19 @@ def get_manually_edited_fields(
         else:
             changed = {name for name in names if entry[name] != before[name]}
         changed = {WHOLE} if whole and changed else changed
-        key = entry[owner]
-        change_reason = entry["history_change_reason"] or ""
+        change_reason = reason or ""
         if change_reason.startswith(UNDONE):
             edited[key] |= replaced[key] & changed
-        elif change_reason.startswith(BY_PROVIDER) or (
-            entry["history_user_id"] is not None and not change_reason.startswith(IMPORTED)
-        ):
+        elif _is_by_person(change_reason, entry["history_user_id"]):
             edited[key] |= changed
         else:
             replaced[key] |= edited[key] & changed
             edited[key] -= changed
     return dict(edited)
+
+
+def _is_by_person(change_reason: str, user_id: int | None) -> bool:
+    """Return whether a provider or a member of staff made a change. Running an import does not count."""
+    if change_reason.startswith(BY_PROVIDER):
+        return True
+    return user_id is not None and not change_reason.startswith((IMPORTED, UNDONE))

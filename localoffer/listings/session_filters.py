@@ -155,7 +155,7 @@ def _get_access_by_venue() -> dict[tuple[UUID, UUID], VenueAccess]:
 
 @cache_per_request
 def _load_priced_activities() -> dict[UUID, Service]:
-    """An empty What's on page filters again for each broader selection that it suggests."""
+    """Return open activities by ID. Cached because an empty What's on page filters again for each link it suggests."""
     return {service.pk: service for service in load_with_prices(get_open_activities(with_groups=True))}
 
 

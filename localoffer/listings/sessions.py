@@ -1,4 +1,8 @@
-"""Upcoming sessions of open local activities, events and holiday schemes, calculated from their current schedules."""
+"""Upcoming sessions of open local activities, events and holiday schemes, calculated from their current schedules.
+
+`find_slots()` returns each session as a `Slot`, which is cheap to filter and sort but may hold confidential text.
+`present_slots()` turns those that a page shows into `ListingSession` objects, which are safe to publish.
+"""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace
@@ -51,45 +55,57 @@ DAYS_IN_WEEK = 7
 
 @dataclass(frozen=True, slots=True)
 class ListingSession:
-    """One session of a listing.
+    """One session of a listing, ready to show on a card, a printout or a calendar. Its text is masked for the public.
 
-    `place` is empty if it is at all of several venues. `miles` is the distance to the nearest venue, if the user
-    gave a location and the listing is venue-based.
+    The order of the fields is released, so add new ones at the end.
     """
 
+    # The main facts.
     starts: datetime
     ends: datetime | None
     title: str
-    href: str
-    place: str = ""
+    href: str  # of the listing's page
+    place: str = ""  # the venue's name; empty if the session is at all of several venues
     ages: str = ""
     cost: str = ""
     is_full: bool = False
-    miles: float | None = None
+    miles: float | None = None  # to the nearest venue, if the family gave a location and the listing is venue-based
+
+    # Whether it goes ahead, and how often.
     is_public_holiday: bool = False  # many venues close without saying so
-    doubt: str = ""
+    doubt: str = ""  # a warning to call first
     is_cancelled: bool = False
     recurrence: Recurrence = Recurrence.REGULAR
+
+    # For calendars and My list.
     addresses: tuple[str, ...] = ()  # the public address of each venue
     venue_key: str = ""  # identifies the venue in a calendar, however its town is shown
-    key: SessionKey | None = None
+    key: SessionKey | None = None  # identifies the session on My list
     calendar_id: str = ""  # identifies it in a calendar, instead of its time and venue
-    availability: str = ""
+
+    # Spaces.
+    availability: str = ""  # such as "Spaces available"
     has_waiting_list: bool = False
+
+    # How it suits the children in the family's filters.
     suited_ages: tuple[float, ...] = ()
-    is_general: bool = False
+    is_general: bool = False  # it passed the need filter only because it is for all needs
     is_for_all_ages: bool = False
+
+    # What to know before going.
     note: str = ""
     is_online: bool = False
     requirements: str = ""
     contact: str = ""  # set by `add_contacts()`
     is_support_group: bool = False
-    access: tuple[Badge, ...] = ()  # set by `add_contacts()`
+    access: tuple[Badge, ...] = ()  # the main facilities; set by `add_contacts()`
     unknown: tuple[Badge, ...] = ()  # the filtered facts that we cannot confirm
-    where: str = ""  # `place`, as a card gives it
+
+    # For its card.
+    where: str = ""  # the venue as a card names it, or "3 venues"
     summary: str = ""
     picture: Picture = NO_PICTURE
-    booking: str = ""
+    booking: str = ""  # a `Booking` code
     venue_access: VenueAccess = field(default_factory=VenueAccess)
 
 
@@ -153,8 +169,9 @@ def _select_scheduled_activity(today: date) -> QuerySet[Service, Any]:
 
 
 def present_slots(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[ListingSession]:
-    """Add the listings' details, masked for the public."""
-    return _present(slots, load_with_pictures(_get_listings(slot.service_id for slot in slots)), calendar)
+    """Return a session for each slot, with its listing's details and with confidential text masked."""
+    services = load_with_pictures(_get_listings(slot.service_id for slot in slots))
+    return _present(slots, services, calendar)
 
 
 def present_with_contacts(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[ListingSession]:
@@ -181,6 +198,7 @@ def _present(slots: Sequence[Slot], services: list[Service], calendar: SchoolCal
         ages = describe_ages(service)
         availability = service.availability
         cost = SessionPrices(service, slot.starts.date()).format(slot.details, slot.day_code)
+        addresses = [format_address(location) for location in slot.locations]
         sessions.append(
             ListingSession(
                 slot.starts,
@@ -193,10 +211,10 @@ def _present(slots: Sequence[Slot], services: list[Service], calendar: SchoolCal
                 is_full=availability.is_full,
                 miles=slot.miles,
                 is_public_holiday=calendar.is_public_holiday(slot.starts.date()),
-                doubt=FLAGGED_WARNING if service.flagged_on else "" if slot.is_certain else SCHOOL_DATES,
+                doubt=_describe_doubt(service, slot),
                 is_cancelled=slot.is_cancelled,
                 recurrence=slot.recurrence,
-                addresses=tuple(map(mask, filter(None, map(format_address, slot.locations)))),
+                addresses=tuple(mask(address) for address in addresses if address),
                 venue_key=mask(slot.venue),
                 key=slot.key,
                 availability=describe_availability(availability),
@@ -219,6 +237,14 @@ def _present(slots: Sequence[Slot], services: list[Service], calendar: SchoolCal
     return sessions
 
 
+def _describe_doubt(service: Service, slot: Slot) -> str:
+    if service.flagged_on:
+        return FLAGGED_WARNING
+    if not slot.is_certain:
+        return SCHOOL_DATES
+    return ""
+
+
 def _get_shared_access(service: Service, locations: tuple[Location, ...]) -> VenueAccess:
     """Return the access answers that all of a session's venues share."""
     categories = [link.term for link in service.terms.all() if link.term.vocabulary.code == "access"]
@@ -239,8 +265,9 @@ present_unfiltered_with_contacts = cache_until_changed(present_with_contacts)
 
 
 def add_contacts(sessions: Sequence[ListingSession]) -> list[ListingSession]:
-    """Add a public phone number or email address to each session, preferring its own venue's, and its main access."""
-    return _add_contacts(sessions, load_with_parts(_get_listings(each.key.service_id for each in sessions if each.key)))
+    """Add each session's access badges, and a public phone number or email address. Its own venue's is preferred."""
+    listing_ids = (session.key.service_id for session in sessions if session.key)
+    return _add_contacts(sessions, load_with_parts(_get_listings(listing_ids)))
 
 
 def _add_contacts(sessions: Sequence[ListingSession], listings: list[Service]) -> list[ListingSession]:
@@ -327,6 +354,7 @@ _get_local_slots = cache_until_changed(_load_local_slots)
 
 
 def is_local(locations: Iterable[Location], local: Area) -> bool:
+    """Return whether any venue is in or near the council's area. True if no venue has a known postcode district."""
     outcodes = [outcode for location in locations if (outcode := location.outcode)]
     return not outcodes or any(map(local.is_nearby, outcodes))
 

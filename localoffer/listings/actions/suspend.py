@@ -40,7 +40,9 @@ def lift(*, service: Service, reason: str, by: AbstractBaseUser) -> None:
             "Enter a reason for lifting the suspension. Only staff who can suspend listings can read it.",
             code="reason_required",
         )
-    suspension.lifted_at, suspension.lifted_by, suspension.lifted_because = timezone.now(), by.pk, reason.strip()
+    suspension.lifted_at = timezone.now()
+    suspension.lifted_by = by.pk
+    suspension.lifted_because = reason.strip()
     suspension.save()
     locked.suspended_on = None
     _save_with_history(locked, "Suspension lifted", by)

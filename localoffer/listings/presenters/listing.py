@@ -158,8 +158,10 @@ class PublicListing:
     @property
     def not_on_next(self) -> tuple[Cancellation, ...]:
         """Cancelled dates before the next session, so that regular visitors are warned."""
-        if self.is_closed or not self.next_dates:
-            return () if self.is_closed else self.cancelled
+        if self.is_closed:
+            return ()
+        if not self.next_dates:
+            return self.cancelled
         following = self.next_dates[0].starts
         return tuple(
             cancellation
@@ -183,9 +185,8 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
     ]
     prices = present_prices((row for part in parts for row in part.cost_options.all()), today)
     points = get_access_features() if places else []
-    report = next(
-        (row.answer for row in service.answers.all() if row.question == SEN_REPORT_QUESTION and _is_url(row.answer)), ""
-    )
+    reports = (row.answer for row in service.answers.all() if row.question == SEN_REPORT_QUESTION)
+    report = next(filter(_is_url, reports), "")
     introduction, rest_of_description = split_introduction(service.description)
     venues = tuple(present_place(venue, service.checked_on, today, points) for venue in places)
     wording = choose_wording(service)
@@ -270,9 +271,10 @@ def get_related_search_links(service: Service) -> tuple[Link, ...]:
         for term in (tag.term for tag in service.terms.all())
         if term.vocabulary.code in ("topic", "need")
     ]
-    return tuple(sorted(links, key=lambda link: "topic=" not in link.href)) or (
-        Link("Everything in the Local Offer", search_url),
-    )
+    if not links:
+        return (Link("Everything in the Local Offer", search_url),)
+    topics_first = sorted(links, key=lambda link: "topic=" not in link.href)
+    return tuple(topics_first)
 
 
 def _present_waiting(service: Service, today: date) -> Waiting:

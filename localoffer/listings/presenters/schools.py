@@ -45,7 +45,10 @@ class SchoolFacts:
     def specialism(self) -> str:
         """One line for a card, such as "Base for: autism"."""
         needs = "; ".join(self.needs).lower()
-        return f"{'Base for' if self.bases else 'Specialises in'}: {needs}" if needs else ""
+        if not needs:
+            return ""
+        label = "Base for" if self.bases else "Specialises in"
+        return f"{label}: {needs}"
 
 
 def present_school(service: Service) -> SchoolFacts | None:
