@@ -100,6 +100,7 @@ class ParsedSelection:
 
     @property
     def narrowed(self) -> SessionFilters:
+        """The filters, in the form that `find_slots()` takes."""
         request = self.asked.request
         others = tuple(age for age in self.ages if age != request.age)
         return SessionFilters(
@@ -108,7 +109,7 @@ class ParsedSelection:
 
     @property
     def is_common(self) -> bool:
-        """Whether it says nothing about the family, so that its sessions may be cached."""
+        """True for named dates with no filters. That says nothing about the family, so the sessions may be cached."""
         return bool(self.span.code) and self.narrowed == NO_FILTERS
 
 
@@ -235,4 +236,7 @@ def _parse_date(name: str, text: str, problems: list[Problem]) -> date | None:
 
 
 def _parse_page(text: str) -> int:
-    return min(max(1, int(text)), LAST_PAGE) if text.isascii() and text.isdigit() and len(text) < 20 else 1
+    is_number = text.isascii() and text.isdigit() and len(text) < 20
+    if not is_number:
+        return 1
+    return min(max(1, int(text)), LAST_PAGE)

@@ -1,4 +1,7 @@
-"""Build the What's on page: sessions by day, filter options and broader selections."""
+"""Build the What's on page: sessions by day, filter options and broader selections.
+
+A selection is the dates and filters that a family chose. Each day's less useful sessions are folded under a heading.
+"""
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
@@ -57,27 +60,27 @@ class WhatsOnResults:
     page: int
     pages: int
     days: tuple[Day, ...]
-    spans: tuple[SearchLink, ...]
-    chosen: tuple[Chip, ...]
+    spans: tuple[SearchLink, ...]  # links to named dates, such as this weekend
+    chosen: tuple[Chip, ...]  # the filters in use
     problems: tuple[str, ...]
     first: date
     last: date
     has_custom_dates: bool
     form: FilterForm
     needs: Facet
-    carried: Parameters
-    wider: tuple[SearchLink, ...]
+    carried: Parameters  # the filters that links take to other pages
+    wider: tuple[SearchLink, ...]  # if nothing matches, links to fewer filters or later dates
     selection: Selection
     further_page: int | None = None  # the page on which the sessions beyond `nearby_miles` start
     nearby_miles: int = 0
-    folds: Mapping[SessionKey | None, str] = field(default_factory=dict)
+    folds: Mapping[SessionKey | None, str] = field(default_factory=dict)  # the heading of each folded session
     day_pages: Mapping[date, int] = field(default_factory=dict)  # the page on which each day starts
     continued_day: date | None = None  # the day that the next page starts with
     with_groups: bool = False
     has_venues: bool = False
     has_need: bool = False
     has_general_sessions: bool = False
-    typed_ages: Mapping[float, str] = field(default_factory=dict)
+    typed_ages: Mapping[float, str] = field(default_factory=dict)  # each child's age, and its label
     term_dates_notice: str = ""
     open_places: Mapping[date, OpenPlaces] = field(default_factory=dict)
     asked_access: tuple[str, ...] = ()
@@ -117,10 +120,12 @@ class WhatsOnResults:
 def build_whats_on_page(
     parsed: ParsedSelection, *, now: datetime, calendar: SchoolCalendar, breaks: tuple[SchoolBreak, ...]
 ) -> WhatsOnResults:
+    """Return one page of sessions. If the family gave a location, distant sessions follow on pages of their own."""
     slots = find_shown_slots(parsed, now, calendar)
     matches = [slot for slot in slots if not (slot.is_cancelled or slot.unknown)]
     nearby, further, nearby_miles = split_by_distance(slots)
-    nearby_pages = dict(enumerate(paginate_slots(nearby) or [[]], start=1))
+    nearby_rows = paginate_slots(nearby) or [[]]  # there is always a first page
+    nearby_pages = dict(enumerate(nearby_rows, start=1))
     further_pages = dict(enumerate(paginate_slots(further), start=len(nearby_pages) + 1))
     page_count = len(nearby_pages) + len(further_pages)
     page = min(parsed.page, page_count)
@@ -192,7 +197,7 @@ def describe_span(span: DateRange) -> str:
 
 
 def _range_links(parsed: ParsedSelection, now: datetime, breaks: tuple[SchoolBreak, ...]) -> Iterator[SearchLink]:
-    """Yield links to the named ranges. Tomorrow replaces Today when it is late, as the week starts with tonight."""
+    """Yield links such as "This weekend". Late in the day, "Tomorrow" replaces "Today": "Next 7 days" has tonight."""
     anytime = parsed.selection.without("from").without("to").without("when")
     spans = list(get_named_ranges(now.date(), breaks))
     holidays = [span.when for span in spans if span.code in HOLIDAYS]

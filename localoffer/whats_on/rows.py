@@ -1,4 +1,7 @@
-"""Order each day's sessions, choose which to fold away, and divide them into pages."""
+"""Order each day's sessions in What's on, choose which to fold away, and divide them into pages.
+
+A folded session is hidden under a heading, such as "Full or waiting list", until the family opens it.
+"""
 
 from collections.abc import Iterable, Iterator
 from datetime import date

@@ -63,7 +63,10 @@ def find_shown_slots(parsed: ParsedSelection, now: datetime, calendar: SchoolCal
 
 
 def split_by_distance(slots: list[Slot]) -> tuple[list[Slot], list[Slot], int]:
-    """Return the nearby sessions, the rest, and the miles that divide them, which grow until something is nearby."""
+    """Return the nearby sessions, the rest, and the radius in miles that divides them.
+
+    The radius is the smallest multiple of `NEARBY_MILES` that includes a session.
+    """
     distances = [slot.miles for slot in slots if slot.miles is not None]
     steps = max(1, ceil(min(distances, default=0) / NEARBY_MILES))
     radius = steps * NEARBY_MILES
