@@ -39,7 +39,7 @@ def _get_opening_times(hit: Hit) -> list[Schedule]:
     if "venue_ids" not in hit.card:
         return schedules
     venues = hit.card["venue_ids"].split()
-    return [each for each in schedules if each.service_id or str(each.service_at_location_id) in venues]
+    return [schedule for schedule in schedules if schedule.service_id or str(schedule.service_at_location_id) in venues]
 
 
 @cache_until_changed

@@ -39,7 +39,7 @@ def read_shared_filters(parameters: QueryDict, page_name: str, own_facets: Colle
 def get_carried(asked: SearchParameters) -> Parameters:
     """Return the usable filters to take to another page, whether they were chosen or typed in the query."""
     request = asked.request
-    wanted = [each for each in request.preferences if not each.refused and not each.weak]
+    wanted = [preference for preference in request.preferences if not preference.refused and not preference.weak]
     carried = []
     if request.near:
         carried.append(("near", asked.near or request.near.label))
@@ -49,13 +49,15 @@ def get_carried(asked: SearchParameters) -> Parameters:
         carried.append(("age", format_ages(ages)))
     for facet in _OUTING_FILTERS:
         # A need that any of several facilities would meet has no checkbox.
-        typed = [each.codes[0] for each in wanted if each.filter == facet and len(each.codes) == 1]
+        typed = [
+            preference.codes[0] for preference in wanted if preference.filter == facet and len(preference.codes) == 1
+        ]
         carried += [(facet, code) for code in dict.fromkeys((*request.filters.get(facet, ()), *typed))]
     return tuple(carried)
 
 
 def select_carried(request: HttpRequest | None) -> Parameters:
-    """Return the carried filters as they arrived, for a page that only passes them on."""
+    """Return the place, age, cost and facility filters in the URL, unchecked, for a page that only passes them on."""
     return _select(request.GET if request else QueryDict())
 
 
@@ -95,7 +97,7 @@ def carry_to_new_query(parameters: QueryDict) -> QueryDict:
     for name, value in get_carried(previous):
         if name in ("age", *_OUTING_FILTERS) and not parameters.get(name):
             fitted.appendlist(name, value)
-    if any(each.ages and not each.weak for each in new.request.preferences):
+    if any(preference.ages and not preference.weak for preference in new.request.preferences):
         fitted.pop("age", None)
     has_outing_filters = any(name in fitted for name in _OUTING_FILTERS)
     if has_outing_filters and not _is_for_things_to_do(parameters.get("q", "")):

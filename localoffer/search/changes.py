@@ -40,7 +40,8 @@ def suggest_changes(asked: SearchParameters, answer: SearchResponse) -> tuple[Se
     total = answer.result.total
     if answer.is_emergency or total >= BACKFILL_THRESHOLD:
         return ()
-    changes = dict(_list_changes(asked, replace(asked.request, cutoff=answer.request.cutoff), has_results=total > 0))
+    original = replace(asked.request, cutoff=answer.request.cutoff)
+    changes = dict(_list_changes(asked, original, has_results=total > 0))
     if not changes:
         return ()
     totals = engine().totals([require_same_venue(require_same_session(request)) for request in changes.values()])
@@ -57,7 +58,7 @@ def _list_changes(
         dropped = [part.preference for part in parts if part.preference and not part.preference.refused]
         changed = replace(
             request,
-            preferences=tuple(each for each in request.preferences if each not in dropped),
+            preferences=tuple(preference for preference in request.preferences if preference not in dropped),
             filters={facet: codes for facet, codes in request.filters.items() if facet != name},
             miles=None if name == "miles" else request.miles,
         )
@@ -79,7 +80,8 @@ def find_wider_radius(asked: SearchParameters, answer: SearchResponse) -> WiderR
     if radius is None or not found:
         return None
     miles = next(miles for miles in DISTANCES if miles >= min(found))
-    text = f"{sum(distance <= miles for distance in found)} {within(miles)}"
+    count = sum(distance <= miles for distance in found)
+    text = f"{count} {within(miles)}"
     link = SearchLink(text, QueryString.of(asked).changed("miles", str(miles)).href)
     return WiderRadius(f"Nothing {within(radius)}", link)
 
@@ -95,7 +97,7 @@ def find_distances_beyond_radius(answer: SearchResponse, max_miles: int) -> list
     anywhere = replace(
         request,
         miles=max_miles,
-        preferences=tuple(item for item in request.preferences if item.within is None),
+        preferences=tuple(preference for preference in request.preferences if preference.within is None),
         excluded=frozenset(),
         sort="near",
     )

@@ -207,9 +207,8 @@ def build_service_document(service: Service, calendar: SchoolCalendar, terms: Na
     sessions = _sessions(service, get_schedules(service), today, calendar)
     summary = summarise(service.description)
     # "No diagnosis needed" alone does not identify any needs.
-    inferred = _infer_codes(
-        service, terms, exclude={facet for facet, values in facet_codes.items() if values != {NO_DIAGNOSIS}}
-    )
+    tagged_facets = {facet for facet, values in facet_codes.items() if values != {NO_DIAGNOSIS}}
+    inferred = _infer_codes(service, terms, exclude=tagged_facets)
     if service.is_place_to_go or _is_holiday_camp(service, calendar):
         inferred = {**inferred, "kind": frozenset({Kind.ACTIVITY.value})}
     hidden_codes = _focus(service, service.name, summary, (service.minimum_age, service.maximum_age))
@@ -220,7 +219,9 @@ def build_service_document(service: Service, calendar: SchoolCalendar, terms: Na
         hidden_codes = get_school_codes(service, hidden_codes["focus"])
     hidden_codes["focus"] |= _get_availability_codes(service, today)
     if len(places) > 1:
-        hidden_codes["venues"] = frozenset({SEVERAL_VENUES, *([] if places[0].access is None else [MIXED_ACCESS])})
+        hidden_codes["venues"] = frozenset({SEVERAL_VENUES})
+        if places[0].access is not None:
+            hidden_codes["venues"] |= {MIXED_ACCESS}
     is_located = any(place.point for place in places)
     document = SearchDocument(
         id=str(service.id),
@@ -267,7 +268,7 @@ def _get_availability_codes(service: Service, today: date) -> set[str]:
 
 
 def _is_holiday_camp(service: Service, calendar: SchoolCalendar) -> bool:
-    """Families call an event that runs for several days of a school holiday a club."""
+    """Return whether this is an event that repeats only in school holidays. Families call that a club."""
     if service.kind != Kind.EVENT:
         return False
     repeating = (schedule for schedule in get_schedules(service) if not schedule.is_one_off)
@@ -301,17 +302,13 @@ def _infer_codes(service: Service, terms: NamedTerms, *, exclude: Collection[str
     The kind "service" is the default, so it counts as unset.
     """
     prices = _get_stated_prices(service)
-    inferred = infer_codes(
-        _join_lines((service.name, service.description, service.eligibility_description, *prices, service.fees)), terms
-    )
+    text = _join_lines((service.name, service.description, service.eligibility_description, *prices, service.fees))
+    inferred = infer_codes(text, terms)
     result = {facet: values for facet, values in inferred.items() if facet not in exclude}
     if service.kind != Kind.SERVICE:
         return result
-    return result | {
-        "kind": listing_kind.infer_kinds(
-            _join_lines((service.name, *service.also_called, summarise(service.description)))
-        )
-    }
+    names_and_summary = _join_lines((service.name, *service.also_called, summarise(service.description)))
+    return result | {"kind": listing_kind.infer_kinds(names_and_summary)}
 
 
 def _named_terms() -> NamedTerms:
@@ -352,7 +349,8 @@ def _body(service: Service) -> Iterator[str]:
         yield from (location.public_name, *location.public_address, location.public_description, place.description)
         for fact in location.accessibility.all():
             if fact.answer in (Answer.YES, Answer.PARTLY):
-                yield from _names(fact.point) if fact.point and fact.answer == Answer.YES else ()
+                if fact.point and fact.answer == Answer.YES:
+                    yield from _names(fact.point)
                 yield from (fact.description, fact.details)
     for schedule in get_schedules(service):
         yield get_full_description(schedule)
@@ -378,7 +376,8 @@ def _places(service: Service, today: date, calendar: SchoolCalendar) -> Iterator
     for place in service.places.all():
         point = place.location.get_distance_point()
         if point is not None or is_mixed:
-            by_point.setdefault((point, place.location.label, access[place] if is_mixed else None), []).append(place)
+            own_access = access[place] if is_mixed else None
+            by_point.setdefault((point, place.location.label, own_access), []).append(place)
     several = len(service.places.all()) > 1
     for (point, label, codes), places in by_point.items():
         if several:

@@ -58,7 +58,7 @@ class FilterForm:
 
 @dataclass(frozen=True, slots=True)
 class Chip:
-    """A filter in use. `remaining` is the page's query string without it."""
+    """A filter in use, shown as a link that removes it. `remaining` is the page's query string without it."""
 
     parameter: str
     text: str
@@ -70,7 +70,10 @@ class Chip:
 
 
 def build_filter_form(asked: SearchParameters, counts: Counts | None = None) -> FilterForm:
-    """Every page offers the same costs and main facilities. With `counts`, the others need a result to be offered."""
+    """Return the fields for place, age, cost and facilities.
+
+    The costs and main facilities are always offered. With `counts`, another facility needs a result or to be ticked.
+    """
     request = asked.request
     costs = _list_choices("cost", request.filters.get("cost", ()), counts)
     access = _list_choices("access", request.filters.get("access", ()), counts)
@@ -124,7 +127,10 @@ def name_code(code: str) -> str:
 
 
 def _get_field_errors(asked: SearchParameters) -> dict[str, str]:
-    """A problem with the place in a query's text is not an error in the empty postcode field."""
+    """Return the first error for each of the postcode and age fields that the family filled in.
+
+    A problem with a place that was named in the query is not an error in the empty postcode field.
+    """
     typed = {"near": asked.near, "age": asked.age}
     return {problem.parameter: problem.text for problem in reversed(asked.problems) if typed.get(problem.parameter)}
 

@@ -1,8 +1,13 @@
-"""Build the search results page from the parsed query and its results, without a database query per result."""
+"""Build the search results page from the parsed query and its results, without a database query per result.
+
+`asked` is the parsed query and its filters, and `answer` is what the search returned. A near miss (`Hit.only_fills`)
+matches only part of the query. It may be shown, but is not counted in the total.
+"""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
+from itertools import takewhile
 
 from django.template.defaultfilters import pluralize
 from django.urls import reverse
@@ -74,69 +79,153 @@ class Card:
     hit: Hit
     kind_name: str
     freshness: Freshness
-    lacks: tuple[str, ...] = ()
+    lacks: tuple[str, ...] = ()  # the filters that it does not match, in words
     has_begun: bool = False  # on the requested day, so show its times instead of its next date
     near_duplicates: tuple["Card", ...] = ()  # near-duplicates, grouped under this card
     caveats: tuple[str, ...] = ()  # for the requested facts that are unknown, met partly or met at only some venues
     asked_access: tuple[str, ...] = ()  # the codes that have a badge because the family asked for them
-    names_a_day: bool = False  # the search does, so a place gives that day's hours
+    names_a_day: bool = False  # the search asks for a day, so a place to go shows that day's hours
 
     @property
     def misses_a_filter(self) -> bool:
         return bool(self.lacks) or any(preference.is_access_need for preference in self.hit.lacks)
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Results:
-    """The context for a results page."""
+    """The context for a results page. Make one with `build_results()`."""
 
-    query: str
-    language: str
-    translation: str  # the English terms of a query in another language
+    asked: SearchParameters
+    answer: SearchResponse
+
+    # Above the results.
     heading: str
-    total: int
     count_text: str  # the number of results, or what is shown instead
-    wider_radius: WiderRadius | None
-    page: int
-    pages: int
-    form: FilterForm
-    carried: Parameters
     problems: tuple[str, ...]
-    urgent: Urgent | None
-    helpline: Contact | None  # shown quietly, for bullying or loneliness
-    sorts: tuple[SearchLink, ...]
-    hidden: tuple[tuple[str, str], ...]
     corrected: tuple[tuple[str, bool], ...]  # (word, was corrected) for each query word
-    understood: tuple[SearchLink, ...]
-    exactly: str
-    see_also: tuple[SearchLink, ...]
-    chosen: tuple[Chip, ...]
-    chosen_count: int
-    facets: tuple[Facet, ...]
+    hidden: tuple[tuple[str, str], ...]  # the hidden fields of the search box
+
+    # Filters and order.
+    form: FilterForm
+    facets: tuple[Facet, ...]  # those that follow the form's fields
+    understood: tuple[SearchLink, ...]  # the filters read from the query, each as a link that removes it
+    chosen: tuple[Chip, ...]  # the filters set in the form
+    carried: Parameters  # the filters that links take to other pages
+    sorts: tuple[SearchLink, ...]
+
+    # The lists of results, from the top of the page.
     support: tuple[Card, ...]  # listed first under the urgent panel or the helpline
     cards: tuple[Card, ...]
-    anywhere: tuple[Card, ...]
-    anywhere_count: int  # includes grouped near-duplicates
+    anywhere: tuple[Card, ...]  # online, by phone or at home, if the search has a location
     unplaced: tuple[Card, ...]  # at a venue whose distance is unknown
+    to_check: tuple[Card, ...]  # those that may suit, but do not confirm a requested fact
     near_misses: tuple[Card, ...]  # those below every result or best match; the others are in `cards`
     guesses: tuple[Hit, ...]  # with nothing that fits: the closest pages, which may well be unrelated
-    decisions: tuple[Card, ...]
-    changes: tuple[SearchLink, ...]
-    has_mentions: bool  # an exact search would add documents that only mention the words
-    is_about_schools: bool
+    decisions: tuple[Card, ...]  # the council's
+
+    # Next steps.
+    wider_radius: WiderRadius | None
+    changes: tuple[SearchLink, ...]  # those that give more results, such as "Any day"
+    see_also: tuple[SearchLink, ...]
+    whats_on_url: str
     could_not_find: str  # signed token for the "could not find" form; contains no typed text
-    question: QueryString
-    whats_on_url: str = ""
-    is_dispute: bool = False  # with a school or the council, so SENDIASS is offered
-    near_problem: str = ""  # the one of `problems` that is about the place
-    offers_map: bool = False
-    offers_outings: bool = False  # so What's on and Places to go are linked
-    to_check: tuple[Card, ...] = ()  # those that may suit, but do not confirm a requested fact
-    unlisted: str = ""  # what was asked for, if no listing mentions it
+
+    @property
+    def query(self) -> str:
+        return self.asked.query
+
+    @property
+    def language(self) -> str:
+        return self.asked.language
+
+    @property
+    def translation(self) -> str:
+        """The English terms of a query in another language."""
+        return self.asked.translation
+
+    @property
+    def near_problem(self) -> str:
+        """The one of `problems` that is about the place."""
+        return self.asked.near_problem
+
+    @property
+    def question(self) -> QueryString:
+        """The query string of this search, from which links to others are built."""
+        return QueryString.of(self.asked)
+
+    @property
+    def exactly(self) -> str:
+        """The URL of a search for exactly the typed words."""
+        return self.question.changed("literal", "1").without("without").href
+
+    @property
+    def total(self) -> int:
+        return self.answer.result.total
+
+    @property
+    def page(self) -> int:
+        return self.answer.result.page
+
+    @property
+    def pages(self) -> int:
+        return self.answer.result.pages
+
+    @property
+    def chosen_count(self) -> int:
+        return len(self.chosen)
+
+    @property
+    def anywhere_count(self) -> int:
+        """The number of listings in `anywhere`, including near-duplicates that have no distance either."""
+        members = [member for card in self.anywhere for member in (card, *card.near_duplicates)]
+        return sum(_lacks_distance(member, self.answer) for member in members)
+
+    @property
+    def unlisted(self) -> str:
+        """The activities that were asked for, if no listing mentions any."""
+        return " or ".join(self.answer.unlisted)
+
+    @property
+    def urgent(self) -> Urgent | None:
+        return self.answer.urgent
+
+    @property
+    def helpline(self) -> Contact | None:
+        """Shown quietly, for bullying or loneliness."""
+        return self.answer.helpline
 
     @property
     def is_emergency(self) -> bool:
-        return self.urgent is not None and self.urgent.is_emergency
+        return self.answer.is_emergency
+
+    @property
+    def has_mentions(self) -> bool:
+        """True if an exact search would add documents that only mention the words."""
+        request = self.answer.request
+        is_only_words = request.words == self.query.lower()
+        return bool(self.total and is_only_words and request.cutoff and request.cutoff.relevant)
+
+    @property
+    def is_about_schools(self) -> bool:
+        request = self.answer.request
+        return bool(request.wanted_codes(SCHOOL)) or request.wanted_codes("kind") == (Kind.SETTING,)
+
+    @property
+    def is_dispute(self) -> bool:
+        """True for a disagreement with a school or the council, so SENDIASS is offered."""
+        request = self.answer.request
+        return request.intent == Intent.ADVICE and is_education_dispute(request.corrected_question)
+
+    @property
+    def offers_map(self) -> bool:
+        return _is_map_useful(self.answer)
+
+    @property
+    def offers_outings(self) -> bool:
+        """True if the page links to What's on and Places to go."""
+        if self.urgent:
+            return False
+        return bool(self.whats_on_url) or _may_be_an_outing(self.asked, self.carried)
 
     @property
     def things_to_do_url(self) -> str:
@@ -165,79 +254,60 @@ def build_results(
     result = answer.result
     terms = {facet: {term.code: term for term in registry.vocabulary(facet)} for facet in ("kind", "cost")}
     review_rules = load_rules()
+
+    def build_card(hit: Hit) -> Card:
+        return _build_card(hit, asked, terms, review_rules, today)
+
     is_guess = bool(request.cutoff and request.cutoff.is_guess) and not answer.unlisted
     guesses = tuple(hit for hit in result.hits if is_guess and hit.only_fills and hit.id not in answer.support_ids)
-    cards = [_build_card(hit, asked, terms, review_rules, today) for hit in result.hits if hit not in guesses]
+    cards = [build_card(hit) for hit in result.hits if hit not in guesses]
     support = tuple(replace(card, lacks=()) for card in cards if card.hit.id in answer.support_ids)
-    grouped = _group_duplicates(
-        (card for card in cards if card.hit.id not in answer.support_ids),
-        lambda card: not (card.hit.only_fills or _lacks_distance(card, answer)),
-    )
+    others = [card for card in cards if card.hit.id not in answer.support_ids]
+    grouped = _group_duplicates(others, lambda card: not (card.hit.only_fills or _lacks_distance(card, answer)))
     without_distance = [card for card in grouped if _lacks_distance(card, answer)]
-    anywhere = tuple(card for card in without_distance if "far" not in card.hit.card)
+
     changes = () if answer.unlisted else suggest_changes(asked, answer)
-    end = _count_leading_cards(grouped, answer, can_be_widened=bool(changes))
+    leading_count = _count_leading_cards(grouped, answer, can_be_widened=bool(changes))
+    leading = grouped[:leading_count]
+    trailing = grouped[leading_count:]
+
     doubtful = [] if answer.unlisted else [card for card in grouped if _needs_checking(card, asked)]
-    to_check = list(doubtful)
-    for each in unconfirmed:
-        card = _build_card(each.hit, asked, terms, review_rules, today)
-        to_check.append(replace(card, caveats=(*card.caveats, *_describe_unconfirmed(each, terms))))
-    chosen = _active_filters(query_string, asked)
+    unconfirmed_cards = []
+    for candidate in unconfirmed:
+        card = build_card(candidate.hit)
+        caveats = (*card.caveats, *_describe_unconfirmed(candidate, terms))
+        unconfirmed_cards.append(replace(card, caveats=caveats))
+
     carried = get_carried(asked)
-    counts = {facet: {item.value: item.count for item in items} for facet, items in result.facets.items()}
-    whats_on_url = "" if answer.urgent else _build_whats_on_url(asked, carried)
+    counts = {facet: {code.value: code.count for code in codes} for facet, codes in result.facets.items()}
+    parsing_problems = [problem.text for problem in asked.problems]
     return Results(
-        query=asked.query,
-        language=asked.language,
-        translation=asked.translation,
+        asked=asked,
+        answer=answer,
         heading=_heading(asked, answer),
-        total=result.total,
-        count_text=_count_text(cards, answer, leading=grouped[:end], has_unconfirmed=len(to_check) > len(doubtful)),
-        wider_radius=None if answer.unlisted else find_wider_radius(asked, answer),
-        page=result.page,
-        pages=result.pages,
-        form=build_filter_form(asked, counts),
-        carried=carried,
-        problems=(
-            *(problem.text for problem in asked.problems),
-            *answer.notices,
-            *_term_dates_notices(asked, calendar),
-        ),
-        urgent=answer.urgent,
-        helpline=answer.helpline,
-        sorts=_sorts(query_string, asked, result),
-        hidden=query_string.hidden("q") + _about_parameter(asked, carried),
+        count_text=_count_text(cards, answer, leading=leading, has_unconfirmed=bool(unconfirmed_cards)),
+        problems=(*parsing_problems, *answer.notices, *_term_dates_notices(asked, calendar)),
         corrected=_corrected(asked),
-        understood=tuple(SearchLink(part.name, QueryString(asked.less(part)).href) for part in _unique_parts(asked)),
-        exactly=query_string.changed("literal", "1").without("without").href,
-        see_also=tuple(SearchLink(term, QueryString((("q", term),)).href) for term in asked.related),
-        chosen=chosen,
-        chosen_count=len(chosen),
+        hidden=query_string.hidden("q") + _about_parameter(asked, carried),
+        form=build_filter_form(asked, counts),
         facets=_facets(asked, counts),
+        understood=tuple(SearchLink(part.name, QueryString(asked.less(part)).href) for part in _unique_parts(asked)),
+        chosen=_active_filters(query_string, asked),
+        carried=carried,
+        sorts=_sorts(query_string, asked, result),
         support=support,
-        cards=tuple(card for card in grouped[:end] if not _lacks_distance(card, answer) and card not in doubtful),
-        anywhere=anywhere,
-        anywhere_count=sum(
-            _lacks_distance(member, answer) for card in anywhere for member in (card, *card.near_duplicates)
-        ),
+        cards=tuple(card for card in leading if not _lacks_distance(card, answer) and card not in doubtful),
+        anywhere=tuple(card for card in without_distance if "far" not in card.hit.card),
         unplaced=tuple(card for card in without_distance if "far" in card.hit.card),
-        near_misses=tuple(card for card in grouped[end:] if card not in doubtful),
-        to_check=tuple(to_check),
+        to_check=(*doubtful, *unconfirmed_cards),
+        near_misses=tuple(card for card in trailing if card not in doubtful),
         guesses=() if support else guesses,
-        decisions=tuple(_build_card(hit, asked, terms, review_rules, today) for hit in _named_decisions(answer)),
+        decisions=tuple(build_card(hit) for hit in _named_decisions(answer)),
+        wider_radius=None if answer.unlisted else find_wider_radius(asked, answer),
         changes=changes,
-        has_mentions=bool(
-            result.total and request.words == asked.query.lower() and request.cutoff and request.cutoff.relevant
-        ),
-        is_about_schools=bool(request.wanted_codes(SCHOOL)) or request.wanted_codes("kind") == (Kind.SETTING,),
+        see_also=tuple(SearchLink(term, QueryString((("q", term),)).href) for term in asked.related),
+        whats_on_url="" if answer.urgent else _build_whats_on_url(asked, carried),
         could_not_find="" if answer.urgent else sign_summary(summarize_search(asked)),
-        question=query_string,
-        whats_on_url=whats_on_url,
-        offers_outings=not answer.urgent and (bool(whats_on_url) or _may_be_an_outing(asked, carried)),
-        is_dispute=request.intent == Intent.ADVICE and is_education_dispute(request.corrected_question),
-        near_problem=asked.near_problem,
-        offers_map=_is_map_useful(answer),
-        unlisted=" or ".join(answer.unlisted),
     )
 
 
@@ -246,7 +316,7 @@ def _needs_checking(card: Card, asked: SearchParameters) -> bool:
     hit = card.hit
     if not hit.only_fills or hit.kind in INFORMATION_KINDS or card.lacks or lacks_words(hit, asked):
         return False
-    return any(each.filter in SHARED_FACETS or each.is_about_attending for each in hit.lacks)
+    return any(preference.filter in SHARED_FACETS or preference.is_about_attending for preference in hit.lacks)
 
 
 def _describe_unconfirmed(unconfirmed: Unconfirmed, terms: Terms) -> list[str]:
@@ -262,7 +332,7 @@ def _describe_unconfirmed(unconfirmed: Unconfirmed, terms: Terms) -> list[str]:
 
 
 def _may_be_an_outing(asked: SearchParameters, carried: Parameters) -> bool:
-    """A question about school or benefits has no use for the other two pages."""
+    """Return whether What's on and Places to go could help. They cannot with a question about school or benefits."""
     request = asked.request
     if request.wants_leisure or request.intent == Intent.ATTEND:
         return True
@@ -274,7 +344,7 @@ def _build_whats_on_url(asked: SearchParameters, carried: Parameters) -> str:
     request = asked.request
     wanted = [preference for preference in request.preferences if not preference.refused]
     is_outing = not set(ACTIVITY_KINDS).isdisjoint(request.wanted_codes("kind"))
-    spans = [span for each in wanted if is_outing or each.filter == "season" for span in each.dates]
+    spans = [span for preference in wanted if is_outing or preference.filter == "season" for span in preference.dates]
     if not spans or not has_sessions():
         return ""
     first, last = min(spans)
@@ -283,7 +353,10 @@ def _build_whats_on_url(asked: SearchParameters, carried: Parameters) -> str:
 
 
 def _named_decisions(answer: SearchResponse) -> list[Hit]:
-    """Return the decisions with the whole query in their title. By synonym, "swimming" finds a pooled budget."""
+    """Return the council's decisions that have every word of the query in their title.
+
+    Looser matches mislead: through the synonym "pool", a search for swimming finds a pooled budget.
+    """
     words = set(analysis.query_terms(answer.request.corrected_question))
     return [hit for hit in answer.result.decisions if words <= set(analysis.tokens(hit.title))]
 
@@ -295,14 +368,19 @@ def _count_leading_cards(cards: Sequence[Card], answer: SearchResponse, *, can_b
     """
     cutoff = answer.request.cutoff
     if answer.result.total or answer.unlisted or can_be_widened or cutoff is None or cutoff.is_tentative:
-        return max((at + 1 for at, card in enumerate(cards) if not card.hit.only_fills), default=0)
-    return next((at for at, card in enumerate(cards) if card.misses_a_filter), len(cards))
+        result_positions = [position for position, card in enumerate(cards, start=1) if not card.hit.only_fills]
+        return max(result_positions, default=0)
+    passing = takewhile(lambda card: not card.misses_a_filter, cards)
+    return len(list(passing))
 
 
 def _count_text(
     cards: Sequence[Card], answer: SearchResponse, *, leading: Sequence[Card], has_unconfirmed: bool
 ) -> str:
-    """Count the cards. Support services are listed whether they match or not, so no number would be right then."""
+    """Return the text beside the heading, such as "12 results", or "best matches" if a number would mislead.
+
+    Support services are listed whether they match or not, so no number is right when one of them is a near miss.
+    """
     total = answer.result.total
     near_misses = [card for card in cards if card.hit.only_fills]
     if any(card.hit.id in answer.support_ids for card in near_misses):
@@ -345,7 +423,8 @@ def _build_card(hit: Hit, asked: SearchParameters, terms: Terms, review_rules: R
         has_begun=_has_begun(hit, today),
         caveats=list_caveats(hit._replace(unknown=without_badge), asked),
         asked_access=_get_asked_access(hit, asked),
-        names_a_day=bool(asked.request.wanted_codes("day")) or any(each.dates for each in asked.request.preferences),
+        names_a_day=bool(asked.request.wanted_codes("day"))
+        or any(preference.dates for preference in asked.request.preferences),
     )
 
 
@@ -361,8 +440,12 @@ def _get_asked_access(hit: Hit, asked: SearchParameters) -> tuple[str, ...]:
 
 def _has_begun(hit: Hit, today: date) -> bool:
     """Return whether a session is under way, or there are no more starts on the requested days."""
-    is_for_today = any(boost.dates and boost.dates[-1][1] == today for boost in hit.fits)
-    return hit.next is not None and (hit.next < dates.now() or (is_for_today and timezone.localdate(hit.next) > today))
+    if hit.next is None:
+        return False
+    if hit.next < dates.now():
+        return True
+    request_ends_today = any(preference.dates and preference.dates[-1][1] == today for preference in hit.fits)
+    return request_ends_today and timezone.localdate(hit.next) > today
 
 
 def _group_duplicates(cards: Iterable[Card], is_preferred: Callable[[Card], bool]) -> tuple[Card, ...]:
@@ -376,14 +459,16 @@ def _group_duplicates(cards: Iterable[Card], is_preferred: Callable[[Card], bool
     for card in cards:
         group = next((group_by_key[key] for key in card.hit.alike if key in group_by_key), None)
         if group is None:
-            groups.append(group := [])
+            group = []
+            groups.append(group)
         group.append(card)
         for key in card.hit.alike:
             group_by_key.setdefault(key, group)
-    return tuple(_with_duplicates(next(filter(is_preferred, group), group[0]), group) for group in groups)
+    return tuple(_merge_group(group, is_preferred) for group in groups)
 
 
-def _with_duplicates(top: Card, group: Iterable[Card]) -> Card:
+def _merge_group(group: Sequence[Card], is_preferred: Callable[[Card], bool]) -> Card:
+    top = next(filter(is_preferred, group), group[0])
     return replace(top, near_duplicates=tuple(card for card in group if card is not top))
 
 
@@ -394,8 +479,10 @@ def _about_parameter(asked: SearchParameters, carried: Parameters) -> tuple[tupl
 
 
 def _corrected(asked: SearchParameters) -> tuple[tuple[str, bool], ...]:
+    if not asked.corrected:
+        return ()
     original = set(asked.query.split())
-    return tuple((word, word not in original) for word in asked.corrected.text.split()) if asked.corrected else ()
+    return tuple((word, word not in original) for word in asked.corrected.text.split())
 
 
 def _unique_parts(asked: SearchParameters) -> Iterable[Part]:
@@ -410,9 +497,8 @@ def _heading(asked: SearchParameters, answer: SearchResponse) -> str:
     """
     if answer.urgent:
         return "Search"
-    heading = Truncator(without_postcodes(asked.corrected.text if asked.corrected else asked.query)).words(
-        MAX_HEADING_WORDS
-    )
+    query = asked.corrected.text if asked.corrected else asked.query
+    heading = Truncator(without_postcodes(query)).words(MAX_HEADING_WORDS)
     return heading or "Everything in the Local Offer"
 
 
@@ -445,15 +531,12 @@ def _sorts(query_string: QueryString, asked: SearchParameters, result: SearchRes
         offered.add("az")
     if len(offered) == 1:
         return ()
-    return tuple(
-        SearchLink(
-            name,
-            (query_string.without("sort") if sort == "best" else query_string.changed("sort", sort)).href,
-            is_here=asked.request.sort == sort,
-        )
-        for sort, name in SORT_NAMES.items()
-        if sort in offered
-    )
+    links = []
+    for sort, name in SORT_NAMES.items():
+        if sort in offered:
+            target = query_string.without("sort") if sort == "best" else query_string.changed("sort", sort)
+            links.append(SearchLink(name, target.href, is_here=asked.request.sort == sort))
+    return tuple(links)
 
 
 def _active_filters(query_string: QueryString, asked: SearchParameters) -> tuple[Chip, ...]:

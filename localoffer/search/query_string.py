@@ -46,7 +46,10 @@ class QueryString:
 
     def without(self, name: str, value: str | None = None) -> "QueryString":
         """Remove a parameter, or only one of its values."""
-        remaining = ((n, v) for n, v in self.parameters if n != name or (value is not None and v != value))
+        if value is None:
+            remaining = [pair for pair in self.parameters if pair[0] != name]
+        else:
+            remaining = [pair for pair in self.parameters if pair != (name, value)]
         return replace(self, parameters=tuple(remaining))
 
     def with_value(self, name: str, value: str) -> "QueryString":

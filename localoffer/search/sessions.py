@@ -75,11 +75,11 @@ class _SessionBuilder:
         point = next(points, None)
         for day in _get_days(schedule):
             session = self._build_undated(get_details(schedule), day)
-            on_day = (each for each in upcoming if day in (_UNKNOWN_DAY, DAYS[each.starts.weekday()]))
+            on_day = (occurrence for occurrence in upcoming if day in (_UNKNOWN_DAY, DAYS[occurrence.starts.weekday()]))
             yield replace(
                 session,
                 times=times | {day},
-                occurrences={each.starts: each.ends for each in on_day},
+                occurrences={occurrence.starts: occurrence.ends for occurrence in on_day},
                 point=point,
                 card={**session.card, "when": when},
             )

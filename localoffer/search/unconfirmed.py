@@ -22,7 +22,10 @@ class Unconfirmed:
 
 
 def find_unconfirmed(request: SearchRequest, answer: SearchResponse) -> list[Unconfirmed]:
-    """Return up to a page of them, to follow the last page of results. `request` is as parsed."""
+    """Return up to a page of listings that may pass the cost and facility filters, to follow the last page of results.
+
+    Pass the `request` that was parsed from the URL, not `answer.request`, which the search has rewritten.
+    """
     chosen = _list_chosen(request.filters)
     if not chosen or answer.is_emergency or answer.unlisted or answer.result.page < answer.result.pages:
         return []
@@ -35,14 +38,14 @@ def find_unconfirmed(request: SearchRequest, answer: SearchResponse) -> list[Unc
 
 
 def _can_have(hit: Hit, chosen: Collection[Preference]) -> bool:
-    """A guide has no price, and a helpline has no facilities."""
+    """Return whether the filters could apply to a hit. A guide has no price, and a helpline has no facilities."""
     if hit.kind in INFORMATION_KINDS:
         return False
-    return hit.reach == Reach.PLACE or not any(each.is_access_need for each in chosen)
+    return hit.reach == Reach.PLACE or not any(preference.is_access_need for preference in chosen)
 
 
 def _list_chosen(filters: Mapping[str, tuple[str, ...]]) -> list[Preference]:
-    """Any one of the costs will do, but every facility is needed."""
+    """Return one condition for the costs, as any will do, and one for each facility, as all are needed."""
     chosen = [Preference("access", (code,)) for code in filters.get("access", ())]
     if costs := filters.get("cost"):
         chosen.insert(0, Preference("cost", costs))
@@ -51,13 +54,13 @@ def _list_chosen(filters: Mapping[str, tuple[str, ...]]) -> list[Preference]:
 
 def _keep_unconfirmed(hits: Collection[Hit], chosen: Collection[Preference]) -> list[Unconfirmed]:
     ids = [hit.id for hit in hits]
-    passing = {each: embedded_engine().find_having(each.filter, each.codes, ids) for each in chosen}
+    passing = {choice: embedded_engine().find_having(choice.filter, choice.codes, ids) for choice in chosen}
     ruled_out: set[str] = set()
-    for each in chosen:
-        ruled_out |= find_contradicting(each, [hit for hit in hits if hit.id not in passing[each]])
+    for choice in chosen:
+        ruled_out |= find_contradicting(choice, [hit for hit in hits if hit.id not in passing[choice]])
     unconfirmed = []
     for hit in hits:
-        unknown = tuple(each for each in chosen if hit.id not in passing[each])
+        unknown = tuple(choice for choice in chosen if hit.id not in passing[choice])
         if unknown and hit.id not in ruled_out:
             unconfirmed.append(Unconfirmed(hit, unknown))
     return unconfirmed

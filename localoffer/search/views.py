@@ -133,5 +133,7 @@ def could_not_find(request: HttpRequest) -> HttpResponse:
 def _redirect_back(request: HttpRequest, outcome: str) -> HttpResponse:
     """Redirect to the same results, with the outcome in the query string."""
     page = urlsplit(get_safe_referer(request, otherwise=reverse("localoffer:search")))
-    query = [pair for pair in parse_qsl(page.query) if pair[0] != "told"]
-    return HttpResponseRedirect(page._replace(query=urlencode([*query, ("told", outcome)]), fragment=ANCHOR).geturl())
+    parameters = [(name, value) for name, value in parse_qsl(page.query) if name != "told"]
+    parameters.append(("told", outcome))
+    target = page._replace(query=urlencode(parameters), fragment=ANCHOR)
+    return HttpResponseRedirect(target.geturl())

@@ -18,12 +18,13 @@ _HEADINGS = ("h2", "h3")
 _LISTS = ("ul", "ol")
 _CALLOUTS = ".callout, .govuk-warning-text, .govuk-warning-text__text"
 _REFERENCE_SECTIONS = ("official sources", "words used here")
-_DEPENDS_ON_PREVIOUS = re.compile(
-    r"^(?:but|however|otherwise|then|so|and|or|nor|all|both|this|that|these|those|it|they|instead|except|unless|only"
-    r"|note|please note|if (?:so|not|this|that|it|they)|(?:in|after|before) (?:this|that|these|those))\b"
-    r"|\bexceptions?\b|\bnot apply\b|\b(?:is|are) different\b",
-    re.IGNORECASE,
-)
+_CONJUNCTION = r"but|however|otherwise|then|so|and|or|nor"
+_PRONOUN = r"all|both|this|that|these|those|it|they"
+_QUALIFIER = r"instead|except|unless|only|note|please note"
+_BACK_REFERENCE = r"if (?:so|not|this|that|it|they)|(?:in|after|before) (?:this|that|these|those)"
+_DEPENDENT_OPENING = rf"^(?:{_CONJUNCTION}|{_PRONOUN}|{_QUALIFIER}|{_BACK_REFERENCE})\b"
+_EXCEPTION = r"\bexceptions?\b|\bnot apply\b|\b(?:is|are) different\b"
+_DEPENDS_ON_PREVIOUS = re.compile(rf"{_DEPENDENT_OPENING}|{_EXCEPTION}", re.IGNORECASE)
 
 
 @dataclass(frozen=True, slots=True)

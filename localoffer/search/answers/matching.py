@@ -108,8 +108,8 @@ class AnswerFinder:
                 # A time limit or price for something else would mislead, so every other word must match.
                 wording = frozenset(analysis.tokens(f"{asked[0]} {QUESTION_FILLER}"))
                 required = [subject for subject in subjects if not _is_in(subject, wording)]
-                of_type = [each for each in self._candidates if answer.search(each.text)]
-                return [each for each in of_type if all(map(each.mentions, required))]
+                of_type = [candidate for candidate in self._candidates if answer.search(candidate.text)]
+                return [candidate for candidate in of_type if all(map(candidate.mentions, required))]
         return self._candidates if subjects else []
 
     def _names_guide(self, concept: Concept) -> bool:
