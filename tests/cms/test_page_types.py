@@ -85,6 +85,15 @@ def editor(client):
     return user
 
 
+def test_the_public_can_read_it(client, page):
+    response = client.get(page.url)
+
+    assert response.status_code == 200
+    assert TITLE in response.text or isinstance(page, HomePage)  # the home page has its own heading
+    assert SUMMARY in response.text or not page.summary_field
+    assert TEXT in response.text or not get_text_field(page)
+
+
 def test_it_needs_a_second_editors_approval(page, editor):
     assert page.permissions_for_user(editor).can_publish()
 
