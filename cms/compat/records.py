@@ -171,3 +171,8 @@ def _count_carried(self: PriorityProgress) -> int:
 
 
 carried_count = property(_count_carried)
+
+
+def is_ended_plan(edition: Edition) -> bool:
+    """Return whether the edition is a plan whose last day has passed, which no review can extend."""
+    return hasattr(edition, "plan_year") and edition.has_ended()

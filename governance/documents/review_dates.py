@@ -44,11 +44,6 @@ def find_replacement(edition: Edition) -> Edition | None:
     return edition.document.editions.filter(state__in=UNDER_WAY).exclude(pk=edition.pk).last()
 
 
-def is_ended_plan(edition: Edition) -> bool:
-    """Return whether the edition is a plan whose last day has passed, which no review can extend."""
-    return hasattr(edition, "plan_year") and edition.plan_year.ends_on < timezone.localdate()
-
-
 def register(on: date | None = None) -> list[Review]:
     """Return every edition in force, ordered by review date or else by end date. Those with neither come last."""
     on = on or timezone.localdate()

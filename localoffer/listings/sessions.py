@@ -168,23 +168,13 @@ def _select_scheduled_activity(today: date) -> QuerySet[Service, Any]:
     return build_open_activities().not_over(today).filter(has_schedule(schedules)).order_by().values("slug")[:1]
 
 
-def present_slots(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[ListingSession]:
-    """Return a session for each slot, with its listing's details and with confidential text masked."""
-    services = load_with_pictures(_get_listings(slot.service_id for slot in slots))
-    return _present(slots, services, calendar)
-
-
-def present_with_contacts(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[ListingSession]:
-    """Return `add_contacts(present_slots())`, loading each listing once."""
-    services = load_with_parts(_get_listings(slot.service_id for slot in slots))
-    return _add_contacts(_present(slots, services, calendar), services)
-
-
 def _get_listings(ids: Iterable[UUID]) -> QuerySet[Service]:
     return Service.objects.published().filter(pk__in=set(ids))
 
 
-def _present(slots: Sequence[Slot], services: list[Service], calendar: SchoolCalendar) -> list[ListingSession]:
+def present_slots(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[ListingSession]:
+    """Return a session for each slot, with its listing's details and with confidential text masked."""
+    services = load_with_pictures(_get_listings(slot.service_id for slot in slots))
     listings = {service.pk: (service, get_text_masker(service), service.get_absolute_url()) for service in services}
     pictures = {service.pk: choose_picture(service) for service in services}
     format_place = cache(_format_place)
@@ -245,6 +235,10 @@ def _describe_doubt(service: Service, slot: Slot) -> str:
     return ""
 
 
+def present_with_contacts(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[ListingSession]:
+    return add_contacts(present_slots(slots, calendar))
+
+
 def _get_shared_access(service: Service, locations: tuple[Location, ...]) -> VenueAccess:
     """Return the access answers that all of a session's venues share."""
     categories = [link.term for link in service.terms.all() if link.term.vocabulary.code == "access"]
@@ -267,10 +261,7 @@ present_unfiltered_with_contacts = cache_until_changed(present_with_contacts)
 def add_contacts(sessions: Sequence[ListingSession]) -> list[ListingSession]:
     """Add each session's access badges, and a public phone number or email address. Its own venue's is preferred."""
     listing_ids = (session.key.service_id for session in sessions if session.key)
-    return _add_contacts(sessions, load_with_parts(_get_listings(listing_ids)))
-
-
-def _add_contacts(sessions: Sequence[ListingSession], listings: list[Service]) -> list[ListingSession]:
+    listings = load_with_parts(_get_listings(listing_ids))
     services = {service.pk: masked(service) for service in listings}
     completed = []
     for session in sessions:

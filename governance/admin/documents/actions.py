@@ -46,9 +46,7 @@ EDITION = {
         reviews.begin_review,
         "edition",
         reviews.validate_begin_review,
-        is_listed=lambda edition: (
-            review_dates.find_replacement(edition) is None and not review_dates.is_ended_plan(edition)
-        ),
+        is_listed=lambda edition: review_dates.find_replacement(edition) is None and not edition.has_ended(),
     ),
     "end-review": GovernanceAction(
         "Close review with no changes",
@@ -57,7 +55,7 @@ EDITION = {
         "edition",
         reviews.validate_end_review,
         form=EndReviewForm,
-        is_listed=lambda edition: not review_dates.is_ended_plan(edition),
+        is_listed=lambda edition: not edition.has_ended(),
     ),
     "edit": GovernanceAction(
         "Edit details",

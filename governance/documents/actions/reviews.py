@@ -67,9 +67,7 @@ def begin_due_reviews(*, by: Actor) -> list[Edition]:
         due = [
             review.edition
             for review in review_dates.register()
-            if review.is_due
-            and not review.edition.under_review_since
-            and not review_dates.is_ended_plan(review.edition)
+            if review.is_due and not review.edition.under_review_since and not review.edition.has_ended()
         ]
         return [_begin(edition, by=by) for edition in due]
 

@@ -86,10 +86,10 @@ def _flatten(html: str) -> BeautifulSoup:
         live_block.string = "…"  # a team's name would match almost any question about its guide
     for wrapper in soup.select(f"{_CALLOUTS}, .accordion"):
         wrapper.unwrap()
-    for label in _find_tags(soup, "h4"):
+    for label in soup.find_all("h4"):
         label.name = "b"
         label.wrap(soup.new_tag("p"))
-    for line_end in _find_tags(soup, "br", "p", "li", "td", "th"):
+    for line_end in soup.find_all(["br", "p", "li", "td", "th"]):
         line_end.insert_after(" ")
     return soup
 
@@ -122,9 +122,9 @@ def _join_headings(parent: str, child: str) -> str:
 
 def _read_block(element: Tag) -> Block:
     """Tables, nested lists and struck-out or raised text would change their meaning as plain lines."""
-    if element.name not in ("p", *_LISTS) or _find_tags(element, *_LISTS, "s", "del", "sup", "sub"):
+    if element.name not in ("p", *_LISTS) or element.find_all([*_LISTS, "s", "del", "sup", "sub"]):
         return Block("", (_read_runs(element),))
-    lines = _find_tags(element, "li") or [element]
+    lines = element.find_all("li") or [element]
     return Block(element.name, tuple(_read_runs(line) for line in lines))
 
 
@@ -134,11 +134,6 @@ def _read_runs(line: Tag) -> tuple[Run, ...]:
 
 def _is_bold(text: NavigableString) -> bool:
     return any(parent.name in ("b", "strong") for parent in text.parents)
-
-
-def _find_tags(parent: Tag, *names: str) -> list[Tag]:
-    """Several times as fast as `select` or `find_all`, and a family waits while a guide is first read."""
-    return [node for node in parent.descendants if isinstance(node, Tag) and node.name in names]
 
 
 def _group_blocks(blocks: list[Block]) -> list[list[Block]]:
