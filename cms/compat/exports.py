@@ -10,7 +10,9 @@ from django.http import HttpRequest
 from docx.document import Document as WordFile
 
 from cms.compat.members import OldConstructor
-from governance.models import Pin
+from governance.exports.formatting import format_meeting
+from governance.exports.minutes import generate_plain_parts
+from governance.models import Meeting, Pin
 from governance.reports import pack_pages, sections, selectors
 from localoffer.reports.exports import PDF
 from signpost.exports import outline
@@ -93,3 +95,8 @@ def _describe_links(pin: Pin) -> dict[str, str]:
         else:
             links[url] = f"a link to {url}"
     return links
+
+
+def generate_draft(meeting: Meeting) -> str:
+    """Return minutes generated from the meeting's data, as plain text."""
+    return outline.as_text(Outline("Minutes", format_meeting(meeting), tuple(generate_plain_parts(meeting))))

@@ -85,11 +85,6 @@ def is_former_checkpoint(line: str) -> bool:
     return line.startswith(f"{_CHECKPOINT}: ")
 
 
-def generate_draft(meeting: Meeting) -> str:
-    """Return minutes generated from the meeting's data, as plain text."""
-    return as_text(Outline("Minutes", formatting.format_meeting(meeting), tuple(_generate_plain_parts(meeting))))
-
-
 def apply_corrections(meeting: Meeting, text: str) -> str:
     """Return written minutes with each corrected decision in place of what was first recorded."""
     conditions = Prefetch("conditions", Condition.objects.for_the_public())
@@ -173,7 +168,7 @@ def _describe_outdated_shortfalls(written: Minutes) -> Iterator[str]:
 
 def _body(meeting: Meeting, written: Minutes | None) -> Iterator[Part]:
     if written and not written.text.strip():  # only a signed copy was filed
-        yield from _generate_plain_parts(meeting)
+        yield from generate_plain_parts(meeting)
         return
     if written and not minutes_text.has_sections(written.text):
         yield from as_parts(apply_corrections(meeting, written.text))
@@ -200,7 +195,7 @@ def _get_sections(meeting: Meeting, written: Minutes | None) -> dict[str, list[P
     return sections
 
 
-def _generate_plain_parts(meeting: Meeting) -> Iterator[Part]:
+def generate_plain_parts(meeting: Meeting) -> Iterator[Part]:
     """Yield the layout of plain text minutes, which `apply_corrections()` relies on to find a decision's lines."""
     yield from attendance_list.build_attendance(meeting)
     for item in minutes_record.load_agenda(meeting):

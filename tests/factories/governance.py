@@ -13,6 +13,7 @@ from django.utils import timezone
 from django.utils.text import slugify
 from wagtail.models import Page
 
+from cms.compat.exports import generate_draft
 from cms.models import StrategyPage
 from governance.approvals.actions import submit as submit_actions
 from governance.bodies.actions import appointments, memberships, registers
@@ -20,10 +21,13 @@ from governance.bodies.actions import terms as terms_actions
 from governance.decisions.actions import conditions, confirm, delegated, duty_overrides
 from governance.decisions.actions import record as record_actions
 from governance.documents.actions import editions
+from governance.exports import minutes as minutes_export
 from governance.ledger import actors
 from governance.ledger.actors import Command
+from governance.meetings import minutes_text
 from governance.meetings.actions import agenda, attendance, schedule, status
 from governance.meetings.actions import minutes as minutes_actions
+from governance.minutes.actions import write_notes
 from governance.models import (
     AgendaItem,
     Attendance,
@@ -49,6 +53,7 @@ from governance.models import (
 from governance.rules import exempt_information
 from governance.rules.types import OPEN, Mandate, NewCondition, Privacy, Resolution
 from governance.states import Outcome, SubmissionState
+from signpost.exports.outline import Outline, PinnedText, as_text
 
 Row = TypeVar("Row", bound=models.Model)
 BY = Command("tests")
@@ -383,6 +388,30 @@ def minutes(before: Board, meeting: Meeting, text: str) -> Minutes:
     """Write and publish draft minutes."""
     written = minutes_actions.write_minutes(meeting=meeting, text=text, by=before.clerk)
     return minutes_actions.publish_minutes(minutes=written, by=before.clerk)
+
+
+def draft_minutes(before: Board, meeting: Meeting, closing: str = "") -> Minutes:
+    """Save draft minutes as the clerk's screen does, with `closing` as the last note."""
+    return write_notes(meeting=meeting, notes={minutes_text.CLOSING: f"<p>{closing}</p>"}, by=before.clerk)
+
+
+def plain_draft_minutes(before: Board, meeting: Meeting, closing: str = "") -> Minutes:
+    """Save draft minutes as plain text, as sites hold them from before version 4."""
+    return minutes_actions.write_minutes(meeting=meeting, text=f"{generate_draft(meeting)}\n{closing}", by=before.clerk)
+
+
+MINUTES_WRITERS = (draft_minutes, plain_draft_minutes)
+
+
+def read_minutes(meeting: Meeting) -> str:
+    """Return the printed minutes as text. `as_text()` alone would leave out notes and approved sections."""
+    lines = []
+    for part in minutes_export.minutes(meeting, with_checkpoint=False).printed_parts:
+        if isinstance(part, PinnedText):
+            lines += minutes_text.list_lines(part.html)
+        else:
+            lines.append(as_text(Outline("", "", (part,))))
+    return "\n".join(lines)
 
 
 def settle(before: Board, decision: Decision) -> Decision:

@@ -11,7 +11,6 @@ from governance.corrections.actions import wording
 from governance.data_protection.actions import erase
 from governance.exceptions import ActionError
 from governance.exports import action_sheet, agenda
-from governance.exports import minutes as minutes_export
 from governance.ledger import corrections
 from governance.meetings.actions import action_items, minutes
 from governance.models import Appointment, LedgerPayload, LegalKind, Post
@@ -35,10 +34,9 @@ def action(send_board, item):
     return action_items.assign_action(agenda_item=item, text=WRONG, owner_title="Head of SEND", by=send_board.clerk)
 
 
-@pytest.fixture
-def written(send_board, item, action):
-    text = minutes_export.generate_draft(item.meeting)
-    return minutes.write_minutes(meeting=item.meeting, text=text, by=send_board.clerk)
+@pytest.fixture(params=making.MINUTES_WRITERS)
+def written(request, send_board, item, action):
+    return request.param(send_board, item.meeting)
 
 
 @pytest.fixture
@@ -67,7 +65,7 @@ def refusal(function, *args, **kwargs):
 
 
 def print_minutes(item):
-    return as_text(minutes_export.minutes(item.meeting, with_checkpoint=False))
+    return making.read_minutes(item.meeting)
 
 
 @pytest.mark.parametrize("is_published", [False, True])

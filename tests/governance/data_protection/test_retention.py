@@ -90,8 +90,8 @@ def test_disposed_attendance_is_not_shown_as_unrecorded(client, send_board, prot
     dispose.dispose(requests=requests, by=monitoring)
 
     notice = f"{format_date(timezone.localdate())}, at the end of its retention period."
-    assert notice in printed.generate_draft(listed.meeting)
-    assert "not recorded" not in printed.generate_draft(listed.meeting)
+    assert notice in making.read_minutes(listed.meeting)
+    assert "not recorded" not in making.read_minutes(listed.meeting)
     assert notice in client.get(f"/meetings/{listed.meeting_id}/").content.decode()
     assert Paragraph("Asha Nurse came.") in printed.minutes(confirmed).parts
     assert integrity.verify().is_whole

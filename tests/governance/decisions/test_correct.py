@@ -18,7 +18,7 @@ from governance.documents import approval_status
 from governance.exports import decision_notice, minutes, written_minutes
 from governance.imports.actions import historic
 from governance.meetings.actions import private_session
-from governance.meetings.actions.minutes import confirm_minutes
+from governance.meetings.actions.minutes import confirm_minutes, publish_minutes
 from governance.minutes.actions import write_notes
 from governance.models import OPEN_STATES, Access, Basis, Body, Condition, Decision, LedgerPayload, Post
 from governance.public.presenters.decision import build_page
@@ -244,14 +244,15 @@ def test_edition_adopted_by_a_correction_stays_readable_once_superseded(send_boa
 
 
 @pytest.mark.parametrize("when", ["unconfirmed", "confirmed", "later meeting"])
+@pytest.mark.parametrize("write", making.MINUTES_WRITERS)
 def test_public_record_has_the_right_outcome_on_the_meetings_date(
-    client, send_board, wellbeing, edition, submission, when
+    write, client, send_board, wellbeing, edition, submission, when
 ):
     item = making.item(send_board, submission, days_ago=5)
     wrong = making.record(send_board, item, Outcome.REJECTED, wording="That it be rejected.")
     if when != "unconfirmed":
         wrong = making.settle(send_board, wrong)
-    making.minutes(send_board, item.meeting, f"{minutes.generate_draft(item.meeting)}\nMembers thanked the author.")
+    publish_minutes(minutes=write(send_board, item.meeting, "Members thanked the author."), by=send_board.clerk)
 
     if when == "later meeting":
         values = {"kind": Decision.Kind.CORRECTION, "concerns": wrong, "reasons": REASON}
@@ -270,7 +271,7 @@ def test_public_record_has_the_right_outcome_on_the_meetings_date(
     texts.append(officers.words(client.get(f"/bodies/{send_board.body.slug}/")))
     texts.append(sections.approvals(edition, today))
     assert all(wrong.date_text in text for text in texts)
-    written = as_text(minutes.minutes(item.meeting))
+    written = making.read_minutes(item.meeting)
     assert "Members thanked the author." in written
     assert REASON not in written
     for text in (*texts, written, as_text(decision_notice.notice(item.meeting))):

@@ -90,20 +90,21 @@ def test_date_changed_outside_the_ledger_is_found_and_not_vouched_for(send_board
         move(decision, send_board.clerk, days=-1)
 
 
-def test_shortfall_follows_the_date_into_written_minutes(send_board):
+@pytest.mark.parametrize(("write", "goes_stale"), [(making.draft_minutes, False), (making.plain_draft_minutes, True)])
+def test_shortfall_follows_the_date_into_written_minutes(send_board, write, goes_stale):
     item = making.item(send_board, held=False, days_ago=1)
     with making.clock(timezone.now() - timedelta(days=30)):
         papers.publish_papers(meeting=item.meeting, by=send_board.clerk)
     item.meeting = status.hold_meeting(meeting=item.meeting, by=send_board.clerk)
     decision = making.record(send_board, item)
-    written = making.minutes(send_board, item.meeting, minutes_export.generate_draft(item.meeting))
+    written = minutes.publish_minutes(minutes=write(send_board, item.meeting), by=send_board.clerk)
 
     meeting = move(decision, send_board.clerk, days=-28)
 
     late = Decision.objects.get(pk=decision.pk).shortfalls[0]
     assert "0 clear days" in late
     assert late in as_text(minutes_export.minutes(meeting))
-    assert minutes.describe_stale_draft(written)
+    assert bool(minutes.describe_stale_draft(written)) == goes_stale
     move(decision, send_board.clerk, days=28)
     assert Decision.objects.get(pk=decision.pk).shortfalls == decision.shortfalls
 

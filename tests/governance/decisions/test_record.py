@@ -9,7 +9,6 @@ from governance.admin.meetings.agenda.decision_forms import ItemForms
 from governance.bodies.actions import appointments, memberships
 from governance.decisions.actions import confirm
 from governance.decisions.actions import record as record_actions
-from governance.exports.minutes import generate_draft
 from governance.files import storage
 from governance.ledger import chain
 from governance.meetings.actions import agenda, attendance, status
@@ -27,6 +26,7 @@ from governance.models import (
 from governance.rules import attendance as attendance_rules
 from governance.states import EditionState, Outcome, SubmissionState
 from signpost.errors import error_codes
+from tests.factories import governance as making
 from tests.factories.governance import (
     BY,
     LONG_AGO,
@@ -247,8 +247,9 @@ def test_rejected_motion_is_headed_as_proposal(client, send_board):
     assert "What was proposed" in page
     assert "What was decided" not in page
     assert "This is a partnership decision" not in page
-    minutes = generate_draft(decision.agenda_item.meeting)
-    assert "(rejected). What was proposed" in minutes
+    meeting = decision.agenda_item.meeting
+    assert "REJECTED: That it be granted." in making.read_minutes(meeting)
+    assert "(rejected). What was proposed" in making.plain_draft_minutes(send_board, meeting).text
 
 
 def test_altered_attachment_blocks_recording(send_board, item, submission):

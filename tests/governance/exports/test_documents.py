@@ -15,11 +15,9 @@ from pypdf import PdfReader
 
 from governance.exports import registry as export_registry
 from governance.exports.formatting import format_condition as in_words
-from governance.exports.minutes import generate_draft
 from governance.ledger import chain
 from governance.meetings.actions import action_items, papers, schedule, unfinished_business
 from governance.meetings.actions import agenda as agenda_actions
-from governance.meetings.actions import minutes as minutes_actions
 from governance.meetings.actions import status as status_actions
 from governance.models import Condition, LegalKind, MeetingAction, Seat
 from governance.scrutiny.actions import recommendations
@@ -197,12 +195,10 @@ def test_minutes_include_the_resolution_and_quorum(send_board, item):
     assert Paragraph(sentences, "Quorum") in outline.parts
 
 
-def test_generated_draft_minutes_preserve_headings_and_lists(send_board, decided):
+def test_plain_text_minutes_preserve_headings_and_lists(send_board, decided):
     meeting = decided.agenda_item.meeting
     drafted = export_registry.KINDS["minutes"].outline(meeting)
-    minutes_actions.write_minutes(
-        meeting=meeting, text=f"{generate_draft(meeting)}\n- All thanked the clerk.", by=send_board.clerk
-    )
+    making.plain_draft_minutes(send_board, meeting, "- All thanked the clerk.")
 
     written = export_registry.KINDS["minutes"].outline(meeting)
 
@@ -331,7 +327,9 @@ def test_minutes_tell_a_recommendation_from_an_action(db):
         agenda_item=item, to=executive, text="Cut the wait.", received_on=timezone.localdate(), by=scrutiny.clerk
     )
 
-    assert f"Recommendation to the {executive.name} (response due by" in generate_draft(item.meeting)
+    printed = outline_text(export_registry.KINDS["minutes"].outline(item.meeting))
+
+    assert f"Recommendation to the {executive.name} (response due by" in printed
 
 
 def test_condition_is_formatted_as_a_sentence():

@@ -14,7 +14,6 @@ from governance.bodies.actions import appointments
 from governance.decisions.actions import confirm, delegated, publish
 from governance.documents.actions import implications
 from governance.exceptions import ActionError
-from governance.exports.minutes import generate_draft
 from governance.files import actions as file_actions
 from governance.ledger import chain, visibility
 from governance.meetings.actions import (
@@ -120,13 +119,16 @@ def test_urgency_is_public_but_its_reason_is_not(client, committee):
 
 
 @pytest.mark.slow
-def test_earlier_minutes_are_redacted_when_item_becomes_private(client, committee, tmp_path):
+@pytest.mark.parametrize("write", making.MINUTES_WRITERS)
+def test_earlier_minutes_are_redacted_when_item_becomes_private(write, client, committee, tmp_path):
     meeting = making.item(committee, days_ago=14, held=False).meeting
     secret = agenda.list_item(meeting=meeting, title=SECRET, by=committee.clerk)
     status.hold_meeting(meeting=meeting, by=committee.clerk)
     secret.refresh_from_db()
     making.record(committee, secret, wording=f"{SECRET} is let.", decided_on=attendance.day_of(secret.meeting))
-    minutes = making.minutes(committee, secret.meeting, f"{generate_draft(secret.meeting)}\nWarmly welcomed.")
+    minutes = minutes_actions.publish_minutes(
+        minutes=write(committee, secret.meeting, "Warmly welcomed."), by=committee.clerk
+    )
     assert SECRET in public_pages_text(client, secret)
 
     make_private(committee, secret)
@@ -155,8 +157,7 @@ def test_earlier_minutes_are_redacted_when_item_becomes_private(client, committe
         by=committee.clerk,
     )
 
-    draft_text = f"{generate_draft(secret.meeting)}\nWarmly welcomed."
-    minutes = minutes_actions.write_minutes(meeting=secret.meeting, text=draft_text, by=committee.clerk)
+    minutes = write(committee, secret.meeting, "Warmly welcomed.")
 
     assert minutes_actions.describe_stale_draft(minutes) == ""
     assert "Warmly welcomed." in (text := public_pages_text(client, secret))
@@ -165,24 +166,26 @@ def test_earlier_minutes_are_redacted_when_item_becomes_private(client, committe
     assert SECRET not in (tmp_path / "chain").read_text()
 
 
-def test_minutes_allow_public_text_that_matches_private_text(committee):
+@pytest.mark.parametrize("write", making.MINUTES_WRITERS)
+def test_minutes_allow_public_text_that_matches_private_text(write, committee):
     item = making.item(committee)
     item = make_private(committee, item, public_title=f"{item.title} (exempt)")
     making.record(committee, item, wording="The contract was let.", public_wording="The contract was let")
 
-    minutes = minutes_actions.write_minutes(meeting=item.meeting, text=generate_draft(item.meeting), by=committee.clerk)
+    minutes = write(committee, item.meeting)
 
     assert "The contract was let" in minutes.text
 
 
-def test_minutes_allow_wording_shared_with_a_public_item(committee):
+@pytest.mark.parametrize("write", making.MINUTES_WRITERS)
+def test_minutes_allow_wording_shared_with_a_public_item(write, committee):
     wording = "That the recommendations contained in the report be approved."
     private = make_private(committee, making.item(committee))
     making.record(committee, private, wording=wording)
     item = agenda.list_item(meeting=private.meeting, title="The budget", by=committee.clerk)
     making.record(committee, item, wording=wording)
 
-    minutes = minutes_actions.write_minutes(meeting=item.meeting, text=generate_draft(item.meeting), by=committee.clerk)
+    minutes = write(committee, item.meeting)
 
     assert wording in minutes.text
 
@@ -527,10 +530,11 @@ def test_confirmed_minutes_stay_public_when_carried_item_becomes_private(client,
     assert SECRET not in client.get(f"/meetings/{first.pk}/agenda/").content.decode()
 
 
-def test_signed_scan_cannot_confirm_minutes_that_predate_privacy():
+@pytest.mark.parametrize("write", making.MINUTES_WRITERS)
+def test_signed_scan_cannot_confirm_minutes_that_predate_privacy(write):
     elsewhere = making.board("Forum", official_record=Body.OfficialRecord.ELSEWHERE)
     item = making.item(elsewhere)
-    minutes_actions.write_minutes(meeting=item.meeting, text=generate_draft(item.meeting), by=elsewhere.clerk)
+    write(elsewhere, item.meeting)
     make_private(elsewhere, item, access=Access.NOT_FOR_PUBLICATION, exempt_paragraph=None)
     scan = file_actions.store_file(name="signed.pdf", data=pdf("the minutes"), by=elsewhere.clerk)
 
