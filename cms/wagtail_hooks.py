@@ -57,6 +57,7 @@ from governance.documents.attachments import DOCUMENT_PAGES_HOOK
 from governance.templatetags.meeting_details import MEETING_LINKS_HOOK
 from localoffer.listings.link_checker import PAGE_URLS_HOOK
 from localoffer.shared_contacts.presenters import MAIN_CONTACT_HOOK
+from signpost.admin_menu import RestrictedMenuItem, has_permission
 from signpost.home import tasks
 
 register_permission_policy(get_image_model(), media_permissions.get_image_policy(), exact_class=True)
@@ -169,9 +170,13 @@ def status_urls() -> list[URLPattern]:
 
 
 @hooks.register("register_settings_menu_item")
-def status_menu_item() -> status_views.StatusMenuItem:
-    return status_views.StatusMenuItem(
-        status_views.TITLE, reverse("system-status"), icon_name="info-circle", order=1500
+def status_menu_item() -> RestrictedMenuItem:
+    return RestrictedMenuItem(
+        status_views.TITLE,
+        reverse("system-status"),
+        icon_name="info-circle",
+        order=1500,
+        shown_if=has_permission(status_views.PERMISSION),
     )
 
 

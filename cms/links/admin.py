@@ -13,6 +13,7 @@ from wagtail.admin.views.generic import BaseListingView
 from cms.links.home_task import store_count
 from cms.links.selectors import BrokenLink, find_broken_links
 from cms.starter.permissions import can_manage
+from signpost.admin_menu import RestrictedMenuItem
 
 TITLE = "Broken links"
 
@@ -46,13 +47,10 @@ class BrokenLinksView(BaseListingView):
         return links
 
 
-class _BrokenLinksMenuItem(MenuItem):
-    def is_shown(self, request: HttpRequest) -> bool:
-        return can_manage(request.user)
-
-
 def menu_item() -> MenuItem:
-    return _BrokenLinksMenuItem(TITLE, reverse("broken-links"), name="broken-links", icon_name="link", order=2)
+    return RestrictedMenuItem(
+        TITLE, reverse("broken-links"), name="broken-links", icon_name="link", order=2, shown_if=can_manage
+    )
 
 
 def admin_urls() -> list[URLPattern]:

@@ -14,6 +14,7 @@ from wagtail.models import Page
 
 from cms.models import NewsIndexPage, SiteSettings
 from cms.poster.presenters import list_posters
+from signpost.admin_menu import RestrictedMenuItem, has_permission
 
 _LABEL = "Print a poster"
 _PERMISSION = "localoffer.change_service"
@@ -32,13 +33,10 @@ def admin_urls() -> list[URLPattern]:
     return [path("poster/", _show_poster, name="poster")]
 
 
-class _PosterMenuItem(MenuItem):
-    def is_shown(self, request: HttpRequest) -> bool:
-        return request.user.has_perm(_PERMISSION)
-
-
 def menu_item() -> MenuItem:
-    return _PosterMenuItem(_LABEL, reverse("poster"), icon_name="doc-full", order=500)
+    return RestrictedMenuItem(
+        _LABEL, reverse("poster"), icon_name="doc-full", order=500, shown_if=has_permission(_PERMISSION)
+    )
 
 
 def page_header_buttons(page: Page, user: Any, **kwargs: Any) -> Iterator[Button]:

@@ -10,6 +10,7 @@ from wagtail.models import Page
 
 from cms.starter import permissions, views
 from cms.starter.selectors import StarterPage, get_progress
+from signpost.admin_menu import RestrictedMenuItem
 from signpost.caching.lookups import cache_until_changed
 from signpost.home.tasks import Group, TaskRow
 
@@ -36,13 +37,14 @@ def return_after_edit(request: HttpRequest, page: Page) -> HttpResponse | None:
     return HttpResponseRedirect(next_url)
 
 
-class _StarterMenuItem(MenuItem):
-    def is_shown(self, request: HttpRequest) -> bool:
-        return permissions.can_manage(request.user)
-
-
 def menu_item() -> MenuItem:
-    return _StarterMenuItem(views.TITLE, reverse("starter:index"), name="starter-pages", icon_name="doc-full")
+    return RestrictedMenuItem(
+        views.TITLE,
+        reverse("starter:index"),
+        name="starter-pages",
+        icon_name="doc-full",
+        shown_if=permissions.can_manage,
+    )
 
 
 def get_tasks(user: Any) -> list[TaskRow]:

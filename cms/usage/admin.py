@@ -14,19 +14,15 @@ from localoffer.models import Measure
 from localoffer.reports.exports import csv_response
 from localoffer.usage.selectors import Month, Period, count_by_day
 from search.lib import dates
+from signpost.admin_menu import RestrictedMenuItem, has_permission
 from signpost.exports.formats import available_formats
 from signpost.exports.responses import file_response
 
 PERMISSION = "search.view_unmetneed"
 
 
-class UsageMenuItem(MenuItem):
-    def is_shown(self, request: HttpRequest) -> bool:
-        return request.user.has_perm(PERMISSION)
-
-
 def menu_item() -> MenuItem:
-    return UsageMenuItem(TITLE, reverse("usage"), icon_name="view", order=1)
+    return RestrictedMenuItem(TITLE, reverse("usage"), icon_name="view", order=1, shown_if=has_permission(PERMISSION))
 
 
 def admin_urls() -> list[URLPattern]:

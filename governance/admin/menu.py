@@ -10,11 +10,12 @@ from wagtail.admin.widgets import Button
 from wagtail.models import Page
 
 from governance.admin.base import can_view_governance
-from governance.admin.consultations.held_comments import HeldCommentsMenuItem
+from governance.admin.consultations.held_comments import is_moderator
 from governance.admin.meetings.papers import my_papers
 from governance.admin.plan import owner_views
 from governance.documents.pages import GovernedPage
 from governance.models import Edition
+from signpost.admin_menu import RestrictedMenuItem, has_permission
 
 GOVERNANCE = (
     ("Strategies and plans", "governance_admin:editions", "doc-full"),
@@ -59,21 +60,6 @@ class OwnPapersMenuItem(MenuItem):
         return my_papers.get_title(request.user) == self.label and not can_view_governance(request.user)
 
 
-class GovernanceMenuItem(MenuItem):
-    def is_shown(self, request: HttpRequest) -> bool:
-        return can_view_governance(request.user)
-
-
-class MyPlanActionsMenuItem(MenuItem):
-    def is_shown(self, request: HttpRequest) -> bool:
-        return owner_views.can_own_actions(request.user)
-
-
-class PrivateNotesMenuItem(MenuItem):
-    def is_shown(self, request: HttpRequest) -> bool:
-        return request.user.has_perm(my_papers.PAPERS)
-
-
 def governance_menu() -> SubmenuMenuItem:
     items = _items(GOVERNANCE)
     own = reverse("governance_admin:own-papers")
@@ -82,15 +68,21 @@ def governance_menu() -> SubmenuMenuItem:
 
 
 def delivery_menu() -> SubmenuMenuItem:
-    mine = MyPlanActionsMenuItem(owner_views.TITLE, reverse("plan_admin:my-actions"), icon_name="user")
-    notes = PrivateNotesMenuItem("Private notes", reverse("rounds_admin:notes"), icon_name="lock")
+    mine = RestrictedMenuItem(
+        owner_views.TITLE, reverse("plan_admin:my-actions"), icon_name="user", shown_if=owner_views.can_own_actions
+    )
+    notes = RestrictedMenuItem(
+        "Private notes", reverse("rounds_admin:notes"), icon_name="lock", shown_if=has_permission(my_papers.PAPERS)
+    )
     return SubmenuMenuItem(
         "Delivery", Menu(items=[*_items(DELIVERY), mine, notes]), name="delivery", icon_name="tasks", order=151
     )
 
 
 def coproduction_menu() -> SubmenuMenuItem:
-    held = HeldCommentsMenuItem("Held comments", reverse("consultations_admin:held"), icon_name="warning")
+    held = RestrictedMenuItem(
+        "Held comments", reverse("consultations_admin:held"), icon_name="warning", shown_if=is_moderator
+    )
     menu = Menu(items=[*_items(COPRODUCTION), held])
     return SubmenuMenuItem("Co-production", menu, name="coproduction", icon_name="group", order=152)
 
@@ -107,7 +99,14 @@ def set_up_menu() -> SubmenuMenuItem:
 def _items(entries: tuple[tuple[str, str, str], ...]) -> list[MenuItem]:
     """Build menu items from (label, URL name, icon) entries."""
     return [
-        GovernanceMenuItem(label, reverse(name), name=f"governance-{slugify(label)}", icon_name=icon, order=order)
+        RestrictedMenuItem(
+            label,
+            reverse(name),
+            name=f"governance-{slugify(label)}",
+            icon_name=icon,
+            order=order,
+            shown_if=can_view_governance,
+        )
         for order, (label, name, icon) in enumerate(entries)
     ]
 

@@ -16,7 +16,7 @@ from localoffer.admin.viewsets import (
 )
 from localoffer.coverage.admin import CoverageViewSet
 from localoffer.feedback.admin.comments import CommentViewSet
-from localoffer.feedback.admin.safeguarding import AlertMenuItem
+from localoffer.feedback.safeguarding import READ_DISCLOSURE
 from localoffer.imports.admin.viewset import ImportViewSet
 from localoffer.imports.source_admin import SourceViewSet, TermMappingViewSet
 from localoffer.print_packs.admin import PaperRequestViewSet
@@ -29,6 +29,7 @@ from localoffer.reviews.admin.rules import ReviewRuleViewSet
 from localoffer.shared_contacts.admin import SharedContactViewSet
 from localoffer.taxonomy.admin import TermViewSet
 from localoffer.webhooks.admin import WebhookMessageViewSet, WebhookViewSet
+from signpost.admin_menu import RestrictedMenuItem, has_permission
 
 
 class Submenu(ViewSetGroup):
@@ -78,7 +79,13 @@ class DirectoryViewSetGroup(ViewSetGroup):
     )
 
     def get_submenu_items(self) -> list[MenuItem]:
-        alerts = AlertMenuItem("Safeguarding alerts", reverse("safeguarding-alerts"), icon_name="warning", order=0)
+        alerts = RestrictedMenuItem(
+            "Safeguarding alerts",
+            reverse("safeguarding-alerts"),
+            icon_name="warning",
+            order=0,
+            shown_if=has_permission(f"localoffer.{READ_DISCLOSURE}"),
+        )
         return [alerts, *super().get_submenu_items()]
 
 

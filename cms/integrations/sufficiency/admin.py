@@ -19,6 +19,7 @@ from localoffer.maps.markers import build_markers
 from localoffer.maps.views import load_services, map_response
 from localoffer.models import School, SchoolImport
 from localoffer.schools import sufficiency
+from signpost.admin_menu import RestrictedMenuItem
 
 CSV_COLUMNS = ("URN", "School", "Provision", "Phase", "Needs", "Specialist places", "Pupils in specialist places")
 
@@ -27,13 +28,10 @@ def can_view(user: Any) -> bool:
     return can_view_governance(user) or user.has_perm("localoffer.change_service")
 
 
-class SufficiencyMenuItem(MenuItem):
-    def is_shown(self, request: HttpRequest) -> bool:
-        return can_view(request.user)
-
-
 def menu_item() -> MenuItem:
-    return SufficiencyMenuItem(actions.TITLE, reverse("sufficiency:index"), icon_name="table", order=1)
+    return RestrictedMenuItem(
+        actions.TITLE, reverse("sufficiency:index"), icon_name="table", order=1, shown_if=can_view
+    )
 
 
 def admin_urls() -> list[URLResolver]:

@@ -1,7 +1,5 @@
 """The status page and its menu item."""
 
-from typing import Any
-
 from django.conf import settings
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
@@ -9,18 +7,12 @@ from django.urls import reverse
 from django.views.decorators.http import require_http_methods
 from wagtail.admin import messages
 from wagtail.admin.auth import permission_required
-from wagtail.admin.menu import MenuItem
 
 from cms.operations.status import report
 from cms.operations.status.forms import SendTestEmailForm
 
 PERMISSION = "cms.change_sitesettings"
 TITLE = "System status"
-
-
-class StatusMenuItem(MenuItem):
-    def is_shown(self, request: Any) -> bool:
-        return bool(request.user.has_perm(PERMISSION))
 
 
 @permission_required(PERMISSION)

@@ -16,6 +16,7 @@ from wagtail.admin.views.generic.base import BaseListingView
 
 from cms.models import MissingPath
 from cms.redirects.missing.actions import delete_fixed_paths
+from signpost.admin_menu import RestrictedMenuItem, has_permission
 from signpost.caching.sites import find_site
 
 TITLE = "Missing pages"
@@ -60,13 +61,10 @@ def dismiss(request: HttpRequest, pk: int) -> HttpResponse:
     return redirect(get_valid_next_url_from_request(request) or "missing_paths")
 
 
-class MissingPathsMenuItem(MenuItem):
-    def is_shown(self, request: HttpRequest) -> bool:
-        return request.user.has_perm(PERMISSION)
-
-
 def menu_item() -> MenuItem:
-    return MissingPathsMenuItem(TITLE, reverse("missing_paths"), icon_name="redirect", order=600)
+    return RestrictedMenuItem(
+        TITLE, reverse("missing_paths"), icon_name="redirect", order=600, shown_if=has_permission(PERMISSION)
+    )
 
 
 def admin_urls() -> list[URLPattern]:

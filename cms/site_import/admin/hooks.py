@@ -1,6 +1,5 @@
 """The website import's URLs and menu entry."""
 
-from django.http import HttpRequest
 from django.urls import URLResolver, include, path, reverse
 from wagtail.admin.menu import MenuItem
 
@@ -10,6 +9,7 @@ from cms.site_import.admin.linked_pages import LinkedPagesView
 from cms.site_import.admin.overview import OverviewView
 from cms.site_import.admin.queue import QueueView
 from cms.starter.permissions import can_manage
+from signpost.admin_menu import RestrictedMenuItem
 
 
 def get_admin_urls() -> list[URLResolver]:
@@ -32,10 +32,7 @@ def get_admin_urls() -> list[URLResolver]:
     return [path("old-website/", include((patterns, "site_import")))]
 
 
-class _ImportMenuItem(MenuItem):
-    def is_shown(self, request: HttpRequest) -> bool:
-        return can_manage(request.user)
-
-
 def get_menu_item() -> MenuItem:
-    return _ImportMenuItem(TITLE, reverse("site_import:index"), name="site-import", icon_name="upload")
+    return RestrictedMenuItem(
+        TITLE, reverse("site_import:index"), name="site-import", icon_name="upload", shown_if=can_manage
+    )

@@ -7,7 +7,6 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_POST, require_safe
 from wagtail.admin import messages
 from wagtail.admin.auth import user_passes_test
-from wagtail.admin.menu import MenuItem
 
 from governance.consultations.actions import comments
 from governance.consultations.screening import get_screening
@@ -17,16 +16,11 @@ from governance.models import ConsultationComment
 TITLE = "Held consultation comments"
 
 
-def _is_moderator(user: Any) -> bool:
+def is_moderator(user: Any) -> bool:
     return get_screening().is_safeguarding_reader(user)
 
 
-class HeldCommentsMenuItem(MenuItem):
-    def is_shown(self, request: HttpRequest) -> bool:
-        return _is_moderator(request.user)
-
-
-@user_passes_test(_is_moderator)
+@user_passes_test(is_moderator)
 @require_safe
 def index(request: HttpRequest) -> HttpResponse:
     context = {
@@ -38,7 +32,7 @@ def index(request: HttpRequest) -> HttpResponse:
     return render(request, "governance/admin/consultations/held.html", context)
 
 
-@user_passes_test(_is_moderator)
+@user_passes_test(is_moderator)
 @require_POST
 def release(request: HttpRequest, pk: int) -> HttpResponse:
     try:

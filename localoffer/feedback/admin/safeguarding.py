@@ -8,7 +8,6 @@ from django.http.response import HttpResponseBase
 from django.shortcuts import redirect
 from django.views.generic import ListView
 from wagtail.admin import messages
-from wagtail.admin.menu import MenuItem
 
 from localoffer.admin_base.views import BaseAdminView
 from localoffer.feedback.safeguarding import (
@@ -22,11 +21,6 @@ from localoffer.feedback.safeguarding import (
 )
 from localoffer.models import Claim, SafeguardingAlert
 from localoffer.models.feedback import READ_TODAY
-
-
-class AlertMenuItem(MenuItem):
-    def is_shown(self, request: HttpRequest) -> bool:
-        return request.user.has_perm(f"localoffer.{READ_DISCLOSURE}")
 
 
 class AlertListView(BaseAdminView, ListView):
