@@ -119,7 +119,7 @@ def test_a_review_that_changes_nothing_ends_and_the_next_one_comes(in_force, sen
     begun = reviews.begin_review(edition=in_force, by=send_board.lead)
     assert_rejected("reason_required", reviews.end_review, edition=begun, **ending | {"reason": " "})
     with clock(timezone.now() + timedelta(days=400)):
-        assert any(each.action == "Close review" for each in todo.get_tasks(send_board.lead))
+        assert any(each.action == "Close review with no changes" for each in todo.get_tasks(send_board.lead))
 
     ended = reviews.end_review(edition=begun, **ending)
 
