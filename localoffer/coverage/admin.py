@@ -52,7 +52,7 @@ class _NeededInput(forms.CheckboxInput):
     def format_value(self, value: Any) -> str:
         return "1"
 
-    def value_from_datadict(self, data: Any, files: Any, name: str) -> int:
+    def value_from_datadict(self, data: Any, files: Any, name: str) -> Any:
         return int(data.get(name, "") not in ("", "0"))
 
 

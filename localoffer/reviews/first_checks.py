@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from datetime import date, timedelta
 from math import ceil
+from uuid import UUID
 
 from django.conf import settings
 from django.db.models import Exists, OuterRef, Q
@@ -61,7 +62,7 @@ def get_first_checks(*, today: date) -> FirstChecks:
     )
 
 
-def _get_keys(listings: ServiceQuerySet) -> set[object]:
+def _get_keys(listings: ServiceQuerySet) -> set[UUID]:
     return set(listings.values_list("pk", flat=True))
 
 
