@@ -123,6 +123,7 @@ def test_editors(sign_in: SignIn, save: Save) -> None:
     open_entry(editor, "Settings > Local Offer settings > Import old website", "old-newsletters.zip")
     select(editor, "Change decisions")
     select(editor, "Decide pages")
+    editor.locator(".word-preview").last.evaluate("guide => guide.style.maxHeight = '32rem'")
     save("old-website.png", crop(editor.locator("main h1"), editor.locator(".site-import-pair")))
 
     open_entry(editor, "Local Offer > Listings", "Add listing")
