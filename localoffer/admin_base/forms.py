@@ -133,6 +133,8 @@ class ListingForm(ConcurrentEditForm, TermsForm):
         self.initial["seen"]["terms"] = {name: self.initial[name] for name in self.vocabularies.values()}
         if "kind" in self.fields:
             self._offer_types()
+        if "is_place_to_go" in self.data:
+            self.fields["is_place_to_go"] = forms.NullBooleanField(widget=forms.HiddenInput, required=False)
         if "waiting_as_of" in self.fields and self.instance.availability.is_out_of_date:
             self.fields["waiting_as_of"].help_text = "Out of date. Check with the provider, then enter today’s date."
 
@@ -177,7 +179,7 @@ class ListingForm(ConcurrentEditForm, TermsForm):
             store_type(self, self.instance.type_code)  # someone else may have changed it since
         elif seen or code == PLACE:
             store_type(self, code)
-        answer = forms.NullBooleanField().clean(self.data.get("is_place_to_go"))
+        answer = self.cleaned_data.get("is_place_to_go")
         if answer is not None:
             self.instance.is_place_to_go = answer
 
