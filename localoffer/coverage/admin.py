@@ -33,7 +33,8 @@ class WriteNextView(BaseAdminView, TemplateView):
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         result = get_checklist()
         may_change = self.permission_policy.user_has_permission(self.request.user, "change")
-        outlines = {code: outline for outline in get_outlines() for code in outline.codes}
+        offered = get_outlines() if may_change else []
+        outlines = {code: outline for outline in offered for code in outline.codes}
         context = {
             "lines": result.lines,
             "counts": result.counts,
