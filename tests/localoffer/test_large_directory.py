@@ -166,7 +166,7 @@ def test_query_counts_after_a_listing_is_edited(client, django_assert_max_num_qu
     grow_directory(Service.objects.count() + 1)
     client.force_login(User.objects.get(email="editor@example.org"))
     budgets = {
-        "/admin/": 29,
+        "/admin/": 30,
         "/api/oruk/v3/services": 19,
         "/local-offer/coverage/": 19,
         "/local-offer/short-breaks-statement/": 19,

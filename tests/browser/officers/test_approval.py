@@ -170,7 +170,7 @@ def docx_text(file: Path) -> str:
 
 def confirm(chair: Page) -> None:
     chair.goto("/admin/")
-    press(chair.get_by_role("link", name="Confirm the decision: Strategy for the browser"))
+    press(find_task(chair, "Strategy for the browser").get_by_role("link", name="Confirm decision"))
     chair.wait_for_url("**/admin/governance/decisions/*/confirm/")
     chair.get_by_text("Reason given: The papers went out by email.").wait_for()
     press(chair.get_by_role("button", name="Confirm decision"))

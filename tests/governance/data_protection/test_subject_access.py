@@ -56,7 +56,7 @@ def test_finds_reasons_but_not_codes_salts_or_digests(send_board):
 
     matches = {match.kind: match.says for match in subject_access.search_by_name("Sam Jones")}
 
-    assert matches == {"edition": "why it was changed: Sam Jones asked for it."}
+    assert matches == {"document version": "why it was changed: Sam Jones asked for it."}
     for number_or_code in (payload["salt"], payload["row"]["name"]["salted"], Post.LEAD_OFFICER):
         assert subject_access.search_by_name(number_or_code) == []
 

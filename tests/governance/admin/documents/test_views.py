@@ -188,4 +188,4 @@ def test_condition_is_shown_with_its_actions(cast, edition):
     shown = officers.text(officers.signed_in(cast.clerk).get(tab(edition, "decisions")))
 
     assert condition.text in shown
-    assert reverse("governance_admin:act", args=["condition", condition.pk, "discharge"]) in shown
+    assert reverse("governance_admin:act", args=["condition", condition.pk, "list"]) in shown
