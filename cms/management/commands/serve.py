@@ -1,7 +1,6 @@
 """`signpost serve`: run the production web server and the background worker."""
 
 import logging
-import os
 import sys
 from typing import Any
 
@@ -11,6 +10,7 @@ from django.core.management.base import BaseCommand, CommandError, CommandParser
 from django.db import connections
 
 from cms.operations.server import startup
+from cms.operations.server.cores import count_cores
 from cms.operations.server.supervisor import Supervisor
 from cms.operations.server.warm_up import warm_up
 
@@ -29,7 +29,7 @@ class Command(BaseCommand):
         parser.add_argument(
             "--workers",
             type=int,
-            default=settings.WEB_WORKERS or min(max(os.cpu_count() or 2, 2), 4),
+            default=settings.WEB_WORKERS or min(max(count_cores(), 2), 4),
             metavar="N",
             help="Web processes. Default: the WEB_WORKERS setting, or one for each core, from 2 to 4.",
         )
