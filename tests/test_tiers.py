@@ -23,6 +23,7 @@ NO_EVERYDAY_USE = {"tests/cms/safety_advice/"}
         ("tests/compat/test_upgrade.py", {"markers": ["sweep"]}, "ci"),
         ("tests/compat/test_upgrade.py", {"markers": ["sweep"], "vendor": "postgresql"}, "release"),
         ("tests/compat/test_upgrade.py", {"markers": ["older_release"]}, "ci"),
+        ("tests/compat/test_upgrade.py", {"markers": ["middle_release"]}, "release"),
         ("tests/compat/test_upgrade.py", {"markers": ["older_release", "sweep"]}, "release"),
         ("tests/compat/test_upgrade.py", {"markers": ["older_release"], "vendor": "postgresql"}, "release"),
         ("tests/search/backends/test_contract.py", {"markers": ["cluster"]}, "ci"),

@@ -174,7 +174,7 @@ CI_ON_A_CLUSTER = ("tests/search/backends/test_contract.py",)
 
 def get_tier(path, *, markers, fixtures, vendor):
     """Return "everyday", "ci" or "release"."""
-    if "evaluation" in markers or path.startswith("tests/stress/"):
+    if "evaluation" in markers or "middle_release" in markers or path.startswith("tests/stress/"):
         return "release"
     if path.startswith("tests/browser/"):
         return _ci_if_listed(path, CI_IN_A_BROWSER)

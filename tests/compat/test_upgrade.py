@@ -33,8 +33,8 @@ from tests.crawler import crawl
 
 pytestmark = pytest.mark.slow
 
-OLDER_RELEASES = [pytest.param(release, marks=pytest.mark.older_release) for release in (1, 2, 3, 4, 5)]
-RELEASES = [*OLDER_RELEASES, 6]
+MIDDLE_RELEASES = [pytest.param(release, marks=pytest.mark.middle_release) for release in (2, 3, 4, 5)]
+RELEASES = [pytest.param(1, marks=pytest.mark.older_release), *MIDDLE_RELEASES, 6]
 only_release_1 = pytest.mark.parametrize("release", RELEASES[:1], indirect=True)
 only_release_4 = pytest.mark.parametrize("release", RELEASES[3:4], indirect=True)
 only_release_5 = pytest.mark.parametrize("release", RELEASES[4:5], indirect=True)
