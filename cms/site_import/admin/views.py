@@ -53,7 +53,8 @@ class StatusView(ImportScreen):
                 return redirect(self.get_url("tree"))
         response = super().get(request, *args, **kwargs)
         if self.site_import.is_working and not self.is_stopped:
-            response["Refresh"] = str(_REFRESH_SECONDS)
+            # Without the URL, a browser whose address has a fragment only scrolls.
+            response["Refresh"] = f"{_REFRESH_SECONDS}; url={request.get_full_path()}"
         return response
 
     @cached_property

@@ -123,7 +123,8 @@ def test_progress_refreshes_until_the_import_stops(client, site_import, queued, 
 
     assert "The disk is full." in stopped.text
     assert "Refresh" not in stopped
-    assert "Refresh" in client.get(url_of("status", site_import))
+    status_url = url_of("status", site_import)
+    assert client.get(status_url)["Refresh"].endswith(f"; url={status_url}")
 
 
 @pytest.mark.parametrize("url", [f"{UNKNOWN_ORIGIN}/a", "javascript:alert(1)"])
