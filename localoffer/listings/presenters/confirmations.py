@@ -24,4 +24,5 @@ def present_confirmation(on: date | None, by: str, role: str) -> Confirmed | Non
     """Return the confirmation, omitting a role that only repeats `by`."""
     if on is None:
         return None
-    return Confirmed(on, by, "" if normalise(role).removeprefix("the ") in CheckedBy.values else role)
+    role_repeats_by = normalise(role).removeprefix("the ") in CheckedBy.values
+    return Confirmed(on, by, "" if role_repeats_by else role)

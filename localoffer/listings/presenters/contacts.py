@@ -19,7 +19,7 @@ class ContactMethod:
 
     @property
     def dialled(self) -> str:
-        """The number to dial, with its extension, or "" if it is incomplete."""
+        """Return the number to dial, with its extension, or "" if it is incomplete."""
         return to_dial_string(f"{self.phone} ext. {self.extension}" if self.extension else self.phone)
 
 
@@ -38,17 +38,21 @@ def present_contacts(
 ) -> tuple[ContactMethod, ...]:
     """Return contact methods without duplicates. Phone numbers come first, because most people call."""
     methods = [ContactMethod(row.description, row.number, row.is_text, row.extension) for row in phones]
-    methods += [
-        ContactMethod(", ".join(filter(None, (row.name, row.title))), row.phone, email=row.email)
-        for row in contacts
-        if row.phone or row.email or row.name
-    ]
+    for row in contacts:
+        if row.phone or row.email or row.name:
+            name_and_title = ", ".join(filter(None, (row.name, row.title)))
+            methods.append(ContactMethod(name_and_title, row.phone, email=row.email))
     if email and email not in {method.email for method in methods}:
         methods.append(ContactMethod(email=email))
+
     seen: set[tuple[str, str]] = set()
-    return tuple(
-        method for method in methods if not (method.phone and not method.email and _is_duplicate(method, seen))
-    )
+    unique = []
+    for method in methods:
+        is_only_a_number = method.phone and not method.email
+        if is_only_a_number and _is_duplicate(method, seen):
+            continue
+        unique.append(method)
+    return tuple(unique)
 
 
 def _is_duplicate(method: ContactMethod, seen: set[tuple[str, str]]) -> bool:
@@ -57,6 +61,6 @@ def _is_duplicate(method: ContactMethod, seen: set[tuple[str, str]]) -> bool:
     main = find_main_number(method.phone)
     relay = main.relay if main else ""
     numbers = {(relay + number, ext) for number in normalize_numbers(method.phone)}
-    already = numbers <= seen
+    is_duplicate = numbers <= seen
     seen |= numbers
-    return already
+    return is_duplicate

@@ -1,4 +1,4 @@
-"""The choices behind a listing's key facts: what each one says first, and what is folded beneath it."""
+"""A listing's key facts: the short answers at the top of its page, and the details that open beneath them."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -21,7 +21,7 @@ _KINDS_FOR_PARENTS = (Kind.SUPPORT_GROUP, Kind.EVENT, Kind.HELPLINE)
 
 @dataclass(frozen=True, slots=True)
 class KeyFacts:
-    """Each value is empty if it is unknown, or would only repeat another."""
+    """The short answers at the top of a listing's page. A value is empty if it is unknown or repeats another."""
 
     leads_with_contact: bool
     leads_with_next_date: bool
@@ -58,7 +58,7 @@ def present_key_facts(service: Service, places: Sequence[Place], wording: Wordin
 
 
 def _needs_next_date(service: Service, today: date) -> bool:
-    """Single dates already say when to come."""
+    """Return whether any upcoming session repeats. A one-off session already shows its date."""
     sessions = [schedule for schedule, _ in get_session_timetable(service) if is_upcoming(schedule, today)]
     return not all(map(one_off_day, sessions))
 
@@ -88,11 +88,12 @@ def _choose_joining_label(service: Service) -> str:
 
 
 def _describe_booking_once(service: Service) -> str:
-    """Leave the answer out if the provider's own instructions open with it."""
+    """Return the booking label, or "" if there is none or the provider's own instructions open with it."""
     if not get_booking(service):
         return ""
     label = str(service.get_booking_display())
-    return "" if normalise(service.application_process).startswith(normalise(label)) else label
+    is_repeated = normalise(service.application_process).startswith(normalise(label))
+    return "" if is_repeated else label
 
 
 def _find_shared_badges(places: Sequence[Place]) -> tuple[Badge, ...]:

@@ -145,28 +145,29 @@ class PublicListing:
 
     @property
     def contact_methods(self) -> tuple[ContactMethod, ...]:
-        """The listing's own contacts, or else its venues'."""
+        """Return the listing's own contacts, or else its venues'."""
         return self.ways or tuple(dict.fromkeys(way for place in self.places for way in place.ways))
 
     @property
     def dates(self) -> tuple[ListedDate, ...]:
-        """The coming sessions, with cancelled ones in their place. Empty for opening hours."""
+        """Return the upcoming sessions and cancellations in date order, or nothing for opening hours."""
         if not self.wording.has_sessions:
             return ()
         return list_dates((*self.next_dates, *self.more_dates), self.cancelled)
 
     @property
     def not_on_next(self) -> tuple[Cancellation, ...]:
-        """Cancelled dates before the next session, so that regular visitors are warned."""
+        """Return the cancelled dates before the next session, so that regular visitors are warned."""
         if self.is_closed:
             return ()
         if not self.next_dates:
             return self.cancelled
-        following = self.next_dates[0].starts
+        starts = self.next_dates[0].starts
+        next_session = (starts.date(), starts.time())
         return tuple(
             cancellation
             for cancellation in self.cancelled
-            if (cancellation.day, cancellation.opens or time.min) < (following.date(), following.time())
+            if (cancellation.day, cancellation.opens or time.min) < next_session
         )
 
 
@@ -179,16 +180,13 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
     has_stopped = service.is_closed or service.has_ended
     sessions = () if has_stopped else present_sessions(get_session_timetable(service), now, calendar)
     # Details of physical venues are shown under each venue, and all others with the listing.
-    parts: list[Service | ServiceAtLocation] = [
-        service,
-        *(venue for venue in service.places.all() if venue not in places),
-    ]
+    other_places = [venue for venue in service.places.all() if venue not in places]
+    parts: list[Service | ServiceAtLocation] = [service, *other_places]
     prices = present_prices((row for part in parts for row in part.cost_options.all()), today)
-    points = get_access_features() if places else []
-    reports = (row.answer for row in service.answers.all() if row.question == SEN_REPORT_QUESTION)
-    report = next(filter(_is_url, reports), "")
+    access_features = get_access_features() if places else []
+    sen_report = _find_sen_report_url(service)
     introduction, rest_of_description = split_introduction(service.description)
-    venues = tuple(present_place(venue, service.checked_on, today, points) for venue in places)
+    venues = tuple(present_place(venue, service.checked_on, today, access_features) for venue in places)
     wording = choose_wording(service)
     return PublicListing(
         id=str(service.id),
@@ -240,20 +238,12 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
             (row for part in parts for row in part.phones.all()),
             service.email,
         ),
-        write_to=tuple(
-            ", ".join(venue.location.public_address)
-            for venue in service.places.all()
-            if venue.location.location_type == LocationType.POSTAL and venue.location.public_address
-        ),
+        write_to=_get_postal_addresses(service),
         website=service.url,
         organisation_website=service.organization.website if service.organization else "",
-        sen_report=report,
+        sen_report=sen_report,
         accreditations=paragraphs(service.accreditations),
-        answers=tuple(
-            (row.question, paragraphs(row.answer))
-            for row in service.answers.all()
-            if row.answer and not (report and row.question == SEN_REPORT_QUESTION)
-        ),
+        answers=_present_answers(service, has_report_link=bool(sen_report)),
         areas=tuple(area.name for area in service.service_areas.all() if area.name),
         like_this=get_related_search_links(service),
         registrations=present_registrations(service),
@@ -266,15 +256,35 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
 def get_related_search_links(service: Service) -> tuple[Link, ...]:
     """Return a search link for each of the listing's topics and needs."""
     search_url = reverse("localoffer:search")
-    links = [
-        Link(term.public_name, f"{search_url}?{urlencode({term.vocabulary.code: term.code})}")
-        for term in (tag.term for tag in service.terms.all())
-        if term.vocabulary.code in ("topic", "need")
-    ]
+    links = []
+    for tag in service.terms.all():
+        term = tag.term
+        if term.vocabulary.code in ("topic", "need"):
+            query = urlencode({term.vocabulary.code: term.code})
+            links.append(Link(term.public_name, f"{search_url}?{query}"))
     if not links:
         return (Link("Everything in the Local Offer", search_url),)
     topics_first = sorted(links, key=lambda link: "topic=" not in link.href)
     return tuple(topics_first)
+
+
+def _find_sen_report_url(service: Service) -> str:
+    answers = (row.answer for row in service.answers.all() if row.question == SEN_REPORT_QUESTION)
+    return next(filter(_is_url, answers), "")
+
+
+def _present_answers(service: Service, *, has_report_link: bool) -> tuple[tuple[str, tuple[str, ...]], ...]:
+    """Return (question, paragraphs) pairs, without the SEN report if that is already shown as a link."""
+    answered = [row for row in service.answers.all() if row.answer]
+    if has_report_link:
+        answered = [row for row in answered if row.question != SEN_REPORT_QUESTION]
+    return tuple((row.question, paragraphs(row.answer)) for row in answered)
+
+
+def _get_postal_addresses(service: Service) -> tuple[str, ...]:
+    locations = [venue.location for venue in service.places.all()]
+    addresses = [location.public_address for location in locations if location.location_type == LocationType.POSTAL]
+    return tuple(", ".join(lines) for lines in addresses if lines)
 
 
 def _present_waiting(service: Service, today: date) -> Waiting:
@@ -295,8 +305,12 @@ def _present_waiting(service: Service, today: date) -> Waiting:
 def _present_sections(service: Service) -> dict[str, list[Detail]]:
     sections: dict[str, list[Detail]] = {}
     for field in FIELDS:
-        if field.heading and (text := paragraphs(field.format(getattr(service, field.name)))):
-            detail = Detail(field.subheading, text, field.type == "url", _FACTS_BY_SECTION.get(field.section, ""))
+        if not field.heading:
+            continue
+        value = getattr(service, field.name)
+        if text := paragraphs(field.format(value)):
+            key_fact = _FACTS_BY_SECTION.get(field.section, "")
+            detail = Detail(field.subheading, text, is_link=field.type == "url", fact=key_fact)
             sections.setdefault(field.heading, []).append(detail)
     return sections
 
@@ -324,4 +338,5 @@ def _about_organisation(service: Service) -> tuple[str, ...]:
 def _format_choices(field: str, codes: list[str]) -> str:
     """Join the labels of `codes` into one line, such as "In person, by phone"."""
     names: list[str] = BY_NAME[field].model_field.names(codes)
-    return ", ".join(name if position == 0 else name[0].lower() + name[1:] for position, name in enumerate(names))
+    later_names = [name[0].lower() + name[1:] for name in names[1:]]
+    return ", ".join(names[:1] + later_names)

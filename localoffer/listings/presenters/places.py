@@ -56,14 +56,14 @@ class Place:
 
     @property
     def title(self) -> str:
-        """The name that tells it from the listing's other venues."""
+        """Return a name that distinguishes this venue from the listing's others."""
         if self.name:
             return self.name
         return f"Venue in {self.area}" if self.area else "Venue"
 
     @property
     def access_notes(self) -> tuple[Access, ...]:
-        """The facilities that have more to say than their badge does."""
+        """Return the facilities that have a description, a link or a confirmation of their own."""
         return tuple(fact for fact in self.access if fact.words or fact.url or (fact.confirmed and not self.asked))
 
 
@@ -73,13 +73,19 @@ def get_access_features() -> list[Term]:
 
 
 def _get_venue_confirmation(venue: ServiceAtLocation, listing_checked_on: date | None) -> Confirmed | None:
-    last: Confirmation | None = next(iter(venue.confirmations.all()), None) if venue.pk else None
+    """Return the venue's latest confirmation, if it is more recent than the listing's."""
+    confirmations = venue.confirmations.all() if venue.pk else ()
+    last: Confirmation | None = next(iter(confirmations), None)
     if last is None or (listing_checked_on and last.on <= listing_checked_on):
         return None
     return present_confirmation(last.on, last.by, last.role)
 
 
 def present_place(at: ServiceAtLocation, whole: date | None, today: date, points: Iterable[Term]) -> Place:
+    """Build the page data for the venue `at`.
+
+    `whole` is the date on which the whole listing was last checked, and `points` are all the accessibility features.
+    """
     location = at.location
     facts = [fact for fact in location.accessibility.all() if fact.point or fact.description]
     indoors = [fact for fact in facts if fact.point and fact.point.code == INDOORS]
@@ -122,12 +128,13 @@ def _build_badges(facts: list[AccessFact]) -> tuple[Badge, ...]:
 
 def _describe_setting(fact: AccessFact) -> str:
     setting = _SETTINGS[fact.answer]
-    notes = [note for note in (fact.description, fact.details) if note.rstrip(".") not in ("", setting.rstrip("."))]
+    redundant = ("", setting.rstrip("."))
+    notes = [note for note in (fact.description, fact.details) if note.rstrip(".") not in redundant]
     return " ".join([setting, *notes])
 
 
 def _present_access(fact: AccessFact) -> Access:
-    """A fact with no matching access term has a description only."""
+    """Build one accessibility feature. A fact with no matching access term has a description only."""
     return Access(
         point=fact.point.public_name if fact.point else "Other information",
         answer=fact.get_answer_display() if fact.point else "",
@@ -143,6 +150,6 @@ def _get_access_confirmation(fact: AccessFact) -> Confirmed | None:
         return None
     confirmations = fact.confirmations.all() if fact.pk else ()
     confirmation = next((row for row in confirmations if row.on == fact.checked_on), None)
-    return present_confirmation(
-        fact.checked_on, confirmation.by if confirmation else "", confirmation.role if confirmation else ""
-    )
+    if confirmation is None:
+        return present_confirmation(fact.checked_on, by="", role="")
+    return present_confirmation(fact.checked_on, confirmation.by, confirmation.role)

@@ -47,11 +47,15 @@ def present_cost_note(note: str, prices: tuple[Price, ...]) -> tuple[str, ...]:
     has_full_price = any(not price.whose for price in prices)
     if amount is not None and has_full_price:
         return ()
-    return tuple(text for text in paragraphs(note) if not (prices and text.lower().rstrip(".") == "free"))
+    if not prices:
+        return paragraphs(note)
+    return tuple(text for text in paragraphs(note) if text.lower().rstrip(".") != "free")
 
 
 def _format_label(price: CostOption, *, names_payer: bool) -> str:
     """Return the label, without an option that only repeats the price, as in "Lesson: £9 a lesson"."""
-    repeated = "free" if price.amount == 0 else price.amount_description.lower()
-    option = "" if price.option.lower() in repeated.replace(",", " ").split() else price.option
-    return format_price_label(str(price.get_payer_display()) if price.payer and names_payer else "", option)
+    description = "free" if price.amount == 0 else price.amount_description.lower()
+    description_words = description.replace(",", " ").split()
+    option = "" if price.option.lower() in description_words else price.option
+    payer = str(price.get_payer_display()) if price.payer and names_payer else ""
+    return format_price_label(payer, option)

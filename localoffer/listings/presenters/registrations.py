@@ -1,6 +1,7 @@
 """An organisation's inspectorate registrations and charity numbers."""
 
 import re
+from collections.abc import Iterator
 from dataclasses import dataclass
 from urllib.parse import urlencode
 
@@ -26,24 +27,24 @@ class Registration:
 
 def present_registrations(service: Service) -> tuple[Registration, ...]:
     registrations = []
-    for identifier in service.organization.identifiers.all() if service.organization else ():
-        scheme = f"{identifier.identifier_scheme} {identifier.identifier_type}".lower()
+    for scheme, number in _iter_identifiers(service):
         for keyword, (register, search_url) in _REGISTERS.items():
             if keyword in scheme:
                 parameter = "q" if keyword == "ofsted" else "query"
-                registrations.append(
-                    Registration(
-                        register, identifier.identifier, search_url + urlencode({parameter: identifier.identifier})
-                    )
-                )
+                href = search_url + urlencode({parameter: number})
+                registrations.append(Registration(register, number, href))
     return tuple(dict.fromkeys(registrations))
 
 
 def find_charity_numbers(service: Service) -> tuple[str, ...]:
-    identifiers = service.organization.identifiers.all() if service.organization else ()
-    numbers = (
-        identifier.identifier
-        for identifier in identifiers
-        if _CHARITIES.search(f"{identifier.identifier_scheme} {identifier.identifier_type}".lower())
-    )
+    numbers = [number for scheme, number in _iter_identifiers(service) if _CHARITIES.search(scheme)]
     return tuple(dict.fromkeys(numbers))
+
+
+def _iter_identifiers(service: Service) -> Iterator[tuple[str, str]]:
+    """Yield (scheme and type in lower case, number) for each identifier of the listing's organisation."""
+    if not service.organization:
+        return
+    for identifier in service.organization.identifiers.all():
+        scheme = f"{identifier.identifier_scheme} {identifier.identifier_type}".lower()
+        yield scheme, identifier.identifier

@@ -69,13 +69,17 @@ def list_dates(sessions: Sequence[Session], cancellations: Iterable[Cancellation
     if not sessions:
         return ()
     held = [_list_session(session) for session in sessions]
-    lines = sorted([*held, *map(_list_cancellation, cancellations)], key=lambda line: (line.day, line.opens))
-    return tuple(line for line in lines[lines.index(held[0]) :] if line.day <= held[-1].day)
+    cancelled = [_list_cancellation(cancellation) for cancellation in cancellations]
+    lines = sorted(held + cancelled, key=lambda line: (line.day, line.opens))
+    start = lines.index(held[0])
+    last_day = held[-1].day
+    return tuple(line for line in lines[start:] if line.day <= last_day)
 
 
 def _list_session(session: Session) -> ListedDate:
     opens = session.starts.time()
-    hours = format_hours(opens, session.ends.time() if session.ends else None)
+    closes = session.ends.time() if session.ends else None
+    hours = format_hours(opens, closes)
     return ListedDate(
         session.starts.date(), opens, hours, session.place, session.is_public_holiday, doubt=session.doubt
     )
@@ -89,22 +93,26 @@ def _list_cancellation(cancellation: Cancellation) -> ListedDate:
 def present_times(timetable: Iterable[tuple[Schedule, str]], today: date) -> tuple[Time, ...]:
     """Return the times that have not ended or been cancelled, merging identical times across venues."""
     by_place: dict[str, list[Schedule]] = {}
-    for item, place in timetable:
-        if is_upcoming(item, today):
-            by_place.setdefault(place, []).append(item)
-    places: dict[Time, dict[str, None]] = {}
+    for schedule, place in timetable:
+        if is_upcoming(schedule, today):
+            by_place.setdefault(place, []).append(schedule)
+
+    places_by_time: dict[Time, list[str]] = {}
     for place, schedules in by_place.items():
-        for item in join_day_runs(schedules):
-            places.setdefault(_present_time(item, today), {})[place] = None
-    return tuple(replace(item, places=tuple(filter(None, names))) for item, names in places.items())
+        for schedule in join_day_runs(schedules):
+            places = places_by_time.setdefault(_present_time(schedule, today), [])
+            if place and place not in places:
+                places.append(place)
+    return tuple(replace(presented, places=tuple(places)) for presented, places in places_by_time.items())
 
 
 def _present_time(schedule: Schedule, today: date) -> Time:
     texts = without_repeats(get_full_description(schedule), schedule.notes)
+    day = one_off_day(schedule)
     presented = Time(
         pattern=describe_pattern(schedule),
-        day=one_off_day(schedule),
-        first_day=None if one_off_day(schedule) else future_start(schedule, today),
+        day=day,
+        first_day=None if day else future_start(schedule, today),
         last_day=schedule.valid_to if schedule.valid_to != schedule.valid_from else None,
         opens=schedule.opens_at,
         closes=schedule.closes_at,
@@ -124,18 +132,15 @@ def present_sessions(
     """Return upcoming sessions at all venues, in date order."""
     timetable = list(timetable)
     days = get_horizon((schedule for schedule, _ in timetable), now.date())
-    sessions = {
-        Session(
-            occurrence.starts,
-            occurrence.ends,
-            place,
-            is_public_holiday=calendar.is_public_holiday(occurrence.starts.date()),
-            doubt="" if calendar.is_certain(schedule.season, occurrence.starts.date()) else SCHOOL_DATES,
-        )
-        for schedule, place in timetable
-        for occurrence in occurrences_of(schedule, on=now.date(), calendar=calendar, days=days)
-        if not has_passed(occurrence.ends or occurrence.starts, now)
-    }
+    sessions = set()
+    for schedule, place in timetable:
+        for occurrence in occurrences_of(schedule, on=now.date(), calendar=calendar, days=days):
+            if has_passed(occurrence.ends or occurrence.starts, now):
+                continue
+            day = occurrence.starts.date()
+            is_public_holiday = calendar.is_public_holiday(day)
+            doubt = "" if calendar.is_certain(schedule.season, day) else SCHOOL_DATES
+            sessions.add(Session(occurrence.starts, occurrence.ends, place, is_public_holiday, doubt))
     return tuple(sorted(sessions, key=lambda session: (session.starts, session.place)))
 
 

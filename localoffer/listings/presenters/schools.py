@@ -19,7 +19,10 @@ BASE_DESCRIPTIONS: dict[str, str] = {
 
 @dataclass(frozen=True, slots=True)
 class SchoolFacts:
-    """`places` is the size of the specialist provision, full or not, and None if there is none or it is unknown."""
+    """A school's type, specialism and size.
+
+    `places` is the size of the specialist provision, full or not, and None if there is none or it is unknown.
+    """
 
     type: str
     type_name: str
@@ -36,14 +39,14 @@ class SchoolFacts:
 
     @property
     def right_to_request(self) -> str:
-        """One line for the card of a school that would not have this right without its approval."""
+        """Return a card's line about the right to request a Section 41 school, or "" for any other school."""
         if not self.is_section_41_approved:
             return ""
         return f"Section 41 approved: you have the right to request this {self.noun} in an EHC plan"
 
     @property
     def specialism(self) -> str:
-        """One line for a card, such as "Base for: autism"."""
+        """Return one line for a card, such as "Base for: autism"."""
         needs = "; ".join(self.needs).lower()
         if not needs:
             return ""

@@ -36,15 +36,16 @@ class SessionPrices:
         return "Free" if self._is_free(details, day) else summarise_prices(self._service, self._options)
 
     def _is_free(self, details: SessionDetails, day: str) -> bool:
-        """Use the session's own price, or else one that is named after it, such as "Online Sunday"."""
+        """Return whether a session is free, by its own price or else one named after it, such as "Online Sunday"."""
         if details.cost:
             return details.price == 0
-        words = {day, f"{day}s"}
+        session_words = {day, f"{day}s"}
         if details.is_online:
-            words.add("online")
+            session_words.add("online")
         amounts = set()
         for price in self._options:
-            name = set(price.option.lower().split()) - {"session", "sessions"}
-            if name and name <= words and price.payer in FULL_PRICE:
+            option_words = set(price.option.lower().split()) - {"session", "sessions"}
+            names_this_session = option_words and option_words <= session_words
+            if names_this_session and price.payer in FULL_PRICE:
                 amounts.add(price.amount)
         return amounts == {0}

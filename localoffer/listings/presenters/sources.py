@@ -20,7 +20,9 @@ def present_provenance(service: Service) -> tuple[Provenance, ...]:
     """Return the attribution for every source of the listing."""
     own = [record.source for record in service.sources.all()]
     names = tuple(dict.fromkeys([*own, *service.merged_sources]))
-    known = _get_sources() if names else {}
+    if not names:
+        return ()
+    known = _get_sources()
     return tuple(known.get(name) or Provenance(name) for name in names)
 
 

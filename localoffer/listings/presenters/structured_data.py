@@ -29,22 +29,24 @@ def build_structured_data(listing: PublicListing, url: str) -> Node:
             isAccessibleForFree=listing.is_free,
         )
     else:
-        phone = next((way.phone for way in listing.ways if way.phone and not way.is_text), "")
-        channels = [
-            _build_node(
-                "ServiceChannel", serviceUrl=listing.website, servicePhone=_build_node("ContactPoint", telephone=phone)
-            ),
-            *(_build_node("ServiceChannel", serviceLocation=venue) for venue in venues),
-        ]
         node = _build_node(
             "Service",
             **common,
             serviceType=listing.kind_name,
             provider=organisation,
             areaServed=list(listing.areas),
-            availableChannel=list(filter(None, channels)),
+            availableChannel=_build_channels(listing, venues),
         )
     return {"@context": "https://schema.org", **node}
+
+
+def _build_channels(listing: PublicListing, venues: list[Node]) -> list[Node]:
+    """Return the ways to use a service: its website and phone number, then each venue."""
+    phone = next((way.phone for way in listing.ways if way.phone and not way.is_text), "")
+    contact_point = _build_node("ContactPoint", telephone=phone)
+    remote = _build_node("ServiceChannel", serviceUrl=listing.website, servicePhone=contact_point)
+    in_person = [_build_node("ServiceChannel", serviceLocation=venue) for venue in venues]
+    return [channel for channel in (remote, *in_person) if channel]
 
 
 def _build_place(place: Place) -> Node:

@@ -25,14 +25,17 @@ class FoldedText(NamedTuple):
 
 def paragraphs(text: str) -> tuple[str, ...]:
     """Split text at every line break, so that typed lists keep one item per line."""
-    return tuple(filter(None, (part.strip() for part in re.split(r"[\r\n]+", text or ""))))
+    lines = re.split(r"[\r\n]+", text or "")
+    return tuple(line.strip() for line in lines if line.strip())
 
 
 def split_introduction(text: str) -> tuple[str, tuple[str, ...]]:
     """Return the opening sentences that fit in an introduction (at least one), and the remaining paragraphs."""
     first, *rest = paragraphs(text) or ("",)
-    ends = [*(match.start() for match in _SENTENCE_BREAK.finditer(first)), len(first)]
-    end = max((end for end in ends if end <= MAX_INTRODUCTION_LENGTH), default=ends[0])
+    ends = [match.start() for match in _SENTENCE_BREAK.finditer(first)]
+    ends.append(len(first))
+    ends_that_fit = [end for end in ends if end <= MAX_INTRODUCTION_LENGTH]
+    end = max(ends_that_fit, default=ends[0])
     # The rest appears under its own heading, where "That means" would have nothing to refer to.
     if _REFERS_BACK.match(first, end):
         end = ends[ends.index(end) + 1]
@@ -72,6 +75,9 @@ def without_repeats(*texts: str) -> tuple[str, ...]:
     """Drop texts that are empty or contained in another."""
     unique: list[str] = []
     for text in texts:
-        if normalise(text) and not any(normalise(text) in normalise(other) for other in unique):
-            unique = [*(other for other in unique if normalise(other) not in normalise(text)), text.strip()]
+        normalised = normalise(text)
+        is_repeat = any(normalised in normalise(other) for other in unique)
+        if normalised and not is_repeat:
+            unique = [other for other in unique if normalise(other) not in normalised]
+            unique.append(text.strip())
     return tuple(unique)

@@ -54,15 +54,15 @@ def choose_wording(service: Service) -> Wording:
         _describe_not_needed(service),
         _describe_carer(service),
     )
-    is_club = service.public_kind == Kind.SERVICE and has_sessions and set(service.delivery) <= {Delivery.IN_PERSON}
+    is_only_in_person = set(service.delivery) <= {Delivery.IN_PERSON}
+    is_club = service.public_kind == Kind.SERVICE and has_sessions and is_only_in_person
+    is_activity_or_childcare = service.public_kind in (Kind.ACTIVITY, Kind.CHILDCARE)
     sector = service.organization.sector if service.organization else ""
     return Wording(
         conditions=" ".join(filter(None, sentences)),
         referral=_describe_referral(service),
         has_sessions=has_sessions,
-        looks_after_children=is_club
-        or service.public_kind in (Kind.ACTIVITY, Kind.CHILDCARE)
-        or bool(service.short_break),
+        looks_after_children=is_club or is_activity_or_childcare or bool(service.short_break),
         has_disclaimer=sector not in (Sector.COUNCIL, Sector.NHS, Sector.SCHOOL),
     )
 
@@ -97,9 +97,10 @@ def describe_requirements(service: Service, *, with_referral: bool = True) -> st
         "a diagnosis": service.diagnosis == Diagnosis.NEEDED,
         "a referral": with_referral and needs_referral(service),
     }
-    if not any(needed.values()):
+    names = [name for name, is_needed in needed.items() if is_needed]
+    if not names:
         return ""
-    return f"You need {get_text_list([name for name in needed if needed[name]], 'and')}."
+    return f"You need {get_text_list(names, 'and')}."
 
 
 def needs_referral(service: Service) -> bool:
@@ -158,7 +159,8 @@ def _describe_not_needed(service: Service) -> str:
 
 
 def _describe_carer(service: Service) -> str:
-    is_remote = service.delivery and not {Delivery.IN_PERSON, Delivery.HOME_VISIT} & set(service.delivery)
+    is_face_to_face = Delivery.IN_PERSON in service.delivery or Delivery.HOME_VISIT in service.delivery
+    is_remote = service.delivery and not is_face_to_face
     if service.public_kind == Kind.HELPLINE or is_remote:
         return ""
     # Elsewhere, providers give this answer to mean that the question does not apply.
@@ -182,4 +184,6 @@ def _describe_referral(service: Service) -> str:
 
 
 def _join(names: list[str]) -> str:
-    return " or ".join(filter(None, (", ".join(names[:-1]), *names[-1:])))
+    """Return the names as alternatives, such as "a, b or c"."""
+    all_but_last = ", ".join(names[:-1])
+    return " or ".join(filter(None, (all_but_last, *names[-1:])))
