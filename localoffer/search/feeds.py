@@ -48,7 +48,7 @@ def render_feed(asked: SearchParameters, answer: SearchResponse, *, site: str, t
         atom.add_item(
             title=answer.urgent.title,
             link=site + query_string.href,
-            description=_contacts(answer.urgent),
+            description=_format_contacts(answer.urgent),
             unique_id=get_tag_uri(site + query_string.href, None) + ":urgent",
             updateddate=_start_of_day(today),
         )
@@ -67,26 +67,30 @@ def render_feed(asked: SearchParameters, answer: SearchResponse, *, site: str, t
 
 def _get_creation_dates(hits: Sequence[Hit]) -> Mapping[str, datetime]:
     """Return when each listing or guide was first added, by hit ID."""
-    listings = Service.history.filter(id__in=[hit.id for hit in hits if hit.kind in Kind.values]).order_by()
+    listing_ids = [hit.id for hit in hits if hit.kind in Kind.values]
+    history = Service.history.filter(id__in=listing_ids).order_by()
+    first_saves = history.values_list("id").annotate(Min("history_date"))
+    listing_dates = {str(key): first for key, first in first_saves}
+
     guides = GuidePage.objects.in_english().filter(slug__in=[hit.id for hit in hits]).exclude(first_published_at=None)
-    return {
-        **{str(key): first for key, first in listings.values_list("id").annotate(Min("history_date"))},
-        **dict(guides.values_list("slug", "first_published_at")),
-    }
+    guide_dates = dict(guides.values_list("slug", "first_published_at"))
+    return listing_dates | guide_dates
 
 
 def _heading(asked: SearchParameters, answer: SearchResponse) -> str:
     """Return the feed's title. Anyone may see it in a feed reader, so it never repeats a crisis query."""
-    return "search" if answer.urgent else without_postcodes(asked.query) or "everything"
+    if answer.urgent:
+        return "search"
+    return without_postcodes(asked.query) or "everything"
 
 
-def _contacts(urgent: Urgent) -> str:
+def _format_contacts(urgent: Urgent) -> str:
     contacts = urgent.relevant_contacts if urgent.is_emergency else (urgent.calm_contact,)
-    lines = (
-        " ".join(filter(None, (f"{contact.name}:", contact.phone, contact.text, contact.url, contact.hours)))
-        for contact in contacts
-    )
-    return "\n".join(filter(None, (urgent.instruction, *lines)))
+    lines = [urgent.instruction] if urgent.instruction else []
+    for contact in contacts:
+        details = filter(None, (contact.phone, contact.text, contact.url, contact.hours))
+        lines.append(" ".join((f"{contact.name}:", *details)))
+    return "\n".join(lines)
 
 
 def _start_of_day(day: date) -> datetime:

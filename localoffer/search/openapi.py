@@ -26,7 +26,7 @@ def build_description(server: str) -> Values:
     references = [{"$ref": f"#/components/parameters/{name}"} for name in parameters]
     query = {"name": "q", "in": "query", "schema": TEXT, "description": "The text typed so far."}
     slug = {"name": "slug", "in": "path", "required": True, "schema": TEXT | {"pattern": "^[A-Za-z0-9_-]+$"}}
-    like = reverse("localoffer:similar-json", args=["slug"]).replace("/slug/", "/{slug}/")
+    similar_path = reverse("localoffer:similar-json", args=["slug"]).replace("/slug/", "/{slug}/")
     return {
         "openapi": "3.1.0",
         "jsonSchemaDialect": DIALECT,
@@ -46,7 +46,7 @@ def build_description(server: str) -> Values:
             reverse("localoffer:suggestions"): _get(
                 "Autocomplete suggestions", [query], "application/json", "Suggestions"
             ),
-            like: _get("Similar listings", [slug], "application/json", "Alike", missing=True),
+            similar_path: _get("Similar listings", [slug], "application/json", "Alike", missing=True),
         },
         "components": {"parameters": parameters, "schemas": SCHEMAS},
     }
@@ -54,17 +54,14 @@ def build_description(server: str) -> Values:
 
 def _parameters() -> dict[str, Values]:
     """Return the search parameters by name."""
+    age_in_years = NUMBER | {"minimum": 0, "maximum": MAX_AGE}
+    age_list_or_range = TEXT | {"pattern": "^[0-9.]{1,5}(-[0-9.]{1,5}|(, ?[0-9.]{1,5})+)$"}
     single: dict[str, tuple[Values, str]] = {
         "q": (TEXT, f"The search query. Only the first {MAX_QUERY_LENGTH} characters are searched."),
         "near": (TEXT, "A postcode, postcode district or local place name."),
         "miles": (NUMBER | {"exclusiveMinimum": 0, "maximum": MAX_MILES}, "The maximum distance from `near`."),
         "age": (
-            {
-                "anyOf": [
-                    NUMBER | {"minimum": 0, "maximum": MAX_AGE},
-                    TEXT | {"pattern": "^[0-9.]{1,5}(-[0-9.]{1,5}|(, ?[0-9.]{1,5})+)$"},
-                ]
-            },
+            {"anyOf": [age_in_years, age_list_or_range]},
             "An age in years (1.5 is eighteen months), several ages of which one must suit (7,13), or a range (13-18).",
         ),
         "literal": (TEXT | {"enum": ["1"]}, "Search for q literally, without query parsing or spelling correction."),
@@ -78,20 +75,9 @@ def _parameters() -> dict[str, Values]:
         ),
         HELP_NOW[0]: (TEXT | {"enum": [HELP_NOW[1]]}, "Always include `urgent`, whatever the query."),
     }
-    repeated = {facet: (_codes(facet), _describe_combination(facet)) for facet in FACETS} | {
-        **{
-            name: (TEXT | {"enum": [*names]}, f"{'. '.join(f'{code}: {label}' for code, label in names.items())}.")
-            for name, names in BUILT_IN_NAMES.items()
-        },
-        WORDS: (
-            TEXT | {"pattern": f"^{NEGATION_PREFIX}.+"},
-            f"Exclude results that mention a word: {NEGATION_PREFIX}swimming.",
-        ),
-        "without": (TEXT, "Disable a filter that was parsed from q: `filter:value`, such as day:saturday."),
-    }
     lists = {
         name: ({"type": "array", "items": item, "maxItems": MAX_CHOICES}, text)
-        for name, (item, text) in repeated.items()
+        for name, (item, text) in _get_repeatable_parameters().items()
     }
     return {
         name: {"name": name, "in": "query", "schema": schema, "description": text}
@@ -99,19 +85,32 @@ def _parameters() -> dict[str, Values]:
     }
 
 
+def _get_repeatable_parameters() -> dict[str, tuple[Values, str]]:
+    """Return (schema of one value, description) by name, for the parameters that take several values."""
+    parameters = {facet: (_codes(facet), _describe_combination(facet)) for facet in FACETS}
+    for name, labels in BUILT_IN_NAMES.items():
+        description = ". ".join(f"{code}: {label}" for code, label in labels.items())
+        parameters[name] = (TEXT | {"enum": [*labels]}, f"{description}.")
+    parameters[WORDS] = (
+        TEXT | {"pattern": f"^{NEGATION_PREFIX}.+"},
+        f"Exclude results that mention a word: {NEGATION_PREFIX}swimming.",
+    )
+    parameters["without"] = (TEXT, "Disable a filter that was parsed from q: `filter:value`, such as day:saturday.")
+    return parameters
+
+
 def _codes(facet: str) -> Values:
     """Return a schema that accepts each of the facet's codes and its negation."""
     codes = [term.code for term in registry.vocabulary(facet)]
-    return TEXT | {"enum": [*codes, *(NEGATION_PREFIX + code for code in codes)]} if codes else TEXT
+    if not codes:
+        return TEXT
+    negated = [NEGATION_PREFIX + code for code in codes]
+    return TEXT | {"enum": codes + negated}
 
 
 def _describe_combination(facet: str) -> str:
-    joined = (
-        "Results must match all of these codes"
-        if facet in CONJUNCTIVE_FACETS
-        else "Results must match any of these codes"
-    )
-    return f"{joined}; prefix a code with {NEGATION_PREFIX} to exclude it."
+    how_many = "all" if facet in CONJUNCTIVE_FACETS else "any"
+    return f"Results must match {how_many} of these codes; prefix a code with {NEGATION_PREFIX} to exclude it."
 
 
 def _get(summary: str, parameters: list[Values], media_type: str, schema: str = "", *, missing: bool = False) -> Values:

@@ -42,11 +42,16 @@ class Block:
 
     @property
     def texts(self) -> list[str]:
-        return [" ".join("".join(run.text for run in line).split()) for line in self.lines]
+        """Return each line as plain text, with its whitespace collapsed."""
+        texts = ["".join(run.text for run in line) for line in self.lines]
+        return [" ".join(text.split()) for text in texts]
 
     @property
     def has_label(self) -> bool:
-        """Whether a paragraph opens in bold, like "Aged 16 to 18". That may limit all the text up to the next label."""
+        """Return whether this is a paragraph that opens in bold, like "Aged 16 to 18".
+
+        Such a label may limit all the text up to the next one.
+        """
         return self.tag == "p" and self.lines[0][0].is_bold
 
 
@@ -70,12 +75,11 @@ class Excerpt:
 
 def split_into_excerpts(html: str) -> list[Excerpt]:
     """Return every excerpt. One that cannot be quoted still stops a worse one from being taken for the answer."""
-    return [
-        Excerpt(heading, anchor, tuple(group))
-        for heading, anchor, blocks in _read_sections(_flatten(html))
-        if blocks and heading.casefold() not in _REFERENCE_SECTIONS
-        for group in _group_blocks(blocks)
-    ]
+    excerpts = []
+    for heading, anchor, blocks in _read_sections(_flatten(html)):
+        if blocks and heading.casefold() not in _REFERENCE_SECTIONS:
+            excerpts += [Excerpt(heading, anchor, tuple(group)) for group in _group_blocks(blocks)]
+    return excerpts
 
 
 def _flatten(html: str) -> BeautifulSoup:
@@ -121,8 +125,12 @@ def _join_headings(parent: str, child: str) -> str:
 
 
 def _read_block(element: Tag) -> Block:
-    """Tables, nested lists and struck-out or raised text would change their meaning as plain lines."""
-    if element.name not in ("p", *_LISTS) or element.find_all([*_LISTS, "s", "del", "sup", "sub"]):
+    """Return the element as a block, which cannot be quoted if plain lines would change its meaning.
+
+    That is true of tables, nested lists and struck-out or raised text.
+    """
+    is_paragraph_or_list = element.name in ("p", *_LISTS)
+    if not is_paragraph_or_list or element.find_all([*_LISTS, "s", "del", "sup", "sub"]):
         return Block("", (_read_runs(element),))
     lines = element.find_all("li") or [element]
     return Block(element.name, tuple(_read_runs(line) for line in lines))
@@ -149,8 +157,10 @@ def _group_blocks(blocks: list[Block]) -> list[list[Block]]:
 
 
 def _continues(group: list[Block], block: Block) -> bool:
+    """Return whether `block` must stay with the blocks before it to be read correctly."""
     previous = group[-1]
-    is_introduced = previous.tag not in _LISTS and not previous.texts[-1].rstrip("\"”’')").endswith((".", "!"))
+    last_line = previous.texts[-1].rstrip("\"”’')")
+    is_introduced = previous.tag not in _LISTS and not last_line.endswith((".", "!"))
     if is_introduced or block.tag != "p" or _DEPENDS_ON_PREVIOUS.search(block.texts[0]):
         return True
     if block.has_label:

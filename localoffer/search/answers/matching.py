@@ -57,7 +57,7 @@ class _Candidate:
 
 
 class AnswerFinder:
-    """One guide, analysed once for any number of queries. It keeps nothing from them."""
+    """One guide, analysed once so that it can answer any number of queries. No query is stored."""
 
     def __init__(self, title: str, html: str) -> None:
         self._title_tokens = frozenset(analysis.tokens(title))
@@ -67,7 +67,7 @@ class AnswerFinder:
 
     def find(self, query: str, concepts: Sequence[Concept]) -> Excerpt | None:
         """Return the excerpt that matches well, and clearly better than any other."""
-        asked = self._find_title_words(concepts)
+        title_words = self._find_title_words(concepts)
         concepts = [self._narrow(concept) for concept in concepts]
         candidates = self._select_candidates(query, concepts)
         if not (candidates and concepts):
@@ -77,9 +77,10 @@ class AnswerFinder:
         lead = best - max([*others, CHANCE_SCORE])
         winner = candidates[scores.index(best)]
         excerpt = winner.excerpt
-        if lead < MIN_LEAD or not excerpt.is_quotable or self._has_other_subject(winner, asked):
+        if lead < MIN_LEAD or not excerpt.is_quotable or self._has_other_subject(winner, title_words):
             return None
-        is_sure = best >= MIN_TYPED_SCORE if has_answer_type(query) else best + lead >= MIN_CONFIDENCE
+        confidence = best + lead
+        is_sure = best >= MIN_TYPED_SCORE if has_answer_type(query) else confidence >= MIN_CONFIDENCE
         return excerpt if is_sure else None
 
     def _find_title_words(self, concepts: Sequence[Concept]) -> set[str]:
@@ -90,11 +91,11 @@ class AnswerFinder:
             found.update(next(filter(None, shared), ()))
         return found
 
-    def _has_other_subject(self, candidate: _Candidate, asked: set[str]) -> bool:
+    def _has_other_subject(self, candidate: _Candidate, title_words: set[str]) -> bool:
         """Return whether the query and the excerpt name different subjects of a title such as "Autism or ADHD"."""
         tokens = set(analysis.tokens(candidate.text))
         for subjects in self._subject_lists:
-            wanted = {subject for subject in subjects if subject & asked}
+            wanted = {subject for subject in subjects if subject & title_words}
             covered = {subject for subject in subjects if subject & tokens}
             if wanted and covered and wanted.isdisjoint(covered):
                 return True
@@ -113,7 +114,10 @@ class AnswerFinder:
         return self._candidates if subjects else []
 
     def _names_guide(self, concept: Concept) -> bool:
-        """A synonym of the title is a narrower subject if the guide also uses the typed words."""
+        """Return whether the concept is in the guide's title.
+
+        If the guide also uses the typed words, they are a narrower subject, so their synonyms do not count.
+        """
         typed = Concept(concept.ways[:1])
         is_used = any(candidate.mentions(typed) for candidate in self._candidates)
         return _is_in(typed if is_used else concept, self._title_tokens)
@@ -145,19 +149,21 @@ class AnswerFinder:
         )
 
     def _embed(self, text: str) -> Vector:
-        """Return the text's meaning apart from the guide's subject, which every excerpt shares."""
+        """Return the text's embedding without the guide's subject, which every excerpt shares."""
         vector = word_vector(text)
         if vector is None:
             return np.zeros(DIMENSIONS, np.float32)
         if self._title_vector is not None:
-            vector = vector - np.float32(vector @ self._title_vector) * self._title_vector
-        return vector / np.float32(np.linalg.norm(vector) + 1e-3)
+            title_component = np.float32(vector @ self._title_vector) * self._title_vector
+            vector = vector - title_component
+        length = np.float32(np.linalg.norm(vector) + 1e-3)
+        return vector / length
 
     def _weigh(self, concept: Concept) -> float:
         """Return the inverse document frequency among this guide's excerpts."""
         count = sum(candidate.mentions(concept) for candidate in self._candidates)
-        rarity = math.log(1 + len(self._candidates) / max(count, 1))
-        return rarity * TITLE_WORD_WEIGHT if self._names_guide(concept) else rarity
+        idf = math.log(1 + len(self._candidates) / max(count, 1))
+        return idf * TITLE_WORD_WEIGHT if self._names_guide(concept) else idf
 
 
 def has_answer_type(query: str) -> bool:

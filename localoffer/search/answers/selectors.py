@@ -32,7 +32,7 @@ class Quote:
 
 
 def find_quote(asked: SearchParameters, response: SearchResponse) -> Quote | None:
-    """Return None unless a leading guide clearly answers an English query. Never raises."""
+    """Return a quote from a leading guide that clearly answers an English query, or None. Never raises."""
     try:
         return _find_quote(asked, response)
     except Exception:

@@ -34,7 +34,7 @@ _WORDING = (
 
 @dataclass(frozen=True, slots=True)
 class WaitAnswer:
-    """With no `waits`, the answer is the Waiting times page."""
+    """The waits to show above the results. With none, the answer is a link to the Waiting times page."""
 
     waits: Sequence[Wait]
 
@@ -48,10 +48,11 @@ class _Candidate:
 
 
 def find_wait_answer(asked: SearchParameters, response: SearchResponse, quote: Quote | None) -> WaitAnswer | None:
-    """Return None unless the query asks about a wait that the table has, or about waits in general."""
+    """Return the answer to a query about a published wait or about waits in general, or None for any other query."""
     query = get_question(asked, response)
     says_wait = bool(_WAIT.search(query))
-    if response.request.with_decisions or not (says_wait or HOW_LONG.search(query)):
+    is_about_waiting = says_wait or HOW_LONG.search(query)
+    if response.request.with_decisions or not is_about_waiting:
         return None
     subjects = _find_subjects(response.request)
     if not subjects:
@@ -73,11 +74,13 @@ def _find_subjects(request: SearchRequest) -> list[Concept]:
     """Return what the wait is for, from the words that the parser kept and those that it read as filters."""
     wording = frozenset(analysis.tokens(_WORDING))
     typed = [request.words, *(preference.words for preference in request.preferences)]
-    words = _WAIT.sub(" ", " ".join(dict.fromkeys(typed)))
+    text = " ".join(dict.fromkeys(typed))
+    words = _WAIT.sub(" ", text)
     return [concept for concept in thesaurus.concepts(words) if not wording.issuperset(concept.ways[0].tokens)]
 
 
 def _get_chosen_waits(response: SearchResponse) -> list[Wait]:
+    """Return the waits that the leading guide shows."""
     slugs = [hit.id for hit in get_leading_guides(response)[:1]]
     guide = GuidePage.objects.in_english().live().filter(slug__in=slugs).first()
     return get_guide_waits(guide) if guide else []
@@ -90,7 +93,8 @@ def _find_named_waits(subjects: Sequence[Concept], chosen: Sequence[Wait], respo
     scores = {}
     for candidate in map(_analyse, get_waits()):
         service = candidate.wait.service
-        if ages and not any(includes_age((service.minimum_age, service.widest_age), age) for age in ages):
+        age_range = (service.minimum_age, service.widest_age)
+        if ages and not any(includes_age(age_range, age) for age in ages):
             continue
         if _count_matches(subjects, candidate.tokens) < len(subjects):
             continue
@@ -105,7 +109,10 @@ def _find_named_waits(subjects: Sequence[Concept], chosen: Sequence[Wait], respo
 def _score(
     candidate: _Candidate, subjects: Sequence[Concept], chosen: Sequence[Wait], *, has_age: bool
 ) -> tuple[int, ...]:
-    """Most families mean the public service for children, even if a private or adult one has the closer name."""
+    """Return a sort key that is highest for the wait that the family most likely means.
+
+    Most mean the public service for children, even if a private or adult one has the closer name.
+    """
     wait = candidate.wait
     organization = wait.service.organization
     is_public = organization is None or organization.sector != Sector.BUSINESS
@@ -121,7 +128,10 @@ def _count_matches(subjects: Sequence[Concept], tokens: frozenset[str]) -> int:
 
 @cache_until_changed
 def _analyse(wait: Wait) -> _Candidate:
-    """Read only the description's introduction, because the rest mentions other services in passing."""
+    """Return the tokens that a query can match for this wait.
+
+    Only the description's introduction is read, because the rest mentions other services in passing.
+    """
     get_waits()  # so that the result leaves the cache with its wait
     service = wait.service
     names = [_AFTER_SUBJECT.sub("", name) for name in (service.name, service.alternate_name, *service.also_called)]
@@ -129,9 +139,10 @@ def _analyse(wait: Wait) -> _Candidate:
     introduction, _ = split_introduction(service.description)
     terms = [link.term.name for link in service.terms.all()]
     needs = [link.term.name for link in service.terms.all() if link.term.vocabulary.code == "need"]
+    other_tokens = analysis.tokens(" ".join((introduction, *terms)))
     return _Candidate(
         wait=wait,
         name_tokens=name_tokens,
         need_tokens=frozenset(analysis.tokens(" ".join(needs))),
-        tokens=name_tokens.union(analysis.tokens(" ".join((introduction, *terms)))),
+        tokens=name_tokens.union(other_tokens),
     )
