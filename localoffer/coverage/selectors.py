@@ -89,7 +89,7 @@ class RowCoverage:
 
     @property
     def lacks(self) -> str:
-        """What the row still needs, such as “a listing and a guide”. Empty if it is covered."""
+        """Return the content that the row still needs, such as “a listing and a guide”, or "" if it is covered."""
         needed = []
         if self.row.listings_needed and not self.listing_count:
             needed.append("a listing")
@@ -117,13 +117,13 @@ class Checklist:
 
     @property
     def groups(self) -> tuple[tuple[str, tuple[RowCoverage, ...]], ...]:
-        """The rows as (group name, rows) pairs."""
+        """Return the rows as (group name, rows) pairs."""
         ordered = sorted(self.lines, key=lambda line: self._group_position(line.row.group))
         return tuple((group, tuple(lines)) for group, lines in groupby(ordered, key=lambda line: line.row.group))
 
     @property
     def to_write(self) -> tuple[RowCoverage, ...]:
-        """The rows that need content: statutory duties before guidance, and missing before partly covered."""
+        """Return the rows that need content: statutory duties before guidance, and missing before partly covered."""
         incomplete = (*self.of(CoverageStatus.MISSING), *self.of(CoverageStatus.THIN))
         return tuple(
             sorted(incomplete, key=lambda line: (line.row.duty != "must", line.standing != CoverageStatus.MISSING))
@@ -141,7 +141,7 @@ def get_coverage_status(*, listings: int, guides: int, listings_needed: int, gui
 
 
 def get_checklist(*, with_listings: bool = True) -> Checklist:
-    """Return the current coverage, in a fixed number of queries. It is quicker if it only counts the listings."""
+    """Return the current coverage, in a fixed number of queries. `with_listings=False` only counts the listings."""
     today = dates.today()
     guides = _get_guides_by_row(today)
     # Many listings have the same list of codes, so the database groups them by that list.

@@ -7,6 +7,7 @@ from decimal import Decimal
 
 from localoffer.lib.values.prices import FREE_FOR_ALL, states_price
 from localoffer.models import (
+    AccessFact,
     Answer,
     Carer,
     CostOption,
@@ -121,12 +122,16 @@ def _has_sessions(owner: Service | ServiceAtLocation, on: date) -> bool:
 def get_venue_access(location: Location, categories: Iterable[Term]) -> VenueAccess:
     """Return a venue's answers. `categories` are the access terms on the listing itself."""
     facts = location.accessibility.all()
-    yes, partly, no = (
-        {fact.point for fact in facts if fact.point and fact.answer == answer}
-        for answer in (Answer.YES, Answer.PARTLY, Answer.NO)
-    )
+    yes = _get_features(facts, Answer.YES)
+    partly = _get_features(facts, Answer.PARTLY)
+    no = _get_features(facts, Answer.NO)
     # An import can give one feature two answers.
-    return VenueAccess(_get_term_codes({*yes, *categories} - partly - no), _get_term_codes(partly), _get_term_codes(no))
+    only_yes = {*yes, *categories} - partly - no
+    return VenueAccess(_get_term_codes(only_yes), _get_term_codes(partly), _get_term_codes(no))
+
+
+def _get_features(facts: Iterable[AccessFact], answer: Answer) -> set[Term]:
+    return {fact.point for fact in facts if fact.point and fact.answer == answer}
 
 
 def _get_term_codes(terms: Iterable[Term]) -> frozenset[str]:
@@ -174,26 +179,30 @@ def get_time_codes(
     calendar = calendar or school_calendar()
     running = [schedule for schedule in timetable if is_upcoming(schedule, on)]
     codes = get_weekdays(running) | get_day_parts(running) | get_slots(running) | get_seasons(running, calendar)
-    return frozenset(map(str, (*codes, *half_hours(get_time_ranges(running)))))
+    hours = half_hours(get_time_ranges(running))
+    return frozenset(map(str, (*codes, *hours)))
 
 
 def get_time_ranges(running: Iterable[Schedule]) -> Iterator[tuple[time, time]]:
     """Yield (start, end) times, cut off at midnight. A missing end time defaults to the start."""
     for schedule in running:
-        if (opens := schedule.opens_at) is not None:
-            closes = schedule.closes_at
-            if closes is None:
-                yield opens, opens
-            else:
-                yield opens, time.max if closes <= opens else closes
+        opens = schedule.opens_at
+        closes = schedule.closes_at
+        if opens is None:
+            continue
+        if closes is None:
+            yield opens, opens
+        elif closes <= opens:
+            yield opens, time.max
+        else:
+            yield opens, closes
 
 
 def get_frequencies(running: Iterable[Schedule]) -> set[str]:
     """Return "fortnightly" and "monthly" where they apply."""
     codes = {(Frequency.WEEKLY.value, 2): "fortnightly", (Frequency.MONTHLY.value, 1): "monthly"}
-    return {
-        codes[schedule.freq, schedule.interval] for schedule in running if (schedule.freq, schedule.interval) in codes
-    }
+    rules = {(schedule.freq, schedule.interval) for schedule in running}
+    return {codes[rule] for rule in rules if rule in codes}
 
 
 def get_seasons(running: Iterable[Schedule], calendar: SchoolCalendar) -> set[str]:
@@ -224,11 +233,10 @@ def _get_period_codes(running: Iterable[Schedule], on: date) -> set[str]:
 
 def get_current_prices(service: Service, on: date) -> list[CostOption]:
     """Return the prices valid on a date, at all venues."""
-    options = [
-        *service.cost_options.all(),
-        *(option for place in service.places.all() for option in place.cost_options.all()),
-    ]
-    return [option for option in options if (option.valid_to is None or option.valid_to >= on) and (option.valid_from is None or option.valid_from <= on)]  # fmt: skip
+    venue_options = [option for place in service.places.all() for option in place.cost_options.all()]
+    options = [*service.cost_options.all(), *venue_options]
+    unexpired = [option for option in options if option.valid_to is None or option.valid_to >= on]
+    return [option for option in unexpired if option.valid_from is None or option.valid_from <= on]
 
 
 def get_price_bands(amount: Decimal) -> set[str]:
@@ -252,15 +260,15 @@ def classify_prices(service: Service, current: list[CostOption]) -> set[str]:
     """Return cost codes: "free" if no full price is above zero, otherwise bands by the lowest non-zero price."""
     codes: set[str] = set()
     priced = [price for price in current if price.amount is not None]
-    own = [price for price in priced if price.payer in FULL_PRICE] or [
-        price for price in priced if price.payer == Payer.SIBLING
-    ]
-    amounts = [price.amount for price in own]
+    full_prices = [price for price in priced if price.payer in FULL_PRICE]
+    sibling_prices = [price for price in priced if price.payer == Payer.SIBLING]
+    amounts = [price.amount for price in full_prices or sibling_prices]
     if not any(amounts) and (amounts or FREE_FOR_ALL.match(get_price_words(service, current))):
         codes |= FREE_CODES
     elif amounts:
         lowest = min(amount for amount in amounts if amount)
         codes |= get_price_bands(lowest)
-    if service.carer == Carer.FREE or any(price.payer == Payer.CARER and price.amount == 0 for price in current):
+    has_free_carer_price = any(price.payer == Payer.CARER and price.amount == 0 for price in current)
+    if service.carer == Carer.FREE or has_free_carer_price:
         codes.add("carer_free")
     return codes

@@ -52,15 +52,17 @@ def load_with_parts(services: QuerySet[Service]) -> list[Service]:
 
 
 def load_in_batches(services: QuerySet[Service], keys: Iterable[UUID]) -> Iterator[Service]:
-    """Like `load_with_parts()`, but yield those of `services` that are in `keys`, in that order.
+    """Yield those of `services` that are in `keys`, in that order, loaded as by `load_with_parts()`.
 
     Terms are read afresh, because a listing may have been queued after this request first read them.
     """
     for batch in batched(keys, BATCH_SIZE):
-        rows = _get_page_query().fetch(wanted=services.filter(pk__in=batch).order_by().values("pk"))
+        wanted = services.filter(pk__in=batch).order_by().values("pk")
+        rows = _get_page_query().fetch(wanted=wanted)
         term_ids = {link.term_id for link in rows["terms"]}
         term_ids |= {fact.point_id for fact in rows["access"] if fact.point_id}
-        listings = {listing.pk: listing for listing in _link_parts(rows, _load_terms(term_ids))}
+        terms = _load_terms(term_ids)
+        listings = {listing.pk: listing for listing in _link_parts(rows, terms)}
         for listing in listings.values():
             if listing.organization:
                 collect_organization_secrets(listing.organization)  # once, for all the copies
@@ -83,11 +85,15 @@ def _link_parts(rows: Rows, terms: Mapping[int, Term]) -> list[Service]:
     schools = {school.service_id: school for school in rows["school"]}
     for listing in listings:
         Service.school.related.set_cached_value(listing, schools.get(listing.pk))
-    for parents, name, key in (("places", "place", "place_id"), ("access", "access", "access_fact_id")):
-        latest_first = sorted(rows[f"{name}_confirmations"], key=lambda row: (row.on, row.pk), reverse=True)
-        _set_prefetched(rows[parents], "confirmations", _group(latest_first, key))
+    _set_confirmations(rows["places"], rows["place_confirmations"], "place_id")
+    _set_confirmations(rows["access"], rows["access_confirmations"], "access_fact_id")
     _link_terms(rows, terms)
     return listings
+
+
+def _set_confirmations(parents: Iterable[Model], confirmations: Iterable[Confirmation], key: str) -> None:
+    latest_first = sorted(confirmations, key=lambda row: (row.on, row.pk), reverse=True)
+    _set_prefetched(parents, "confirmations", _group(latest_first, key))
 
 
 def _link_terms(rows: Rows, terms: Mapping[int, Term]) -> None:
@@ -104,7 +110,7 @@ def load_with_prices(services: QuerySet[Service]) -> list[Service]:
 
 
 def load_with_pictures(services: QuerySet[Service]) -> list[Service]:
-    """Like `load_with_prices()`, but also load the terms that `choose_picture()` reads, and venues' access."""
+    """Return listings as `load_with_prices()` does, plus the terms that `choose_picture()` reads and venues' access."""
     rows = _get_picture_query().fetch(wanted=services.order_by().values("pk"))
     listings = _link_summaries(rows)
     _set_children(listings, "terms", rows["terms"], "service_id")
@@ -209,7 +215,8 @@ def _link_summaries(rows: Rows) -> list[Service]:
     for name in ("contacts", "cost_options"):
         _set_children([*unmasked_places, *places], name, rows[f"place_{name}"], "service_at_location_id")
     left = _group(rows["left"], "service_id")
-    _set_prefetched(services, "left_places", {pk: [locations[row.location_id] for row in left[pk]] for pk in left})
+    left_locations = {pk: [locations[link.location_id] for link in links] for pk, links in left.items()}
+    _set_prefetched(services, "left_places", left_locations)
 
     organizations = {organization.pk: organization for organization in rows["organizations"]}
     secret_locations = _group(rows["secret_locations"], "organization_id")
@@ -239,8 +246,9 @@ def _set_children(parents: Iterable[Model], relation: str, rows: Iterable[Any], 
 def _set_prefetched(parents: Iterable[Model], relation: str, children: Mapping[Any, list[Any]]) -> None:
     """Fill any other relation in memory, as `prefetch_related()` does."""
     for parent in parents:
-        rows = FakeQuerySet(_get_related_model(type(parent), relation), children.get(parent.pk, []))
-        vars(parent).setdefault("_prefetched_objects_cache", {})[relation] = rows
+        model = _get_related_model(type(parent), relation)
+        prefetched = vars(parent).setdefault("_prefetched_objects_cache", {})
+        prefetched[relation] = FakeQuerySet(model, children.get(parent.pk, []))
 
 
 def _get_related_model(model: type[Model], relation: str) -> Any:

@@ -102,9 +102,10 @@ def group_revisions(histories: Iterable[tuple[type[models.Model], Any]]) -> list
 def version_at(service: Service, at: datetime) -> Version:
     """Return the listing as of the end of that second. Raises ActionError if it did not exist yet."""
     end = at.replace(microsecond=999_999)
-    own = _as_of(Service, {"id": [service.pk]}, end)
-    if not own:
+    services = _as_of(Service, {"id": [service.pk]}, end)
+    if not services:
         raise ActionError("The listing did not exist at that time.", code="version_not_found")
+    past_service = services[0]
     places = _as_of(ServiceAtLocation, {"service_id": [service.pk]}, end)
     parts = {
         relation: _as_of(model, {"service_id": [service.pk]}, end) for relation, model in LISTING_RELATIONS.items()
@@ -114,11 +115,12 @@ def version_at(service: Service, at: datetime) -> Version:
         owners = {"service_id": [service.pk], "service_at_location_id": [place.pk for place in places]}
         parts[relation] = _as_of(model, owners, end)
     _apply_current_consent(parts["contacts"])
-    _list_stated_price(own[0], parts["cost_options"])
+    _list_stated_price(past_service, parts["cost_options"])
     access: dict[UUID, list[AccessFact]] = {key: [] for key in _get_unshared_location_ids(service, places)}
-    for fact in resolve_merged_points(_as_of(AccessFact, {"location_id": list(access)}, end)):
+    facts = _as_of(AccessFact, {"location_id": list(access)}, end)
+    for fact in resolve_merged_points(facts):
         access[fact.location_id].append(fact)
-    return Version(at, own[0], places, parts, access)
+    return Version(at, past_service, places, parts, access)
 
 
 def preview(service: Service, version: Version) -> Service:
@@ -152,9 +154,9 @@ def restore(*, service: Service, at: datetime, by: AbstractBaseUser) -> None:
     local = timezone.localtime(at)
     reason = f"{RESTORED}{format_date(local)}, {format_time(local)}"
     current_places = ServiceAtLocation.objects.filter(service=locked)
-    if would_reveal_address(
-        now=[at.location_id for at in current_places], then=[at.location_id for at in version.places]
-    ):
+    current_location_ids = [place.location_id for place in current_places]
+    restored_location_ids = [place.location_id for place in version.places]
+    if would_reveal_address(now=current_location_ids, then=restored_location_ids):
         raise ActionError(
             "The address is now confidential, and restoring this version would reveal it. Edit the listing instead.",
             code="confidential_address",
@@ -165,16 +167,17 @@ def restore(*, service: Service, at: datetime, by: AbstractBaseUser) -> None:
     for relation, model in SHARED_RELATIONS.items():
         owned = models.Q(service=locked) | models.Q(service_at_location__service=locked)
         _restore_rows(model._default_manager.filter(owned), version.parts[relation], by, reason)
-    for place, facts in version.access.items():
-        _restore_rows(AccessFact.objects.filter(location_id=place), facts, by, reason)
+    for location_id, facts in version.access.items():
+        _restore_rows(AccessFact.objects.filter(location_id=location_id), facts, by, reason)
     for name in _get_versioned_fields():
         setattr(locked, name, getattr(version.service, name))
     locked._history_user = by
     locked._change_reason = reason
     locked.fees_is_note = True
     locked.save()
-    people = list(_get_past_private_contacts(locked))
-    redact_former_contacts(people, now=Contact.objects.in_bulk([contact.pk for contact in people]))
+    past_contacts = list(_get_past_private_contacts(locked))
+    current_contacts = Contact.objects.in_bulk([contact.pk for contact in past_contacts])
+    redact_former_contacts(past_contacts, now=current_contacts)
 
 
 def _get_past_private_contacts(service: Service) -> Iterable[Contact]:
@@ -191,14 +194,14 @@ def _get_versioned_fields() -> list[str]:
 
 
 def _histories(service: Service) -> Iterable[tuple[type[models.Model], Any]]:
+    """Yield (model, history rows) for the listing and for each type of row that a version covers."""
     yield Service, Service.history.filter(id=service.pk)
-    places = list(
-        ServiceAtLocation.history.filter(service_id=service.pk).order_by().values_list("id", flat=True).distinct()
-    )
-    yield ServiceAtLocation, ServiceAtLocation.history.filter(service_id=service.pk)
+    place_history = ServiceAtLocation.history.filter(service_id=service.pk)
+    place_ids = list(place_history.order_by().values_list("id", flat=True).distinct())
+    yield ServiceAtLocation, place_history
     for model in LISTING_RELATIONS.values():
         yield model, model.history.filter(service_id=service.pk)  # type: ignore[attr-defined]  # simple-history's
-    owned = models.Q(service_id=service.pk) | models.Q(service_at_location_id__in=places)
+    owned = models.Q(service_id=service.pk) | models.Q(service_at_location_id__in=place_ids)
     for model in SHARED_RELATIONS.values():
         yield model, model.history.filter(owned)  # type: ignore[attr-defined]  # simple-history's
     current_places = ServiceAtLocation.objects.filter(service=service)
@@ -211,13 +214,17 @@ def _as_of(model: type[models.Model], owners: dict[str, list[Any]], end: datetim
     for name, keys in owners.items():
         owned |= models.Q(**{f"{name}__in": keys})
     history = model.history.filter(owned, history_date__lte=end)  # type: ignore[attr-defined]  # simple-history's
-    last = {entry.id: entry for entry in history.order_by("history_date", "history_id")}
+    latest = {entry.id: entry for entry in history.order_by("history_date", "history_id")}
+    # Padding puts integer keys in numeric order, and works for UUIDs too.
+    entries = sorted(latest.values(), key=lambda entry: str(entry.id).zfill(40))
     names = [field.attname for field in model._meta.concrete_fields]
-    return [
-        model(**{name: getattr(entry, name) for name in names})
-        for _, entry in sorted(last.items(), key=lambda item: str(item[0]).zfill(40))
-        if entry.history_type != "-"
-    ]
+    rows = []
+    for entry in entries:
+        was_deleted = entry.history_type == "-"
+        if not was_deleted:
+            values = {name: getattr(entry, name) for name in names}
+            rows.append(model(**values))
+    return rows
 
 
 def _get_unshared_location_ids(service: Service, places: Iterable[ServiceAtLocation]) -> list[UUID]:
@@ -239,9 +246,8 @@ def _apply_current_consent(contacts: list[Contact]) -> None:
     for contact in contacts:
         current = current_contacts.get(contact.pk)
         if current is None or current.name != contact.name:
-            is_personal = (
-                contact.is_personal or is_personal_name(contact.name) or (current is not None and current.is_personal)
-            )
+            is_personal_now = current is not None and current.is_personal
+            is_personal = contact.is_personal or is_personal_name(contact.name) or is_personal_now
             current = Contact(is_personal=is_personal)
         contact.is_personal = current.is_personal
         contact.agreed_on = current.agreed_on
@@ -255,7 +261,8 @@ def _check_related_records_exist(version: Version) -> None:
         (Organization, {version.service.organization_id} - {None}, "an organisation"),
     ]
     for model, keys, name in required:
-        if keys - set(model._default_manager.filter(pk__in=keys).values_list("pk", flat=True)):
+        existing = set(model._default_manager.filter(pk__in=keys).values_list("pk", flat=True))
+        if keys - existing:
             raise ActionError(
                 f"This version cannot be restored because it uses {name} that has been deleted.",
                 code="related_record_deleted",
@@ -279,10 +286,12 @@ def _restore_rows(current: models.QuerySet[Any], restored: list[Any], by: Abstra
             row.delete()
     for key, row in target.items():
         old = existing.get(key)
-        if old is not None and all(
-            getattr(old, field.attname) == getattr(row, field.attname) for field in row._meta.concrete_fields
-        ):
+        if old is not None and _has_same_values(old, row):
             continue
         row._history_user = by
         row._change_reason = reason
         row.save(force_insert=old is None)
+
+
+def _has_same_values(old: models.Model, new: models.Model) -> bool:
+    return all(getattr(old, field.attname) == getattr(new, field.attname) for field in new._meta.concrete_fields)
