@@ -24,13 +24,13 @@ class JoiningRow:
     def status(self) -> str:
         if not self.question.is_asked:
             return ""
-        if self.question.saved:
-            return "Check the saved answer"
-        return "Suggested" if self.question.suggestion else "Unclear: you decide"
+        if _is_unclear(self.question):
+            return "Unclear: you decide"
+        return "Check the saved answer" if self.question.saved else "Suggested"
 
     @property
     def answer(self) -> tuple[str, ...]:
-        """The editor's answer, once the form is valid."""
+        """Return the editor's answer. The form must be valid."""
         value = self.field.form.cleaned_data[self.field.name]
         chosen = value if isinstance(value, list) else [value]
         return tuple(code for code in chosen if code not in ("", _NOT_KNOWN))
@@ -58,29 +58,38 @@ def build_joining_forms(data: Any, listings: ServiceQuerySet) -> list[JoiningFor
     return [form for form in built if form.rows]
 
 
+def _is_unclear(question: JoiningQuestion) -> bool:
+    """Return whether the editor must decide, because there is no suggested or saved answer."""
+    return question.is_asked and not question.suggestion and not question.saved
+
+
 def _build_field(question: JoiningQuestion) -> forms.Field:
-    """An unclear question must be answered, or one click would drop a fact that the source gives."""
-    is_unclear = question.is_asked and not question.suggestion and not question.saved
-    initial = list(question.suggestion)
-    options: dict[str, Any] = {
-        "label": question.code.capitalize(),
-        "required": is_unclear,
-        "error_messages": {"required": "Choose an answer, or “Not known”."},
-    }
-    if question.code == REFERRAL:
-        referrers = [*Referral.choices, _NOT_KNOWN_CHOICE] if is_unclear else Referral.choices
-        return forms.MultipleChoiceField(
-            choices=referrers, widget=forms.CheckboxSelectMultiple, initial=initial, **options
-        )
-    if not initial and not is_unclear:
-        initial = [_NOT_KNOWN]
+    """Build a question's field. An unclear one is required, or one click would drop a fact that the source gives."""
+    field = _build_referral_field(question) if question.code == REFERRAL else _build_radio_field(question)
+    field.label = question.code.capitalize()
+    field.error_messages["required"] = "Choose an answer, or “Not known”."
+    return field
+
+
+def _build_referral_field(question: JoiningQuestion) -> forms.MultipleChoiceField:
+    is_unclear = _is_unclear(question)
+    choices = [*Referral.choices, _NOT_KNOWN_CHOICE] if is_unclear else Referral.choices
+    return forms.MultipleChoiceField(
+        choices=choices, widget=forms.CheckboxSelectMultiple, initial=list(question.suggestion), required=is_unclear
+    )
+
+
+def _build_radio_field(question: JoiningQuestion) -> forms.ChoiceField:
+    """Build the field for booking or spaces. An unclear question starts with nothing selected."""
+    is_unclear = _is_unclear(question)
     spaces = [(AVAILABLE, "Spaces available"), (FULL, "Currently full")]
     if question.is_clinical or question.saved == (WAITING_LIST,):
         spaces.append((WAITING_LIST, "Waiting list"))
     choices = {BOOKING: Booking.choices, SPACES: spaces}
+    default = None if is_unclear else _NOT_KNOWN
     return forms.ChoiceField(
         choices=[*choices[question.code], _NOT_KNOWN_CHOICE],
         widget=forms.RadioSelect,
-        initial=next(iter(initial), None),
-        **options,
+        initial=question.suggestion[0] if question.suggestion else default,
+        required=is_unclear,
     )
