@@ -10,7 +10,7 @@ from django.utils import timezone
 from localoffer.cards.card import ListingCard
 from localoffer.cards.listings import Subject, present_listing
 from localoffer.models import Schedule
-from localoffer.search.presenters import Card
+from localoffer.search.result_cards import Card
 from search.lib.formatting import miles
 from search.query import Hit
 from signpost.caching.lookups import cache_until_changed

@@ -4,91 +4,43 @@
 matches only part of the query. It may be shown, but is not counted in the total.
 """
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from itertools import takewhile
 
 from django.template.defaultfilters import pluralize
 from django.urls import reverse
-from django.utils import timezone
 from django.utils.text import Truncator
 
-from localoffer.listings.cards import read_access
-from localoffer.listings.facets import SESSION_KINDS
-from localoffer.listings.freshness import Freshness, Rules, freshness, load_rules
+from localoffer.listings.freshness import load_rules
 from localoffer.listings.open_activities import ACTIVITY_KINDS
 from localoffer.listings.related import INFORMATION_KINDS
 from localoffer.listings.sessions import has_sessions
 from localoffer.models import Kind, Reach
-from localoffer.models.services.choices import PLACE_TO_GO
-from localoffer.schedules.closures import with_requested_closures
 from localoffer.schedules.descriptions import describe_missing_terms
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.search.carried import Parameters, add_to_url, get_carried
 from localoffer.search.changes import WiderRadius, find_wider_radius, suggest_changes
-from localoffer.search.filter_form import (
-    SHARED_FACETS,
-    Chip,
-    Counts,
-    Facet,
-    FilterForm,
-    build_facet,
-    build_filter_form,
-    iter_chips,
-    name_code,
-)
+from localoffer.search.controls import build_facets, build_filter_chips, build_sort_links
+from localoffer.search.filter_form import SHARED_FACETS, Chip, Facet, FilterForm, build_filter_form
 from localoffer.search.query_string import QueryString, SearchLink, without_postcodes
+from localoffer.search.result_cards import Card, build_card, describe_unconfirmed, group_duplicates
 from localoffer.search.unconfirmed import Unconfirmed
 from search import registry
 from search.crisis.contact_choice import Contact
 from search.crisis.panel import Urgent
-from search.documents import PARTLY_PREFIX, SCHOOL
-from search.lib import analysis, dates
+from search.documents import SCHOOL
+from search.lib import analysis
 from search.parser import Part
 from search.parser.intent import is_education_dispute
-from search.pipeline.explanations import lacks_words, list_caveats, unmatched_filters
+from search.pipeline.explanations import lacks_words
 from search.pipeline.parameters import MAX_QUERY_LENGTH, SearchParameters
 from search.pipeline.run import SearchResponse
-from search.query import Hit, Intent, SearchResult
+from search.query import Hit, Intent
 from search.unmet_needs.summary import sign_summary, summarize_search
 
-# The headings of the facets that follow the shared fields: the most important to families first.
-FACET_NAMES = {
-    "need": "Need",
-    "topic": "Topic",
-    "day": "Day",
-    "time": "Time of day",
-    "season": "Term time or holidays",
-    "kind": "Type",
-    "referral": "Referral",
-    "diagnosis": "Diagnosis",
-    "delivery": "How you can use it",
-    "language": "Language",
-}
 MAX_HEADING_WORDS = 9
-SORT_NAMES = {"best": "best match", "near": "nearest", "soonest": "soonest", "az": "A to Z"}
-
-Terms = Mapping[str, Mapping[str, registry.Term]]
-
-
-@dataclass(frozen=True, slots=True)
-class Card:
-    """A result: the hit, its freshness, and the parts of the query that it does and does not match."""
-
-    hit: Hit
-    kind_name: str
-    freshness: Freshness
-    lacks: tuple[str, ...] = ()  # the filters that it does not match, in words
-    has_begun: bool = False  # on the requested day, so show its times instead of its next date
-    near_duplicates: tuple["Card", ...] = ()  # near-duplicates, grouped under this card
-    caveats: tuple[str, ...] = ()  # for the requested facts that are unknown, met partly or met at only some venues
-    asked_access: tuple[str, ...] = ()  # the codes that have a badge because the family asked for them
-    names_a_day: bool = False  # the search asks for a day, so a place to go shows that day's hours
-
-    @property
-    def misses_a_filter(self) -> bool:
-        return bool(self.lacks) or any(preference.is_access_need for preference in self.hit.lacks)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -255,15 +207,15 @@ def build_results(
     terms = {facet: {term.code: term for term in registry.vocabulary(facet)} for facet in ("kind", "cost")}
     review_rules = load_rules()
 
-    def build_card(hit: Hit) -> Card:
-        return _build_card(hit, asked, terms, review_rules, today)
+    def card_for(hit: Hit) -> Card:
+        return build_card(hit, asked, terms, review_rules, today)
 
     is_guess = bool(request.cutoff and request.cutoff.is_guess) and not answer.unlisted
     guesses = tuple(hit for hit in result.hits if is_guess and hit.only_fills and hit.id not in answer.support_ids)
-    cards = [build_card(hit) for hit in result.hits if hit not in guesses]
+    cards = [card_for(hit) for hit in result.hits if hit not in guesses]
     support = tuple(replace(card, lacks=()) for card in cards if card.hit.id in answer.support_ids)
     others = [card for card in cards if card.hit.id not in answer.support_ids]
-    grouped = _group_duplicates(others, lambda card: not (card.hit.only_fills or _lacks_distance(card, answer)))
+    grouped = group_duplicates(others, lambda card: not (card.hit.only_fills or _lacks_distance(card, answer)))
     without_distance = [card for card in grouped if _lacks_distance(card, answer)]
 
     changes = () if answer.unlisted else suggest_changes(asked, answer)
@@ -274,8 +226,8 @@ def build_results(
     doubtful = [] if answer.unlisted else [card for card in grouped if _needs_checking(card, asked)]
     unconfirmed_cards = []
     for candidate in unconfirmed:
-        card = build_card(candidate.hit)
-        caveats = (*card.caveats, *_describe_unconfirmed(candidate, terms))
+        card = card_for(candidate.hit)
+        caveats = (*card.caveats, *describe_unconfirmed(candidate, terms))
         unconfirmed_cards.append(replace(card, caveats=caveats))
 
     carried = get_carried(asked)
@@ -290,11 +242,11 @@ def build_results(
         corrected=_corrected(asked),
         hidden=query_string.hidden("q") + _about_parameter(asked, carried),
         form=build_filter_form(asked, counts),
-        facets=_facets(asked, counts),
+        facets=build_facets(asked, counts),
         understood=tuple(SearchLink(part.name, QueryString(asked.less(part)).href) for part in _unique_parts(asked)),
-        chosen=_active_filters(query_string, asked),
+        chosen=build_filter_chips(query_string, asked),
         carried=carried,
-        sorts=_sorts(query_string, asked, result),
+        sorts=build_sort_links(query_string, asked, result),
         support=support,
         cards=tuple(card for card in leading if not _lacks_distance(card, answer) and card not in doubtful),
         anywhere=tuple(card for card in without_distance if "far" not in card.hit.card),
@@ -302,7 +254,7 @@ def build_results(
         to_check=(*doubtful, *unconfirmed_cards),
         near_misses=tuple(card for card in trailing if card not in doubtful),
         guesses=() if support else guesses,
-        decisions=tuple(build_card(hit) for hit in _named_decisions(answer)),
+        decisions=tuple(card_for(hit) for hit in _named_decisions(answer)),
         wider_radius=None if answer.unlisted else find_wider_radius(asked, answer),
         changes=changes,
         see_also=tuple(SearchLink(term, QueryString((("q", term),)).href) for term in asked.related),
@@ -317,18 +269,6 @@ def _needs_checking(card: Card, asked: SearchParameters) -> bool:
     if not hit.only_fills or hit.kind in INFORMATION_KINDS or card.lacks or lacks_words(hit, asked):
         return False
     return any(preference.filter in SHARED_FACETS or preference.is_about_attending for preference in hit.lacks)
-
-
-def _describe_unconfirmed(unconfirmed: Unconfirmed, terms: Terms) -> list[str]:
-    """Return caveats for an unknown cost and a facility that is partly there. An unknown facility has a badge."""
-    caveats = []
-    for chosen in unconfirmed.filters:
-        if chosen.filter == "cost":
-            costs = " or ".join(_term_name(terms, "cost", code) for code in chosen.codes)
-            caveats.append(f"Check with the provider: {costs}")
-        elif partly := unconfirmed.hit.card.get(PARTLY_PREFIX + chosen.codes[0]):
-            caveats.append(partly)
-    return caveats
 
 
 def _may_be_an_outing(asked: SearchParameters, carried: Parameters) -> bool:
@@ -413,65 +353,6 @@ def _term_dates_notices(asked: SearchParameters, calendar: SchoolCalendar) -> li
     return [describe_missing_terms(min(unknown_days))]
 
 
-def _build_card(hit: Hit, asked: SearchParameters, terms: Terms, review_rules: Rules, today: date) -> Card:
-    without_badge = tuple(preference for preference in hit.unknown if not preference.is_access_need)
-    return Card(
-        with_requested_closures(hit, asked.request),
-        PLACE_TO_GO if "is_place" in hit.card else _term_name(terms, "kind", hit.kind),
-        freshness(hit.confirmed_on, today=today, rule=review_rules.of(hit.kind), is_flagged="doubt" in hit.card),
-        lacks=unmatched_filters(hit, asked),
-        has_begun=_has_begun(hit, today),
-        caveats=list_caveats(hit._replace(unknown=without_badge), asked),
-        asked_access=_get_asked_access(hit, asked),
-        names_a_day=bool(asked.request.wanted_codes("day"))
-        or any(preference.dates for preference in asked.request.preferences),
-    )
-
-
-def _get_asked_access(hit: Hit, asked: SearchParameters) -> tuple[str, ...]:
-    """Return the facilities that were ticked, and those in the query that the listing has or says nothing about."""
-    codes = list(asked.request.filters.get("access", ()))
-    provided = read_access(hit.card).yes
-    for preference in asked.request.preferences:
-        if preference.is_access_need:
-            codes += [code for code in preference.codes if code in provided or preference in hit.unknown]
-    return tuple(codes)
-
-
-def _has_begun(hit: Hit, today: date) -> bool:
-    """Return whether a session is under way, or there are no more starts on the requested days."""
-    if hit.next is None:
-        return False
-    if hit.next < dates.now():
-        return True
-    request_ends_today = any(preference.dates and preference.dates[-1][1] == today for preference in hit.fits)
-    return request_ends_today and timezone.localdate(hit.next) > today
-
-
-def _group_duplicates(cards: Iterable[Card], is_preferred: Callable[[Card], bool]) -> tuple[Card, ...]:
-    """Group near-duplicates under their best preferred card, or else their best card.
-
-    The preference matters because one source may have a venue that another lacks. All cards still count in the
-    total.
-    """
-    groups: list[list[Card]] = []
-    group_by_key: dict[int, list[Card]] = {}
-    for card in cards:
-        group = next((group_by_key[key] for key in card.hit.alike if key in group_by_key), None)
-        if group is None:
-            group = []
-            groups.append(group)
-        group.append(card)
-        for key in card.hit.alike:
-            group_by_key.setdefault(key, group)
-    return tuple(_merge_group(group, is_preferred) for group in groups)
-
-
-def _merge_group(group: Sequence[Card], is_preferred: Callable[[Card], bool]) -> Card:
-    top = next(filter(is_preferred, group), group[0])
-    return replace(top, near_duplicates=tuple(card for card in group if card is not top))
-
-
 def _about_parameter(asked: SearchParameters, carried: Parameters) -> tuple[tuple[str, str], ...]:
     """Return the hidden field that detects a changed query, so that what belonged to this one can be dropped."""
     has_overrides = asked.literal or asked.without or asked.request.in_danger
@@ -517,43 +398,3 @@ def _is_map_useful(answer: SearchResponse) -> bool:
         return False
     matches = [hit for hit in answer.result.hits if not hit.only_fills]
     return sum(len(hit.places) for hit in matches if hit.reach == Reach.PLACE) > 1
-
-
-def _sorts(query_string: QueryString, asked: SearchParameters, result: SearchResult) -> tuple[SearchLink, ...]:
-    """Return the order in use and those that would help with these results, or nothing if there is no choice."""
-    matches = [hit for hit in result.hits if not hit.only_fills]
-    offered = {"best", asked.request.sort}
-    if sum(hit.distance_miles is not None for hit in matches) > 1:
-        offered.add("near")
-    if sum(hit.kind in SESSION_KINDS and hit.next is not None for hit in matches) > 1:
-        offered.add("soonest")
-    if result.pages > 1:
-        offered.add("az")
-    if len(offered) == 1:
-        return ()
-    links = []
-    for sort, name in SORT_NAMES.items():
-        if sort in offered:
-            target = query_string.without("sort") if sort == "best" else query_string.changed("sort", sort)
-            links.append(SearchLink(name, target.href, is_here=asked.request.sort == sort))
-    return tuple(links)
-
-
-def _active_filters(query_string: QueryString, asked: SearchParameters) -> tuple[Chip, ...]:
-    chips = list(iter_chips(asked, query_string, FACET_NAMES))
-    for other in asked.demanded:
-        chips.append(Chip(other.filter, other.name, query_string.without(other.filter, other.value)))
-    if asked.literal:
-        chips.append(Chip("literal", "Exactly these words", query_string.without("literal")))
-    return tuple(chips)
-
-
-def _facets(asked: SearchParameters, counts: Counts) -> tuple[Facet, ...]:
-    first, *others = (build_facet(name, title, asked, counts) for name, title in FACET_NAMES.items())
-    return tuple(facet for facet in (replace(first, is_open=True), *others) if facet.choices)
-
-
-def _term_name(terms: Terms, facet: str, code: str) -> str:
-    """Return a term's name, or a readable form of its code if it is unknown."""
-    term = terms[facet].get(code)
-    return term.name if term else name_code(code)
