@@ -78,26 +78,26 @@ def advance_to_next_stage(*, passage: Passage, decision: Decision, by: Actor) ->
     text back to the bodies that have already approved it.
     """
     accepted = approval_status.acceptances(passage)
-    ahead = [stage for stage in approval_routes.stages(passage) if stage.number not in accepted]
-    text = approval_status.newest_text(accepted)
-    decided = amendments.get_latest_decided_version(decision)
-    if (
-        decision.submission is None
-        or accepted.get(decision.submission.stage) != decision
-        or (ahead and _is_held_at(passage, ahead[0]))
-    ):
+    stages_ahead = (stage for stage in approval_routes.stages(passage) if stage.number not in accepted)
+    next_stage = next(stages_ahead, None)
+    is_current_approval = decision.submission is not None and accepted.get(decision.submission.stage) == decision
+    if not is_current_approval or (next_stage and _is_held_at(passage, next_stage)):
         workflow.sync_workflow(passage.edition)
-    elif decided and (_needs_concurrence(passage, decision, accepted) or _is_unseen_later(decided, decision, accepted)):
-        rounds.restart_round(passage=passage, pin=decided, by=by, why=f"The {decision.body} changed the wording.")
-    elif not ahead or text is None:
+        return
+
+    if changed_text := _find_text_to_approve_again(passage, decision, accepted):
+        rounds.restart_round(passage=passage, pin=changed_text, by=by, why=f"The {decision.body} changed the wording.")
+        return
+
+    approved_text = approval_status.newest_text(accepted)
+    if next_stage is None or approved_text is None:
         adopt.adopt_edition(passage=passage, by=by)
-    elif passage.submissions.filter(stage=ahead[0].number).exists():
+    elif passage.submissions.filter(stage=next_stage.number).exists():
         # It was removed from that body's agenda when the minutes were corrected.
-        rounds.restart_round(
-            passage=passage, pin=text, by=by, why=f"The minutes of the {decision.body} were corrected."
-        )
+        why = f"The minutes of the {decision.body} were corrected."
+        rounds.restart_round(passage=passage, pin=approved_text, by=by, why=why)
     else:
-        submit.submit_to_stage(passage=passage, stage=ahead[0], pin=text, by=by)
+        submit.submit_to_stage(passage=passage, stage=next_stage, pin=approved_text, by=by)
         workflow.sync_workflow(passage.edition)
 
 
@@ -120,6 +120,16 @@ def is_last_approval(decision: Decision) -> bool:
 def _is_held_at(passage: Passage, stage: approval_routes.Stage) -> bool:
     conditions = approval_status.get_holding_conditions()
     return conditions.filter(decision__submission__passage=passage, decision__submission__stage=stage.number).exists()
+
+
+def _find_text_to_approve_again(passage: Passage, decision: Decision, accepted: dict[int, Decision]) -> Pin | None:
+    """Return the text as this body changed it, if other bodies that approved an earlier wording must see it."""
+    decided = amendments.get_latest_decided_version(decision)
+    if decided is None:
+        return None
+    if _needs_concurrence(passage, decision, accepted) or _is_unseen_later(decided, decision, accepted):
+        return decided
+    return None
 
 
 def _needs_concurrence(passage: Passage, decision: Decision, accepted: dict[int, Decision]) -> bool:
