@@ -131,6 +131,8 @@ def build_consultation_documents(pks: Collection[int] | None) -> list[SearchDocu
     """The draft under consultation is left out, because no board has approved it."""
     with reader.unredacted(), reader.as_the_public(reader.Redactor()):
         consultations = Consultation.objects.public()
+        if pks is not None:
+            consultations = consultations.filter(pk__in=pks)
         return [
             SearchDocument(
                 id=f"{CONSULTATION}:{consultation.pk}",
@@ -142,7 +144,7 @@ def build_consultation_documents(pks: Collection[int] | None) -> list[SearchDocu
                 body=consultation.introduction,
                 reach="city",
             )
-            for consultation in (consultations if pks is None else consultations.filter(pk__in=pks))
+            for consultation in consultations
             if consultation.is_open and not consultation.is_withheld
         ]
 

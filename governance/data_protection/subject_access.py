@@ -273,8 +273,11 @@ def iter_strings(value: Any) -> Iterator[str]:
     """Yield every string in a JSON value."""
     if isinstance(value, str):
         yield value
-    elif isinstance(value, list | dict):
-        for nested in value.values() if isinstance(value, dict) else value:
+    elif isinstance(value, dict):
+        for nested in value.values():
+            yield from iter_strings(nested)
+    elif isinstance(value, list):
+        for nested in value:
             yield from iter_strings(nested)
 
 

@@ -72,7 +72,9 @@ class Package:
     def _read_relationships(self, source: str) -> None:
         folder, file_name = posixpath.split(source)
         name = self._names.get(posixpath.join(folder, "_rels", f"{file_name}.rels").lower())
-        for relationship in self._parse(name) if name else ():
+        if not name:
+            return
+        for relationship in self._parse(name):
             key = f"{source}#{relationship.get('Id')}"
             target = relationship.get("Target", "")
             part_type = relationship.get("Type", "").rpartition("/")[2]

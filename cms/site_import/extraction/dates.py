@@ -123,10 +123,18 @@ def _is_about_a_link(run: Any) -> bool:
 def _remove_label(label: _Label) -> None:
     text = label.match.string
     rest = f"{text[: label.match.start()]} {text[label.match.end() :]}"
-    for run in label.runs:
-        setattr(run.getparent(), "tail" if run.is_tail else "text", rest if run is label.runs[-1] else "")
+    for run in label.runs[:-1]:
+        _replace_run(run, "")
+    _replace_run(label.runs[-1], rest)
     # A link to the page's list of changes means nothing without the label.
     holder = _get_holder(label.runs[0])
     for link in holder.xpath("a[starts-with(@href, '#')]"):
         if _HAS_VERB.search(link.text_content()):
             link.drop_tree()
+
+
+def _replace_run(run: Any, text: str) -> None:
+    if run.is_tail:
+        run.getparent().tail = text
+    else:
+        run.getparent().text = text

@@ -84,7 +84,8 @@ def _keep_main_section(body: Element) -> None:
         for section in sections[: sections.index(main) + 1]
         for reference in section.xpath(_REFERENCES)
     }
-    for reference in first.xpath(f"({_REFERENCES})[@w:type='{'first' if first.titlePg_val else 'default'}']"):
+    first_page_type = "first" if first.titlePg_val else "default"
+    for reference in first.xpath(f"({_REFERENCES})[@w:type='{first_page_type}']"):
         if reference is not references.get((reference.tag, "default")):
             reference.set(qn("w:type"), "first")
             references[reference.tag, "first"] = reference
