@@ -1,4 +1,4 @@
-"""Tell whoever confirms a decision what this will publish."""
+"""Warn the person who confirms a decision about anything that confirming it will publish."""
 
 from django.utils import timezone
 

@@ -66,7 +66,7 @@ def wait_if_returned(facts: SharedFacts, lead_step: EditionStep) -> EditionStep:
 
 
 def _choose_job(facts: SharedFacts, task: DraftTask) -> tuple[Job, str]:
-    """Return the job and its URL. If no task is due, the draft waits for its workshop or has no route."""
+    """Return the draft's next job and its URL. If no task is due, the draft waits for its workshop or has no route."""
     if task.job:
         return task.job, task.url
     if task.status is Status.PLANNED:

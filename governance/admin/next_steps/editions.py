@@ -36,7 +36,7 @@ def iter_steps(facts: SharedFacts, today: date) -> Iterator[EditionStep]:
 
 
 def get_steps_by_edition(all_facts: Iterable[SharedFacts], today: date) -> dict[int, list[EditionStep]]:
-    """Return the steps for a list. They are worked out from unredacted rows, so they keep none of the record's text."""
+    """Map each edition's ID to its steps, for a list page. They come from unredacted rows, so their text is removed."""
     steps = {}
     with unredacted(), permissions.cache_lookups():
         for facts in all_facts:

@@ -98,7 +98,7 @@ def _correct_for_attendance(decision: Decision, on: date) -> MeetingStep:
 
 
 def _get_correction_group(decision: Decision, on: date) -> Group | None:
-    """Return the urgent task group if the decision's confirmation is overdue, since it waits for this correction."""
+    """Return the urgent task group if the decision is overdue for confirmation, which must wait for its correction."""
     confirm_by = timezone.localdate(decision.recorded_at) + CONFIRM_WITHIN
     return Group.URGENT if confirm_by < on else None
 

@@ -14,7 +14,7 @@ from signpost.dates import format_date
 
 
 class Role(Enum):
-    """Whom a meeting's step waits for."""
+    """The role that a meeting's step waits for."""
 
     CLERK = "Clerk"
     CHAIR = "Chair"
@@ -35,7 +35,7 @@ class MeetingStep(Step):
     task_from: date | None = None
     # The name that similar tasks share, if the title has a number in it.
     kind: str = ""
-    # What it is about, if not the whole meeting.
+    # The agenda item or decisions that the step is about, if not the whole meeting.
     item_id: int | None = None
     decision_ids: tuple[int, ...] = ()
 
@@ -49,7 +49,7 @@ class MeetingStep(Step):
 
     @property
     def status(self) -> str:
-        """Who has it and its date, such as "Clerk, due 5 May 2027"."""
+        """The role that the step waits for and the step's date, such as "Clerk, due 5 May 2027"."""
         today = timezone.localdate()
         if self.due_on and self.due_on < today:
             return f"{self.waits_for}, was due {format_date(self.due_on)}"

@@ -1,4 +1,4 @@
-"""The next step of a record. It is the same for every reader."""
+"""The base class for the next step of an edition or a meeting. A step does not depend on who is signed in."""
 
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -10,7 +10,7 @@ from signpost.home.tasks import Group
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Step:
-    """What has to happen next, such as "Write the text"."""
+    """A job that moves an edition or a meeting on, such as "Write the text", with its owners and due date."""
 
     job: Job
     # The words that complete the job's sentence, such as "item 4" and " and 2 others".
