@@ -45,6 +45,13 @@ class BaseActionForm(forms.Form):
     def configure(self, about: Any) -> None:
         """Set the choices and initial values that depend on `about`."""
 
+    def reject_once(self, field: str, seen: str, error: forms.ValidationError) -> None:
+        """Add `error`, and put `seen` in the hidden `field`, so that submitting the form again accepts the warning."""
+        data: Any = copy(self.data)  # a QueryDict's copy is mutable, and keeps fields with several values
+        data[self.add_prefix(field)] = seen
+        self.data = data
+        self.add_error(None, error)
+
 
 class OptimisticLockForm(BaseActionForm):
     """A form that is rejected once if the values it would overwrite have changed since the page was loaded."""
@@ -60,20 +67,15 @@ class OptimisticLockForm(BaseActionForm):
 
     def clean(self) -> dict[str, Any]:
         super().clean()  # a model form checks unique fields only if this is called
-        name = self.add_prefix("seen")
-        now = self.initial["seen"]
-        if self.cleaned_data.pop("seen", now) != now and name in self.data:
-            data: Any = copy(self.data)  # a QueryDict's copy is mutable, and keeps fields with several values
-            data[name] = now
-            self.data = data
-            self.add_error(
-                None,
-                forms.ValidationError(
-                    "Someone changed this after you opened the page. Check the current version, then save again to replace "
-                    "it with yours.",
-                    code="concurrent_edit",
-                ),
+        current = self.initial["seen"]
+        seen = self.cleaned_data.pop("seen", current)
+        was_posted = self.add_prefix("seen") in self.data
+        if was_posted and seen != current:
+            message = (
+                "Someone changed this after you opened the page. Check the current version, then save again to replace "
+                "it with yours."
             )
+            self.reject_once("seen", current, forms.ValidationError(message, code="concurrent_edit"))
         return self.cleaned_data
 
 

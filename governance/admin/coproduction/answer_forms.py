@@ -1,6 +1,5 @@
 """Forms for answering comments, and for editing and publishing an answer."""
 
-from copy import copy
 from typing import Any
 
 from django import forms
@@ -49,11 +48,8 @@ class ReviewerNamesForm(BaseActionForm):
         names = ", ".join(quoting.find_reviewer_names(edition, texts))
         names_seen = self.cleaned_data.pop("names_seen", "")
         if names and names != names_seen:
-            data: Any = copy(self.data)  # a QueryDict's copy is mutable
-            data["names_seen"] = names
-            self.data = data
             message = f"This names a reviewer: {names}. Remove any person’s name. To keep a group’s name, save again."
-            self.add_error(None, forms.ValidationError(message, code="reviewer_named"))
+            self.reject_once("names_seen", names, forms.ValidationError(message, code="reviewer_named"))
         return self.cleaned_data
 
 
