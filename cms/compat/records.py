@@ -31,16 +31,8 @@ from governance.models import (
 )
 from governance.models.decisions.decision import NOT_STATED
 from governance.models.submissions import OPEN_STATES
-from governance.plan.selectors import (
-    NO_UPDATE,
-    STATUS_LABELS,
-    ActionProgress,
-    PriorityProgress,
-    actions_in,
-    current_years,
-    load_progress,
-    plans_in_force,
-)
+from governance.plan.progress import NO_UPDATE, STATUS_LABELS, ActionProgress, PriorityProgress
+from governance.plan.selectors import actions_in, current_years, load_progress, plans_in_force
 from governance.reports.selectors import reports
 from governance.signals import record_changed
 from governance.states import HAS_MET

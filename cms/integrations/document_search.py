@@ -29,6 +29,7 @@ from governance.models import (
 )
 from governance.models.redaction import reader
 from governance.plan import selectors as plans
+from governance.plan.progress import PriorityProgress
 from governance.plan.strategy import choose_public_titles, find_public_strategy
 from governance.prior_approvals import selectors as prior_approvals
 from governance.signals import record_changed
@@ -107,7 +108,7 @@ def build_priority_documents(pks: Collection[int] | None) -> list[SearchDocument
         return documents
 
 
-def _build_priority(year: PlanYear, progress: plans.PriorityProgress, title: str, *, is_main: bool) -> SearchDocument:
+def _build_priority(year: PlanYear, progress: PriorityProgress, title: str, *, is_main: bool) -> SearchDocument:
     priority = progress.priority
     name = f"{year} (ended)" if year.edition.has_ended() else str(year)
     actions = (

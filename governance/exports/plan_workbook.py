@@ -17,7 +17,7 @@ from governance.lib import action_statuses
 from governance.models import PlanAction, PlanYear, ReportingRound
 from governance.models.redaction.reader import as_the_public
 from governance.plan import measures, selectors
-from governance.plan.selectors import STATUS_LABELS, ActionProgress, PriorityProgress
+from governance.plan.progress import STATUS_LABELS, ActionProgress, PriorityProgress
 from signpost.dates import format_date
 from signpost.exports.to_xlsx import Cell, Row, Worksheet, to_xlsx
 

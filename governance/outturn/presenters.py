@@ -9,7 +9,7 @@ from governance.models import Outturn, PlanAction, PlanYear
 from governance.outturn import selectors
 from governance.plan import measures
 from governance.plan.measures import MeasureProgress
-from governance.plan.selectors import ActionProgress
+from governance.plan.progress import ActionProgress
 from governance.plan.trajectory import Verdict
 from signpost.dates import format_date
 

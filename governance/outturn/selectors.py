@@ -9,7 +9,7 @@ from governance.indicators import frozen
 from governance.models import Outturn, PlanAmendment, PlanYear, ProgressUpdate, ReportingRound
 from governance.plan import selectors as plans
 from governance.plan.measures import MeasureProgress, for_outturn, for_plan, in_order, list_measures
-from governance.plan.selectors import ActionProgress
+from governance.plan.progress import ActionProgress
 
 Outcome = Outturn.Outcome
 

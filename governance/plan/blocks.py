@@ -8,6 +8,7 @@ from wagtail import blocks
 from governance.models import Priority
 from governance.models.redaction.reader import as_the_public
 from governance.plan import measures, selectors
+from governance.plan.progress import NO_UPDATE
 from signpost.blocks import LiveBlock
 
 
@@ -39,7 +40,7 @@ class PlanPriorityBlock(LiveBlock):
                 "description": priority.description,
                 "status": str(progress.status),
                 "status_label": measures.describe_status(progress, measures.for_plan(priority.year)),
-                "unreported_count": progress.status_counts.get(selectors.NO_UPDATE, 0),
+                "unreported_count": progress.status_counts.get(NO_UPDATE, 0),
                 "stale_count": sum(action.is_stale(rounds) for action in progress.actions),
                 "actions": [
                     {

@@ -6,7 +6,7 @@ from datetime import date
 
 from django.template.defaultfilters import pluralize
 
-from governance.plan.selectors import ActionProgress, PriorityProgress
+from governance.plan.progress import ActionProgress, PriorityProgress
 from signpost.dates import format_date
 
 MEANING = "An action is late if it is unfinished after the date first promised."

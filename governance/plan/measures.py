@@ -15,7 +15,8 @@ from governance.indicators.selectors import load_series
 from governance.indicators.series import Point, Series
 from governance.indicators.values import format_value, suppress
 from governance.models import Indicator, Measure, Outturn, PlanYear, Priority, ReportingRound, RoundFigures
-from governance.plan.selectors import PriorityProgress, Status, approved_years, revisions_of
+from governance.plan.progress import PriorityProgress, Status
+from governance.plan.selectors import approved_years, revisions_of
 from governance.plan.trajectory import Target, Trajectory, Verdict
 
 # Shown for context, from before the plan began.

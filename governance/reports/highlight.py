@@ -10,8 +10,8 @@ from governance.models import BoardReport, PlanYear, ReportingRound
 from governance.models.redaction.reader import as_the_public, redacted
 from governance.plan import lateness, measures
 from governance.plan import selectors as plan_selectors
+from governance.plan.progress import STATUS_LABELS, PriorityProgress
 from governance.plan.scorecard import get_scorecard
-from governance.plan.selectors import STATUS_LABELS, PriorityProgress
 from governance.reports import plan_sections, scorecard, sections, selectors, status_changes
 from governance.reports.round_status import RoundStatus
 from governance.reports.status_changes import Coverage, StatusChange

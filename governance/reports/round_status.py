@@ -7,7 +7,7 @@ from governance.lib import action_statuses
 from governance.models import ReportingRound
 from governance.plan import selectors
 from governance.plan.measures import ByPriority
-from governance.plan.selectors import NO_UPDATE, ActionProgress, PriorityProgress, Status
+from governance.plan.progress import NO_UPDATE, ActionProgress, PriorityProgress, Status
 from governance.reports import sections
 from signpost.exports.outline import Heading, Paragraph, Part, Table
 

@@ -17,7 +17,7 @@ from governance.lib.counts import describe_counts
 from governance.models import BoardReport, Decision, Document, Edition, Indicator, Outturn, Passage, PlanYear, Priority
 from governance.plan import lateness
 from governance.plan.measures import ByPriority, describe_status
-from governance.plan.selectors import NO_UPDATE, STATUS_LABELS, ActionProgress, PriorityProgress
+from governance.plan.progress import NO_UPDATE, STATUS_LABELS, ActionProgress, PriorityProgress
 from governance.prior_approvals import selectors as prior_approvals
 from governance.reports import selectors
 from signpost.dates import format_date

@@ -14,7 +14,7 @@ from django.db.models.functions import Coalesce
 
 from governance.ledger.serializers import subject_of
 from governance.models import BoardReport, LedgerEntry, ProgressUpdate
-from governance.plan.selectors import ActionProgress, PriorityProgress
+from governance.plan.progress import ActionProgress, PriorityProgress
 from governance.reports import selectors
 
 

@@ -11,7 +11,7 @@ from governance.exceptions import ActionError
 from governance.indicators.values import parse_value, to_number, validate_value
 from governance.lib import action_statuses
 from governance.models import Indicator, SubmittedUpdate
-from governance.plan.selectors import ActionProgress
+from governance.plan.progress import ActionProgress
 from governance.rounds import selectors
 from governance.rounds.actions import updates
 from governance.rounds.items import Item

@@ -10,7 +10,7 @@ from governance.indicators.periods import Period
 from governance.indicators.selectors import periods_due
 from governance.indicators.values import format_value
 from governance.models import Indicator, Person, PlanAction, PlanYear, ReportingRound, SubmittedUpdate
-from governance.plan.selectors import ActionProgress
+from governance.plan.progress import ActionProgress
 
 State = SubmittedUpdate.State
 Subject = PlanAction | Indicator

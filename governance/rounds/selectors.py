@@ -17,6 +17,7 @@ from governance.models import (
     SubmittedUpdate,
 )
 from governance.plan import selectors as plans
+from governance.plan.progress import ActionProgress
 from governance.rounds.items import Item, State, Subject, get_key
 
 
@@ -145,7 +146,7 @@ def _get_indicators(year: PlanYear) -> QuerySet[Indicator]:
 def build_items(
     year: PlanYear,
     round: ReportingRound | None,
-    actions: list[plans.ActionProgress],
+    actions: list[ActionProgress],
     indicators: Iterable[Indicator] = (),
 ) -> list[Item]:
     """Return an item for each action and then each indicator, with its owner and current updates."""

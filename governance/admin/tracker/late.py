@@ -21,7 +21,7 @@ from governance.models import Condition, Decision, Edition, MeetingAction, PlanA
 from governance.models.work_programme import FROM_SCRUTINY
 from governance.plan import selectors as plan_selectors
 from governance.plan.lateness import Lateness, count_late
-from governance.plan.selectors import ActionProgress
+from governance.plan.progress import ActionProgress
 from governance.redaction.permissions import redactor_for, rights_of
 from governance.states import EditionState
 

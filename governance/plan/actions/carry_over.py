@@ -11,6 +11,7 @@ from governance.plan import selectors, validators
 from governance.plan.actions import content
 from governance.plan.carry_over import Choices, Copies, Figures, move_into, propose_due
 from governance.plan.permissions import validate_plan_editor
+from governance.plan.progress import ActionProgress, PriorityProgress
 from governance.signals import priority_copied
 from signpost.errors import ErrorDetail
 
@@ -49,7 +50,7 @@ def carry_priority(*, source: Priority, year: PlanYear, by: Actor, **changes: An
         return priority
 
 
-def carry_action(*, source: selectors.ActionProgress, priority: Priority, by: Actor, **changes: Any) -> PlanAction:
+def carry_action(*, source: ActionProgress, priority: Priority, by: Actor, **changes: Any) -> PlanAction:
     """Carry an action over with its unfinished milestones. One that is complete is repeated from the start."""
     with chain.write_transaction():
         old = source.action
@@ -70,7 +71,7 @@ def carry_action(*, source: selectors.ActionProgress, priority: Priority, by: Ac
 
 
 def _apply_to_priority(
-    source: selectors.PriorityProgress, priority: Priority, choices: Choices, copies: Copies, by: Actor
+    source: PriorityProgress, priority: Priority, choices: Choices, copies: Copies, by: Actor
 ) -> None:
     for measure in selectors.measures(source.priority):
         figures = choices.measures.get(measure.pk)

@@ -18,6 +18,7 @@ from governance.models import Person, PlanYear
 from governance.models.delivery.plan import Versioned
 from governance.plan import selectors
 from governance.plan.permissions import validate_plan_amender
+from governance.plan.progress import PriorityProgress
 from governance.signals import priority_copied
 from governance.states import EditionState
 from signpost.errors import ErrorDetail
@@ -60,7 +61,7 @@ def validate_revision(*, year: PlanYear, by: Actor) -> list[str]:
     return []
 
 
-def _copy_priority(source: selectors.PriorityProgress, revised: PlanYear, by: Actor) -> None:
+def _copy_priority(source: PriorityProgress, revised: PlanYear, by: Actor) -> None:
     priority = _copy(source.priority, by, year=revised)
     priority_copied.send(type(priority), source=source.priority, copy=priority, by=by)
     for measure in selectors.measures(source.priority):

@@ -10,7 +10,7 @@ from governance.lib import action_statuses
 from governance.models import PlanYear, ReportingRound
 from governance.plan.lateness import Lateness, count_late
 from governance.plan.measures import MeasureProgress
-from governance.plan.selectors import NO_UPDATE, ActionProgress, PriorityProgress
+from governance.plan.progress import NO_UPDATE, ActionProgress, PriorityProgress
 
 # In the order of the key under a progress bar, without the colour's name: "On track".
 SHORT_LABELS = {value: action_statuses.STATUSES[value].short_label for value in action_statuses.list_complete_first()}

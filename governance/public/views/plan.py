@@ -15,6 +15,7 @@ from governance.ledger import corrections
 from governance.models import Ambition, Decision, Indicator, PlanYear, ReportingRound
 from governance.outturn.selectors import find_outturn
 from governance.plan import listings, measures, selectors
+from governance.plan.progress import PriorityProgress
 from governance.plan.strategy import choose_public_titles, find_public_strategy
 from governance.public.cache import cache_as_public
 from governance.public.presenters.plan import SHORT_LABELS, Overview, Timeline, count_measures, group_origins
@@ -119,7 +120,7 @@ def _load_decisions(ids: frozenset[int]) -> dict[int, Decision]:
     return Decision.objects.open().exclude_replaced().in_bulk(ids)
 
 
-def _find_cited_decisions(plan: list[selectors.PriorityProgress]) -> dict[int, Decision]:
+def _find_cited_decisions(plan: list[PriorityProgress]) -> dict[int, Decision]:
     """Return the public decisions that amendments cite, by ID."""
     return _load_decisions(
         frozenset(amendment.decision_id for amendment in selectors.amendments_in(plan) if amendment.decision_id)

@@ -13,7 +13,7 @@ from governance.models import Citation, PlanYear, Priority
 from governance.models.redaction.matching import ORIGIN_OPENING
 from governance.models.redaction.reader import stored_value
 from governance.plan import selectors as plan_selectors
-from governance.plan.selectors import ActionProgress, Status
+from governance.plan.progress import ActionProgress, Status
 from governance.reports import sections, selectors
 from governance.reports.note.paragraphs import GeneratedParagraph
 from signpost.exports.outline import Table

@@ -16,6 +16,7 @@ from governance.lib.due_dates import format_due, parse_due
 from governance.models import Measure, PlanYear
 from governance.plan import carry_over, selectors, validators
 from governance.plan.measures import build_trajectory
+from governance.plan.progress import PriorityProgress
 from governance.plan.trajectory import Trajectory
 
 
@@ -39,7 +40,7 @@ class MeasureFields:
 
 @dataclass(frozen=True, slots=True)
 class PriorityFields:
-    progress: selectors.PriorityProgress
+    progress: PriorityProgress
     keep: forms.BoundField
     actions: list[ActionFields] = field(default_factory=list)
     measures: list[MeasureFields] = field(default_factory=list)

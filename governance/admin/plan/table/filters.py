@@ -13,7 +13,7 @@ from django.utils.text import Truncator
 from governance.admin.fields import set_choices
 from governance.admin.plan.table.rows import FLAGS, STATUSES, ActionRow
 from governance.models import Person
-from governance.plan.selectors import PriorityProgress
+from governance.plan.progress import PriorityProgress
 
 NO_OWNER = "none"
 INVALID_CHOICE = {"invalid_choice": "That is not in this plan. Choose from the list."}

@@ -7,7 +7,7 @@ from wagtail.admin.ui.tables import Column, Table
 from governance.admin.plan.table.filters import SORT_KEYS, FilterForm
 from governance.admin.plan.table.rows import ActionRow
 from governance.plan.measures import ByPriority, describe_caveat
-from governance.plan.selectors import PriorityProgress
+from governance.plan.progress import PriorityProgress
 
 COLUMNS = [
     Column("action"),

@@ -5,13 +5,13 @@ from dataclasses import dataclass
 from governance.documents import approval_status
 from governance.models import PlanAction, PlanYear, SubmittedUpdate
 from governance.plan import selectors
-from governance.plan.selectors import ActionProgress, PriorityProgress
+from governance.plan.progress import ALREADY_COMPLETED, STATUS_LABELS, ActionProgress, PriorityProgress
 from governance.rounds import selectors as rounds
 from governance.rounds.items import Item, State
 
 WITHDRAWN = "withdrawn"
 COMPLETED_EARLIER = "completed_earlier"
-STATUSES = selectors.STATUS_LABELS | {COMPLETED_EARLIER: selectors.ALREADY_COMPLETED, WITHDRAWN: "Withdrawn"}
+STATUSES = STATUS_LABELS | {COMPLETED_EARLIER: ALREADY_COMPLETED, WITHDRAWN: "Withdrawn"}
 FLAGS = {
     "late": "Late",
     "overdue": "Past current due date",
