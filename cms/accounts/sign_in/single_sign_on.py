@@ -25,6 +25,7 @@ from requests import RequestException
 
 from cms.accounts.sign_in import session
 from cms.accounts.sign_in.identities import PROVIDER_ID, get_addresses, match_identity
+from signpost.refresh import set_refresh
 
 logger = logging.getLogger(__name__)
 
@@ -108,7 +109,7 @@ def start(request: HttpRequest) -> HttpResponse:
     # Chromium applies the policy's form-action to every redirect after a form is sent, and a provider may redirect
     # to further hosts. A refresh starts a new navigation.
     response = render(request, "account/sso/continue.html", {**context, "url": url})
-    response["Refresh"] = f"0; url={url}"
+    set_refresh(response, url=url, seconds=0)
     return response
 
 

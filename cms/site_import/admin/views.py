@@ -18,6 +18,7 @@ from cms.site_import.admin.forms import ParentForm, ReplacementForm, StartForm
 from cms.site_import.drafts.removal import plan_discard
 from cms.starter.permissions import needs_approval
 from signpost.inputs import limits
+from signpost.refresh import set_refresh
 
 _REFRESH_SECONDS = 3
 
@@ -53,8 +54,7 @@ class StatusView(ImportScreen):
                 return redirect(self.get_url("tree"))
         response = super().get(request, *args, **kwargs)
         if self.site_import.is_working and not self.is_stopped:
-            # Without the URL, a browser whose address has a fragment only scrolls.
-            response["Refresh"] = f"{_REFRESH_SECONDS}; url={request.get_full_path()}"
+            set_refresh(response, url=request.get_full_path(), seconds=_REFRESH_SECONDS)
         return response
 
     @cached_property

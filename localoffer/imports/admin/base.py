@@ -12,6 +12,7 @@ from localoffer.admin_base.views import BaseAdminView
 from localoffer.imports import tasks
 from localoffer.imports.preview.presenters import get_progress
 from localoffer.models import ImportPlan
+from signpost.refresh import set_refresh
 
 REFRESH_SECONDS = 3
 
@@ -53,4 +54,6 @@ class ProgressView(BasePlanView, TemplateView):
             return super().get(request, *args, **kwargs)
         self.template_name = "localoffer/admin/imports/progress.html"
         context = super().get_context_data(progress=get_progress(self.object))
-        return self.render_to_response(context, headers={"Refresh": str(REFRESH_SECONDS)})
+        response = self.render_to_response(context)
+        set_refresh(response, url=request.get_full_path(), seconds=REFRESH_SECONDS)
+        return response

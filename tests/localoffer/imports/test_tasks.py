@@ -64,6 +64,14 @@ def test_a_background_import_with_no_changes_says_so_and_needs_no_review(editor,
     assert not ImportPlan.objects.filter(state=PlanState.WAITING).exists()
 
 
+def test_the_progress_page_names_the_url_to_refresh(editor, source, large):
+    """A refresh with no URL only scrolls if the browser's URL has a fragment."""
+    path = upload_file(editor, source, "clubs.csv", TABLE).request["PATH_INFO"]
+    url = f"{path}?p=2"
+
+    assert editor.get(url)["Refresh"] == f"3; url={url}"
+
+
 def test_the_page_says_when_loading_has_stopped(editor, source, large):
     url = upload_file(editor, source, "clubs.csv", TABLE).request["PATH_INFO"]
     DBTaskResult.objects.update(status="FAILED")
