@@ -43,9 +43,11 @@ def correct(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
     draft = preview.preview_correction(current) if current else None
     earlier = selectors.find_open(edition)
     initial = {"reason": earlier.reason} if earlier else {}
+    # With no page there is no text to edit, so a POST gets the blocking error instead of the form.
+    data = post_data(request) if edition.page_id else None
     return process_form(
         request,
-        SendCorrectionForm(post_data(request), about=edition, initial=initial),
+        SendCorrectionForm(data, about=edition, initial=initial),
         partial(actions.send_correction, edition=edition, by=cast(Person, by)),  # None is a blocking error
         title="Correct the text",
         crumbs=get_edition_crumbs(edition),

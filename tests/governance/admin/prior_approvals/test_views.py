@@ -25,6 +25,18 @@ def act(client, name, **data):
     return client.post(url, data, follow=True)
 
 
+def test_a_text_correction_is_refused_for_a_document_with_no_page(cast, lead, clerk):
+    add(lead, cast)
+    act(clerk, "accept", is_checked="on")
+    edition = PriorApproval.objects.get().edition
+    assert edition.page is None
+    url = reverse("governance_admin:edition-correct", args=[edition.pk])
+
+    for response in (lead.get(url), lead.post(url, {"reason": "A slip."})):
+        assert "Signpost does not hold the text of this document." in response.text
+        assert "Send correction" not in response.text
+
+
 def test_a_document_is_added_returned_corrected_and_published(cast, lead, clerk, client):
     assert ADD_URL in lead.get(reverse("governance_admin:editions")).text
     data = build_word_file()
