@@ -62,7 +62,7 @@ def test_admin_view_is_accessible(clerk, screen):
     checks.assert_no_horizontal_scroll(clerk, width=360)
 
 
-@pytest.mark.parametrize("screen", ["", "help/guides/clerks.md", "coproduction/editions/8/"])
+@pytest.mark.parametrize("screen", ["", "help/guides/clerks.md", "governance/editions/8/people/"])
 def test_home_help_and_the_coproduction_record_are_accessible_on_a_phone(clerk, screen):
     visit(clerk, f"/admin/{screen}")
 
