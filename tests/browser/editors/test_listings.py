@@ -91,13 +91,17 @@ def test_webhook_delivery_appears_in_log(officer: Callable[..., Page], monkeypat
 
 
 def test_edit_coverage_requirement(editor: Page) -> None:
-    line = next(each for each in get_checklist().to_write if each.listings or each.guides)
+    # The demo has no partly covered requirement, so make one: it has a guide, and now needs a listing too.
+    line = next(each for each in get_checklist().lines if each.guides and not each.listing_count)
+    line.row.listings_needed = 1
+    line.row.save()
     editor.goto("/admin/")
     editor.get_by_text("Housekeeping").click()
     for kind in editor.locator(".home-kind summary", has_text="Fill gaps").all():
         kind.click()
     follow(editor.get_by_role("link", name=re.compile("on the coverage checklist")).first)
     looked_at(editor, "coverage")
+    expect(editor.get_by_role("link", name=re.compile(f"^{line.row.code}"))).to_have_count(2)  # also among the gaps
     follow(editor.get_by_role("link", name=line.row.code, exact=True).first)
     editor.get_by_role("checkbox", name="Needs a listing").set_checked(bool(line.listing_count))
     editor.get_by_role("checkbox", name="Needs a guide").set_checked(bool(line.guides))
