@@ -10,7 +10,7 @@ import pytest
 from django.core import mail
 from django.urls import reverse
 from django.utils import timezone
-from playwright.sync_api import Locator, Page
+from playwright.sync_api import Locator, Page, expect
 
 from governance.admin.record_urls import get_item_url
 from governance.decisions.actions import confirm
@@ -29,7 +29,7 @@ from governance.models import (
     WorkItem,
 )
 from tests.browser.support import checks
-from tests.browser.support.keyboard import open_by_tab, tab_to, type_by_tab
+from tests.browser.support.keyboard import open_by_tab, tab_to, type_by_tab, type_into
 from tests.factories.governance import board, item, record
 
 
@@ -172,7 +172,10 @@ def add_implications(lead: Page) -> None:
     lead.goto(f"/admin/governance/editions/{edition.pk}/papers/")
     open_by_tab(lead.get_by_role("link", name="Add implications").first)
     statement = lead.get_by_role("group", name="Equality").first
-    type_by_tab(statement.get_by_label("Implications"), "Disabled children gain most of all.")
+    text = statement.get_by_label("Implications")
+    expect(text).to_have_value(re.compile("A full assessment was made"))
+    tab_to(text)
+    type_into(text, "Disabled children gain most of all.")
     type_by_tab(statement.get_by_label("Signed off by"), "Head of Equalities")
     submit_form(lead, "Save implications", "Implications saved")
 
