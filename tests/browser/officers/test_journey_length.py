@@ -159,7 +159,8 @@ def publish_agenda(journey: Journey, clerk: Page) -> None:
 
 
 def record_decision(journey: Journey, clerk: Page, meeting: str) -> None:
-    journey.follow(clerk.locator(f".home-tasks a[href^='{meeting}']"))
+    task = find_task(clerk, "Record who attended", journey.click)
+    journey.follow(task.locator(f"a[href^='{meeting}']"))
     expect(clerk.locator("[aria-current=step]")).to_contain_text("Attendance")
     controls = clerk.locator(CONTROLS)
     shown = controls.evaluate_all("(all) => all.filter((each) => each.checkVisibility()).length")

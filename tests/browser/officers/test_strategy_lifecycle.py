@@ -10,7 +10,7 @@ from governance.states import EditionState
 from localoffer.lib import antispam
 from signpost.dates import format_date
 from tests.browser.support import checks
-from tests.browser.support.navigation import follow
+from tests.browser.support.navigation import find_task, follow
 from tests.factories.governance import clock
 
 TITLE = "Every child belongs"
@@ -182,7 +182,7 @@ def record_approval(clerk: Page) -> None:
 
 def confirm_decision(chair: Page) -> None:
     chair.goto("/admin/")
-    click_link(chair, f"Confirm the decision: {TITLE}")
+    follow(find_task(chair, TITLE).get_by_role("link", name="Confirm decision"))
     click_button(chair, "Confirm decision")
     expect(chair.get_by_role("heading", name="Decision confirmed")).to_be_visible()
 
