@@ -1,44 +1,63 @@
-"""Measure the memory of a server with two web workers, after varied searches on the demo. Linux only.
+"""Measure the memory of the whole server on the demo: the master, two web processes and the worker. Linux only.
 
     python -m benchmarks.memory [--demo-dir DIR]
 
-The proportional set size (PSS) counts a shared page once. The total includes gunicorn's master process.
+Eight visitors open every linked page and download, then make varied searches. The worker then runs every nightly job.
+Each figure is the sum of the processes' proportional set sizes (PSS), which counts a shared page of memory once.
+Close other Python programs first, because they would take a share of the libraries' memory.
 """
 
 import os
 import re
+import sqlite3
 import subprocess
 import sys
-from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
+import time
+from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor, wait
+from contextlib import closing, contextmanager, suppress
 from functools import partial
 from pathlib import Path
-from typing import Any
+from urllib.parse import urlencode
 
 import psutil
-import requests
 
+from benchmarks.support import crawl
 from benchmarks.support.arguments import add_demo_dir, create_parser
 from benchmarks.support.demo_site import ROOT, demo_site
 from search.lib import data_files
 
-VISITORS = 8
-TIMEOUT_SECONDS = 180
-# Each is sent several times, so that both workers use the crisis and language models.
+# Each is sent several times, so that both web processes use the crisis and language models.
 RARE_QUERIES = ["my son is missing and it is getting dark", "gdzie znajdę zajęcia plastyczne dla niesłyszącej wnuczki"]
+SAMPLE_SECONDS = 0.5
+JOB_TIMEOUT_SECONDS = 600
+LONG_AGO = "2000-01-01 00:00:00"
+NO_JOB_HAS_RUN = "SELECT 1 WHERE NOT EXISTS (SELECT 1 FROM cms_jobrun WHERE finished_at > datetime('now', '-1 minute'))"
+# A job gets its next due time when it finishes.
+UNFINISHED_JOBS = "SELECT 1 FROM cms_jobrun WHERE due_at < datetime('now')"
 
 
-def read_queries() -> list[str]:
-    short = list(data_files.lines("sample_queries.txt"))
-    long = [row["text"] for row in data_files.rows("indirect_queries.csv")]
-    return [*short[:100], *long[::30], *RARE_QUERIES * VISITORS]
+def measure_server(environment: dict[str, str], code: Path) -> dict[str, float]:
+    """Return the server's megabytes after each stage, and the most that it used at any time."""
+    database = Path(environment["DATA_DIR"]) / "signpost.sqlite3"
+    sizes = {}
+    peak = 0.0
+    with _serve(environment, code) as (master, url):
+        stages = {
+            "once started": partial(_wait_for_worker, database),
+            "after a crawl": partial(_visit, url),
+            "after the nightly jobs": partial(_run_every_job, database),
+        }
+        for name, stage in stages.items():
+            peak = max(peak, _watch(master, stage))
+            sizes[name] = _count_megabytes(master)
+    return sizes | {"at the peak": max(peak, *sizes.values())}
 
 
 @contextmanager
-def serve(environment: dict[str, str], code: Path) -> Iterator[tuple[psutil.Process, str]]:
+def _serve(environment: dict[str, str], code: Path) -> Iterator[tuple[psutil.Process, str]]:
     """Yield the master process and the site's URL."""
-    command = [sys.executable, "-m", "signpost", "serve", "--port=0", "--workers=2", "--no-worker"]
+    command = [sys.executable, "-m", "signpost", "serve", "--port=0", "--workers=2"]
     with subprocess.Popen(
         command, cwd=code, env=os.environ | environment, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True
     ) as server:
@@ -47,20 +66,57 @@ def serve(environment: dict[str, str], code: Path) -> Iterator[tuple[psutil.Proc
             yield psutil.Process(server.pid), url
         finally:
             server.terminate()
+            server.communicate()
 
 
-def search(url: str, query: str) -> None:
-    with requests.Session() as session:
-        session.trust_env = False
-        session.get(f"{url}/local-offer/search/", params={"q": query}, timeout=TIMEOUT_SECONDS).raise_for_status()
+def _watch(master: psutil.Process, stage: Callable[[], None]) -> float:
+    """Run a stage, and return the most megabytes that the server used meanwhile."""
+    peak = 0.0
+    with ThreadPoolExecutor(1) as pool:
+        running = pool.submit(stage)
+        while wait([running], timeout=SAMPLE_SECONDS).not_done:
+            peak = max(peak, _count_megabytes(master))
+        running.result()
+    return peak
 
 
-def measure_server(environment: dict[str, str], code: Path) -> list[Any]:
-    """Return psutil's memory figures for the master and then each worker, after the searches."""
-    with serve(environment, code) as (master, url):
-        with ThreadPoolExecutor(VISITORS) as visitors:
-            list(visitors.map(partial(search, url), read_queries()))
-        return [process.memory_full_info() for process in (master, *master.children())]
+def _count_megabytes(master: psutil.Process) -> float:
+    total = 0
+    for process in (master, *master.children(recursive=True)):
+        with suppress(psutil.NoSuchProcess):
+            total += process.memory_full_info().pss
+    return total / 1e6
+
+
+def _visit(url: str) -> None:
+    media_types = crawl.crawl(url)
+    if "application/pdf" not in media_types:
+        raise RuntimeError("The crawl found no PDF. Install Pango.")
+    short = list(data_files.lines("sample_queries.txt"))
+    long = [row["text"] for row in data_files.rows("indirect_queries.csv")]
+    queries = [*short[:100], *long[::30], *RARE_QUERIES * crawl.VISITORS]
+    crawl.fetch_all(url, [f"/local-offer/search/?{urlencode({'q': query})}" for query in queries])
+
+
+def _wait_for_worker(database: Path) -> None:
+    _wait_until_none(database, NO_JOB_HAS_RUN)
+    _wait_until_none(database, UNFINISHED_JOBS)
+
+
+def _run_every_job(database: Path) -> None:
+    """Make every scheduled job due, and wait for them. The link check skips a demo, so no other site is contacted."""
+    with closing(sqlite3.connect(database, timeout=60)) as connection, connection:
+        connection.execute("UPDATE cms_jobrun SET due_at = ? WHERE due_at IS NOT NULL", [LONG_AGO])
+    _wait_until_none(database, UNFINISHED_JOBS)
+
+
+def _wait_until_none(database: Path, query: str) -> None:
+    deadline = time.monotonic() + JOB_TIMEOUT_SECONDS
+    with closing(sqlite3.connect(database, timeout=60)) as connection:
+        while connection.execute(query).fetchall():
+            if time.monotonic() > deadline:
+                raise RuntimeError("The worker did not finish its jobs.")
+            time.sleep(SAMPLE_SECONDS)
 
 
 def main() -> None:
@@ -71,12 +127,9 @@ def main() -> None:
         print("Memory was not measured, because only Linux reports PSS.")
         return
     with demo_site(demo_dir=options.demo_dir) as environment:
-        usage = measure_server(environment, ROOT)
-    sizes = [process.pss / 1e6 for process in usage]
-    unshared = sum(process.rss for process in usage) / 1e6
-    print(f"PSS after {len(read_queries())} searches: {sum(sizes):.0f} MB")
-    print(f"  master: {sizes[0]:.0f} MB; workers: {sizes[1]:.0f} and {sizes[2]:.0f} MB")
-    print(f"  {sum(sizes) / unshared:.2f} times the {unshared:.0f} MB that they would use if they shared nothing")
+        sizes = measure_server(environment, ROOT)
+    for stage, megabytes in sizes.items():
+        print(f"Memory {stage}: {megabytes:.0f} MB")
 
 
 if __name__ == "__main__":

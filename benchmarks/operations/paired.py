@@ -66,12 +66,10 @@ def compare_memory(release: Side, today: Side, runs: int) -> None:
     if sys.platform != "linux":
         print("Memory was not measured, because only Linux reports PSS.")
         return
-    totals = []
-    for side in (release, today):
-        usage = memory.measure_server(side.environment, side.code)
-        totals.append(sum(process.pss for process in usage) / 1e6)
-    before, after = totals
-    print_row("server: memory, MB", before, after, after / before)
+    before = memory.measure_server(release.environment, release.code)
+    after = memory.measure_server(today.environment, today.code)
+    for stage in before:
+        print_row(f"server: memory {stage}, MB", before[stage], after[stage], after[stage] / before[stage])
 
 
 PARTS = {"searches": compare_searches, "pages": compare_pages, "weight": compare_weight, "memory": compare_memory}
