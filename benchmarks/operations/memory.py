@@ -1,6 +1,6 @@
-"""Measure the memory of the whole server on the demo: the master, two web processes and the worker. Linux only.
+"""Measure the memory of the whole server on the demo: the master, the web processes and the worker. Linux only.
 
-    python -m benchmarks.memory [--demo-dir DIR]
+    python -m benchmarks.memory [--workers N ...] [--demo-dir DIR]
 
 Eight visitors open every linked page and download, then make varied searches. The worker then runs every nightly job.
 Each figure is the sum of the processes' proportional set sizes (PSS), which counts a shared page of memory once.
@@ -23,11 +23,11 @@ from urllib.parse import urlencode
 import psutil
 
 from benchmarks.support import crawl
-from benchmarks.support.arguments import add_demo_dir, create_parser
+from benchmarks.support.arguments import add_demo_dir, create_parser, positive_integer
 from benchmarks.support.demo_site import ROOT, demo_site
 from search.lib import data_files
 
-# Each is sent several times, so that both web processes use the crisis and language models.
+# Each is sent several times, so that every web process uses the crisis and language models.
 RARE_QUERIES = ["my son is missing and it is getting dark", "gdzie znajdę zajęcia plastyczne dla niesłyszącej wnuczki"]
 SAMPLE_SECONDS = 0.5
 JOB_TIMEOUT_SECONDS = 600
@@ -37,12 +37,12 @@ NO_JOB_HAS_RUN = "SELECT 1 WHERE NOT EXISTS (SELECT 1 FROM cms_jobrun WHERE fini
 UNFINISHED_JOBS = "SELECT 1 FROM cms_jobrun WHERE due_at < datetime('now')"
 
 
-def measure_server(environment: dict[str, str], code: Path) -> dict[str, float]:
+def measure_server(environment: dict[str, str], code: Path, workers: int = 2) -> dict[str, float]:
     """Return the server's megabytes after each stage, and the most that it used at any time."""
     database = Path(environment["DATA_DIR"]) / "signpost.sqlite3"
     sizes = {}
     peak = 0.0
-    with _serve(environment, code) as (master, url):
+    with _serve(environment, code, workers) as (master, url):
         stages = {
             "once started": partial(_wait_for_worker, database),
             "after a crawl": partial(_visit, url),
@@ -55,9 +55,9 @@ def measure_server(environment: dict[str, str], code: Path) -> dict[str, float]:
 
 
 @contextmanager
-def _serve(environment: dict[str, str], code: Path) -> Iterator[tuple[psutil.Process, str]]:
+def _serve(environment: dict[str, str], code: Path, workers: int) -> Iterator[tuple[psutil.Process, str]]:
     """Yield the master process and the site's URL."""
-    command = [sys.executable, "-m", "signpost", "serve", "--port=0", "--workers=2"]
+    command = [sys.executable, "-m", "signpost", "serve", "--port=0", f"--workers={workers}"]
     with subprocess.Popen(
         command, cwd=code, env=os.environ | environment, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True
     ) as server:
@@ -121,15 +121,19 @@ def _wait_until_none(database: Path, query: str) -> None:
 
 def main() -> None:
     parser = create_parser(__doc__)
+    parser.add_argument(
+        "--workers", type=positive_integer, nargs="+", default=[1, 2, 4], metavar="N", help="numbers of web processes"
+    )
     add_demo_dir(parser)
     options = parser.parse_args()
     if sys.platform != "linux":
         print("Memory was not measured, because only Linux reports PSS.")
         return
-    with demo_site(demo_dir=options.demo_dir) as environment:
-        sizes = measure_server(environment, ROOT)
-    for stage, megabytes in sizes.items():
-        print(f"Memory {stage}: {megabytes:.0f} MB")
+    for workers in options.workers:
+        with demo_site(demo_dir=options.demo_dir) as environment:
+            sizes = measure_server(environment, ROOT, workers)
+        figures = ", ".join(f"{megabytes:.0f} MB {stage}" for stage, megabytes in sizes.items())
+        print(f"With --workers={workers}: {figures}", flush=True)
 
 
 if __name__ == "__main__":

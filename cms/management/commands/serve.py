@@ -2,15 +2,18 @@
 
 import logging
 import sys
+from functools import partial
 from typing import Any
 
 from django.conf import settings
 from django.core.exceptions import ImproperlyConfigured
+from django.core.management import call_command
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 from django.db import connections
 
 from cms.operations.server import startup
 from cms.operations.server.cores import count_cores
+from cms.operations.server.forked_worker import ForkingSupervisor
 from cms.operations.server.supervisor import Supervisor
 from cms.operations.server.warm_up import warm_up
 
@@ -29,9 +32,9 @@ class Command(BaseCommand):
         parser.add_argument(
             "--workers",
             type=int,
-            default=settings.WEB_WORKERS or min(max(count_cores(), 2), 4),
+            default=settings.WEB_WORKERS or min(count_cores(), 4),
             metavar="N",
-            help="Web processes. Default: the WEB_WORKERS setting, or one for each core, from 2 to 4.",
+            help="Web processes. Default: the WEB_WORKERS setting, or one for each core, up to 4.",
         )
         parser.add_argument("--threads", type=int, default=4, metavar="N", help="Threads in each process. Default: 4.")
         parser.add_argument("--no-worker", action="store_true", help="Do not start the background worker.")
@@ -59,4 +62,11 @@ class Command(BaseCommand):
         if url != settings.SITE_URL:
             self.stdout.write(f"Its public URL (SITE_URL) is {settings.SITE_URL}/.")
         self.stdout.flush()
-        serve(application, listener, workers=workers, threads=threads, supervisor=None if no_worker else Supervisor())
+        supervisor = None if no_worker else _create_supervisor()
+        serve(application, listener, workers=workers, threads=threads, supervisor=supervisor)
+
+
+def _create_supervisor() -> Supervisor:
+    if sys.platform == "linux":
+        return ForkingSupervisor(partial(call_command, "worker"))
+    return Supervisor()

@@ -7,6 +7,7 @@ from django.db import Error as DatabaseError
 
 from cms.operations.jobs.schedule import get_schedule
 from cms.operations.jobs.worker import Worker
+from cms.operations.memory import limit_memory
 
 
 class Command(BaseCommand):
@@ -19,6 +20,7 @@ class Command(BaseCommand):
     def handle(self, *args: Any, once: bool, **options: Any) -> None:
         worker = Worker(get_schedule())
         if not once:
+            limit_memory()
             self.stdout.write(f"The worker has started, with {len(worker.jobs)} scheduled jobs.")
             self.stdout.flush()
         try:

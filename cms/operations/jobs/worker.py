@@ -15,6 +15,7 @@ from django.db import connections
 
 from cms.operations.jobs import SHUTDOWN_SECONDS, heartbeats, queue, scheduler
 from cms.operations.jobs.schedule import Job
+from cms.operations.memory import release_freed_memory
 
 POLL_SECONDS = 1.0
 HEARTBEAT_SECONDS = 30
@@ -118,6 +119,7 @@ class Worker:
                 logger.warning("The worker could not use the database for %s: %s", name, error)
             finally:
                 connections.close_all()
+                release_freed_memory()
 
         self._threads[name] = threading.Thread(target=run, name=name, daemon=True)
         self._threads[name].start()

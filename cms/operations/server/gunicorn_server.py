@@ -1,9 +1,6 @@
 """Serve with gunicorn: several processes, each with several threads."""
 
-import ctypes
-import gc
 import logging
-import platform
 import signal
 import socket
 from typing import Any
@@ -13,13 +10,12 @@ from gunicorn.app.base import BaseApplication
 from gunicorn.arbiter import Arbiter
 from gunicorn.glogging import Logger
 
+from cms.operations.memory import limit_memory
+from cms.operations.server.forked_worker import ForkingSupervisor
 from cms.operations.server.supervisor import Supervisor
 
 # A Referer header repeats the URL of the previous search, which may be a long crisis message.
 MAX_HEADER_BYTES = 256 * 1024
-# Lower than the threshold that speeds up start-up, so that finished requests are freed sooner.
-GC_THRESHOLD = 2000
-M_ARENA_MAX = -8  # from malloc.h
 
 
 def serve(
@@ -40,7 +36,7 @@ def serve(
         "logger_class": _Logger,
         "on_exit": lambda arbiter: _stop_worker(supervisor),  # only the master runs this
     }
-    _limit_memory()
+    limit_memory()
     _Arbiter(_Application(application, options), supervisor).run()
 
 
@@ -48,16 +44,6 @@ def _stop_worker(supervisor: Supervisor | None) -> None:
     if supervisor:
         signal.signal(signal.SIGINT, signal.default_int_handler)  # gunicorn no longer acts on signals
         supervisor.stop()
-
-
-def _limit_memory() -> None:
-    gc.freeze()  # otherwise garbage collection makes each process copy the memory that it shares with the master
-    gc.set_threshold(GC_THRESHOLD)
-    if platform.libc_ver()[0] == "glibc":
-        libc = ctypes.CDLL(None)
-        # By default each thread gets its own heap, and memory freed in one cannot be reused by another.
-        libc.mallopt(M_ARENA_MAX, 1)
-        libc.malloc_trim(0)  # releases the memory that loading the models freed
 
 
 class _Application(BaseApplication):
@@ -80,6 +66,11 @@ class _Arbiter(Arbiter):
     def __init__(self, application: _Application, supervisor: Supervisor | None) -> None:
         self.supervisor = supervisor
         super().__init__(application)
+
+    def start(self) -> None:
+        super().start()
+        if isinstance(self.supervisor, ForkingSupervisor):
+            self.supervisor.listeners = self.LISTENERS
 
     def manage_workers(self) -> None:
         super().manage_workers()

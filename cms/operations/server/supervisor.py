@@ -7,6 +7,7 @@ import subprocess
 import sys
 import time
 from collections.abc import Sequence
+from typing import Protocol
 
 from cms.operations.jobs import SHUTDOWN_SECONDS
 
@@ -19,12 +20,19 @@ PR_SET_PDEATHSIG = 1
 logger = logging.getLogger(__name__)
 
 
+class Process(Protocol):
+    def poll(self) -> int | None: ...
+    def wait(self, timeout: float | None = None) -> int: ...
+    def terminate(self) -> None: ...
+    def kill(self) -> None: ...
+
+
 class Supervisor:
     """A child process that is restarted when it ends. It has no thread of its own, because gunicorn's master forks."""
 
     def __init__(self, command: Sequence[str] = WORKER_COMMAND) -> None:
         self.command = command
-        self.process: subprocess.Popen[bytes] | None = None
+        self.process: Process | None = None
         self._next_start = 0.0
         self._deadline: float | None = None
 
@@ -37,14 +45,17 @@ class Supervisor:
         if self.process is None and time.monotonic() >= self._next_start:
             self._next_start = time.monotonic() + RESTART_SECONDS
             try:
-                self.process = subprocess.Popen(  # noqa: S603 (our own command)
-                    self.command,
-                    stdin=subprocess.DEVNULL,
-                    start_new_session=True,  # Ctrl+C goes to the server only, which then stops the worker
-                    preexec_fn=_stop_with_parent if sys.platform == "linux" else None,
-                )
+                self.process = self.start_process()
             except OSError:
                 logger.exception("The background worker could not be started.")
+
+    def start_process(self) -> Process:
+        return subprocess.Popen(  # noqa: S603 (our own command)
+            self.command,
+            stdin=subprocess.DEVNULL,
+            start_new_session=True,  # Ctrl+C goes to the server only, which then stops the worker
+            preexec_fn=stop_with_parent if sys.platform == "linux" else None,
+        )
 
     def ask_to_stop(self) -> float:
         """Ask the process, once, to finish its current job and exit. Return the seconds that it has left."""
@@ -66,6 +77,6 @@ class Supervisor:
         self.process = None
 
 
-def _stop_with_parent() -> None:
+def stop_with_parent() -> None:
     """Have Linux send SIGTERM to this process if the server is killed."""
     ctypes.CDLL(None).prctl(PR_SET_PDEATHSIG, int(signal.SIGTERM))

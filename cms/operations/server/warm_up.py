@@ -1,6 +1,7 @@
-"""Do a first search's slow work before the server forks, so that its processes share the result and nobody waits."""
+"""Do the first requests' slow work before the server forks, so that its processes share the result and nobody waits."""
 
 import logging
+from importlib import import_module
 from urllib.parse import urlsplit
 
 from django.conf import settings
@@ -9,6 +10,7 @@ from django.urls import resolve, reverse
 
 from search.backends import embedded_engine
 from search.preloading import preload_models
+from signpost.exports.formats import available_formats
 
 # Between them, these need the spelling lists, the calendar, a guide's text, the urgent panel and the translations.
 SAMPLE_QUERIES = (
@@ -22,8 +24,10 @@ logger = logging.getLogger(__name__)
 
 
 def warm_up() -> None:
-    """Load the models, views, templates and search index. A failure is only logged, because other pages may work."""
+    """Load the models, libraries, views, templates and search index. A failure is only logged, because other pages may work."""
     preload_models()
+    available_formats()  # imports the PDF and Word libraries
+    import_module("matplotlib.figure")
     path = reverse("localoffer:search")  # imports every view
     if settings.SEARCH_URL:
         return  # forked processes must not share a connection to the cluster

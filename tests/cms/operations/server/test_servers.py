@@ -12,8 +12,8 @@ import pytest
 from django.conf import settings
 
 SCRIPT = """
-import importlib, logging, socket, sys
-from cms.operations.server import supervisor
+import importlib, logging, pathlib, socket, sys, time
+from cms.operations.server import forked_worker, supervisor
 from cms.operations.server.proxy import ProxyHeaders
 
 def application(environ, start_response):
@@ -22,16 +22,23 @@ def application(environ, start_response):
     start_response("200 OK", [])
     return [f"{environ['REMOTE_ADDR']} {environ['wsgi.url_scheme']} {len(environ['QUERY_STRING'])}".encode()]
 
+def work():
+    pathlib.Path("/proc/self/comm").write_text("sleep")
+    time.sleep(120)
+
+name, _, is_forked = sys.argv[1].partition(" ")
 logging.basicConfig()
 supervisor.RESTART_SECONDS = 0
 listener = socket.create_server(("127.0.0.1", 0))
 print(listener.getsockname()[1], flush=True)
-importlib.import_module(f"cms.operations.server.{sys.argv[1]}_server").serve(
+importlib.import_module(f"cms.operations.server.{name}_server").serve(
     ProxyHeaders(application, ["127.0.0.1"]), listener, workers=2, threads=2,
-    supervisor=supervisor.Supervisor(["sleep", "120"]),
+    supervisor=forked_worker.ForkingSupervisor(work) if is_forked else supervisor.Supervisor(["sleep", "120"]),
 )
 """
 EITHER_SERVER = pytest.mark.parametrize("server", ["gunicorn", "waitress"], indirect=True)
+FORKED = pytest.param("gunicorn forked", marks=pytest.mark.skipif(sys.platform != "linux", reason="needs Linux"))
+EITHER_WORKER = pytest.mark.parametrize("server", ["gunicorn", FORKED], indirect=True)
 
 
 @pytest.fixture
@@ -61,7 +68,9 @@ def wait_for(find):
 
 
 def wait_for_worker(server, other_than=None):
-    return wait_for(lambda: [each for each in server.children() if each.name() == "sleep" and each != other_than])[0]
+    return wait_for(lambda: [child for child in server.children() if child.name() == "sleep" and child != other_than])[
+        0
+    ]
 
 
 def has_ended(process):
@@ -86,7 +95,7 @@ def test_a_long_url_arrives_through_a_proxy_and_no_query_string_is_logged(server
     assert "CV6" not in server.stderr.read()
 
 
-@EITHER_SERVER
+@pytest.mark.parametrize("server", ["gunicorn", FORKED, "waitress"], indirect=True)
 def test_the_worker_is_restarted_and_sigterm_stops_everything(server):
     first = wait_for_worker(server)
     first.kill()
@@ -99,6 +108,7 @@ def test_the_worker_is_restarted_and_sigterm_stops_everything(server):
     assert all(has_ended(child) for child in children)
 
 
+@EITHER_WORKER
 def test_another_ctrl_c_ends_the_wait_for_a_busy_worker(server):
     worker = wait_for_worker(server)
     worker.suspend()
@@ -108,9 +118,18 @@ def test_another_ctrl_c_ends_the_wait_for_a_busy_worker(server):
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="only Linux signals a child when its parent dies")
+@EITHER_WORKER
 def test_the_worker_stops_when_the_server_is_killed(server):
     worker = wait_for_worker(server)
 
     server.send_signal(signal.SIGKILL)
 
     assert wait_for(lambda: has_ended(worker))
+
+
+@pytest.mark.parametrize("server", [FORKED], indirect=True)
+def test_a_forked_worker_does_not_hold_the_port(server):
+    worker = wait_for_worker(server)
+
+    assert server.net_connections("tcp")
+    assert worker.net_connections("tcp") == []

@@ -13,6 +13,8 @@ from django.core.exceptions import ImproperlyConfigured
 from django.core.management import CommandError, call_command
 from django.db.migrations.recorder import MigrationRecorder
 
+from cms.operations.jobs.schedule import get_schedule
+from cms.operations.jobs.worker import Worker
 from cms.operations.server import startup
 from search.backends import embedded_engine, get_index_version
 from search.crisis.classifiers import long_text
@@ -135,6 +137,40 @@ def start(committed, monkeypatch, caplog):
     for name in ("signpost.access", "django.request"):
         caplog.set_level(logging.WARNING, name)  # restores the levels that the command changes
     return lambda: call_command("serve", "--port=0")
+
+
+@pytest.fixture
+def server_options(start, monkeypatch):
+    """The options that the command gives the server."""
+    given = {}
+
+    def serve(application, listener, **options):
+        listener.close()
+        given.update(options)
+
+    monkeypatch.setattr("cms.management.commands.serve.serve", serve)
+    return given
+
+
+@pytest.mark.parametrize(("cores", "processes"), [(1, 1), (16, 4)])
+def test_each_core_gets_a_web_process(start, server_options, monkeypatch, cores, processes):
+    monkeypatch.setattr("cms.management.commands.serve.count_cores", lambda: cores)
+
+    start()
+
+    assert server_options["workers"] == processes
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="only Linux forks the worker")
+def test_the_worker_runs_from_the_code_that_the_server_has_loaded(start, server_options, monkeypatch):
+    schedules = []
+    monkeypatch.setattr("cms.management.commands.worker.limit_memory", lambda: None)
+    monkeypatch.setattr(Worker, "run", lambda worker, once: schedules.append(worker.jobs))
+    start()
+
+    server_options["supervisor"].work()
+
+    assert schedules == [get_schedule()]
 
 
 def test_models_are_loaded_before_the_first_search(start, monkeypatch, tmp_path, caplog):
