@@ -18,7 +18,7 @@ from allauth.socialaccount.providers.openid_connect.views import OpenIDConnectOA
 from django.conf import settings
 from django.contrib.auth.views import redirect_to_login
 from django.core.exceptions import ValidationError
-from django.http import Http404, HttpRequest, HttpResponse
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseRedirect
 from django.shortcuts import render
 from django.views.decorators.cache import never_cache
 from requests import RequestException
@@ -105,7 +105,12 @@ def start(request: HttpRequest) -> HttpResponse:
         return render(request, "account/sso/start.html", context)
     provider = get_adapter().get_provider(request, PROVIDER_ID)
     parameters = {"prompt": "login"}
-    url = provider.redirect(request, AuthProcess.LOGIN, next_url=context["next"], auth_params=parameters).url
+    answer: HttpResponse = provider.redirect(
+        request, AuthProcess.LOGIN, next_url=context["next"], auth_params=parameters
+    )
+    if not isinstance(answer, HttpResponseRedirect):
+        return answer  # the page for a provider that cannot be reached
+    url = answer.url
     # Chromium applies the policy's form-action to every redirect after a form is sent, and a provider may redirect
     # to further hosts. A refresh starts a new navigation.
     response = render(request, "account/sso/continue.html", {**context, "url": url})
