@@ -115,13 +115,14 @@ def _assess(text: str, corrected: str, language: str, in_danger: bool) -> Assess
         )
 
     urgent = _build_panel(text)
-    has_other_sign = in_danger or place_and_method_stems or urgent.is_about_behaviour or find_crisis_services(corrected)
+    named_help = find_crisis_services(corrected)
+    has_other_sign = in_danger or place_and_method_stems or urgent.is_about_behaviour or named_help
     if not has_other_sign and is_emergency_by_vote_alone(text) and is_of_no_known_kind(text):
         return Assessment(urgent=replace(urgent, is_only_a_vote=True))
     return Assessment(
         urgent=urgent,
         support=_choose_support(text, urgent),
-        named_help=find_crisis_services(corrected),
+        named_help=named_help,
         phrase_stems=find_phrase_stems(text),
         place_and_method_stems=place_and_method_stems,
     )
