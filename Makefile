@@ -132,7 +132,7 @@ check: $(VENV)/installed-dev docs ## Lint, types, architecture and the manual
 	$(BIN)/python manage.py makemigrations --check --dry-run
 
 docs: $(VENV)/installed-dev ## Build the manual into site/, failing on any warning
-	$(BIN)/mkdocs build --strict --site-dir site
+	$(BIN)/zensical build --strict
 
 screenshots: $(VENV)/installed-dev ## Remake the manual's images from the demo
 	SCREENSHOTS=docs/images $(BIN)/python -m pytest tests/browser/test_manual_screenshots.py

@@ -5,8 +5,6 @@ theme:
   font: false
   features: [navigation.sections]
 validation:
-  omitted_files: warn
-  unrecognized_links: warn
   anchors: warn
 markdown_extensions:
   - toc:

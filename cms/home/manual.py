@@ -86,7 +86,7 @@ def show_file(request: HttpRequest, name: str) -> HttpResponse:
 
 
 def read_page(file: Path) -> ManualPage:
-    """Render a page of the manual, giving its headings the anchors that MkDocs does."""
+    """Render a page of the manual, giving its headings the anchors that Zensical does."""
     title, _, text = file.read_text(encoding="utf-8").partition("\n")
     parser = MarkdownIt("commonmark", {"html": False}).enable("table")
     tokens = parser.parse(text)
