@@ -1,6 +1,8 @@
-"""Build the card of a search result."""
+"""Build the card of each search result, which says how it matches the query, and group near-duplicates."""
 
 from collections import defaultdict
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
 from datetime import date
 
 from django.db.models import Q
@@ -9,11 +11,119 @@ from django.utils import timezone
 
 from localoffer.cards.card import ListingCard
 from localoffer.cards.listings import Subject, present_listing
+from localoffer.listings.cards import read_access
+from localoffer.listings.freshness import Freshness, Rules, freshness
 from localoffer.models import Schedule
-from localoffer.search.result_cards import Card
+from localoffer.models.services.choices import PLACE_TO_GO
+from localoffer.schedules.closures import with_requested_closures
+from localoffer.search.filter_form import name_code
+from localoffer.search.unconfirmed import Unconfirmed
+from search import registry
+from search.documents import PARTLY_PREFIX
+from search.lib import dates
 from search.lib.formatting import miles
+from search.pipeline.explanations import list_caveats, unmatched_filters
+from search.pipeline.parameters import SearchParameters
 from search.query import Hit
 from signpost.caching.lookups import cache_until_changed
+
+Terms = Mapping[str, Mapping[str, registry.Term]]
+
+
+@dataclass(frozen=True, slots=True)
+class Card:
+    """A result: the hit, its freshness, and the parts of the query that it does and does not match."""
+
+    hit: Hit
+    kind_name: str
+    freshness: Freshness
+    lacks: tuple[str, ...] = ()  # the filters that it does not match, in words
+    has_begun: bool = False  # on the requested day, so show its times instead of its next date
+    near_duplicates: tuple["Card", ...] = ()  # near-duplicates, grouped under this card
+    caveats: tuple[str, ...] = ()  # for the requested facts that are unknown, met partly or met at only some venues
+    asked_access: tuple[str, ...] = ()  # the codes that have a badge because the family asked for them
+    names_a_day: bool = False  # the search asks for a day, so a place to go shows that day's hours
+
+    @property
+    def misses_a_filter(self) -> bool:
+        return bool(self.lacks) or any(preference.is_access_need for preference in self.hit.lacks)
+
+
+def build_card(hit: Hit, asked: SearchParameters, terms: Terms, review_rules: Rules, today: date) -> Card:
+    without_badge = tuple(preference for preference in hit.unknown if not preference.is_access_need)
+    names_a_date = any(preference.dates for preference in asked.request.preferences)
+    return Card(
+        with_requested_closures(hit, asked.request),
+        PLACE_TO_GO if "is_place" in hit.card else _term_name(terms, "kind", hit.kind),
+        freshness(hit.confirmed_on, today=today, rule=review_rules.of(hit.kind), is_flagged="doubt" in hit.card),
+        lacks=unmatched_filters(hit, asked),
+        has_begun=_has_begun(hit, today),
+        caveats=list_caveats(hit._replace(unknown=without_badge), asked),
+        asked_access=_get_asked_access(hit, asked),
+        names_a_day=names_a_date or bool(asked.request.wanted_codes("day")),
+    )
+
+
+def _get_asked_access(hit: Hit, asked: SearchParameters) -> tuple[str, ...]:
+    """Return the facilities that were ticked, and those in the query that the listing has or says nothing about."""
+    codes = list(asked.request.filters.get("access", ()))
+    provided = read_access(hit.card).yes
+    for preference in asked.request.preferences:
+        if preference.is_access_need:
+            codes += [code for code in preference.codes if code in provided or preference in hit.unknown]
+    return tuple(codes)
+
+
+def _has_begun(hit: Hit, today: date) -> bool:
+    """Return whether a session is under way, or there are no more starts on the requested days."""
+    if hit.next is None:
+        return False
+    if hit.next < dates.now():
+        return True
+    request_ends_today = any(preference.dates and preference.dates[-1][1] == today for preference in hit.fits)
+    return request_ends_today and timezone.localdate(hit.next) > today
+
+
+def describe_unconfirmed(unconfirmed: Unconfirmed, terms: Terms) -> list[str]:
+    """Return caveats for an unknown cost and a facility that is partly there. An unknown facility has a badge."""
+    caveats = []
+    for chosen in unconfirmed.filters:
+        if chosen.filter == "cost":
+            costs = " or ".join(_term_name(terms, "cost", code) for code in chosen.codes)
+            caveats.append(f"Check with the provider: {costs}")
+        elif partly := unconfirmed.hit.card.get(PARTLY_PREFIX + chosen.codes[0]):
+            caveats.append(partly)
+    return caveats
+
+
+def _term_name(terms: Terms, facet: str, code: str) -> str:
+    """Return a term's name, or a readable form of its code if it is unknown."""
+    term = terms[facet].get(code)
+    return term.name if term else name_code(code)
+
+
+def group_duplicates(cards: Iterable[Card], is_preferred: Callable[[Card], bool]) -> tuple[Card, ...]:
+    """Group near-duplicates under their best preferred card, or else their best card.
+
+    The preference matters because one source may have a venue that another lacks. All cards still count in the
+    total.
+    """
+    groups: list[list[Card]] = []
+    group_by_key: dict[int, list[Card]] = {}
+    for card in cards:
+        group = next((group_by_key[key] for key in card.hit.alike if key in group_by_key), None)
+        if group is None:
+            group = []
+            groups.append(group)
+        group.append(card)
+        for key in card.hit.alike:
+            group_by_key.setdefault(key, group)
+    return tuple(_merge_group(group, is_preferred) for group in groups)
+
+
+def _merge_group(group: Sequence[Card], is_preferred: Callable[[Card], bool]) -> Card:
+    top = next(filter(is_preferred, group), group[0])
+    return replace(top, near_duplicates=tuple(card for card in group if card is not top))
 
 
 def present_result(result: Card) -> ListingCard:

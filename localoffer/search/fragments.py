@@ -12,9 +12,8 @@ from jinja2.runtime import Context
 from markupsafe import Markup
 
 from localoffer.cards.card import ListingCard
-from localoffer.search.cards import present_result
+from localoffer.search.cards import Card, present_result
 from localoffer.search.filter_form import Facet
-from localoffer.search.result_cards import Card
 from search.lib.request_cache import cache_per_request
 
 MAX_CACHED_CARDS = 2048

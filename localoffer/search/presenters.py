@@ -20,12 +20,12 @@ from localoffer.listings.sessions import has_sessions
 from localoffer.models import Kind, Reach
 from localoffer.schedules.descriptions import describe_missing_terms
 from localoffer.schedules.occurrences import SchoolCalendar
+from localoffer.search.cards import Card, build_card, describe_unconfirmed, group_duplicates
 from localoffer.search.carried import Parameters, add_to_url, get_carried
 from localoffer.search.changes import WiderRadius, find_wider_radius, suggest_changes
 from localoffer.search.controls import build_facets, build_filter_chips, build_sort_links
 from localoffer.search.filter_form import SHARED_FACETS, Chip, Facet, FilterForm, build_filter_form
 from localoffer.search.query_string import QueryString, SearchLink, without_postcodes
-from localoffer.search.result_cards import Card, build_card, describe_unconfirmed, group_duplicates
 from localoffer.search.unconfirmed import Unconfirmed
 from search import registry
 from search.crisis.contact_choice import Contact
