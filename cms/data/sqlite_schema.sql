@@ -1650,11 +1650,11 @@ INSERT INTO "django_migrations" VALUES (414, 'localoffer', '0071_place_sessions_
 INSERT INTO "django_migrations" VALUES (415, 'localoffer', '0072_page_totals', CURRENT_TIMESTAMP);
 INSERT INTO "django_migrations" VALUES (416, 'localoffer', '0073_listing_joining_read', CURRENT_TIMESTAMP);
 INSERT INTO "django_migrations" VALUES (417, 'cms', '0018_squashed_0022_release_4', CURRENT_TIMESTAMP);
-INSERT INTO "django_migrations" VALUES (418, 'localoffer', '0039_squashed_0044_release_3', CURRENT_TIMESTAMP);
+INSERT INTO "django_migrations" VALUES (418, 'localoffer', '0049_squashed_0053_release_4', CURRENT_TIMESTAMP);
 INSERT INTO "django_migrations" VALUES (419, 'localoffer', '0001_squashed_0038_release_2', CURRENT_TIMESTAMP);
-INSERT INTO "django_migrations" VALUES (420, 'localoffer', '0049_squashed_0053_release_4', CURRENT_TIMESTAMP);
-INSERT INTO "django_migrations" VALUES (421, 'governance', '0046_squashed_0052_release_4', CURRENT_TIMESTAMP);
-INSERT INTO "django_migrations" VALUES (422, 'governance', '0035_squashed_0044_release_3', CURRENT_TIMESTAMP);
+INSERT INTO "django_migrations" VALUES (420, 'localoffer', '0039_squashed_0044_release_3', CURRENT_TIMESTAMP);
+INSERT INTO "django_migrations" VALUES (421, 'governance', '0035_squashed_0044_release_3', CURRENT_TIMESTAMP);
+INSERT INTO "django_migrations" VALUES (422, 'governance', '0046_squashed_0052_release_4', CURRENT_TIMESTAMP);
 INSERT INTO "django_migrations" VALUES (423, 'governance', '0001_squashed_0034_release_2', CURRENT_TIMESTAMP);
 INSERT INTO "django_content_type" VALUES (1, 'wagtailcore', 'page');
 INSERT INTO "django_content_type" VALUES (2, 'wagtailimages', 'image');
