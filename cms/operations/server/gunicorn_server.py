@@ -34,10 +34,16 @@ def serve(
         "forwarded_allow_ips": "",  # ProxyHeaders handles these
         "control_socket_disable": True,
         "logger_class": _Logger,
+        "post_worker_init": lambda worker: _ignore_ctrl_c(),
         "on_exit": lambda arbiter: _stop_worker(supervisor),  # only the master runs this
     }
     limit_memory()
     _Arbiter(_Application(application, options), supervisor).run()
+
+
+def _ignore_ctrl_c() -> None:
+    """Leave the master to stop this web process. Its signal can deadlock one that is already acting on Ctrl+C."""
+    signal.signal(signal.SIGINT, signal.SIG_IGN)
 
 
 def _stop_worker(supervisor: Supervisor | None) -> None:

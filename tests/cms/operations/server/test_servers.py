@@ -1,11 +1,13 @@
 """Each server runs as a real process, with a small application and a sleeping child in place of the worker."""
 
+import re
 import signal
 import subprocess
 import sys
 import time
 from contextlib import closing, suppress
 from http.client import HTTPConnection
+from pathlib import Path
 
 import psutil
 import pytest
@@ -133,3 +135,18 @@ def test_a_forked_worker_does_not_hold_the_port(server):
 
     assert server.net_connections("tcp")
     assert worker.net_connections("tcp") == []
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="reads /proc")
+def test_a_web_process_leaves_ctrl_c_to_the_master(server):
+    """A terminal signals every process, and the master's own signal could then deadlock one that had begun to stop."""
+
+    def ignores_ctrl_c(process):
+        (ignored,) = re.findall(r"SigIgn:\s*(\w+)", Path(f"/proc/{process.pid}/status").read_text())
+        return int(ignored, 16) & (1 << (signal.SIGINT - 1))
+
+    worker = wait_for_worker(server)
+    web_processes = [child for child in server.children() if child != worker]
+
+    assert len(web_processes) == 2
+    assert wait_for(lambda: all(map(ignores_ctrl_c, web_processes)))
