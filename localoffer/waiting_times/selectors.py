@@ -1,8 +1,9 @@
 """Find the services whose waits are published."""
 
 from datetime import date
+from typing import Any
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 
 from localoffer.listings.open_activities import get_open_listings
 from localoffer.models import Kind, Service
@@ -10,6 +11,7 @@ from localoffer.models.services.listing import ServiceQuerySet
 from search.documents import LEISURE_TOPIC
 from search.lib import dates
 from signpost.caching.lookups import cache_until_changed
+from signpost.database.compiled import cache_sql, fetch_rows
 
 # Families expect a wait for these, so they are listed even when nobody has given one.
 _CLINICAL_TOPICS = ("diagnosis-and-after", "health-and-therapies", "mental-health-and-behaviour")
@@ -17,15 +19,17 @@ _CLINICAL_NAME = r"assessment|diagnos|therap|neurodevelopment|paediatric|camhs"
 
 
 def get_waiting_time_services() -> ServiceQuerySet:
-    """Return the assessments, therapies and other support in the Waiting times table, by name.
+    """Return the assessments, therapies and other support in the Waiting times table, by name."""
+    return _build_services(dates.today()).order_by("name")
 
-    "Service" is the default type of an imported listing, so one that is filed under things to do is taken for a club.
-    """
+
+def _build_services(today: date) -> ServiceQuerySet:
+    """Leave out things to do. "Service" is an imported listing's default type, so they are taken for clubs."""
     has_wait = Q(waiting_weeks__isnull=False) | Q(waiting_as_of__isnull=False) | ~Q(wait_time="")
     has_clinical_name = Q(name__iregex=_CLINICAL_NAME)
     is_club = _match_topics(LEISURE_TOPIC) & ~has_clinical_name
-    services = get_open_listings().not_over(dates.today()).of_kind(Kind.SERVICE).exclude(is_place_to_go=True)
-    return services.filter(has_wait | has_clinical_name | _match_topics(*_CLINICAL_TOPICS), ~is_club).order_by("name")
+    services = get_open_listings().not_over(today).of_kind(Kind.SERVICE).exclude(is_place_to_go=True)
+    return services.filter(has_wait | has_clinical_name | _match_topics(*_CLINICAL_TOPICS), ~is_club)
 
 
 def get_clinical_services() -> ServiceQuerySet:
@@ -39,7 +43,12 @@ def has_waiting_times() -> bool:
 
 @cache_until_changed
 def _has_waiting_times(today: date) -> bool:
-    return get_waiting_time_services().exists()
+    return bool(fetch_rows(*_select_one_service(today)))
+
+
+@cache_sql
+def _select_one_service(today: date) -> QuerySet[Service, Any]:
+    return _build_services(today).order_by().values("slug")[:1]
 
 
 def _match_topics(*codes: str) -> Q:
