@@ -76,7 +76,7 @@ def test_a_rescheduled_action_is_listed_as_late_although_it_is_on_track(read, ca
     report(fair, "green")
     report(second, "complete")
 
-    with as_of(timezone.now() + (first_due - timezone.localdate()) + timedelta(days=2)):
+    with as_of(timezone.localtime() + (first_due - timezone.localdate()) + timedelta(days=2)):
         page = read(plan.year)
 
     assert "1 action is late." in page

@@ -78,7 +78,7 @@ def read(client, url):
 
 
 def after(year):
-    return as_of(timezone.now() + (year.ends_on - timezone.localdate()) + timedelta(days=2))
+    return as_of(timezone.localtime() + (year.ends_on - timezone.localdate()) + timedelta(days=2))
 
 
 def start_next_year(cast, plan):

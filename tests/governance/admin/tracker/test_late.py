@@ -119,7 +119,7 @@ def test_many_late_actions_are_folded_and_all_are_exported(cast):
         )
     approval_rounds.adopt(cast, plan.year.edition)
 
-    with making.clock(timezone.now() + (plan.year.ends_on - in_days(-2))):
+    with making.clock(timezone.localtime() + (plan.year.ends_on - in_days(-2))):
         chair = officers.signed_in(cast.chair)
         page = chair.get(URL)
         workbook = load_workbook(BytesIO(chair.get(URL, {"export": "xlsx"}).content))

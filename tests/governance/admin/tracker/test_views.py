@@ -229,7 +229,7 @@ def test_a_plan_with_an_overdue_action_is_late(cast, chair):
     approval_rounds.adopt(cast, action.priority.year.edition)
     assert "Nothing is late" in officers.words(chair.get(URL))
 
-    with as_of(timezone.now() + (action.due_on - timezone.localdate()) + timedelta(days=2)):
+    with as_of(timezone.localtime() + (action.due_on - timezone.localdate()) + timedelta(days=2)):
         later = officers.signed_in(cast.chair)
         shown = officers.words(later.get(URL))
         sheet = get_sheet(later)
