@@ -76,6 +76,7 @@ def set_publishing(board, publishing):
     terms.change_publishing(terms=board.body.terms.get(), publishing=publishing, by=board.clerk)
 
 
+@pytest.mark.slow
 def test_a_wrong_outcome_that_is_fixed_before_confirmation_is_never_public(client, send_board, item, tmp_path):
     conditions = [making.condition(text=SLIP)]
     slip = making.record(send_board, item, Outcome.APPROVED_WITH_CONDITIONS, wording=SLIP, conditions=conditions)

@@ -114,6 +114,7 @@ def test_edit_is_searchable_during_and_after_refresh(committed, source, settings
     assert titles() == ["New title"]
 
 
+@pytest.mark.slow
 def test_save_gets_the_lock_between_refresh_batches(committed, source, monkeypatch):
     source.put("first", "Title")
     indexing_actions.rebuild()
