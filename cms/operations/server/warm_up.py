@@ -24,10 +24,12 @@ logger = logging.getLogger(__name__)
 
 
 def warm_up() -> None:
-    """Load the models, libraries, views, templates and search index. A failure is only logged, because other pages may work."""
+    """Load the models, libraries, views, templates and search index.
+
+    A failure is only logged, because other pages may work.
+    """
     preload_models()
-    available_formats()  # imports the PDF and Word libraries
-    import_module("matplotlib.figure")
+    _preload_libraries()
     path = reverse("localoffer:search")  # imports every view
     if settings.SEARCH_URL:
         return  # forked processes must not share a connection to the cluster
@@ -37,6 +39,14 @@ def warm_up() -> None:
         logger.exception("A trial search failed.")
     finally:
         embedded_engine().disconnect()
+
+
+def _preload_libraries() -> None:
+    try:
+        available_formats()  # imports the PDF and Word libraries
+        import_module("matplotlib.figure")
+    except Exception:
+        logger.exception("The PDF, Word or chart libraries could not be loaded.")
 
 
 def _render_searches(path: str) -> None:

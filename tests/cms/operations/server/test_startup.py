@@ -21,6 +21,7 @@ from search.crisis.classifiers import long_text
 from search.indexing import actions as indexing_actions
 from search.semantic.onnx_model import OnnxModel
 from signpost.caching import table_versions
+from signpost.exports.formats import available_formats
 
 
 @pytest.fixture(autouse=True)
@@ -220,3 +221,12 @@ def test_a_damaged_model_is_logged_and_does_not_stop_the_server(start, monkeypat
     start()
 
     assert "could not be loaded" in caplog.text
+
+
+def test_a_damaged_pdf_library_is_logged_and_does_not_stop_the_server(start, monkeypatch, caplog):
+    monkeypatch.setitem(sys.modules, "signpost.exports.to_pdf", None)  # importing it now fails
+    available_formats.cache_clear()
+
+    start()
+
+    assert "libraries could not be loaded" in caplog.text
