@@ -6,6 +6,7 @@ import threading
 from concurrent.futures import ThreadPoolExecutor
 from unittest.mock import Mock
 
+import psutil
 import pytest
 import yaml
 from django.core import mail
@@ -19,6 +20,7 @@ from cms.operations.jobs import SHUTDOWN_SECONDS, heartbeats, queue, scheduler
 from cms.operations.jobs.schedule import Job
 from cms.operations.jobs.timing import Every
 from cms.operations.jobs.worker import Worker
+from cms.operations.memory import HAS_GLIBC
 from cms.operations.server.supervisor import STOP_SECONDS
 from tests.databases import ROOT
 
@@ -222,3 +224,19 @@ def test_db_worker_reloads_unless_it_runs_a_batch(monkeypatch):
     reloader.assert_not_called()
     db_worker("--reload")
     reloader.assert_called_once()
+
+
+@pytest.mark.skipif(not HAS_GLIBC, reason="only glibc is asked to give memory back")
+def test_the_memory_that_a_job_frees_goes_back_to_the_system():
+    process = psutil.Process()
+    kept = []
+    peaks = []
+
+    def use_100_megabytes():
+        blocks = [bytearray(10_000) for _ in range(10_000)]
+        kept.extend(blocks[99::100])  # scattered survivors stop glibc from shrinking its heap by itself
+        peaks.append(process.memory_info().rss)
+
+    Worker([make_job("large", use_100_megabytes)]).run(once=True)
+
+    assert peaks[0] - process.memory_info().rss > 50_000_000
