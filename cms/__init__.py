@@ -1,5 +1,1 @@
 """The Django project: settings, URLs, accounts, ordinary pages, and the code that joins the other apps."""
-
-from signpost import renamed
-
-renamed.install()

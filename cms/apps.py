@@ -9,7 +9,6 @@ class CmsConfig(AppConfig):
     def ready(self) -> None:
         from cms.accounts import signal_handlers as account_signal_handlers
         from cms.admin import csp_choosers, spreadsheet_exports
-        from cms.compat.members import add_renamed_members
         from cms.integrations import (
             consultation_comments,
             consultation_topics,
@@ -44,7 +43,6 @@ class CmsConfig(AppConfig):
         spreadsheet_exports.install()
         sqlite_lookups.install()
         table_versions.install()
-        add_renamed_members()
         council_area.register()
         consultation_comments.register()
         consultation_topics.register()

@@ -211,7 +211,7 @@ if not all(url.startswith(("http://", "https://")) for url in SEARCH_URL):
 SEARCH_INDEX = env("SEARCH_INDEX", default="") or re.sub(r"[^a-z0-9.]+", "-", f"signpost-{_site.netloc}".lower())
 SEARCH_API_KEY = env("SEARCH_API_KEY", default="")
 SEARCH_CA_FILE = env("SEARCH_CA_FILE", default="")
-SEARCH_AUTO_REFRESH = env.bool("SEARCH_AUTO_REFRESH", default=env.bool("SEARCH_RENEWS_ITSELF", default=True))
+SEARCH_AUTO_REFRESH = env.bool("SEARCH_AUTO_REFRESH", default=True)
 _task_backends = {
     "immediate": "django_tasks.backends.immediate.ImmediateBackend",
     "database": "django_tasks_db.DatabaseBackend",

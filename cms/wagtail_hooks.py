@@ -17,7 +17,6 @@ from cms.accounts import home_task as accounts_task
 from cms.accounts.bulk_actions import BULK_ACTIONS
 from cms.admin import dashboard, index_pages, menu, page_approval, page_tasks, workflow_reports
 from cms.alerts.admin import AlertBannerViewSet
-from cms.compat import admin_api
 from cms.downloads import admin as download_admin
 from cms.find import admin as find_admin
 from cms.home import header, manual
@@ -131,7 +130,6 @@ hooks.register(MAIN_CONTACT_HOOK, get_main_contact)
 hooks.register("before_serve_page", routing.redirect_untranslated)
 # Last, because a response from this hook skips the permission checks in any after it.
 hooks.register("before_serve_document", media_views.serve_cleaned_document, order=1000)
-hooks.register("register_admin_urls", admin_api.get_admin_urls)
 translation_admin.limit_translate_buttons()
 for action in BULK_ACTIONS:
     # The last action registered under a name wins, so these replace Wagtail's.

@@ -1,5 +1,1 @@
 """The Local Offer: a directory of services and activities, with guides for families."""
-
-from signpost import renamed
-
-renamed.install()

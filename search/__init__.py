@@ -1,5 +1,1 @@
 """The search engine. Other apps register their documents with it; it imports none of them."""
-
-from signpost import renamed
-
-renamed.install()

@@ -10,8 +10,6 @@ EVERYDAY = (
     "tests/architecture/",
     "tests/signpost/",
     "tests/test_tiers.py",
-    "tests/compat/test_importable.py",
-    "tests/compat/test_interfaces.py",
     # The site.
     "tests/cms/accounts/test_sign_in.py",
     "tests/cms/admin/test_menus.py",

@@ -5,11 +5,10 @@ from datetime import timedelta
 from django.utils import timezone
 from tqdm import tqdm
 
-from cms.compat.exports import generate_draft
 from governance.ledger import chain
 from governance.models import AgendaItem, Body, Confirmation, Decision, Meeting, Minutes, Person, Terms
 from governance.states import MeetingState, Outcome
-from tests.factories.governance import BY
+from tests.factories.governance import BY, generate_plain_minutes
 
 ITEMS_PER_MEETING = 10
 WORDING = "That the board approve proposal {}, and receive a report on its cost and its effect on waiting times. "
@@ -43,5 +42,7 @@ def generate_decisions(body: Body, chair: Person, numbers: range) -> None:
                 )
                 chain.save_with_entry(confirmation, action="decision.confirmed", by=BY)
             chain.save_with_entry(
-                Minutes(meeting=meeting, text=generate_draft(meeting), written_at=now), action="minutes.written", by=BY
+                Minutes(meeting=meeting, text=generate_plain_minutes(meeting), written_at=now),
+                action="minutes.written",
+                by=BY,
             )

@@ -13,7 +13,6 @@ from django.utils import timezone
 from django.utils.text import slugify
 from wagtail.models import Page
 
-from cms.compat.exports import generate_draft
 from cms.models import StrategyPage
 from governance.approvals.actions import submit as submit_actions
 from governance.bodies.actions import appointments, memberships, registers
@@ -22,6 +21,7 @@ from governance.decisions.actions import conditions, confirm, delegated, duty_ov
 from governance.decisions.actions import record as record_actions
 from governance.documents.actions import editions
 from governance.exports import minutes as minutes_export
+from governance.exports.formatting import format_meeting
 from governance.ledger import actors
 from governance.ledger.actors import Command
 from governance.meetings import minutes_text
@@ -395,9 +395,14 @@ def draft_minutes(before: Board, meeting: Meeting, closing: str = "") -> Minutes
     return write_notes(meeting=meeting, notes={minutes_text.CLOSING: f"<p>{closing}</p>"}, by=before.clerk)
 
 
+def generate_plain_minutes(meeting: Meeting) -> str:
+    return as_text(Outline("Minutes", format_meeting(meeting), tuple(minutes_export.generate_plain_parts(meeting))))
+
+
 def plain_draft_minutes(before: Board, meeting: Meeting, closing: str = "") -> Minutes:
     """Save draft minutes as plain text, as sites hold them from before version 4."""
-    return minutes_actions.write_minutes(meeting=meeting, text=f"{generate_draft(meeting)}\n{closing}", by=before.clerk)
+    text = f"{generate_plain_minutes(meeting)}\n{closing}"
+    return minutes_actions.write_minutes(meeting=meeting, text=text, by=before.clerk)
 
 
 MINUTES_WRITERS = (draft_minutes, plain_draft_minutes)

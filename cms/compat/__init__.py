@@ -1,1 +1,0 @@
-"""Adapters for the names in `signpost/renamed.csv` that need more than an alias. Signpost itself calls none of them."""
