@@ -4,7 +4,7 @@ from django.db import migrations, models
 class Migration(migrations.Migration):
 
     dependencies = [
-        ('cms', '0018_squashed_0022_release_4'),
+        ('cms', '0022_site_import_folder_url'),
     ]
 
     operations = [

@@ -4,7 +4,7 @@ from django.db import migrations, models
 class Migration(migrations.Migration):
 
     dependencies = [
-        ('governance', '0046_squashed_0052_release_4'),
+        ('governance', '0052_safeguarding_labels'),
     ]
 
     operations = [

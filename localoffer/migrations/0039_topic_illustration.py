@@ -6,7 +6,7 @@ from django.db import migrations, models
 class Migration(migrations.Migration):
 
     dependencies = [
-        ('localoffer', '0001_squashed_0038_release_2'),
+        ('localoffer', '0038_comment_theme_and_source_labels'),
     ]
 
     operations = [

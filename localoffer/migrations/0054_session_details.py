@@ -7,7 +7,7 @@ from django.db import migrations, models
 class Migration(migrations.Migration):
 
     dependencies = [
-        ('localoffer', '0049_squashed_0053_release_4'),
+        ('localoffer', '0053_safeguarding_labels'),
     ]
 
     operations = [

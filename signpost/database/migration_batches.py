@@ -8,9 +8,7 @@ Released migrations import this module, so its behaviour must never change and i
 
 from django.db import migrations
 from django.db.backends.base.schema import BaseDatabaseSchemaEditor
-from django.db.migrations.operations.base import Operation
 from django.db.migrations.state import ProjectState
-from django.utils.module_loading import import_string
 
 
 class AlterState(migrations.SeparateDatabaseAndState):
@@ -64,18 +62,6 @@ class AlterTables(AlterState):
     ) -> None:
         unbatched = migrations.SeparateDatabaseAndState(database_operations=self.state_operations)
         unbatched.database_backwards(app_label, schema_editor, from_state, to_state)
-
-
-def squash(replaces: list[tuple[str, str]]) -> AlterTables:
-    """Return the operations of these migrations as one batch. The limits of `AlterTables` apply."""
-    operations: list[Operation] = []
-    for app, name in replaces:
-        for operation in import_string(f"{app}.migrations.{name}.Migration").operations:
-            if isinstance(operation, AlterState):
-                operations.extend(operation.state_operations)
-            else:
-                operations.append(operation)
-    return AlterTables(state_operations=operations)
 
 
 class _SingleModelState(ProjectState):
