@@ -134,12 +134,12 @@ def validate_partnership_officer(by: Actor) -> list[str]:
     return [ErrorDetail("Only a lead officer, clerk or scrutiny officer can do this.", code="not_partnership_officer")]
 
 
-def validate_scrutiny_officer(by: Person, *, body: Body, code: str = "not_board_officer") -> list[str]:
+def validate_scrutiny_officer(by: Person, *, body: Body) -> list[str]:
     """Check that `by` may record a scrutiny board's questions and recommendations."""
     today = timezone.localdate()
     if any(holds(by, post=post, body=body, on=today) for post in (Post.CLERK, Post.SCRUTINY_OFFICER)):
         return []
-    return [ErrorDetail(f"Only the clerk or scrutiny officer of the {body} can do this.", code=code)]
+    return [ErrorDetail(f"Only the clerk or scrutiny officer of the {body} can do this.", code="not_board_officer")]
 
 
 def get_responders(body: Body, on: date) -> QuerySet[Person]:

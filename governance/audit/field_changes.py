@@ -8,10 +8,11 @@ from typing import Any
 
 from django.db.models import DateTimeField, Field, ForeignKey, Model, TimeField
 
-from governance.documents.text_diff import Words, words_between
 from governance.ledger.canonical_json import canonical
 from governance.meetings import minutes_text
 from governance.models.base import Ledgered
+from signpost.comparison.changes import Words
+from signpost.comparison.wording import words_between
 from signpost.dates import format_date_time, format_time
 
 # Texts longer than this are shown as a word diff.

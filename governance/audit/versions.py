@@ -1,7 +1,7 @@
 """List the stages that an edition's text went through, and what changed at each."""
 
 from collections.abc import Iterator
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from datetime import date, datetime
 
 from django.db.models import Q
@@ -46,8 +46,6 @@ class Comparison:
     first: int
     second: int
     difference: text_diff.Difference
-    # Accepted for programs written against earlier releases. `difference` now includes the links.
-    links: list[str] = field(default_factory=list)
 
     @property
     def after(self) -> Version:

@@ -38,11 +38,11 @@ def count_comments(consultation: Consultation) -> CommentCounts:
     return CommentCounts(received=sum(counts.values()), **{status: counts.get(status, 0) for status in statuses})
 
 
-def tagged_themes(consultation: Consultation, *, with_private: bool = False) -> QuerySet[FeedbackTheme]:
+def tagged_themes(consultation: Consultation) -> QuerySet[FeedbackTheme]:
     """Return the published themes of the comments, each with a `comment_count`, the most common first."""
-    themes = FeedbackTheme.objects.filter(is_removed=False, comments__in=consultation.comments.for_officers())
-    if not with_private:
-        themes = themes.filter(is_private=False)
+    themes = FeedbackTheme.objects.filter(
+        is_removed=False, is_private=False, comments__in=consultation.comments.for_officers()
+    )
     return themes.annotate(comment_count=Count("comments")).order_by("-comment_count", "pk")
 
 

@@ -8,7 +8,6 @@ from django.utils.html import strip_tags
 
 from governance.models import Pin
 
-WHOLE_DRAFT = 0
 # Snapshot HTML is sanitised, so a heading has no attribute but its direction.
 _HEADING = re.compile(r'<h([23])(?: dir="rtl")?>(.*?)</h\1>', re.DOTALL)
 _CONTAINER = re.compile(r"<(/?)(?:aside|blockquote|details|div|figure|ol|section|table|ul)\b")

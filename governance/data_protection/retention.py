@@ -171,9 +171,9 @@ def _describe_removed_attendance(meeting_id: int) -> str:
     return f"The attendance record was removed on {day}, at the end of its retention period."
 
 
-def validate_disposal(row: Model, on: date | None = None) -> list[str]:
+def validate_disposal(row: Model) -> list[str]:
     """Return errors unless the row's retention period has ended."""
-    on = on or timezone.localdate()
+    today = timezone.localdate()
     rules = {rule.record_class: rule for rule in RetentionRule.objects.all()}
     kinds = [
         record_class
@@ -190,7 +190,7 @@ def validate_disposal(row: Model, on: date | None = None) -> list[str]:
         if rule.months is None:
             return [ErrorDetail(f"{rule.name} are kept permanently ({rule.authority}).", code="permanent_record")]
         start = _start(record_class.rows().get(pk=row.pk), record_class.runs_from)
-        if start and months_after(start, rule.months) <= on:
+        if start and months_after(start, rule.months) <= today:
             return []
     return [
         ErrorDetail(

@@ -85,9 +85,7 @@ def load_related_rows(decision_id: int, item_id: int | None) -> RelatedRows:
     )
 
 
-def for_decision(
-    decision: Decision, *, on: date | None = None, rows: RelatedRows | None = None, holds: bool | None = None
-) -> FollowUp:
+def for_decision(decision: Decision, *, rows: RelatedRows | None = None, holds: bool | None = None) -> FollowUp:
     """Return what has happened to the decision since it was recorded.
 
     To save queries, pass `rows` and `holds` (whether the decision is still valid) if they are already loaded.

@@ -144,8 +144,7 @@ class SignOffForm(forms.Form):
         for name in self.changed_data:
             message = "Nothing has been confirmed yet. Send this to the clerk first, or delete it."
             self.add_error(name, forms.ValidationError(message, code="query_not_sent"))
-        # A page from an earlier release posts no IDs, and showed only the decision in its URL.
-        ids = self.data.get("confirm", str(self.decision.pk)).split()
+        ids = self.data.get("confirm", "").split()
         current = {str(entry.decision.pk): entry.decision for entry in self.waiting + self.confirmed}
         if not ids or not current.keys() >= set(ids):
             raise _build_changed_error()

@@ -8,7 +8,7 @@ from django.db.models import Exists, F, OuterRef, Prefetch, Q, QuerySet
 from django.utils import timezone
 
 from governance.ledger import chain
-from governance.models import Body, CallIn, Condition, Decision, Override, Passage
+from governance.models import Body, CallIn, Condition, Decision, Passage
 from governance.models.redaction.hidden import withheld
 from governance.rules import exempt_information
 from governance.rules.effective_dates import UNANSWERED
@@ -34,11 +34,6 @@ class OpenCondition:
     @property
     def is_overdue(self) -> bool:
         return self.condition.due_on is not None and self.condition.due_on < self.on
-
-    @property
-    def holds_up(self) -> bool:
-        """Whether the edition cannot advance until the condition is met."""
-        return self.condition.suspensive
 
 
 def get_version_to_publish(decision: Decision) -> Decision:
@@ -91,35 +86,21 @@ def conditions(*, body: Body | None = None, on: date | None = None) -> list[Open
     return [OpenCondition(condition, on) for condition in ordered]
 
 
-def conditions_due(
-    *, within: timedelta = timedelta(), body: Body | None = None, on: date | None = None
-) -> list[OpenCondition]:
+def conditions_due(*, within: timedelta = timedelta(), on: date | None = None) -> list[OpenCondition]:
     """Return conditions that are overdue or due `within` that time and have no discharge recorded."""
     on = on or timezone.localdate()
-    undischarged = [item for item in conditions(body=body, on=on) if item.condition.discharge_id is None]
+    undischarged = [item for item in conditions(on=on) if item.condition.discharge_id is None]
     return [item for item in undischarged if item.condition.due_on and item.condition.due_on <= on + within]
 
 
-def confirmations_overdue(*, body: Body | None = None, on: date | None = None) -> QuerySet[Decision]:
+def confirmations_overdue(*, on: date | None = None) -> QuerySet[Decision]:
     """Return decisions that were not confirmed within `CONFIRM_WITHIN`, oldest first."""
     on = on or timezone.localdate()
     late = Decision.objects.unconfirmed().filter(recorded_at__date__lt=on - CONFIRM_WITHIN)
-    if body:
-        late = late.filter(body=body)
     return late.select_related("body", "agenda_item__meeting", "recorded_by").order_by("recorded_at")
 
 
-def call_ins_open(*, body: Body | None = None) -> QuerySet[CallIn]:
+def call_ins_open() -> QuerySet[CallIn]:
     """Return unresolved call-ins, oldest first."""
     queryset = CallIn.objects.filter(state__in=UNANSWERED)
-    if body:
-        queryset = queryset.filter(decision__body=body)
     return queryset.select_related("decision__body", "heard_at").order_by("received_at")
-
-
-def overrides(*, body: Body | None = None) -> QuerySet[Override]:
-    """Return separation-of-duties overrides, newest first. Public pages show posts, not names."""
-    queryset = Override.objects.all()
-    if body:
-        queryset = queryset.filter(agenda_item__meeting__body=body)
-    return queryset.select_related("agenda_item__meeting__body", "person", "asked_by", "agreed_by").order_by("-at")

@@ -190,7 +190,3 @@ def get_live_links(decision: Decision) -> QuerySet[ConfirmationLink]:
     while earlier := versions[-1].replaces:
         versions.append(earlier)
     return live.filter(decision__in=versions)
-
-
-def find_link_holders(decision: Decision) -> set[Person]:
-    return Confirmers([decision]).find_link_holders(decision)

@@ -5,7 +5,7 @@ page, the public gets the snapshot's copy instead. Files in exempt text or on pr
 too. A page that replaced one on the old website counts as linking to that page's documents.
 """
 
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterator
 from typing import Any
 
 from django.contrib.contenttypes.models import ContentType
@@ -13,7 +13,6 @@ from django.db.models import CharField, IntegerField, Model, QuerySet
 from django.db.models.functions import Cast
 from django.http import Http404, HttpRequest
 from wagtail import hooks
-from wagtail.blocks import StreamValue
 from wagtail.documents import get_document_model, get_document_model_string
 from wagtail.documents.models import AbstractDocument
 from wagtail.fields import RichTextField, StreamField
@@ -25,7 +24,6 @@ from wagtail.query import PageQuerySet
 
 from governance.documents import serializers
 from governance.documents.pages import GovernedPage
-from governance.models import Edition
 from governance.models.redaction.reader import current_officer, is_file_withheld
 from governance.redaction import permissions as redaction_permissions
 from signpost.caching.lookups import cache_until_changed
@@ -189,17 +187,6 @@ def get_ids_on(model: type[Model], pages: PageQuerySet) -> frozenset[int]:
         object_id__in=pages.values_list(Cast("pk", CharField())),
     )
     return frozenset(int(pk) for pk in references.values_list("to_object_id", flat=True) if pk.isdecimal())
-
-
-def _get_streams(pages: Iterable[int]) -> Iterator[StreamValue]:
-    for draft in Revision.page_revisions.filter(object_id__in=[str(pk) for pk in pages]).iterator(chunk_size=50):
-        yield from draft.as_object().pinned_streams()
-
-
-def documents_of(editions: Iterable[Edition]) -> Iterator[AbstractDocument]:
-    """Yield every document that any revision of these editions refers to."""
-    for stream in _get_streams(edition.page_id for edition in editions if edition.page_id):
-        yield from serializers.documents(stream.stream_block, stream)
 
 
 def find_documents_by_hash(sha256: str) -> list[AbstractDocument]:

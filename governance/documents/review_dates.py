@@ -53,8 +53,3 @@ def register(on: date | None = None) -> list[Review]:
         reviews,
         key=lambda review: (review.edition.review_due_on or review.edition.period_ends or date.max, review.edition.pk),
     )
-
-
-def due(on: date | None = None) -> list[Review]:
-    """Return the reviews that are due, or whose edition is past its end date."""
-    return [review for review in register(on) if review.is_due or review.is_past_its_end]

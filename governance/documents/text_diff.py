@@ -14,26 +14,9 @@ from governance.models.decisions.decision import DecisionQuerySet
 from governance.models.redaction.reader import is_field_withheld
 from governance.states import Outcome
 from signpost.comparison.blocks import Table
-from signpost.comparison.changes import Change, Comparison, Paragraph, Section, Words
-from signpost.comparison.engine import between_lines, compare_html
+from signpost.comparison.changes import Comparison, Paragraph, Section
+from signpost.comparison.engine import compare_html
 from signpost.comparison.reader import read_html
-from signpost.comparison.wording import words_between
-
-# Those from `signpost.comparison` are part of this module's released API.
-__all__ = [
-    "Change",
-    "Difference",
-    "Paragraph",
-    "Words",
-    "between",
-    "between_lines",
-    "exclude_sign_offs",
-    "extract_paragraphs",
-    "since_last",
-    "since_own_decision",
-    "since_stage_before",
-    "words_between",
-]
 
 _LINK_TAG = re.compile(r"</?a\b[^>]*>")
 

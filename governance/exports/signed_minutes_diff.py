@@ -6,8 +6,6 @@ from collections.abc import Iterable, Iterator
 from docx.oxml.ns import qn
 from docx.oxml.xmlchemy import BaseOxmlElement
 
-from governance.documents import text_diff
-from governance.documents.text_diff import Change, Paragraph
 from governance.exports.minutes import is_former_checkpoint, is_generated_line, of_version
 from governance.exports.minutes_record import format_rejection
 from governance.files import storage
@@ -15,6 +13,8 @@ from governance.files.word_body import read_body
 from governance.meetings import minutes_text
 from governance.models import Minutes
 from governance.models.redaction.reader import as_the_public
+from signpost.comparison.changes import Change, Paragraph
+from signpost.comparison.engine import between_lines
 from signpost.exports import to_docx
 from signpost.exports.letterhead import Letterhead
 
@@ -52,7 +52,7 @@ def get_differences(minutes: Minutes, letterhead: Letterhead) -> list[Paragraph]
         # The release that printed this copy did not generate these lines, so the chair did not delete them.
         never_printed = set(_list_standing_lines(public)) - set(signed)
         printed = [line for line in printed if line not in never_printed]
-    compared = text_diff.between_lines(_drop_generated(printed), _drop_generated(signed))
+    compared = between_lines(_drop_generated(printed), _drop_generated(signed))
     return [comparison for comparison in compared if comparison.change != Change.SAME]
 
 

@@ -71,13 +71,9 @@ def _summary(decision: Decision, reading: PublicAccess | None, *, record: str) -
     return summary | ({"notice": notices} if notices else {})
 
 
-def public_record(
-    decision: Decision, came_of_it: follow_up.FollowUp | None = None, reading: PublicAccess | None = None
-) -> dict[str, Any]:
-    """Serialize a decision for `/decisions/<id>.json`. Pass its follow-up and edition status if they are already
-    loaded.
-    """
-    reading = reading or _reading(decision)
+def public_record(decision: Decision) -> dict[str, Any]:
+    """Serialize a decision for `/decisions/<id>.json`."""
+    reading = _reading(decision)
     record = _summary(decision, reading, record=get_entry_hash(decision)) | {
         # The verifier compares this with the entry, which for a correction may be from a later meeting.
         "meeting_date": _date_of(decision),
@@ -86,7 +82,7 @@ def public_record(
         "quorum": decision.quorum,
         "since": _later_events(decision, reading),
         "notice": [
-            *follow_up.describe(came_of_it or follow_up.for_decision(decision)),
+            *follow_up.describe(follow_up.for_decision(decision)),
             *follow_up.describe_correction(decision),
             *describe_source(decision),
         ],

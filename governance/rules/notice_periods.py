@@ -73,9 +73,7 @@ class Publicity:
     urgency_agreed_by: str = ""
 
 
-def validate_key_decision_notice(
-    publicity: Publicity, *, decided_on: date, for_an_exception: ClearDays = ClearDays()
-) -> list[str]:
+def validate_key_decision_notice(publicity: Publicity, *, decided_on: date) -> list[str]:
     """Return errors unless the notice satisfies one of the procedures in SI 2012/2089.
 
     These are 28 clear days (regulation 9), the general exception (10) and special urgency (11).
@@ -84,9 +82,7 @@ def validate_key_decision_notice(
         return []
     errors = _validate_notice_length(publicity.document_at, decided_on, DAYS_FOR_A_KEY_DECISION, FOR_KEY_DECISIONS)
     if errors and publicity.exception_at:
-        errors = _validate_notice_length(
-            publicity.exception_at, decided_on, DAYS_FOR_A_GENERAL_EXCEPTION, for_an_exception
-        )
+        errors = _validate_notice_length(publicity.exception_at, decided_on, DAYS_FOR_A_GENERAL_EXCEPTION, ClearDays())
         if not publicity.chair_informed:
             errors.append(
                 ErrorDetail(

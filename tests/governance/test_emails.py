@@ -15,7 +15,8 @@ from governance import emails
 from governance.approvals.actions import adopt, submit
 from governance.audit import integrity, timeline
 from governance.bodies.actions import appointments, memberships
-from governance.decisions.actions import confirm, reminders, send_changes
+from governance.decisions.actions import confirm, send_changes
+from governance.decisions.actions.meeting_dates import correct_meeting
 from governance.decisions.delegates.actions import review_changes
 from governance.meetings.actions import action_items, agenda, papers, schedule, status
 from governance.models import Access, Basis, Condition, Decision, LegalKind, MeetingAction, Post, Seat
@@ -107,7 +108,12 @@ def test_members_are_emailed_when_papers_are_published(send_board, sent):
     assert "Short breaks" not in mail[2]
 
     (mail,) = sent(
-        schedule.amend_meeting, meeting=meeting, starts_at=meeting.starts_at, place="Council House", by=send_board.clerk
+        correct_meeting,
+        reason="Room clash.",
+        meeting=meeting,
+        starts_at=meeting.starts_at,
+        place="Council House",
+        by=send_board.clerk,
     )
     assert mail[1].startswith("Change of venue: ")
     assert "Council House" in mail[2]
@@ -255,19 +261,6 @@ def test_condition_discharged_during_reminder_run_stays_met(send_board, submissi
 
     second.refresh_from_db()
     assert second.state == ConditionState.MET
-
-
-@pytest.mark.usefixtures("every_day_is_a_working_day")
-def test_the_released_function_counts_owners_with_and_without_an_address(send_board, overdue):
-    owner = making.person("Nia Nowhere")
-    action = action_items.assign_action(body=send_board.body, text="Ring the school", owner=owner, by=send_board.clerk)
-    action.due_on = timezone.localdate() - timedelta(days=1)
-    making.save_without_ledger(action)
-
-    with pytest.warns(DeprecationWarning, match="cms.compat"):
-        counts = reminders.send_reminders(by=making.BY)
-
-    assert (counts.actions, counts.conditions, counts.without_address) == (1, 0, 1)
 
 
 def test_chairs_email_links_to_the_confirmation_page(send_board, item, sent):

@@ -34,7 +34,7 @@ def test_one_command_fourteen_forms_and_three_passwords_lead_to_an_approved_stra
     clerk.accept_invitation(invitation_to("clerk@example.org"))
     chair.accept_invitation(invitation_to("chair@example.org"))
 
-    lead.open("/admin/governance/documents/new/")
+    lead.open("/admin/governance/editions/new/")
     board = Body.objects.get(name="SEND Partnership Board")
     lead.submit("Create draft", {"title": TITLE, "kind": "strategy", "overseen_by": board.pk, "period": "2040 to 2043"})
     lead.submit("Save and continue to submit", {"summary": SUMMARY, "body-count": 0})

@@ -4,37 +4,28 @@ from functools import cached_property
 from typing import Any
 
 from django import forms
-from django.db import transaction
 from django.db.models import QuerySet
 from django.http import QueryDict
 
-from governance.admin.approvals.workshops.forms import CompleteWorkshopForm
 from governance.admin.base_forms import BaseActionForm, ReasonForm
 from governance.admin.documents import open_comments
-from governance.admin.documents.implication_forms import ImplicationReviewMixin, ImplicationTextForm
+from governance.admin.documents.implication_forms import ImplicationReviewMixin
 from governance.admin.fields import OUTCOMES, MeetingChoiceField, set_queryset, textarea
 from governance.admin.hidden_content import DraftAttachmentsMixin
 from governance.admin.meetings.agenda.forms import PrivateForm
 from governance.admin.model_admin import RegisterForm
 from governance.approvals import selectors
-from governance.approvals import selectors as approval_selectors
-from governance.approvals.actions import submit, workshops
 from governance.coproduction import selectors as coproduction_selectors
-from governance.documents import implications, text_diff
-from governance.documents.actions import implications as implication_actions
+from governance.documents import text_diff
 from governance.meetings import papers
 from governance.models import (
     Edition,
-    ImplicationType,
     Meeting,
     Passage,
-    Person,
     Route,
     RouteStage,
     Submission,
-    Workshop,
 )
-from governance.rules import approval_routes
 from governance.states import Outcome
 
 _REASON_IS_PUBLIC = "The board will see your reason. It is published unless the draft is submitted in private."
@@ -49,20 +40,19 @@ def build_recommendation_field() -> forms.CharField:
     )
 
 
-class RouteForm(DraftAttachmentsMixin, ImplicationReviewMixin):
-    """The approval route and recommendation for a draft that is being submitted."""
+class SubmitForm(DraftAttachmentsMixin, ImplicationReviewMixin):
+    """The approval route and recommendation, on the "Check and submit" page."""
 
     route = forms.ModelChoiceField(Route.objects.none(), empty_label=None, label="Approval route")
     recommendation = build_recommendation_field()
 
-    def __init__(self, *args: Any, routes: QuerySet[Route], edition: Edition | None = None, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
+    def __init__(self, data: QueryDict | None = None, *, edition: Edition, routes: QuerySet[Route]) -> None:
+        initial = {"route": selectors.expected_route(edition), "recommendation": suggest_recommendation(edition)}
+        super().__init__(data, initial=initial)
         set_queryset(self, "route", routes)
-        if edition:
-            self.initial.setdefault("recommendation", suggest_recommendation(edition))
-            ask_about_groups_not_engaged(self, edition)
-            self.ask_if_resubmitting(edition)
-            self.ask_about_attachments(edition)
+        ask_about_groups_not_engaged(self, edition)
+        self.ask_if_resubmitting(edition)
+        self.ask_about_attachments(edition)
 
 
 def suggest_recommendation(edition: Edition) -> str:
@@ -130,7 +120,7 @@ class SubmitPrivatelyForm(DraftAttachmentsMixin, ImplicationReviewMixin, _Commen
         self.ask_if_resubmitting(about)
         self.ask_about_attachments(about)
         set_queryset(self, "route", Route.objects.order_by("name"))
-        self.initial["route"] = approval_selectors.suggested_route(about)
+        self.initial["route"] = selectors.suggested_route(about)
         self.initial["recommendation"] = suggest_recommendation(about)
 
 
@@ -165,84 +155,6 @@ class AgreeMinorForm(ChangeRulingForm):
 
 class FindMaterialForm(ChangeRulingForm, ReasonForm):
     intro = "The draft restarts its approval route, and every board considers it again."
-
-
-class SubmitForm(RouteForm):
-    """Submit a draft for approval, on the "Check and submit" page.
-
-    Released versions also posted the workshop and implications here, so a POST that has them gets a subform for each.
-    """
-
-    def __init__(self, data: QueryDict | None = None, *, edition: Edition, routes: QuerySet[Route]) -> None:
-        default = selectors.expected_route(edition)
-        super().__init__(data, edition=edition, routes=routes, initial={"route": default})
-        self.edition = edition
-        chosen = [route for route in routes if data and str(route.pk) == data.get("route")]
-        route = chosen[0] if chosen else default
-        self.implications = self._build_implication_forms(route)
-        self.workshop = self._build_workshop_form(route)
-        if self.workshop and "engagement_reason" in self.fields:
-            self._count_workshop_groups(self.workshop)
-
-    def _count_workshop_groups(self, workshop: CompleteWorkshopForm) -> None:
-        """Require a reason only for the groups that are not selected in the workshop's fields."""
-        selected = workshop["groups"].data or []
-        not_engaged = coproduction_selectors.groups_not_engaged(self.edition)
-        missing = [group.name for group in not_engaged if str(group.pk) not in selected]
-        field = self.fields["engagement_reason"]
-        field.required = bool(missing)
-        field.error_messages["required"] = f"Enter the reason for submitting before engaging: {'; '.join(missing)}."
-        field.help_text = (
-            "Leave this empty if all these groups took part in the workshop: "
-            f"{'; '.join(group.name for group in not_engaged)}. {_REASON_IS_PUBLIC}"
-        )
-
-    def _build_implication_forms(self, route: Route | None) -> list[tuple[ImplicationType, ImplicationTextForm]]:
-        if not self.is_bound:
-            return []
-        names = ("text", "none_needed_because", "signed_off_by_post")
-        posted = []
-        for line in selectors.expected_implications(self.edition, route):
-            # Boards share the health inequalities statement, so its form prefix must not depend on the approval route.
-            key = "health" if line.name == implications.HEALTH_INEQUALITIES else line.kind.pk
-            prefix = f"implication-{key}"
-            is_started = any(self.data.get(f"{prefix}-{name}", "").strip() for name in names)
-            if line.said is None and is_started:
-                posted.append((line.kind, ImplicationTextForm(self.data, prefix=prefix)))
-        return posted
-
-    def _build_workshop_form(self, route: Route | None) -> CompleteWorkshopForm | None:
-        if not any(name.startswith("workshop-") for name in self.data):
-            return None
-        workshop = selectors.workshop_for(self.edition) or Workshop(edition=self.edition)
-        if route is None or workshop.is_completed or not approval_routes.workshop_stage(route):
-            return None
-        form = CompleteWorkshopForm(self.data, about=workshop, prefix="workshop")
-        form.fields.pop("route", None)
-        form.fields["draft_due_on"].widget = forms.HiddenInput()
-        return form
-
-    @property
-    def subforms(self) -> list[forms.Form]:
-        """The subforms that were filled in. An implication that is left blank can be added later."""
-        candidates = [self.workshop, *self.reviews, *(form for _, form in self.implications)]
-        return [form for form in candidates if form is not None and form.is_bound]
-
-    def is_valid(self) -> bool:
-        results = [super().is_valid(), *(form.is_valid() for form in self.subforms)]
-        return all(results)
-
-    @transaction.atomic
-    def save(self, *, by: Person) -> Submission:
-        """Submit the draft with everything on the form, or raise ActionError and save nothing."""
-        edition = self.edition
-        if self.workshop:
-            route = self.cleaned_data["route"]
-            workshops.complete_workshop(edition=edition, route=route, by=by, **self.workshop.cleaned_data)
-        submission = submit.submit_edition(edition=edition, by=by, **self.cleaned_data)
-        for kind, form in self.implications:
-            implication_actions.record_implication(edition=edition, kind=kind, by=by, **form.cleaned_data)
-        return submission
 
 
 class RouteStageForm(RegisterForm):

@@ -34,7 +34,7 @@ def submit(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
             return redirect("governance_admin:edition", edition.pk)
     elif by and submit_form.is_valid():
         try:
-            submission = submit_form.save(by=by)
+            submission = submit_actions.submit_edition(edition=edition, by=by, **submit_form.cleaned_data)
         except ActionError as error:
             errors = error.reasons
         else:

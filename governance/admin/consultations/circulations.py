@@ -4,16 +4,11 @@ from typing import Any
 
 from django.db.models import Count, Q, QuerySet
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import redirect
 from django.urls import URLPattern, path, reverse
 from django.utils import timezone
-from django.views.decorators.http import require_POST
-from django.views.generic import RedirectView
-from wagtail.admin import messages
 
 from governance.admin.base import (
     Crumb,
-    form_view,
     get_blocking_errors,
     get_current_person,
     is_information_officer,
@@ -25,14 +20,12 @@ from governance.admin.consultations.forms import get_drafts_led_by
 from governance.admin.consultations.viewsets import NO_DRAFTS, REFER_SCREEN
 from governance.admin.coproduction.answer_forms import SendForm
 from governance.admin.coproduction.answer_views import get_crumbs as get_draft_crumbs
-from governance.admin.coproduction.answer_views import get_tab_url
 from governance.admin.ledger_views import FormScreen, LedgerViewSet
 from governance.consultations import permissions, selectors
 from governance.consultations.actions import circulations, comments, consultations
 from governance.coproduction import actions as coproduction_actions
 from governance.coproduction import participation
 from governance.emails import absolute_url
-from governance.exceptions import ActionError
 from governance.files import snapshot_html
 from governance.models import Appointment, Consultation, ConsultationComment, Person, Post, Reviewer
 from governance.redaction.permissions import redactor_for
@@ -123,13 +116,7 @@ class CirculationViewSet(LedgerViewSet):
         return self.get_url("detail", row.pk or result.pk)
 
     def get_urlpatterns(self) -> list[URLPattern]:
-        drafts = read_only_view(RedirectView.as_view(pattern_name="coproduction_admin:index"))
-        return [
-            *super().get_urlpatterns(),
-            path("", drafts, name="index"),
-            path("results/", drafts, name="index_results"),
-            path("<int:pk>/", read_only_view(self.detail), name="detail"),
-        ]
+        return [*super().get_urlpatterns(), path("<int:pk>/", read_only_view(self.detail), name="detail")]
 
     def detail(self, request: HttpRequest, pk: int) -> HttpResponse:
         consultation = self.get_row(request, pk)
@@ -193,17 +180,6 @@ class ReviewCommentViewSet(LedgerViewSet):
 
     def get_crumbs(self, row: ConsultationComment) -> list[Crumb]:
         return _get_crumbs(row.consultation)
-
-    def get_urlpatterns(self) -> list[URLPattern]:
-        return [*super().get_urlpatterns(), path("<int:pk>/mark/", require_POST(form_view(self.mark)), name="mark")]
-
-    def mark(self, request: HttpRequest, by: Person, pk: int) -> HttpResponse:
-        comment = self.get_row(request, pk)
-        try:
-            comments.mark_comment(comment=comment, is_dealt_with="reopen" not in request.POST, by=by)
-        except ActionError as error:
-            messages.error(request, str(error))
-        return redirect(f"{get_tab_url(comment.consultation.edition_id)}#comment-{pk}")
 
 
 def get_circulations(request: HttpRequest) -> QuerySet[Consultation]:

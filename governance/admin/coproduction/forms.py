@@ -1,7 +1,6 @@
 """Forms for the co-production record. Each form's fields are the arguments of one action."""
 
 from datetime import date
-from typing import Any
 
 from django import forms
 from django.db.models import Q
@@ -10,7 +9,7 @@ from django.utils import timezone
 from governance.admin.base_forms import ActionModelForm, BaseActionForm
 from governance.admin.fields import PlanActionField, raise_errors, set_queryset, textarea
 from governance.coproduction import actions, participation, selectors
-from governance.models import Edition, Engagement, FeedbackTheme, StakeholderGroup
+from governance.models import Edition, Engagement, StakeholderGroup
 from governance.redaction.permissions import private_pages
 
 PUBLIC_TEXT = "The public can read this once the draft is public. Do not name anyone."
@@ -89,54 +88,6 @@ class EngagementForm(ActionModelForm):
         held_on: date = self.cleaned_data["held_on"]
         raise_errors(actions.validate_engagement_date(held_on=held_on), code="future_date")
         return held_on
-
-
-class ThemeForm(ActionModelForm):
-    you_said = forms.CharField(max_length=2000, widget=textarea(4), help_text=f"Summarise the feedback. {PUBLIC_TEXT}")
-    engagements = forms.ModelMultipleChoiceField(
-        Engagement.objects.none(), required=False, widget=forms.CheckboxSelectMultiple, label="Raised at"
-    )
-
-    class Meta(ActionModelForm.Meta):
-        model = FeedbackTheme
-        fields = ["title", "you_said"]
-        labels = {"title": "Subject"}
-        help_texts = {"title": "For example, “Waiting for a diagnosis”."}
-
-    def configure(self, about: FeedbackTheme) -> None:
-        engagements = about.edition.engagements.filter(is_removed=False).select_related("group")
-        set_queryset(self, "engagements", engagements)
-        if not engagements:
-            del self.fields["engagements"]
-        if about.pk:
-            sources = about.sources.filter(is_removed=False).values_list("engagement", flat=True)
-            self.initial["engagements"] = sorted(sources)
-
-
-class ResponseForm(ActionModelForm):
-    response_type = forms.ChoiceField(
-        choices=FeedbackTheme.ResponseType, widget=forms.RadioSelect, label="Type of response"
-    )
-    response = forms.CharField(max_length=2000, widget=textarea(4), help_text=PUBLIC_TEXT)
-    action = PlanActionField()
-
-    class Meta(ActionModelForm.Meta):
-        model = FeedbackTheme
-        fields = ["response_type", "response", "section", "action"]
-        labels = {"section": "Section that changed"}
-        help_texts = {"section": ""}
-
-    def configure(self, about: FeedbackTheme) -> None:
-        self.intro = f"You said: {about.you_said}"
-        offer_sections_and_actions(self, about.edition, about.section)
-
-    def clean(self) -> dict[str, Any]:
-        data = super().clean()
-        for error in actions.validate_response_link(
-            response_type=data.get("response_type", ""), section=data.get("section", ""), action=data.get("action")
-        ):
-            self.add_error("section", forms.ValidationError(error, code="link_required"))
-        return data
 
 
 class RemovalForm(BaseActionForm):

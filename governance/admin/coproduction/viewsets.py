@@ -3,9 +3,9 @@
 from typing import Any
 
 from django.db.models import Case, Count, Q, QuerySet, When
-from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import redirect
+from django.http import Http404, HttpRequest
 from django.urls import URLPattern, path
+from django.views.generic import RedirectView
 
 from governance.admin.base import Crumb, read_only_view
 from governance.admin.coproduction import answer_forms, answer_views, forms
@@ -88,14 +88,7 @@ class RecordViewSet(LedgerViewSet):
         return get_tab_url(row.pk)
 
     def get_urlpatterns(self) -> list[URLPattern]:
-        return [
-            *super().get_urlpatterns(),
-            *answer_views.urlpatterns,
-            path("editions/<int:pk>/", read_only_view(self.record), name="record"),
-        ]
-
-    def record(self, request: HttpRequest, pk: int) -> HttpResponse:
-        return redirect(get_tab_url(self.get_row(request, pk).pk))
+        return [*super().get_urlpatterns(), *answer_views.urlpatterns]
 
 
 class RecordPartViewSet(LedgerViewSet):
@@ -145,19 +138,11 @@ def _change_answer(*, theme: FeedbackTheme, **values: Any) -> FeedbackTheme:
     return answers.answer_comments(edition=theme.edition, keys=[], theme=theme, **values)
 
 
-def _respond(*, theme: FeedbackTheme, **values: Any) -> FeedbackTheme:
-    return actions.respond_to_theme(theme=theme, due_on=theme.due_on, **values)
-
-
 class ThemeViewSet(RecordPartViewSet):
-    """Answers. The released add, edit and respond URLs still save a form, but open the screens that replaced them."""
-
     model = FeedbackTheme
     name = "themes_admin"
     noun = row_argument = "theme"
-    add_path = "editions/<int:parent_pk>/themes/new/"
-    edit_path = "themes/<int:pk>/"
-    form_class = forms.ThemeForm
+    add_path = edit_path = None
     screens = [
         FormScreen(
             "change",
@@ -180,14 +165,6 @@ class ThemeViewSet(RecordPartViewSet):
             success="Summary published.",
         ),
         FormScreen(
-            "respond",
-            "themes/<int:pk>/respond/",
-            forms.ResponseForm,
-            _respond,
-            title="Answer comment: {row}",
-            success="Response saved.",
-        ),
-        FormScreen(
             "remove",
             "themes/<int:pk>/remove/",
             forms.RemovalForm,
@@ -198,24 +175,13 @@ class ThemeViewSet(RecordPartViewSet):
         ),
     ]
 
-    def save(self, row: FeedbackTheme | None, **values: Any) -> FeedbackTheme:
-        return actions.save_theme(theme=row, **values)
-
     def get_row(self, request: HttpRequest, pk: int | None = None, parent_pk: int | None = None) -> FeedbackTheme:
         theme: FeedbackTheme = super().get_row(request, pk, parent_pk)
         if theme.is_private and not can_read_private(theme.edition, request):
             raise Http404
         return theme
 
-    def edit(self, request: HttpRequest, by: Person | None, **keys: int) -> HttpResponse:
-        if request.method == "POST":
-            return super().edit(request, by, **keys)
-        return self._open_replacement(self.get_row(request, **keys))
-
-    def run_screen(self, request: HttpRequest, by: Person | None, screen: FormScreen, **keys: int) -> HttpResponse:
-        if screen.name == "respond" and request.method != "POST":
-            return self._open_replacement(self.get_row(request, **keys))
-        return super().run_screen(request, by, screen, **keys)
-
-    def _open_replacement(self, theme: FeedbackTheme) -> HttpResponse:
-        return redirect(self.get_url("change", theme.pk) if theme.pk else get_tab_url(theme.edition_id))
+    def get_urlpatterns(self) -> list[URLPattern]:
+        # Weekly emails that have been sent link to this URL.
+        to_answer = read_only_view(RedirectView.as_view(pattern_name="themes_admin:change"))
+        return [*super().get_urlpatterns(), path("themes/<int:pk>/respond/", to_answer)]

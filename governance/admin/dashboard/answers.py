@@ -56,7 +56,7 @@ def missed_promise_tasks(bodies: list[Body], on: date) -> TaskSource:
                     "A “We will” answer is overdue",
                     "Update answer",
                     theme.edition,
-                    reverse("themes_admin:respond", args=[theme.pk]),
+                    reverse("themes_admin:change", args=[theme.pk]),
                     context=f"{theme} ({theme.edition})",
                     is_deadline=True,
                 )

@@ -1,17 +1,15 @@
 """Admin actions for decisions."""
 
-from dataclasses import replace
 from typing import Any
 
 from governance.admin.action_views.base import GovernanceAction, store_uploads
-from governance.admin.decisions.correction_forms import CorrectDecisionForm, OptionalReasonForm
+from governance.admin.decisions.correction_forms import CorrectDecisionForm
 from governance.admin.decisions.forms import (
     WRITTEN_VOTE_FIELDS,
     ApproveOverrideForm,
     BetweenMeetingsForm,
     ConfirmForm,
     CorrectImportedDecisionForm,
-    CorrectionForm,
     LinkForm,
     LockVersionForm,
     MakePublicForm,
@@ -50,16 +48,6 @@ def _validate_between_meetings(*, body: Body, by: Person) -> list[str]:
     return delegated.validate_delegated_decision(body=body, by=by)
 
 
-_CORRECT = GovernanceAction(
-    "Correct",
-    "Correction saved.",
-    correct.correct_decision,
-    "decision",
-    correct.validate_correct_decision,
-    form=CorrectDecisionForm,
-    opens_result=True,
-)
-
 DECISION = {
     "confirm": GovernanceAction(
         "Confirm decision",
@@ -69,7 +57,15 @@ DECISION = {
         confirm.validate_confirmation,
         form=ConfirmForm,
     ),
-    "correct-record": _CORRECT,
+    "correct-record": GovernanceAction(
+        "Correct",
+        "Correction saved.",
+        correct.correct_decision,
+        "decision",
+        correct.validate_correct_decision,
+        form=CorrectDecisionForm,
+        opens_result=True,
+    ),
     "reply": GovernanceAction(
         "Reply to query",
         "Reply sent.",
@@ -79,8 +75,6 @@ DECISION = {
         form=ReplyForm,
         button="Send reply",
     ),
-    # The URL from earlier releases.
-    "re-record": replace(_CORRECT, form=OptionalReasonForm, is_listed=lambda decision: False),
     "void": GovernanceAction(
         "Void decision",
         "Voided as entered by mistake: {about}.",
@@ -132,15 +126,6 @@ DECISION = {
         amend.validate_amendment_under,
         form=LockVersionForm,
         is_listed=lambda decision: decision.conditions.filter(state=ConditionState.OPEN, changes_text=False).exists(),
-    ),
-    "correct": GovernanceAction(
-        "Correct a clerical error",
-        "Correction recorded: {about}.",
-        amend.correct_text,
-        "decision",
-        amend.validate_correction,
-        form=CorrectionForm,
-        is_listed=lambda decision: False,
     ),
     "re-record-correction": GovernanceAction(
         "Correct",

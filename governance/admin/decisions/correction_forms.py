@@ -202,20 +202,6 @@ class CorrectDecisionForm(QueriesMixin, BaseCorrectionForm):
         self.cleaned_data["conditions"] = [row.condition for row in rows]
 
 
-class OptionalReasonForm(CorrectDecisionForm):
-    """The correction form with an optional reason.
-
-    Earlier releases accepted a post to a decision's "re-record" URL without a reason. This form keeps that working.
-    """
-
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.fields["reason"].required = False
-
-    def clean_reason(self) -> str:
-        return self.cleaned_data["reason"] or "No reason was given."
-
-
 def _is_replaceable(decision: Decision) -> bool:
     return not (decision.is_settled or decision.is_direct_correction)
 

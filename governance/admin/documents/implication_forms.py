@@ -15,8 +15,8 @@ from governance.models import Document, Edition, Submission
 from signpost.errors import error_codes
 
 
-class ImplicationTextForm(forms.Form):
-    """One implication statement and its sign-off."""
+class StatementForm(forms.Form):
+    """One of the statements on `ImplicationsForm`. Until it has been saved, it may be left blank."""
 
     text = forms.CharField(required=False, widget=textarea(3), label="Implications")
     none_needed_because = forms.CharField(required=False, widget=textarea(1), label="Or the reason why there are none")
@@ -25,14 +25,10 @@ class ImplicationTextForm(forms.Form):
     )
     signed_off_on = forms.DateField(widget=DayInput(), label="Date signed off", initial=timezone.localdate)
 
-
-class StatementForm(ImplicationTextForm):
-    """One of the statements on `ImplicationsForm`. Until it has been saved, it may be left blank."""
-
     _ERROR_FIELDS = {"implication_text_or_reason": "text", "sign_off_in_future": "signed_off_on"}
 
     def __init__(self, data: Any, *, edition: Edition, line: implications.Line) -> None:
-        prefix = self.get_prefix(line.kind.pk)
+        prefix = f"implication-{line.kind.pk}"
         is_posted = any(name.startswith(f"{prefix}-") for name in data)
         saved = {name: getattr(line.said, name) for name in self.base_fields} if line.said else {}
         super().__init__(
@@ -46,10 +42,6 @@ class StatementForm(ImplicationTextForm):
         self.line = line
         self.fields["signed_off_by_post"].error_messages["required"] = "Enter a job title."
         self.fields["signed_off_on"].error_messages["required"] = "Enter the date."
-
-    @staticmethod
-    def get_prefix(kind_id: int | str) -> str:
-        return f"implication-{kind_id}"
 
     def has_changed(self) -> bool:
         """Ignore a date on its own in a new statement, because it is filled in already."""
@@ -83,16 +75,9 @@ class ImplicationsForm(OptimisticLockForm):
     button = "Save implications"
 
     def configure(self, about: Edition) -> None:
-        if "kind" in self.data:
-            self._convert_released_fields()
         lines = expected_implications(about, expected_route(about))
         required_first = sorted(lines, key=lambda line: not line.kind.required)
         self.subforms = [StatementForm(self.data, edition=about, line=line) for line in required_first]
-
-    def _convert_released_fields(self) -> None:
-        """Accept the form of earlier releases, which posted one statement and its `kind`."""
-        prefix = StatementForm.get_prefix(self.data["kind"])
-        self.data = {f"{prefix}-{name}": self.data.get(name, "") for name in StatementForm.base_fields}
 
     def current_state(self) -> str:
         return repr([form.initial for form in self.subforms])

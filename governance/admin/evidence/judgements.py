@@ -1,18 +1,16 @@
 """The one screen for a self-evaluation's judgements, with the last edition's beside them."""
 
-from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
-from typing import Any
+from typing import Any, cast
 
 from django import forms
 from django.db.models import Q
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import redirect
 from django.urls import reverse
 
 from governance.admin.base import get_blocking_errors
-from governance.admin.base_forms import BaseActionForm, OptimisticLockForm, correction_reason_field
+from governance.admin.base_forms import OptimisticLockForm, correction_reason_field
 from governance.admin.documents.views import get_edition_crumbs
 from governance.admin.fields import textarea
 from governance.admin.form_pages import post_data, process_form
@@ -84,75 +82,29 @@ class JudgementsForm(OptimisticLockForm):
         return {"answers": answers, "reason": data.get("reason", "")}
 
 
-class _SingleJudgementForm(BaseActionForm):
-    rating = forms.ChoiceField(choices=Judgement.Rating, widget=forms.RadioSelect, label="Judgement")
-    reasons = forms.CharField(widget=textarea(3))
-
-
 def edit_judgements(request: HttpRequest, by: Person | None, edition: Edition) -> HttpResponse:
-    return _process(
-        request,
-        by,
-        edition,
-        JudgementsForm(post_data(request), about=edition),
-        partial(actions.save_judgements, edition=edition),
-        template="evidence/judgements",
-        is_summary=snapshot.is_summary(edition),
-        needs_correction=_needs_correction(edition),
-        has_unapproved_edits=_has_unapproved_edits(edition),
-    )
-
-
-def save_one(request: HttpRequest, by: Person | None, edition: Edition, criterion: InspectionCriterion) -> HttpResponse:
-    """Save a judgement that is posted to its own URL, as it was up to release 5."""
-    if request.method != "POST":
-        return _redirect_to_row(edition.pk, criterion.pk)
-    form = _SingleJudgementForm(request.POST, about=edition)
-    return _process(request, by, edition, form, partial(actions.save_judgement, edition=edition, criterion=criterion))
-
-
-def remove_one(request: HttpRequest, by: Person | None, judgement: Judgement) -> HttpResponse:
-    """Remove a judgement through its own URL, as up to release 5."""
-    if request.method != "POST":
-        return _redirect_to_row(judgement.edition_id, judgement.criterion_id)
-    form = BaseActionForm(request.POST, about=judgement)
-    return _process(request, by, judgement.edition, form, partial(actions.remove, item=judgement))
-
-
-def _redirect_to_row(edition_id: int, criterion_id: int) -> HttpResponse:
-    url = reverse("evidence_admin:edition", args=[edition_id], fragment=f"criterion-{criterion_id}")
-    return redirect(url, permanent=True)
-
-
-def _process(
-    request: HttpRequest,
-    by: Person | None,
-    edition: Edition,
-    form: forms.BaseForm,
-    action: Callable[..., Any],
-    **page: Any,
-) -> HttpResponse:
+    is_summary = snapshot.is_summary(edition)
+    needs_correction = edition.state in CORRECTABLE and not is_summary
     success = "Judgements saved."
     next_url = ""
-    if _needs_correction(edition):
+    if needs_correction:
         success = "Judgements saved as a draft. Send the correction to have them checked."
         next_url = reverse("governance_admin:edition-correct", args=[edition.pk])
     return process_form(
         request,
-        form,
-        partial(action, by=by),  # None is a blocking error
+        JudgementsForm(post_data(request), about=edition),
+        partial(actions.save_judgements, edition=edition, by=cast(Person, by)),  # None is a blocking error
         title=f"Judgements: {edition}",
         crumbs=get_edition_crumbs(edition),
         blocking_errors=get_blocking_errors(actions.validate_judgements, edition=edition, by=by),
         success=success,
         next_url=next_url,
+        template="evidence/judgements",
         edition=edition,
-        **page,
+        is_summary=is_summary,
+        needs_correction=needs_correction,
+        has_unapproved_edits=_has_unapproved_edits(edition),
     )
-
-
-def _needs_correction(edition: Edition) -> bool:
-    return edition.state in CORRECTABLE and not snapshot.is_summary(edition)
 
 
 def _has_unapproved_edits(edition: Edition) -> bool:

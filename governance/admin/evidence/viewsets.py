@@ -16,7 +16,6 @@ from governance.models import (
     Edition,
     Finding,
     InspectionCriterion,
-    Judgement,
     NationalDocument,
     Person,
     Priority,
@@ -89,8 +88,6 @@ class EvidenceViewSet(LedgerViewSet):
             *super().get_urlpatterns(),
             path("editions/<int:pk>/", form_view(self.edition), name="edition"),
             path("move-citations/", citations.move, name="move"),
-            path("editions/<int:parent_pk>/judgements/<int:criterion_pk>/", _judge_criterion, name="criterion"),
-            path("remove/judgement/<int:pk>/", _remove_judgement, name="judgement"),
         ]
 
     def edition(self, request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
@@ -108,17 +105,6 @@ class EvidenceViewSet(LedgerViewSet):
                 actions.validate_edition, edition=edition, kind=Document.Kind.JSNA, by=by
             ),
         )
-
-
-@form_view
-def _judge_criterion(request: HttpRequest, by: Person | None, parent_pk: int, criterion_pk: int) -> HttpResponse:
-    edition = get_object_or_404(_get_editions(), pk=parent_pk)
-    return judgements.save_one(request, by, edition, get_object_or_404(InspectionCriterion, pk=criterion_pk))
-
-
-@form_view
-def _remove_judgement(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
-    return judgements.remove_one(request, by, get_object_or_404(Judgement, pk=pk, edition__in=_get_editions()))
 
 
 class EvidenceItemViewSet(LedgerViewSet):

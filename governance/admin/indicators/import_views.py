@@ -4,8 +4,7 @@ from dataclasses import asdict
 from functools import cached_property
 from typing import IO, Any
 
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, redirect
+from django.shortcuts import get_object_or_404
 from django.urls import reverse
 
 from governance.admin.base import Crumb
@@ -60,10 +59,6 @@ class ReadingsImportView(GovernanceImportView):
         )
         url = reverse("indicators_admin:detail", args=[self.indicator.pk])
         return ImportResult(f"Readings for all areas: {self.counts}", url, _list_preview_rows(extract, self.indicator))
-
-
-def redirect_to_upload(request: HttpRequest, pk: int, token: object) -> HttpResponse:
-    return redirect("indicators_admin:upload", pk, permanent=True)
 
 
 def _list_preview_rows(extract: dfe.Extract, indicator: Indicator) -> list[tuple[str, str, str]]:

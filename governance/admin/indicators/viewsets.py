@@ -77,7 +77,6 @@ class IndicatorViewSet(LedgerViewSet):
             path("release/", release_view.ReleaseImportView.as_view(), name="release"),
             path("<int:pk>/", read_only_view(self.detail), name="detail"),
             path("<int:pk>/import/", import_views.ReadingsImportView.as_view(viewset=self), name="upload"),
-            path("<int:pk>/import/<uuid:token>/", import_views.redirect_to_upload),
         ]
 
     def detail(self, request: HttpRequest, pk: int) -> HttpResponse:

@@ -12,7 +12,7 @@ from wagtail.admin import messages
 from wagtail.admin.auth import any_permission_required
 
 from governance.admin.base import View, can_view_governance, render_admin
-from governance.meetings.volumes import MAIN, Volume
+from governance.meetings.volumes import Volume
 from governance.models import Meeting
 from governance.packs import storage, tasks
 from governance.packs.content import FRONT, list_files
@@ -51,7 +51,7 @@ def index(request: HttpRequest, meeting: Meeting) -> HttpResponse:
 
 @officers_and_members
 @require_safe
-def file(request: HttpRequest, meeting: Meeting, slug: str = MAIN) -> HttpResponseBase:
+def file(request: HttpRequest, meeting: Meeting, slug: str) -> HttpResponseBase:
     volumes = {volume.slug: volume for volume in readable_volumes(meeting, request.user)}
     if slug not in volumes:
         messages.error(request, "That pack does not exist, or is only for this board’s members and officers.")

@@ -53,12 +53,6 @@ class StartYearForm(BaseActionForm):
         if latest := plans.select_related("edition").first():
             set_queryset(self, "document", Document.objects.filter(pk__in=plans.values("edition__document")))
             self.initial["document"] = latest.edition.document_id
-            if "copy_previous" in self.data:  # Release 5's form asked this.
-                self.fields["copy_previous"] = forms.TypedChoiceField(
-                    label="Copy the previous plan",
-                    choices=[("yes", "Yes"), ("no", "No")],
-                    coerce=lambda answer: answer == "yes",
-                )
             return
         documents = Document.objects.filter(kind=Document.Kind.ACTION_PLAN).exclude(
             pk__in=PlanYear.objects.exclude(first_day=None).values("edition__document")

@@ -132,9 +132,7 @@ class YearViewSet(PlanViewSet):
         return editions.validate_begin_edition(by=by)
 
     def edit(self, request: HttpRequest, by: Person | None, **keys: int) -> HttpResponse:
-        """Start from the latest approved annual plan, if there is one. A form that was filled in is saved."""
-        if request.method == "POST":
-            return super().edit(request, by, **keys)
+        """Start from the latest approved annual plan, if there is one."""
         for year in selectors.plans_in_force():
             if year.is_annual and not get_blocking_errors(validate_plan_lead, edition=year.edition, by=by):
                 return redirect("plan_admin:next", year.pk)
@@ -142,8 +140,7 @@ class YearViewSet(PlanViewSet):
 
     def save(self, row: None, **values: Any) -> PlanYear:
         if "document" in values:
-            values.setdefault("copy_previous", False)
-            return years.start_year(**values)
+            return years.start_year(copy_previous=False, **values)
         return years.start_first_year(**values)
 
     def get_urlpatterns(self) -> list[URLPattern]:

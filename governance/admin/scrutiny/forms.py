@@ -116,9 +116,8 @@ class ResponseFieldsMixin(HiddenContentMixin, BaseActionForm):
         super().configure(about)
         if "outcome" not in self.fields:
             return
-        # Programs written for release 3 post no outcome, and its responses have none. The page always posts the field.
-        is_omitted = self.is_bound and "outcome" not in self.data
-        if is_omitted or (about.answered_on and not about.outcome):
+        # A response that was recorded before outcomes were asked for has none.
+        if about.answered_on and not about.outcome:
             self.fields["outcome"].required = False
         self.fields["attachment"] = build_file_field(
             required=False, help_text=f"Optional, such as a letter. {PUBLIC_UNLESS_EXEMPT}"

@@ -12,7 +12,7 @@ from wagtail.log_actions import log
 
 from governance import permissions
 from governance.consultations import emails
-from governance.consultations.actions.consultations import PRIVATE, validate_lead
+from governance.consultations.actions.consultations import PRIVATE
 from governance.consultations.permissions import can_review
 from governance.consultations.screening import get_screening
 from governance.coproduction.sections import section_headings
@@ -138,17 +138,6 @@ def tag_comment(*, comment: ConsultationComment, themes: Collection[FeedbackThem
             _save(comment, "tagged", by)
 
 
-def mark_comment(*, comment: ConsultationComment, is_dealt_with: bool, by: Person) -> None:
-    """Mark a reviewer's comment as dealt with, or reopen it."""
-    with chain.write_transaction():
-        comment = _lock(comment)
-        raise_if_errors(validate_mark(comment=comment, by=by))
-        status = Status.DEALT_WITH if is_dealt_with else Status.PENDING
-        if comment.status != status:
-            comment.status = status
-            _save(comment, "dealt_with" if is_dealt_with else "reopened", by)
-
-
 def refer_comment(*, comment: ConsultationComment, by: Person) -> None:
     """Pass the comment to the safeguarding team. Officers and the public can no longer read it."""
     with chain.write_transaction():
@@ -205,12 +194,6 @@ def validate_open(*, consultation: Consultation) -> list[str]:
 
 def validate_moderate(*, comment: ConsultationComment, by: Person) -> list[str]:
     return [PRIVATE] if comment.reviewer_id else validate_refer(comment=comment, by=by)
-
-
-def validate_mark(*, comment: ConsultationComment, by: Person) -> list[str]:
-    if not comment.reviewer_id:
-        return [ErrorDetail("Moderate a public comment instead.", code="not_circulation")]
-    return validate_lead(edition=comment.consultation.edition, by=by) or validate_refer(comment=comment, by=by)
 
 
 def validate_refer(*, comment: ConsultationComment, by: Person) -> list[str]:

@@ -97,7 +97,7 @@ def validate_action_correction(*, action: MeetingAction, by: Person) -> list[str
 
 def _validate_author(action: MeetingAction, by: Person) -> list[str]:
     if action.asked_of_id:
-        return recommendations.validate_author(body=action.body, by=by)
+        return permissions.validate_scrutiny_officer(by, body=action.body)
     errors = validate_clerk(body=action.body, by=by)
     if errors and not questions.validate_response(question=action, by=by):
         return []

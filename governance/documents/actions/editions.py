@@ -372,33 +372,3 @@ def _create_page(document: Document, *, title: str, slug: str, owner: Any, sourc
     index_page.add_child(instance=page)
     page.save_revision(user=owner)
     return page
-
-
-def place_on_page(*, edition: Edition, page: Page, by: Actor) -> Edition:
-    """Link a draft edition to its page."""
-    with chain.write_transaction():
-        edition = Edition.objects.select_for_update().get(pk=edition.pk)
-        raise_if_errors(validate_place_on_page(edition=edition, page=page))
-        edition.page_id = page.pk
-        chain.save_with_entry(edition, action="edition.placed", by=by)
-        record_changed.send(sender=Edition, pk=edition.pk)
-        return edition
-
-
-def validate_place_on_page(*, edition: Edition, page: Page) -> list[str]:
-    reasons: list[str] = []
-    if edition.state != EditionState.DRAFTING:
-        reasons.append(
-            ErrorDetail(
-                f"The page can only be changed for a draft. The status of {edition} is "
-                f"“{edition.get_state_display()}”.",
-                code="edition_not_draft",
-            )
-        )
-    if Edition.objects.filter(page_id=page.pk).exclude(pk=edition.pk).exists():
-        reasons.append(
-            ErrorDetail(
-                "That page belongs to another draft or document. Each version needs its own page.", code="page_in_use"
-            )
-        )
-    return reasons

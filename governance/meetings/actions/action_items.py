@@ -170,22 +170,6 @@ def open_actions_for(body: Body, owner: Person) -> QuerySet[MeetingAction]:
     return MeetingAction.objects.filter(body=body, owner=owner, state=MeetingAction.State.OPEN).order_by("pk")
 
 
-def record_reminder(*, action: MeetingAction, by: Person) -> MeetingAction:
-    """Record that the action's owner was reminded today."""
-    with chain.write_transaction():
-        action = MeetingAction.objects.select_for_update().get(pk=action.pk)
-        raise_if_errors(validate_reminder(action=action, by=by))
-        action.chased_on = timezone.localdate()
-        return chain.save_with_entry(action, action="action.chased", by=by)
-
-
-def validate_reminder(*, action: MeetingAction, by: Person) -> list[str]:
-    errors = _validate_clerk(action.body, by) + validate_action_open(action)
-    if action.chased_on == timezone.localdate():
-        errors.append(ErrorDetail("The owner has already been sent a reminder today.", code="already_reminded"))
-    return errors
-
-
 def _validate_clerk(body: Body, by: Person) -> list[str]:
     return permissions.validate_post(by, post=Post.CLERK, body=body, on=timezone.localdate())
 

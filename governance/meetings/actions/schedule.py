@@ -69,18 +69,6 @@ def validate_schedule(*, body: Body, starts_at: datetime, by: Person, in_the_pas
     return errors + validate_start_time(body, starts_at)
 
 
-def amend_meeting(*, meeting: Meeting, starts_at: datetime, by: Person, **details: str) -> Meeting:
-    """Change an upcoming meeting's details or, until its papers are published, its time.
-
-    A change is emailed to the people who were sent the papers. A change of day withdraws any apologies.
-    """
-    with chain.write_transaction():
-        meeting = Meeting.objects.select_for_update().get(pk=meeting.pk)
-        raise_if_errors(validate_meeting_amendment(meeting=meeting, starts_at=starts_at, by=by))
-        with move_meeting(meeting=meeting, starts_at=starts_at, by=by, **details):
-            return chain.save_with_entry(meeting, action="meeting.amended", by=by)
-
-
 @contextmanager
 def move_meeting(*, meeting: Meeting, starts_at: datetime, by: Person, **details: str) -> Iterator[None]:
     """Set the time and details for the block to save, then send one email to the members of an upcoming meeting."""
@@ -98,43 +86,6 @@ def move_meeting(*, meeting: Meeting, starts_at: datetime, by: Person, **details
     yield
     if is_upcoming and (changes or starts_at != old_start):
         emails.notify_meeting_changed(meeting, old_start=old_start, changed=changes)
-
-
-def validate_meeting_amendment(*, meeting: Meeting, by: Person, starts_at: datetime | None = None) -> list[str]:
-    errors = validate_clerk(body=meeting.body, by=by)
-    if meeting.state not in TO_COME:
-        errors.append(
-            ErrorDetail(
-                "The date and details cannot be changed because the meeting’s status is "
-                f"“{meeting.get_state_display()}”.",
-                code="meeting_locked",
-            )
-        )
-    if starts_at is None or starts_at == meeting.starts_at:
-        return errors
-    if meeting.state == MeetingState.PUBLISHED:
-        errors.append(
-            ErrorDetail(
-                "The date and time cannot be changed because the agenda has been published. Correct or postpone "
-                "the meeting instead.",
-                code="agenda_published",
-            )
-        )
-    if meeting.attendance.exists() or meeting.agenda.filter(taken_at__isnull=False).exists():
-        errors.append(
-            ErrorDetail(
-                "The date and time cannot be changed because attendance or item times have been recorded.",
-                code="meeting_started",
-            )
-        )
-    if meeting.starts_at > timezone.now() and timezone.localdate(starts_at) < timezone.localdate():
-        errors.append(
-            ErrorDetail(
-                f"{format_date(timezone.localdate(starts_at))} is in the past. Choose another date.",
-                code="date_in_past",
-            )
-        )
-    return errors + validate_start_time(meeting.body, starts_at)
 
 
 def record_historic_meeting(

@@ -592,12 +592,6 @@ class Decision(AppendOnly):
         """The time of the last public correction to its date or shortfalls, if any. An annotation can preload it."""
         return self.date_corrections.filter(was_public=True).values_list("corrected_at", flat=True).last()
 
-    @property
-    def last_corrected_on(self) -> date | None:
-        """The date of the last correction to either its content or its meeting."""
-        redated_on = timezone.localdate(self.redated_at) if self.redated_at else None
-        return max(filter(None, (redated_on, self.corrected_on)), default=None)
-
     @cached_property
     def later_status(self) -> str:
         """A `LaterStatus` value, or "" while the decision holds. `with_later_status()` preloads it."""

@@ -79,12 +79,6 @@ def reinstate_action(*, action: PlanAction, reason: str, by: Actor, decision: De
     return _amend(action, Kind.REINSTATED, reason, by, decision, None)
 
 
-def correct_action(
-    *, action: PlanAction, is_meaning_unchanged: bool, reason: str, by: Actor, **values: str
-) -> PlanAction:
-    return correct_item(item=action, is_meaning_unchanged=is_meaning_unchanged, reason=reason, by=by, **values)
-
-
 def correct_item(*, item: _Item, is_meaning_unchanged: bool, reason: str, by: Actor, **values: str) -> _Item:
     """Correct a typo in any of the `CORRECTABLE_FIELDS` of a priority, action or milestone."""
     model = type(item)

@@ -125,14 +125,12 @@ def annual_plans() -> QuerySet[PlanYear]:
     return PlanYear.objects.filter(first_day=None, original=None)
 
 
-def create_year(
-    *, edition: Edition, start_year: int, by: Actor, summary: str = "", follows: PlanYear | None = None
-) -> PlanYear:
+def create_year(*, edition: Edition, start_year: int, by: Actor, follows: PlanYear | None = None) -> PlanYear:
     """Give an existing action plan edition an empty plan."""
     with chain.write_transaction():
         edition = Edition.objects.get(pk=edition.pk)
         raise_if_errors(validate_year(edition=edition, start_year=start_year, by=by))
-        year = PlanYear(edition=edition, start_year=start_year, summary=summary, review_updates=True)
+        year = PlanYear(edition=edition, start_year=start_year, review_updates=True)
         year.pk = _find_discarded_id(start_year)
         year.follows_id = follows.key if follows else None
         return chain.save_with_entry(year, action="planyear.created", by=by)

@@ -51,7 +51,7 @@ def confirm(request: HttpRequest, number: int) -> HttpResponse:
 
 
 def _respond(request: HttpRequest, link: ConfirmationLink, code: str) -> HttpResponse:
-    is_answer = any(name in request.POST for name in ("confirm", "confirms", "query"))
+    is_answer = any(name in request.POST for name in ("confirm", "query"))
     form = SignOffForm(request.POST if is_answer else None, decision=link.decision, by=link.person, link=link)
     # A used link, or a former chair's, must not show what the meeting has recorded since.
     link_errors = confirm_actions.validate_link(link=link)

@@ -56,7 +56,7 @@ def validate_recommendation(
 ) -> list[str]:
     scrutiny = agenda_item.meeting.body
     met_on = timezone.localdate(agenda_item.meeting.starts_at)
-    errors = validate_author(body=scrutiny, by=by) + agenda.validate_on_agenda(agenda_item)
+    errors = permissions.validate_scrutiny_officer(by, body=scrutiny) + agenda.validate_on_agenda(agenda_item)
     errors += agenda.validate_meeting_begun(agenda_item)
     if _legal_kind(scrutiny, met_on) != LegalKind.SCRUTINY:
         errors.append(
@@ -67,11 +67,6 @@ def validate_recommendation(
             )
         )
     return errors + validate_details(agenda_item=agenda_item, to=to, text=text, received_on=received_on)
-
-
-def validate_author(*, body: Body, by: Person) -> list[str]:
-    """Allow the board's clerk or scrutiny officer. Released programs check for the code `not_clerk`."""
-    return permissions.validate_scrutiny_officer(by, body=body, code="not_clerk")
 
 
 def validate_details(
@@ -189,7 +184,7 @@ def set_report_back(*, action: MeetingAction, report_back_on: date | None, by: P
 
 
 def validate_report_back(*, action: MeetingAction, by: Person) -> list[str]:
-    errors = validate_author(body=action.body, by=by)
+    errors = permissions.validate_scrutiny_officer(by, body=action.body)
     if not action.is_accepted:
         message = "Only an accepted or partly accepted recommendation can have a date to report back."
         errors.append(ErrorDetail(message, code="not_accepted"))

@@ -32,7 +32,6 @@ SCREENS = (
     "editions/",
     "editions/new/",
     "editions/8/",
-    "documents/new/",
     "meetings/",
     "meetings/new/",
     "meetings/9/",

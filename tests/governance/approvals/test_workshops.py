@@ -5,7 +5,6 @@ from datetime import date, timedelta
 import pytest
 from django.utils import timezone
 
-from cms.compat.decisions import awaits_workshop
 from governance import bootstrap
 from governance.admin.approvals.forms import SubmitForm
 from governance.approvals import selectors
@@ -114,7 +113,6 @@ def test_only_the_lead_officer_records_it_and_only_on_a_workshop_route(cast, dra
 def test_it_can_be_cancelled_until_the_draft_is_submitted_and_corrected_afterwards(cast, draft, default):
     workshops.cancel_workshop(workshop=complete(draft, cast), reason="Wrong draft.", by=cast.lead)
     assert selectors.workshop_for(draft) is None
-    assert awaits_workshop(draft)
 
     second = complete(draft, cast)
     submit.submit_edition(edition=draft, route=default, by=cast.lead)
@@ -146,7 +144,7 @@ def test_set_up_gives_an_existing_site_a_plan_route_without_the_workshop(cast, d
     bootstrap.set_up()
 
     form = SubmitForm(edition=draft, routes=Route.objects.all())
-    assert form.workshop is None
+    assert not approval_routes.workshop_stage(form.initial["route"])
     assert approval_routes.snapshot(form.initial["route"]) == approval_routes.snapshot(default)
     assert Route.objects.count() == 3
 

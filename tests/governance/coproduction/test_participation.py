@@ -57,21 +57,6 @@ def test_the_workshop_form_records_groups_without_inventing_a_number(cast, clien
     assert "Total:" not in public
 
 
-def test_the_submit_form_needs_a_reason_only_for_groups_left_unticked(cast, edition, route, engage):
-    engage(actions.DEFAULT_GROUPS[0])
-    lead = officers.signed_in(cast.lead)
-    url = reverse("governance_admin:edition-submit", args=[edition.pk])
-    data = {"route": route.pk} | {f"workshop-{name}": value for name, value in DETAILS.items()}
-
-    refused = lead.post(url, data | {"workshop-groups": tick("Families")})
-    assert refused.context["form"].has_error("engagement_reason", "required")
-    assert 'name="engagement_reason"' in refused.text
-
-    lead.post(url, data | {"workshop-groups": tick(*actions.DEFAULT_GROUPS[1:])})
-    assert edition.passages.exists()
-    assert not edition.engagement_gaps.exists()
-
-
 def test_the_record_follows_a_corrected_or_cancelled_workshop(cast, edition, complete, engage):
     survey = engage("Health")
     complete(groups=find_groups("Families", "Health"))

@@ -92,15 +92,15 @@ def test_a_private_drafts_record_is_hidden_from_the_public_other_officers_and_th
         engagement_reason="Urgent.",
     )
     outsider = officers.signed_in(making.board("Schools Forum").clerk, role="Governance officer")
-    record_url = reverse("coproduction_admin:record", args=[edition.pk])
+    record_url = reverse("governance_admin:edition-people", args=[edition.pk])
     chain.export(tmp_path / "ledger.jsonl")
 
     assert client.get(public_url(edition)).status_code == 404
     assert edition.title not in client.get(PAGE).text
     assert not selectors.public_editions().exists()
     assert lead.get(record_url, follow=True).status_code == 200
-    assert outsider.get(record_url).status_code == 404
-    assert "Waits are" not in outsider.get(reverse("governance_admin:edition-people", args=[edition.pk])).text
+    assert outsider.get(reverse("coproduction_admin:answer", args=[edition.pk])).status_code == 404
+    assert "Waits are" not in outsider.get(record_url).text
     assert "Waits are" not in outsider.get(reverse("governance_admin:record", args=["feedbacktheme", theme.pk])).text
     exported = (tmp_path / "ledger.jsonl").read_text()
     assert "Waits are" not in exported

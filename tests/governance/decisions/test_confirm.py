@@ -112,7 +112,8 @@ def last_mail():
     return url, {"code": code}
 
 
-CONFIRMS = {"confirms": "yes"}
+def press_confirm(decision):
+    return {"confirm": decision.pk}
 
 
 class TestByLink:
@@ -153,7 +154,7 @@ class TestByLink:
     @pytest.mark.slow
     def test_correction_is_labelled_as_a_correction(self, client, by_link, sent, django_capture_on_commit_callbacks):
         first, url, data = sent
-        client.post(url, data | CONFIRMS)
+        client.post(url, data | press_confirm(first))
         corrected = record(
             by_link, item(by_link), kind=Decision.Kind.CORRECTION, concerns=first, reasons="One was counted twice."
         )
@@ -171,7 +172,7 @@ class TestByLink:
     def test_wrong_code_shows_and_confirms_nothing(self, client, sent, code):
         decision, url, _ = sent
 
-        page = client.post(url, {"code": code} | CONFIRMS)
+        page = client.post(url, {"code": code} | press_confirm(decision))
 
         assert page.status_code == 403
         assert decision.title not in page.content.decode()
@@ -190,7 +191,7 @@ class TestByLink:
             for _ in range(throttling.MAX_ATTEMPTS):
                 assert client.post(url, {"code": "wrong"}).status_code == 403
 
-            locked_out = client.post(url, data | CONFIRMS)
+            locked_out = client.post(url, data | press_confirm(decision))
             elsewhere = Client(REMOTE_ADDR="198.51.100.7").post(url, data)
 
         assert locked_out.status_code == 429
@@ -199,7 +200,7 @@ class TestByLink:
         assert not Confirmation.objects.filter(decision=decision).exists()
         assert elsewhere.status_code == 200
         with clock(now + throttling.LOCKOUT_DURATION):
-            assert client.post(url, data | CONFIRMS).status_code == 200
+            assert client.post(url, data | press_confirm(decision)).status_code == 200
 
     @pytest.mark.slow
     def test_failures_are_counted_across_links_and_reset_on_success(self, client, sent):
@@ -228,8 +229,8 @@ class TestByLink:
     def test_link_works_once(self, client, by_link, sent):
         decision, url, data = sent
 
-        page = client.post(url, data | CONFIRMS)
-        again = client.post(url, data | CONFIRMS)
+        page = client.post(url, data | press_confirm(decision))
+        again = client.post(url, data | press_confirm(decision))
 
         confirmation = Confirmation.objects.get(decision=decision)
         assert (confirmation.confirmed_by, confirmation.manner) == (by_link.chair, Terms.Confirming.LINK)
@@ -240,21 +241,21 @@ class TestByLink:
     def test_csrf_token_is_required(self, sent):
         decision, url, data = sent
 
-        assert Client(enforce_csrf_checks=True).post(url, data | CONFIRMS).status_code == 403
+        assert Client(enforce_csrf_checks=True).post(url, data | press_confirm(decision)).status_code == 403
         assert not Confirmation.objects.filter(decision=decision).exists()
 
     def test_link_expires(self, client, sent):
-        _, url, data = sent
+        decision, url, data = sent
 
         with clock(timezone.now() + timedelta(days=7, minutes=1)):
-            assert client.post(url, data | CONFIRMS).status_code == 403
+            assert client.post(url, data | press_confirm(decision)).status_code == 403
 
     def test_new_link_expires_previous_one(self, client, by_link, sent):
         decision, url, data = sent
 
         confirm.send_link(decision=decision, person=by_link.chair, by=by_link.clerk)
 
-        assert client.post(url, data | CONFIRMS).status_code == 403
+        assert client.post(url, data | press_confirm(decision)).status_code == 403
 
     def test_unknown_link_looks_like_a_real_one(self, client, db):
         url = reverse("governance:decision-confirm", args=[10**6])
@@ -275,7 +276,7 @@ class TestByLink:
         yesterday = timezone.localdate() - timedelta(days=1)
         appointments.end(dated=by_link.chair.appointments.get(), on=yesterday, by=BY)
 
-        assert client.post(url, data | CONFIRMS).status_code == 409
+        assert client.post(url, data | press_confirm(decision)).status_code == 409
         assert not Confirmation.objects.filter(decision=decision).exists()
 
     def test_only_the_clerk_sends_it_and_only_to_a_chair_with_an_account(self, by_link, send_board):

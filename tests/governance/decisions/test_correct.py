@@ -176,10 +176,6 @@ def test_correction_note_follows_the_date_and_outcome(client, send_board, editio
 
     assert f"{right.date_text}: Approved. Corrected on" in clerk.get(get_detail_url(edition)).text
     assert f"{right.date_text}: approved. Corrected on" in officers.words(client.get(f"/decisions/{right.pk}/text/"))
-    right.redated_at = timezone.now() - timedelta(days=3)
-    assert right.last_corrected_on == right.corrected_on
-    right.redated_at = timezone.now() + timedelta(days=3)
-    assert right.last_corrected_on == timezone.localdate(right.redated_at)
 
 
 def test_edition_in_force_returns_to_the_board_and_the_previous_one_is_restored(send_board, wellbeing, edition):

@@ -118,7 +118,7 @@ def test_final_confirmation_publishes_without_publish_permission(governed):
     assert not cast.chair.user.has_perm("wagtailcore.publish_page")
     assert Permission.objects.filter(codename="publish_page").exists()
 
-    chair.post(reverse("governance_admin:decision-confirm", args=[last.pk]))
+    chair.post(reverse("governance_admin:decision-confirm", args=[last.pk]), {"confirm": last.pk})
 
     edition.refresh_from_db()
     assert edition.state == EditionState.IN_FORCE

@@ -8,7 +8,6 @@ from django.urls import reverse
 from django.utils import timezone
 from PIL import Image
 
-from cms.compat.exports import describe_link_changes
 from cms.models import StrategyPage
 from governance import verify
 from governance.admin.action_views import registry
@@ -19,7 +18,7 @@ from governance.decisions.actions import amend, external, send_changes
 from governance.documents import approval_status, draft_diff
 from governance.exports import edition as edition_export
 from governance.files import snapshot_html
-from governance.models import Body, Condition, Pin, TextCorrection, Withholding
+from governance.models import Body, Condition, TextCorrection, Withholding
 from governance.redaction import actions as redaction_actions
 from governance.reports import selectors as report_selectors
 from governance.rules.types import Resolution
@@ -179,12 +178,6 @@ def test_keeps_the_approved_figures_and_chart(send_board, clerk_client, monkeypa
 
     assert corrected.html == approved.html.replace("heard.", "heard!")
     assert corrected.files.get().sha256 == approved.files.get().sha256
-
-
-def test_changed_link_is_shown():
-    changes = describe_link_changes(Pin(html='<a href="/a/">Help</a>'), Pin(html='<a href="/b/">Help</a>'))
-
-    assert changes == ["Removed a link to /a/", "Added a link to /b/"]
 
 
 def test_correction_stored_as_a_decision_is_not_shown_as_one(

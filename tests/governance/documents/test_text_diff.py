@@ -6,9 +6,10 @@ from hypothesis import strategies as st
 
 from governance.documents import text_diff
 from governance.documents.actions import snapshots
-from governance.documents.text_diff import Change, Difference
+from governance.documents.text_diff import Difference
 from governance.models import Pin
 from governance.states import Outcome
+from signpost.comparison.changes import Change
 from tests.factories.governance import BY, decide, submit, write
 
 

@@ -6,7 +6,6 @@ import pytest
 from django.db import transaction
 from docx import Document
 
-from cms.compat.records import one_line_summary
 from governance import verify
 from governance.exports import agenda, cover_report, edition, minutes
 from governance.public.views import checkpoints as views
@@ -15,6 +14,7 @@ from signpost.exports.letterhead import Letterhead
 from signpost.exports.outline import as_text
 from tests.factories import governance as making
 from tests.governance.ledger.support import execute_without_triggers
+from tests.governance.support.checkpoints import format_checkpoint_line
 
 MATCHES = "has not been rewritten"
 DIFFERS = "does not match your copy"
@@ -80,7 +80,7 @@ def test_an_edit_that_leaves_the_stored_hashes_differs(client, item, table, chan
 def test_the_script_reads_the_checkpoint_from_the_link(submission):
     from_link = verify.load_trusted_checkpoint(read_link(cover_report.for_submission(submission)))
 
-    assert from_link.body == verify.load_trusted_checkpoint(one_line_summary()).body
+    assert from_link.body == verify.load_trusted_checkpoint(format_checkpoint_line()).body
 
 
 def test_checks_are_throttled(client, item, monkeypatch):

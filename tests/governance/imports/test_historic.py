@@ -5,8 +5,9 @@ from datetime import date
 import pytest
 from django.utils import timezone
 
-from cms.compat.decisions import edition_in_force
 from governance.audit import integrity
+from governance.documents import approval_status
+from governance.documents.selectors import get_document_overview
 from governance.exceptions import ActionError
 from governance.imports.actions import historic
 from governance.ledger import corrections
@@ -40,10 +41,10 @@ def old(edition):
 
 
 def test_an_imported_edition_is_in_force_and_its_text_is_not_held(old, edition):
-    found = edition_in_force(edition.document, timezone.localdate())
+    today = timezone.localdate()
 
-    assert found.edition == old
-    assert not found.text_is_held
+    assert get_document_overview(edition.document, today).in_force == old
+    assert approval_status.public_pin(old, today) is None
 
 
 def test_a_decision_cannot_be_imported_for_a_day_when_its_body_was_run_here(send_board):

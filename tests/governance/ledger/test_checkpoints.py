@@ -15,7 +15,6 @@ from django.core.management import CommandError, call_command
 from django.db import transaction
 from django.urls import reverse
 
-from cms.compat.records import one_line_summary
 from governance import verify
 from governance.audit import integrity
 from governance.bodies.actions import registers
@@ -23,6 +22,7 @@ from governance.ledger import chain, checkpoints, merkle, signing_keys
 from governance.models import Access, AgendaItem, Body, Decision, LedgerEntry, Withholding
 from tests.factories.governance import BY, decide, item, record, settle
 from tests.governance.ledger.support import execute_without_triggers, export_ledger
+from tests.governance.support.checkpoints import format_checkpoint_line
 
 
 @pytest.fixture(scope="module")
@@ -154,7 +154,7 @@ class TestDecisionProof:
         assert f"decision {decision.pk} says what was entered" in verdict
 
     def test_verifies_against_the_line_in_older_minutes(self, client, decision, tmp_path, capsys):
-        line = one_line_summary()
+        line = format_checkpoint_line()
         append_entry()
         checkpoints.issue()
         record = tmp_path / "record.json"

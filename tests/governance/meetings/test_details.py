@@ -199,6 +199,6 @@ def test_redaction_and_erasure_remove_them_even_after_postponing(client, meeting
 
 def test_a_bad_link_or_an_undeclared_field_is_rejected(meeting, by):
     with raises_code(ActionError, "invalid_detail"):
-        schedule.amend_meeting(meeting=meeting, starts_at=meeting.starts_at, join_url="Ask the clerk", by=by)
+        correct_meeting(meeting=meeting, reason="A slip.", starts_at=meeting.starts_at, join_url="Ask the clerk", by=by)
     with pytest.raises(TypeError):
-        schedule.amend_meeting(meeting=meeting, starts_at=meeting.starts_at, state="held", by=by)
+        correct_meeting(meeting=meeting, reason="A slip.", starts_at=meeting.starts_at, state="held", by=by)

@@ -71,7 +71,9 @@ def test_calendar_entry_follows_venue_change_and_postponement(meeting, email_fro
     later = meeting.starts_at + timedelta(days=7)
 
     first = read_event(email_from(papers.publish_papers), "REQUEST")
-    moved = read_event(email_from(schedule.amend_meeting, starts_at=meeting.starts_at, place="Library"), "REQUEST")
+    moved = read_event(
+        email_from(correct_meeting, reason="Room clash.", starts_at=meeting.starts_at, place="Library"), "REQUEST"
+    )
     mail = email_from(status.postpone_meeting, starts_at=later, reason="Snow.")
 
     postponed = read_event(mail, "CANCEL")
@@ -84,7 +86,7 @@ def test_calendar_entry_follows_venue_change_and_postponement(meeting, email_fro
 @pytest.mark.parametrize("action", [correct_meeting, status.postpone_meeting])
 def test_later_start_updates_the_same_meeting_and_calendar_entry(cast, meeting, email_from, action):
     ten = timezone.localtime(meeting.starts_at).replace(hour=10, minute=0)
-    schedule.amend_meeting(meeting=meeting, starts_at=ten, place="", by=cast.clerk)
+    correct_meeting(meeting=meeting, reason="Room clash.", starts_at=ten, place="", by=cast.clerk)
     first = read_event(email_from(papers.publish_papers), "REQUEST")
 
     mail = email_from(action, starts_at=ten.replace(minute=30), place="Library", reason="Room clash.")
@@ -169,7 +171,9 @@ def test_a_supplement_is_due_by_the_notice_deadline(cast, meeting):
 def test_apologies_lapse_when_the_day_changes(cast, meeting, members):
     apologies.record_apologies(meeting=meeting, members=members, by=cast.clerk)
 
-    schedule.amend_meeting(meeting=meeting, starts_at=meeting.starts_at + timedelta(days=2), place="", by=cast.clerk)
+    correct_meeting(
+        meeting=meeting, reason="Room clash.", starts_at=meeting.starts_at + timedelta(days=2), place="", by=cast.clerk
+    )
 
     assert not members_with_apologies(meeting)
 

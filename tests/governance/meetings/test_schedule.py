@@ -337,24 +337,6 @@ def test_a_postponed_meeting_takes_its_agenda_along(send_board, submission):
         status.postpone_meeting(meeting=put_off, starts_at=timezone.now(), reason="Again.", by=send_board.clerk)
 
 
-def test_date_locks_on_publication_but_venue_does_not(send_board):
-    meeting = schedule_in(send_board, days=30)
-    sooner = meeting.starts_at - timedelta(days=2)
-
-    meeting = schedule.amend_meeting(meeting=meeting, starts_at=sooner, place="Room 2", by=send_board.clerk)
-    agenda_actions.list_item(meeting=meeting, title="The plan", by=send_board.clerk)
-    papers.publish_papers(meeting=meeting, by=send_board.clerk)
-
-    with raises_code(ActionError, "agenda_published"):
-        schedule.amend_meeting(
-            meeting=meeting, starts_at=sooner + timedelta(hours=1), place="Room 2", by=send_board.clerk
-        )
-    schedule.amend_meeting(meeting=meeting, starts_at=sooner, place="Council House", by=send_board.clerk)
-
-    meeting.refresh_from_db()
-    assert (meeting.starts_at, meeting.place) == (sooner, "Council House")
-
-
 def test_item_time_is_ignored_when_meeting_is_called_off(send_board, submission):
     to_come = agenda_actions.list_item(meeting=schedule_in(send_board, days=7), title="The plan", by=send_board.clerk)
     with raises_code(ActionError, "meeting_not_started"):

@@ -232,15 +232,10 @@ def test_action_requires_held_meeting(send_board):
         assign(send_board, agenda_item=item(send_board, held=False))
 
 
-def test_an_overdue_action_is_chased_once_a_day(send_board):
+def test_only_an_action_past_its_date_is_overdue(send_board):
     action = assign(send_board, due_on=in_days(-1))
     assign(send_board, due_on=in_days(1))
     assert list(work_programme.overdue(send_board.body)) == [action]
-
-    action_items.record_reminder(action=action, by=send_board.clerk)
-
-    with raises_code(ActionError, "already_reminded"):
-        action_items.record_reminder(action=action, by=send_board.clerk)
 
 
 @pytest.mark.parametrize(("enter", "another"), [(plan, {"title": "Sleep"}), (assign, {"text": "Send the letters."})])

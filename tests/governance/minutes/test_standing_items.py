@@ -4,7 +4,6 @@ from dataclasses import replace
 
 import pytest
 
-from cms.compat.records import one_line_summary
 from governance.exports import minutes as printed
 from governance.exports.signed_minutes_diff import get_differences
 from governance.files.actions import store_file
@@ -20,6 +19,7 @@ from signpost.exports.letterhead import Letterhead
 from signpost.exports.outline import Heading, Paragraph, as_text
 from tests.factories import governance as making
 from tests.governance.admin.support.action_forms import action_url, signed_in
+from tests.governance.support.checkpoints import format_checkpoint_line
 
 pytestmark = pytest.mark.django_db
 
@@ -133,7 +133,7 @@ def without_standing_lines(parts):
 
 
 def as_release_5(parts):
-    checkpoint = Paragraph(one_line_summary(), "Audit trail checkpoint")
+    checkpoint = Paragraph(format_checkpoint_line(), "Audit trail checkpoint")
     return (*without_standing_lines(parts)[:-1], Heading("Verification"), checkpoint)
 
 

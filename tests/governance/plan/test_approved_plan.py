@@ -10,8 +10,8 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 from django.utils import timezone
 
-from cms.compat.reminders import remind_owners
 from cms.demo.dates import as_of
+from cms.weekly_email.actions import send_weekly_emails
 from governance.documents import draft_diff
 from governance.exceptions import ActionError
 from governance.models import Post
@@ -182,7 +182,7 @@ def test_remind_emails_the_owner_once_a_week(plan, mailoutbox, django_capture_on
     days = max((plan.year.ends_on - timezone.localdate()).days - 1, 0)
     with later(days), django_capture_on_commit_callbacks(execute=True):
         call_command("remind", stdout=StringIO())
-        assert remind_owners(by=approval_rounds.BY) == 0
+        assert not send_weekly_emails(by=approval_rounds.BY)
 
     [email] = [each for each in mailoutbox if each.to == ["owner@example.org"]]
     assert reverse("plan_admin:update", args=[plan.action.pk]) in email.body
@@ -195,9 +195,10 @@ def test_a_reminder_leaves_out_a_redacted_title(plan, mailoutbox, django_capture
     withhold(subject=plan.action, ground="personal", by=making.council_officer(Post.MONITORING_OFFICER))
 
     with later((plan.year.ends_on - timezone.localdate()).days), django_capture_on_commit_callbacks(execute=True):
-        remind_owners(by=approval_rounds.BY)
+        send_weekly_emails(by=approval_rounds.BY)
 
-    assert plan.action.title not in mailoutbox[0].body
+    assert mailoutbox
+    assert not any(plan.action.title in email.body for email in mailoutbox)
 
 
 @pytest.mark.slow

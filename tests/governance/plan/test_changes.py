@@ -239,7 +239,7 @@ def test_a_revised_target_is_shown_beside_the_first_one(cast, client, plan, why)
 
 def correct(plan, why, **values):
     defaults = {"title": "Offer internships", "is_meaning_unchanged": True}
-    return amendments.correct_action(action=plan.action, **(defaults | why | values))
+    return amendments.correct_item(item=plan.action, **(defaults | why | values))
 
 
 def test_a_corrected_action_has_a_note_and_leaves_the_snapshot_alone(client, plan, why):

@@ -101,7 +101,9 @@ def test_the_chairs_and_the_monitoring_officer_are_told(
 
 def test_falls_due_for_review_and_is_replaced_by_the_next_edition(send_board, client):
     approval = publish(send_board)
-    assert [review.edition for review in review_dates.due()] == [approval.edition]
+    assert [review.edition for review in review_dates.register() if review.is_due or review.is_past_its_end] == [
+        approval.edition
+    ]
     with raises_code(ActionError, "already_governed"):
         send(send_board)
 

@@ -5,9 +5,10 @@ from datetime import time, timedelta
 import pytest
 from django.utils import timezone
 
-from cms.compat.decisions import edition_in_force
 from cms.integrations import decision_search
 from governance.decisions.actions import confirm
+from governance.documents import approval_status
+from governance.documents.selectors import get_document_overview
 from governance.meetings.actions import agenda, attendance, private_session, schedule, status
 from governance.models import Access, Decision, LedgerEntry
 from governance.public import decision_records, route_steps
@@ -85,8 +86,7 @@ def test_the_edition_in_force_is_the_latest_whose_day_has_come(send_board, wellb
         after = adopted(send_board, wellbeing, slug="2030")
 
         def in_force(days):
-            found = edition_in_force(before.document, TODAY() + timedelta(days=days))
-            return found and found.edition
+            return get_document_overview(before.document, TODAY() + timedelta(days=days)).in_force
 
         assert [in_force(days) for days in (-31, -30, -1, 0, 1)] == [None, before, before, after, after]
 
@@ -95,7 +95,8 @@ def test_the_edition_in_force_comes_with_its_text(send_board, wellbeing, edition
     decide(send_board, edition)
     decide(wellbeing, edition)
 
-    assert edition_in_force(edition.document, TODAY()).pin == edition.pins.get()
+    in_force = get_document_overview(edition.document, TODAY()).in_force
+    assert approval_status.public_pin(in_force, TODAY()) == edition.pins.get()
 
 
 @pytest.mark.slow
@@ -103,8 +104,8 @@ def test_adopted_edition_is_in_force_on_its_date_before_job_runs(send_board, wel
     decide(send_board, edition)
     decide(wellbeing, edition, effective_on=TODAY() + timedelta(days=7))
 
-    assert edition_in_force(edition.document, TODAY()) is None
-    assert edition_in_force(edition.document, TODAY() + timedelta(days=7)).edition == edition
+    assert get_document_overview(edition.document, TODAY()).in_force is None
+    assert get_document_overview(edition.document, TODAY() + timedelta(days=7)).in_force == edition
 
 
 def test_a_decision_in_the_register(send_board, edition, submission):

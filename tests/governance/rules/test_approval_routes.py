@@ -4,7 +4,6 @@ from datetime import date
 
 import pytest
 
-from cms.compat.decisions import next_stage
 from governance.audit import integrity, timeline
 from governance.bodies.actions import registers
 from governance.exceptions import ActionError
@@ -77,8 +76,7 @@ def test_round_lists_stages_in_order(send_board, wellbeing, submission):
     passage = submission.passage
 
     assert [each.body_name for each in approval_routes.stages(passage)] == ["SEND Board", "Health and Wellbeing Board"]
-    assert next_stage(passage, 1) == approval_routes.stage(passage, 2)
-    assert next_stage(passage, 2) is None
+    assert approval_routes.stage(passage, 2).body_name == "Health and Wellbeing Board"
     with pytest.raises(LookupError):
         approval_routes.stage(passage, 3)
 

@@ -3,11 +3,11 @@
 from datetime import timedelta
 
 import pytest
+from django.urls import reverse
 from django.utils import timezone
 
 from governance.bodies.actions import appointments
 from governance.decisions import follow_up
-from governance.decisions import selectors as decision_selectors
 from governance.decisions.actions import confirm, duty_overrides
 from governance.meetings.actions import attendance
 from governance.models import Override, Seat
@@ -27,6 +27,7 @@ from tests.factories.governance import (
     settle,
     submit,
 )
+from tests.governance.support import officers
 from tests.governance.support.rejections import assert_rejected
 
 
@@ -94,7 +95,8 @@ def test_override_is_shown_on_decision_and_in_register(send_board, written_by_th
     text = " ".join(follow_up.describe(result))
     assert "two officers gave permission" in text
     assert "Clerk" not in text, "names are inside only"
-    assert list(decision_selectors.overrides(body=send_board.body)) == [override]
+    auditor = officers.of_role("Auditor")
+    assert list(auditor.get(reverse("governance_admin:register-overrides")).context["object_list"]) == [override]
 
 
 def test_interest_cannot_be_overridden(send_board):

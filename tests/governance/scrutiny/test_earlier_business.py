@@ -115,7 +115,7 @@ def test_a_closed_recommendation_returns_once_to_report_back(committee, item, re
     [
         ("rejected", -30, "clerk", "not_accepted"),
         ("accepted", 1, "clerk", "date_in_past"),
-        ("accepted", -30, "lead", "not_clerk"),
+        ("accepted", -30, "lead", "not_board_officer"),
     ],
 )
 def test_a_date_to_report_back_is_validated(committee, recommendation, outcome, days, post, code):

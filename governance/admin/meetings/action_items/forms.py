@@ -44,10 +44,6 @@ class CorrectActionForm(ResponseFieldsMixin, BaseCorrectionForm):
             current = Body.objects.filter(pk=about.asked_of_id)
             set_queryset(self, "asked_of", recommendations.list_executives() | current)
         super().configure(about)
-        # Programs written for release 3 post neither field.
-        for name in wording.REQUEST_FIELDS:
-            if self.is_bound and name not in self.data:
-                self.fields.pop(name, None)
 
 
 class ProgressForm(OptimisticLockForm):

@@ -216,7 +216,7 @@ def save_presence(item_forms: ItemForms, by: Person) -> None:
             attendance.declare_interest(agenda_item=item_forms.item, by=by, **interest)
 
 
-def validate_recording(*, agenda_item: AgendaItem, by: Person, replaces: Decision | None = None) -> list[str]:
+def validate_recording(*, agenda_item: AgendaItem, by: Person) -> list[str]:
     """Return the reasons why a decision cannot be recorded, given that recording one marks its meeting as held."""
     item = agenda_item
     if item.meeting.state in TO_COME:
@@ -225,17 +225,13 @@ def validate_recording(*, agenda_item: AgendaItem, by: Person, replaces: Decisio
         item = copy(agenda_item)
         item.meeting = copy(agenda_item.meeting)
         item.meeting.state = MeetingState.HELD
-    return record_actions.validate_decision(agenda_item=item, by=by, replaces=replaces)
+    return record_actions.validate_decision(agenda_item=item, by=by)
 
 
-def record(item_forms: ItemForms, by: Person, *, replaces: str) -> Decision:
-    """Record the decision and mark the meeting as held, or raise ActionError and do neither.
-
-    `replaces` is the ID of the unconfirmed decision to replace. Only a client of an earlier release sends it.
-    """
+def record(item_forms: ItemForms, by: Person) -> Decision:
+    """Record the decision and mark the meeting as held, or raise ActionError and do neither."""
     item = item_forms.item
-    earlier = Decision.objects.filter(agenda_item=item, pk=int(replaces)).first() if replaces.isdecimal() else None
-    raise_if_errors(validate_recording(agenda_item=item, by=by, replaces=earlier))
+    raise_if_errors(validate_recording(agenda_item=item, by=by))
     if not item_forms.decision_is_valid():
         raise ActionError(
             [ErrorDetail("The decision is incomplete. Correct the errors marked below.", code="incomplete_decision")]
@@ -248,7 +244,6 @@ def record(item_forms: ItemForms, by: Person, *, replaces: str) -> Decision:
             submission=item.submission,
             resolution=item_forms.resolution(attendance_rules.day_of(item.meeting)),
             by=by,
-            replaces=earlier,
         )
 
 

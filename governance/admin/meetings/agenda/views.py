@@ -58,7 +58,7 @@ def write_up(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
         agenda_item_panel.save_presence(item_forms, by)
         item_forms = agenda_item_panel.build_forms(_item(pk), by, data=request.POST, presence_is_saved=True)
         if "record" in request.POST:
-            agenda_item_panel.record(item_forms, by, replaces=request.POST.get("replaces", ""))
+            agenda_item_panel.record(item_forms, by)
             messages.success(request, f"Decision recorded for item {item.display_number}. {_describe_sign_off(item)}")
             if request.POST["record"] == "next":
                 return redirect(_get_next_url(item, by))

@@ -17,14 +17,7 @@ from governance.models import AgendaItem, Meeting, Paper
 from governance.packs.file_warnings import HIDDEN_CONTENT, list_publication_warnings
 from governance.reports.selectors import list_notes_with_clerk
 from governance.rules import exempt_information
-from signpost.hidden_content.forms import FilesCheckbox, HiddenContentMixin
-
-
-class _PublishCheckbox(FilesCheckbox):
-    """Also accepts "on", which programs written for release 3 post. The page itself never sends it."""
-
-    def value_from_datadict(self, data: Any, files: Any, name: str) -> bool:
-        return data.get(name) == "on" or super().value_from_datadict(data, files, name)
+from signpost.hidden_content.forms import HiddenContentMixin
 
 
 class PublishForm(HiddenContentMixin, BaseActionForm):
@@ -35,7 +28,6 @@ class PublishForm(HiddenContentMixin, BaseActionForm):
         help_text="Only needed if the papers are late. Give the reason agreed by the chair. It is published.",
     )
     intro_template = "governance/admin/meetings/_pack_warnings.html"
-    hidden_content_widget = _PublishCheckbox
     hidden_content_advice = (
         "Replace each paper with a clean copy, or tick the box if anyone may read all of it. To change a submitted "
         "draft’s attachment, ask its lead officer."

@@ -47,12 +47,6 @@ def url(name, *args):
     return reverse(f"governance_admin:{name}", args=args)
 
 
-def submit_data(cast, kind, **implication):
-    values = {"text": "It costs nothing.", "signed_off_by_post": "Head of Finance", "signed_off_on": "2026-01-05"}
-    fields = {f"implication-{kind.pk}-{name}": value for name, value in (values | implication).items()}
-    return {"route": cast.route.pk, "recommendation": RECOMMENDATION, **fields}
-
-
 def decision_data(item, present):
     data = {"with-attendance": "yes", "record": "yes", f"item-{item.pk}-interest-new-left_room": "on"}
     for member in item.meeting.body.memberships.all():
@@ -62,26 +56,13 @@ def decision_data(item, present):
     return data | {f"item-{item.pk}-{name}": value for name, value in decision.items()}
 
 
-def test_the_submit_form_saves_the_recommendation_and_a_later_boards_implication(cast, lead, edition):
+def test_the_submit_form_saves_the_recommendation(cast, lead, edition):
     kind = implications.add_implication_type(body=cast.wellbeing, name="Finance", by=cast.clerk)
     assert kind.name in lead.get(url("edition", edition.pk)).text
 
-    lead.post(url("edition-submit", edition.pk), submit_data(cast, kind))
+    lead.post(url("edition-submit", edition.pk), {"route": cast.route.pk, "recommendation": RECOMMENDATION})
 
     assert Submission.objects.get().recommendation == RECOMMENDATION
-    assert edition.implications.get().text == "It costs nothing."
-
-
-@pytest.mark.parametrize("fault", [{"signed_off_by_post": ""}, {"signed_off_on": "2999-01-01"}])
-def test_a_faulty_implication_submits_nothing_and_keeps_the_input(cast, lead, edition, fault):
-    kind = implications.add_implication_type(body=cast.board, name="Finance", by=cast.clerk)
-
-    response = lead.post(url("edition-submit", edition.pk), submit_data(cast, kind, **fault))
-
-    assert not Submission.objects.exists()
-    assert "There is a problem" in response.text
-    assert RECOMMENDATION in response.text
-    assert "It costs nothing." in response.text
 
 
 def test_the_recommendation_follows_the_draft_to_the_next_board(cast, edition, submission):
@@ -152,7 +133,7 @@ def test_the_chairs_task_opens_a_page_that_confirms_only_when_posted(cast, editi
     assert address in chair.get(reverse("wagtailadmin_home")).text
     assert decision.wording in chair.get(address).text
     assert not Decision.objects.confirmed_or_imported().exists()
-    chair.post(address)
+    chair.post(address, {"confirm": decision.pk})
     assert Decision.objects.confirmed_or_imported().get() == decision
 
 
@@ -189,7 +170,7 @@ def test_redacted_text_is_not_copied_into_a_new_edition(cast, edition):
 def test_a_new_document_with_a_period_opens_its_first_draft(cast, lead):
     data = {"title": "Inclusion strategy", "kind": "strategy", "overseen_by": cast.board.pk, "period": "2030"}
 
-    response = lead.post(url("document-new"), data)
+    response = lead.post(url("edition-new"), data)
 
     draft = Edition.objects.get(document__slug="inclusion-strategy")
     assert draft.state == EditionState.DRAFTING

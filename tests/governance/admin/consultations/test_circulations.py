@@ -5,6 +5,8 @@ from django.urls import reverse
 
 from governance.consultations.actions import comments
 from governance.coproduction import actions as coproduction
+from governance.coproduction.actions import answers
+from governance.coproduction.comments import list_comments
 from governance.exceptions import ActionError
 from tests.errors import raises_code
 from tests.governance.consultations.support import COMMENT_TEXT, DRAFT_TEXT, select_element
@@ -26,7 +28,7 @@ def comment(reviewer):
     return comments.submit_review(reviewer=reviewer, texts={1: COMMENT_TEXT}, form_id="")[0]
 
 
-def test_other_officers_cannot_read_or_mark_comments(clerk, cast, consultation, reviewer, comment):
+def test_other_officers_cannot_read_or_close_comments(clerk, cast, consultation, reviewer, comment):
     for url in (
         f"/admin/circulations/{consultation.pk}/",
         f"/admin/consultations/{consultation.pk}/comments.csv",
@@ -34,18 +36,22 @@ def test_other_officers_cannot_read_or_mark_comments(clerk, cast, consultation, 
         reverse("governance_admin:record", args=["reviewer", reviewer.pk]),
     ):
         assert clerk.get(url).status_code == 404
+    [listed] = list_comments(consultation.edition)
     with raises_code(ActionError, "not_lead_officer"):
-        comments.mark_comment(comment=comment, is_dealt_with=True, by=cast.clerk)
+        answers.close_comments(edition=consultation.edition, keys=[listed.key], by=cast.clerk)
 
 
-def test_the_released_button_closes_a_comment_and_the_lead_can_log_the_round(lead, comment):
-    url = f"/admin/circulations/comments/{comment.pk}/mark/"
+def test_the_lead_closes_a_comment_and_logs_the_round(lead, comment):
+    edition = comment.consultation.edition
+    [listed] = list_comments(edition)
+    url = f"/admin/coproduction/editions/{edition.pk}"
 
-    row = select_element(lead.post(url, follow=True), f"#comment-{comment.pk}").text
+    closed = lead.post(f"{url}/close/", {"keys": listed.key}, follow=True)
+    row = select_element(closed, f"#comment-{comment.pk}").text
 
     assert COMMENT_TEXT in row
     assert "Closed without an answer." in row
-    assert len(lead.post(url, {"reopen": ""}, follow=True).context["open_rows"]) == 1
+    assert len(lead.post(f"{url}/reopen/", {"keys": listed.key}, follow=True).context["open_rows"]) == 1
     page = lead.get(f"/admin/circulations/{comment.consultation_id}/")
     assert DRAFT_TEXT in select_element(page, ".circulation-copy").text
     families = coproduction.save_group(name="Families", by=approval_rounds.BY)

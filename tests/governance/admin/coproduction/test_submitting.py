@@ -6,7 +6,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.admin.approvals.forms import RouteForm, SubmitPrivatelyForm
+from governance.admin.approvals.forms import SubmitForm, SubmitPrivatelyForm
 from governance.admin.record_urls import get_item_url
 from governance.approvals.actions import submit
 from governance.coproduction import actions, selectors
@@ -26,7 +26,7 @@ def test_both_submit_forms_name_the_groups_and_require_a_reason(edition, engage)
     for name in actions.DEFAULT_GROUPS[:4]:
         engage(name)
 
-    for form in (RouteForm({}, routes=Route.objects.all(), edition=edition), SubmitPrivatelyForm({}, about=edition)):
+    for form in (SubmitForm({}, routes=Route.objects.all(), edition=edition), SubmitPrivatelyForm({}, about=edition)):
         assert "Not yet engaged: Care; Voluntary sector." in form.fields["engagement_reason"].help_text
         assert form.has_error("engagement_reason", "required")
 
@@ -35,7 +35,7 @@ def test_no_reason_is_asked_for_once_every_group_is_engaged(cast, edition, engag
     for name in actions.DEFAULT_GROUPS:
         engage(name)
 
-    assert RouteForm({"route": cast.route.pk}, routes=Route.objects.all(), edition=edition).is_valid()
+    assert SubmitForm({"route": cast.route.pk}, routes=Route.objects.all(), edition=edition).is_valid()
 
 
 def test_only_strategies_must_engage_every_group(cast):

@@ -105,7 +105,8 @@ def test_we_will_needs_a_date_and_can_later_become_we_did(lead, edition, keys):
     theme = edition.feedback_themes.get()
     assert (theme.due_on, theme.section) == (due_on, "")
 
-    lead.post(lead.get(reverse("themes_admin:respond", args=[theme.pk])).url, ANSWER)
+    emailed_url = f"/admin/coproduction/themes/{theme.pk}/respond/"
+    lead.post(lead.get(emailed_url).url, ANSWER)
     theme.refresh_from_db()
     assert (theme.response_type, theme.due_on, theme.section) == ("did", None, SECTION)
 
@@ -140,4 +141,3 @@ def test_a_consultation_started_from_the_tab_has_its_draft_selected(lead, editio
     link = select_element(open_tab(lead, edition), "a[href*='consultations/new/']")["href"]
 
     assert lead.get(link).context["form"]["edition"].value() == str(edition.pk)
-    assert lead.get("/admin/circulations/").url == "/admin/coproduction/"

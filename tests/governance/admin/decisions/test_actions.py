@@ -11,7 +11,7 @@ from governance.admin.action_views.registry import get_available
 from governance.bodies.actions import appointments, memberships
 from governance.decisions.actions import amend
 from governance.forward_plan import actions as forward_plan_actions
-from governance.models import Basis, Decision, DecisionNotice, Override, OverrideProposal, PlannedDecision, Seat, Terms
+from governance.models import Decision, DecisionNotice, Override, OverrideProposal, PlannedDecision, Seat, Terms
 from governance.states import Outcome
 from signpost.dates import format_date
 from tests.factories import governance as making
@@ -87,7 +87,7 @@ def test_decision_is_confirmed_from_signed_sheet(send_board):
 
 
 @pytest.mark.slow
-def test_amend_in_meeting_then_correct_clerical_error(send_board, wellbeing, edition, submission, lead):
+def test_amend_in_meeting_and_after_the_decision(send_board, wellbeing, edition, submission, lead):
     agenda_item = making.item(send_board, submission)
     submit_action(lead, "item", agenda_item, "amend")
     amended = edition.pins.get(amends=submission.pin)
@@ -96,19 +96,7 @@ def test_amend_in_meeting_then_correct_clerical_error(send_board, wellbeing, edi
     making.write(edition, "Every child is heard!", author=send_board.lead)
     submit_action(lead, "decision", last, "amend")
 
-    submit_action(
-        signed_in(wellbeing.clerk, "Governance officer"),
-        "decision",
-        last,
-        "correct",
-        basis="chairs_action",
-        amended=edition.pins.get(amends=amended).pk,
-        wording="The slip is corrected.",
-        reasons="A slip.",
-        decided_by=wellbeing.chair.pk,
-        decided_on=today(),
-    )
-    assert Decision.objects.get(concerns=last).basis == Basis.CHAIRS_ACTION
+    assert edition.pins.filter(amends=amended).exists()
 
 
 @pytest.mark.slow
@@ -209,10 +197,12 @@ def test_individual_executive_decision_is_recorded_corrected_and_confirmed():
     )
 
     first = Decision.objects.get()
-    offered = officers.text(clerk.get(action_url("decision", first, "re-record")))
+    offered = officers.text(clerk.get(action_url("decision", first, "correct-record")))
     assert "That the lease be renewed." in offered
     assert "That the rent stays as it is." in offered
-    submit_action(clerk, "decision", first, "re-record", **data | {"planned": planned.pk})
+    submit_action(
+        clerk, "decision", first, "correct-record", **data | {"planned": planned.pk, "reason": "Wrong notice."}
+    )
 
     decision = Decision.objects.exclude_replaced().get()
     assert (decision.replaces, decision.is_key, decision.planned) == (first, True, planned)

@@ -45,7 +45,7 @@ def test_the_clerk_records_and_the_chair_confirms(cast, clerk, item):
     assert f"{decision.outcome}, {decision.quorum['present']}" == "approved, 3"
 
     assert "Review and confirm decision" in officers.text(chair.get(get_item_url(item)))
-    chair.post(reverse("governance_admin:decision-confirm", args=[decision.pk]))
+    chair.post(reverse("governance_admin:decision-confirm", args=[decision.pk]), {"confirm": decision.pk})
     assert Decision.objects.confirmed_or_imported().get() == decision
 
 
@@ -68,7 +68,8 @@ def test_the_clerk_is_told_that_the_chair_confirms(cast, clerk, item):
     clerk.post(reverse("governance_admin:item", args=[item.pk]), decision_data(item))
 
     shown = officers.text(clerk.get(get_item_url(item)))
-    rejected = clerk.post(reverse("governance_admin:decision-confirm", args=[Decision.objects.get().pk]), follow=True)
+    pk = Decision.objects.get().pk
+    rejected = clerk.post(reverse("governance_admin:decision-confirm", args=[pk]), {"confirm": pk}, follow=True)
 
     assert "must be confirmed by someone other than the person who recorded it" in shown
     assert "Only the chair" in officers.text(rejected)

@@ -13,6 +13,8 @@ from wagtail.models import PageSubscription
 from cms.word.actions import save_draft
 from governance.approvals.actions import submit
 from governance.consultations.actions import comments as review_comments
+from governance.coproduction.actions import answers
+from governance.coproduction.comments import list_comments
 from governance.data_protection import subject_access
 from governance.decisions.actions import send_changes
 from governance.documents.actions import editions
@@ -165,7 +167,8 @@ def test_open_comments_are_listed_and_do_not_block(cast, lead, clerk, user, edit
     assert "Circulate for comment" in lead.get(page(edition)).text
     reviewer = circulate(cast, edition).reviewers.first()
     _, done = review_comments.submit_review(reviewer=reviewer, texts={0: "More clubs.", 1: "Done."}, form_id="")
-    review_comments.mark_comment(comment=done, is_dealt_with=True, by=cast.lead)
+    keys = [comment.key for comment in list_comments(edition) if comment.record == done]
+    answers.close_comments(edition=edition, keys=keys, by=cast.lead)
     user.wagtail_admin_comments.create(page=edition.page, contentpath="title", text=NOTE)
     user.wagtail_admin_comments.create(page=edition.page, contentpath="body.deleted", text="Gone.")
 

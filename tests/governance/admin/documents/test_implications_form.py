@@ -80,9 +80,3 @@ def test_a_stale_form_does_not_undo_a_later_change(lead, edition, kinds, url):
 
     assert lead.post(url, stale).context["form"].has_error("__all__", "concurrent_edit")
     assert read_saved(edition) == {"Equality": "Second."}
-
-
-def test_the_released_fields_are_still_saved(lead, edition, kinds, url):
-    lead.post(url, {"kind": kinds[1].pk, "text": "£5.", "signed_off_by_post": "Head", "signed_off_on": "2020-01-01"})
-
-    assert read_saved(edition) == {"Cost": "£5."}

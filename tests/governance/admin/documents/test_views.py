@@ -56,7 +56,7 @@ def test_edition_can_start_from_word(lead, edition):
 def test_type_with_no_page_cannot_be_drafted(lead, edition):
     sent = {"title": "Ours", "kind": "statement", "overseen_by": edition.document.overseen_by_id, "period": "2030"}
 
-    assert "cannot be drafted" in officers.text(lead.post(reverse("governance_admin:document-new"), sent))
+    assert "cannot be drafted" in officers.text(lead.post(reverse("governance_admin:edition-new"), sent))
 
 
 def test_school_year_slug_is_hyphenated(lead, edition):
@@ -92,8 +92,8 @@ def test_a_lead_officer_enters_a_document_of_their_own_body_only(cast, lead):
     foreign = registers.save_record(row=Body(name="Another board", slug="another-board"), by=approval_rounds.BY)
     sent = {"title": "Area SEF", "slug": "area-sef", "kind": "sef"}
 
-    rejected = lead.post(reverse("governance_admin:document-new"), sent | {"overseen_by": foreign.pk})
-    lead.post(reverse("governance_admin:document-new"), sent | {"overseen_by": cast.board.pk})
+    rejected = lead.post(reverse("governance_admin:edition-new"), sent | {"overseen_by": foreign.pk})
+    lead.post(reverse("governance_admin:edition-new"), sent | {"overseen_by": cast.board.pk})
 
     assert "Only the lead officer of the Another board can do this" in officers.text(rejected)
     assert Document.objects.get(slug="area-sef").overseen_by == cast.board

@@ -45,7 +45,7 @@ def test_a_finding_is_published_with_its_public_indicators(lead, client, jsna):
 def test_a_sef_already_in_force_gets_judgements_and_then_needs_a_reason_to_change_one(lead, client, initial_data):
     sef = initial_data["sef"]
     criterion = initial_data["criterion"].pk
-    url = lead.get(f"/admin/evidence/editions/{sef.pk}/judgements/{criterion}/").url
+    url = f"/admin/evidence/editions/{sef.pk}/"
     lead.post(url, {f"rating_{criterion}": Judgement.Rating.STRENGTH, f"reasons_{criterion}": "Waits are short."})
     assert "Corrected on" not in client.get(sef.get_absolute_url()).text
 
@@ -58,22 +58,6 @@ def test_a_sef_already_in_force_gets_judgements_and_then_needs_a_reason_to_chang
     assert "Corrected on" in page
     assert "Waits are short." not in page
     assert sef.judgements.get().history.count() == 2
-    assert lead.get(f"/admin/evidence/remove/judgement/{sef.judgements.get().pk}/").url == url
-
-
-@pytest.mark.slow
-def test_a_program_saves_changes_and_removes_one_judgement(lead, initial_data):
-    sef = initial_data["sef"]
-    url = f"/admin/evidence/editions/{sef.pk}/judgements/{initial_data['criterion'].pk}/"
-
-    assert lead.post(url, {"rating": Judgement.Rating.STRENGTH}).status_code == 422
-    lead.post(url, {"rating": Judgement.Rating.STRENGTH, "reasons": "Waits are short."})
-    lead.post(url, {"rating": Judgement.Rating.IMPROVE, "reasons": "Waits are long."})
-    judgement = sef.judgements.get()
-    assert (judgement.rating, judgement.reasons) == (Judgement.Rating.IMPROVE, "Waits are long.")
-
-    lead.post(f"/admin/evidence/remove/judgement/{judgement.pk}/")
-    assert sef.judgements.get().is_removed
 
 
 @pytest.mark.slow

@@ -37,7 +37,8 @@ def test_clerk_checks_the_draft_and_is_warned_before_publishing(client, meeting,
     assert all("DRAFT" in page for page in read_pages(clerk.get(admin_pack_url(meeting, "pack"))).values())
     assert download_pack(client, meeting).status_code == 404
     assert not PackLayout.objects.exists()
-    clerk.post(publish_url, {"publish_originals": "on"})
+    checkbox = publish.context["form"].fields["publish_originals"].widget
+    clerk.post(publish_url, {"publish_originals": checkbox.attrs["value"]})
     assert client.get(f"/meetings/{meeting.pk}/pack/").status_code == 200
 
 

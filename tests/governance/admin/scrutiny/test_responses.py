@@ -87,6 +87,10 @@ def build_response(**changes):
     } | changes
 
 
+def build_correction(council, **changed):
+    return build_response(text=TEXT, received_on=council.action.received_on, **changed)
+
+
 def respond(council, **changes):
     return recommendations.answer(action=council.action, by=council.member, **build_response(**changes))
 
@@ -182,7 +186,7 @@ def test_outcome_and_attachment_can_be_corrected(council, client, emails_of):
     wrong = respond(council).attachments.get()
     member = officers.signed_in(council.member, role="Chair")
     url = get_form_url(council, "correct")
-    data = build_response(text=TEXT, outcome="partly_accepted", reason="A slip.")
+    data = build_correction(council, outcome="partly_accepted", reason="A slip.")
 
     sent = emails_of(member.post, url, data | {"attachment": SimpleUploadedFile("right.txt", b"Right")})
 
@@ -202,7 +206,7 @@ def test_outcome_and_attachment_can_be_corrected(council, client, emails_of):
 
 def test_response_without_an_outcome_is_not_given_one(council, client):
     respond(council, outcome="", attachment=None)
-    data = build_response(text=TEXT, outcome="", answer="Noted.", attachment="", reason="A slip.")
+    data = build_correction(council, outcome="", answer="Noted.", attachment="", reason="A slip.")
 
     saved = officers.signed_in(council.member, role="Chair").post(get_form_url(council, "correct"), data)
 
@@ -264,11 +268,13 @@ def test_form_for_a_questions_response_says_that_it_is_public():
     assert "public" in ResponseForm.base_fields["answer"].help_text
 
 
-def test_refusals_keep_their_released_code(council):
+def test_only_the_boards_officers_make_or_correct_a_recommendation(council):
     by = council.monitoring
 
-    assert error_codes(recommendations.validate_recommendation(agenda_item=council.item, by=by)) == ["not_clerk"]
-    assert error_codes(wording.validate_action_correction(action=council.action, by=by)) == ["not_clerk"]
+    assert error_codes(recommendations.validate_recommendation(agenda_item=council.item, by=by)) == [
+        "not_board_officer"
+    ]
+    assert error_codes(wording.validate_action_correction(action=council.action, by=by)) == ["not_board_officer"]
 
 
 def test_addressee_and_date_received_can_be_corrected(council, emails_of):

@@ -111,7 +111,7 @@ def test_each_officer_gets_the_next_task_and_the_amended_text_goes_forward(
     clerk.post(sign_off_url(decision), sign_off_data(cast, clerk, sign_off_url(decision)))
     confirm_url = reverse("governance_admin:decision-confirm", args=[decision.conditions.get().discharge_id])
     assert "can travel to school.</ins>" in chair.get(confirm_url).text
-    chair.post(confirm_url)
+    chair.post(confirm_url, {"confirm": decision.conditions.get().discharge_id})
 
     assert CHANGED in making.pending_submission(edition).pin.html
 

@@ -13,7 +13,6 @@ from governance.meetings.actions import attendance as attendance_actions
 from governance.models import Attendance, Decision, Meeting
 from governance.states import MeetingState, Outcome
 from signpost.dates import format_time
-from tests import databases
 from tests.factories.governance import record_decision
 from tests.governance.admin.support.meeting_page import decision_data, item, meeting
 from tests.governance.support import officers
@@ -132,17 +131,16 @@ def test_concurrent_decision_is_reported_and_input_preserved(cast, clerk, item):
 
 
 @pytest.mark.slow
-def test_decided_item_has_no_decision_form_but_accepts_a_replacement(clerk, item):
+def test_decided_item_has_no_decision_form_and_refuses_a_second_decision(clerk, item):
     url = reverse("governance_admin:item", args=[item.pk])
     clerk.post(url, decision_data(item))
     first = Decision.objects.get()
 
     shown = officers.text(clerk.get(f"{get_item_url(item)}&record"))
-    clerk.post(url, decision_data(item, outcome="noted", wording="That it be noted.") | {"replaces": str(first.pk)})
+    clerk.post(url, decision_data(item, outcome="noted", wording="That it be noted."))
 
     assert f'name="item-{item.pk}-outcome"' not in shown
-    assert Decision.objects.exclude_replaced().get().outcome == "noted"
-    assert Decision.objects.count() == 2
+    assert Decision.objects.get() == first
 
 
 @pytest.mark.slow
@@ -152,13 +150,3 @@ def test_invalid_decision_input_returns_422(clerk, item):
 
         assert response.status_code == 422, data
         assert not Decision.objects.exists(), data
-
-
-@pytest.mark.slow
-def test_invalid_replaces_id_is_handled(clerk, item):
-    for replaces in ("x", "0", "99999999999999999999", "-1"):
-        with databases.rolled_back():
-            sent = decision_data(item) | {"replaces": replaces}
-            response = clerk.post(reverse("governance_admin:item", args=[item.pk]), sent)
-
-            assert response.status_code in (302, 422), replaces

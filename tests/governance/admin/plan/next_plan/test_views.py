@@ -96,18 +96,6 @@ def test_every_route_leads_to_the_screen(lead, old):
     assert get_url(old.year) in lead.get(detail_url(old.year)).text
 
 
-@pytest.mark.parametrize("copy_previous", ["yes", "no"])
-def test_release_5s_form_still_starts_the_year(lead, cast, old, copy_previous):
-    start_year = old.year.start_year + 1
-    values = {"document": old.year.edition.document_id, "start_year": start_year, "copy_previous": copy_previous}
-
-    with on_day(start_year, 5, 1):
-        lead.force_login(cast.lead.user)
-        lead.post(reverse("plan_admin:add"), values)
-
-    assert selectors.find_next_plan(old.year).priorities.exists() == (copy_previous == "yes")
-
-
 def test_the_lead_is_prompted_a_term_ahead_until_the_plan_is_started(cast, old):
     with on_day(2081, 4, 30):
         assert "Start next year’s plan" not in list_buttons(cast.lead)
