@@ -113,16 +113,12 @@ class SchoolTermViewSet(ModelViewSet):
     list_display = ["name", "starts_on", "ends_on", "note"]
     panels = [FieldPanel(name) for name in list_display]
 
-    def add_view(self, request: HttpRequest) -> HttpResponse:
-        """Show a whole year. The copy view, and programs, post a single term here."""
-        is_single_term = any(name in request.POST for name in self.list_display)
-        view = super().add_view if is_single_term else self.construct_view(SchoolYearView)
-        response: HttpResponse = view(request)
-        return response
+    @property
+    def add_view(self) -> Any:
+        return self.construct_view(SchoolYearView)
 
     def get_urlpatterns(self) -> list[URLPattern]:
         return [
             *super().get_urlpatterns(),
             path("confirm/", self.construct_view(ConfirmTermsView), name="confirm"),
-            path("copy/<int:pk>/", self.copy_view, name="copy"),  # a released URL, which no button leads to
         ]

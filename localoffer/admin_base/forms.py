@@ -7,13 +7,11 @@ from typing import Any
 from django import forms
 from django.db.models import prefetch_related_objects
 from django.forms.models import ModelChoiceIterator
-from modelcluster.forms import childformset_factory
 from wagtail.admin.forms import WagtailAdminModelForm, WagtailAdminPageForm
 
 from localoffer.admin_base.concurrent_edits import ConcurrentEditForm
-from localoffer.models.locations import AccessFact, Location
 from localoffer.models.reports import CoverageRow
-from localoffer.models.services.choices import PLACE, TYPE_CHOICES
+from localoffer.models.services.choices import TYPE_CHOICES
 from localoffer.models.services.place_topics import get_default_topic
 from localoffer.models.taxonomy import Term
 from search.lib import dates
@@ -133,8 +131,6 @@ class ListingForm(ConcurrentEditForm, TermsForm):
         self.initial["seen"]["terms"] = {name: self.initial[name] for name in self.vocabularies.values()}
         if "kind" in self.fields:
             self._offer_types()
-        if "is_place_to_go" in self.data:
-            self.fields["is_place_to_go"] = forms.NullBooleanField(widget=forms.HiddenInput, required=False)
         if "waiting_as_of" in self.fields and self.instance.availability.is_out_of_date:
             self.fields["waiting_as_of"].help_text = "Out of date. Check with the provider, then enter today’s date."
 
@@ -149,7 +145,6 @@ class ListingForm(ConcurrentEditForm, TermsForm):
         has_new_availability = self._is_edited("waiting_open") or self._is_edited("waiting_weeks")
         if has_new_availability and not self._is_edited("waiting_as_of"):
             self.instance.waiting_as_of = dates.today()
-        self.instance.fees_is_note = True
         if self.instance.is_place_to_go:
             self._set_term_links()
         return super().save(commit=commit)
@@ -174,14 +169,10 @@ class ListingForm(ConcurrentEditForm, TermsForm):
         return cleaned
 
     def _clean_type(self, code: str, seen: dict[str, str] | None) -> None:
-        """A form up to release 6 has no `seen` type, and posts a kind with an optional `is_place_to_go`."""
         if seen == {"code": code}:
             store_type(self, self.instance.type_code)  # someone else may have changed it since
-        elif seen or code == PLACE:
+        else:
             store_type(self, code)
-        answer = self.cleaned_data.get("is_place_to_go")
-        if answer is not None:
-            self.instance.is_place_to_go = answer
 
 
 class GuideForm(TermsForm, WagtailAdminPageForm):
@@ -265,21 +256,5 @@ class TermForm(WagtailAdminModelForm):
         return cleaned
 
 
-class _PostedAccessForm(WagtailAdminModelForm):
-    """Save the accessibility rows that the venue form had up to release 5, if they are posted."""
-
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        if "accessibility-TOTAL_FORMS" in self.data:
-            fields = ["point", "answer", "description", "details", "url"]
-            formset = childformset_factory(Location, AccessFact, form=WagtailAdminModelForm, fields=fields, extra=0)
-            self.formsets["accessibility"] = formset(self.data, instance=self.instance, prefix="accessibility")
-
-    def clean(self) -> Any:
-        if "accessibility" in self.formsets and not self.formsets["accessibility"].is_valid():
-            raise forms.ValidationError("An accessibility feature is not valid.", code="invalid_access")
-        return super().clean()
-
-
-class VenueForm(ConcurrentEditForm, _PostedAccessForm):
+class VenueForm(ConcurrentEditForm):
     """The venue form. Editors change its accessibility on the Check access grid."""

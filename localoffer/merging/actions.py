@@ -191,8 +191,6 @@ class _Writer:
         fresh = type(row).objects.get(pk=row.pk)  # without prefetched children, which would also be saved
         for name, value in values.items():
             setattr(fresh, name, value)
-        if isinstance(fresh, Service):
-            fresh.fees_is_note = True
         self._with_history(fresh).save()
 
     def update_flag_dates(self, *services: Service) -> None:

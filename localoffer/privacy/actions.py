@@ -133,8 +133,6 @@ def _redact(record: Model, secrets: Collection[Secret], *, also_whole: bool = Fa
     }
     for name, text in safe.items():
         setattr(record, name, text)
-    if isinstance(record, Service):
-        record.fees_is_note = True
     if safe:
         record.save(update_fields=[*safe])
 

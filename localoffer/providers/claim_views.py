@@ -43,10 +43,8 @@ def claim(request: HttpRequest, slug: str) -> HttpResponse:
 @same_origin_on_post
 def propose(request: HttpRequest) -> HttpResponse:
     form = ProposeForm(request.POST or None, network=get_network(request), provider=auth.get_provider(request))
-    if "continue" in request.POST or "details" in request.POST:
+    if form.is_bound:
         return _continue_proposal(request, form)
-    if form.is_valid():
-        return _submit(form)
     return _render(request, "claim", form, name="", step=steps.ABOUT, wizard=None)
 
 

@@ -73,7 +73,7 @@ def worker(request: HttpRequest) -> HttpResponse:
 @require_POST
 @require_same_origin
 def add(request: HttpRequest) -> HttpResponse:
-    added = _keep_public(_get_posted_list(request, "ids", "ticked"))
+    added = _keep_public(_get_posted_list(request))
     if not added:
         return HttpResponseRedirect(reverse("localoffer:my-list") + "?added=none")
     return _save_and_redirect(request, list_of(request), added, "added")
@@ -82,9 +82,8 @@ def add(request: HttpRequest) -> HttpResponse:
 @require_POST
 @require_same_origin
 def remove(request: HttpRequest) -> HttpResponse:
-    """Remove `ids`, and add any `ticked` sessions, which release 4's What's on form posts with them."""
-    kept = list_of(request).without(_get_posted_list(request, "ids").items)
-    return _save_and_redirect(request, kept, _keep_public(_get_posted_list(request, "ticked")), "list")
+    kept = list_of(request).without(_get_posted_list(request).items)
+    return _save_and_redirect(request, kept, MyList(), "list")
 
 
 @require_POST
@@ -108,14 +107,14 @@ def _save_and_redirect(request: HttpRequest, kept: MyList, added: MyList, anchor
     page = reverse("localoffer:my-list")
     back = page if request.POST.get("then") == "my-list" else get_safe_referer(request, otherwise=page)
     changed = kept.with_ids(added.ids).with_sessions(added.sessions)
-    if not set(added.items) <= set(changed.items) or len(request.POST.getlist("ticked")) > len(changed):
+    if not set(added.items) <= set(changed.items):
         back = page  # it explains that the list is full
-    elif ids := _get_posted_list(request, "ids", "ticked").items:
+    elif ids := _get_posted_list(request).items:
         back = f"{back}#{anchor}-{ids[0]}"
     response = HttpResponseRedirect(back)
     set_cookie(response, changed)
     return response
 
 
-def _get_posted_list(request: HttpRequest, *fields: str) -> MyList:
-    return read_current_list(".".join(value for field in fields for value in request.POST.getlist(field)))
+def _get_posted_list(request: HttpRequest) -> MyList:
+    return read_current_list(".".join(request.POST.getlist("ids")))

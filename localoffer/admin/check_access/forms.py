@@ -11,7 +11,7 @@ from localoffer.imports.access.evidence import Quote, gather_evidence, get_curre
 from localoffer.imports.diff import field_values
 from localoffer.imports.types import digest
 from localoffer.models import AccessFact, Answer, Location, Service, Term
-from localoffer.models.services.choices import PLACE, PLACE_KINDS, TYPE_CHOICES
+from localoffer.models.services.choices import PLACE_KINDS, TYPE_CHOICES
 
 ANSWERS = [
     *((answer.value, answer.label) for answer in (Answer.YES, Answer.PARTLY, Answer.NO)),
@@ -95,16 +95,11 @@ class AccessForm(forms.Form):
 
     def _add_place_field(self, listing: Service) -> forms.BoundField:
         name = f"type-{listing.pk}"
-        self.fields[name] = forms.ChoiceField(
-            label=listing.name, choices=TYPE_CHOICES, required=False, initial=listing.type_code
-        )
+        self.fields[name] = forms.ChoiceField(label=listing.name, choices=TYPE_CHOICES, initial=listing.type_code)
         return self[name]
 
     def get_chosen_type(self, listing: Service) -> str:
-        """A form up to release 6 has a tick for a place to go instead."""
-        if self.data.get(f"place-{listing.pk}"):
-            return PLACE
-        return str(self.cleaned_data[f"type-{listing.pk}"] or listing.kind)
+        return str(self.cleaned_data[f"type-{listing.pk}"])
 
     def _build_row(self, term: Term, facts: list[AccessFact], data: Any) -> Row:
         name = f"answer-{term.code}"

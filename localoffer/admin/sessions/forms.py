@@ -109,10 +109,6 @@ class SessionForm(WagtailAdminModelForm):
             self.fields[name].widget.format = "%H:%M"
             if at := getattr(schedule, name):
                 self.initial[name] = at.replace(second=0)
-        if self.is_bound and not any(self.add_prefix(name) in self.data for name in DETAIL_FIELDS):
-            # A form from release 4 does not have these inputs, and must not clear them.
-            for name in (*DETAIL_FIELDS, *LIMIT_FIELDS):
-                self.fields[name].disabled = True
 
     @property
     def is_of_place_to_go(self) -> bool:

@@ -50,11 +50,6 @@ def is_price(text: str) -> bool:
     return bool(text.strip()) and (states_price(text) or not _HELP_WITH_COSTS.search(text))
 
 
-def is_only_price(text: str) -> bool:
-    """Return whether text gives a price and no help to pay. “Grants of up to £50” does not."""
-    return states_price(text) and not _HELP_WITH_COSTS.search(text)
-
-
 def split_price(text: str) -> tuple[Decimal | None, str]:
     """Return the amount and unit of a plain price, such as “£2.50 per session”. Otherwise return None and the text."""
     figure = text.strip().removesuffix(".")

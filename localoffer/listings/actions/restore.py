@@ -173,7 +173,6 @@ def restore(*, service: Service, at: datetime, by: AbstractBaseUser) -> None:
         setattr(locked, name, getattr(version.service, name))
     locked._history_user = by
     locked._change_reason = reason
-    locked.fees_is_note = True
     locked.save()
     past_contacts = list(_get_past_private_contacts(locked))
     current_contacts = Contact.objects.in_bulk([contact.pk for contact in past_contacts])

@@ -16,7 +16,6 @@ from django.utils.text import slugify
 from modelcluster.models import ClusterableModel
 from wagtail.images import get_image_model_string
 
-from localoffer.lib.values.prices import is_only_price, read_price
 from localoffer.models.base import History, PreDeleteMixin, PreDeleteQuerySet, Tracked
 from localoffer.models.fields import Lines, OldUrls, Ticks
 from localoffer.models.locations import Location, LocationType
@@ -202,21 +201,6 @@ class ServiceQuerySet(PreDeleteQuerySet["Service"]):
         if vocabulary == "need" and NO_DIAGNOSIS in codes:
             condition |= models.Q(diagnosis__in=WITHOUT_DIAGNOSIS)
         return self.filter(condition)
-
-    def with_access(self, points: Collection[str], answers: Collection[str]) -> "ServiceQuerySet":
-        """Return listings where every feature in `points` has one of `answers` at some venue."""
-        queryset = self
-        for point in points:
-            granted = apps.get_model("localoffer", "ServiceAtLocation").objects.filter(
-                location__accessibility__point__in=Term.objects.of("access").under([point]),
-                location__accessibility__answer__in=answers,
-            )
-            queryset = queryset.filter(pk__in=granted.values("service"))
-        return queryset
-
-    def from_source(self, source: str) -> "ServiceQuerySet":
-        """Return listings that have ever been in `source`."""
-        return self.filter(sources__source=source).distinct()
 
     def gone_from(self, source: str) -> "ServiceQuerySet":
         """Return listings that have been removed from `source`."""
@@ -446,9 +430,6 @@ class Service(PreDeleteMixin, Tracked, ClusterableModel):
     objects = ServiceQuerySet.as_manager()
     history = History()
 
-    # Programs have always set the price through `fees`. Set this where it is known to be the note about help with costs.
-    fees_is_note = False
-
     class Meta:
         ordering = ["name"]
         verbose_name = "listing"
@@ -478,29 +459,7 @@ class Service(PreDeleteMixin, Tracked, ClusterableModel):
             self.slug = ServiceSlug.take([(self.id, self.name)])[self.id]
         if self.merged_into_id:
             self.status = Status.DEFUNCT
-        update_fields = kwargs.get("update_fields")
-        if (update_fields is None or "fees" in update_fields) and self._has_new_price_in_fees():
-            self._replace_general_prices()
-            if update_fields is not None:
-                kwargs["update_fields"] = [*update_fields, "cost_options"]
         super().save(*args, **kwargs)
-
-    def _has_new_price_in_fees(self) -> bool:
-        if self.fees_is_note or self._state.adding or not is_only_price(self.fees):
-            return False
-        return not Service.objects.filter(pk=self.pk, fees=self.fees).exists()
-
-    def _replace_general_prices(self) -> None:
-        """Move `fees` into the listing's price for everyone, if it has one, so that the two cannot disagree."""
-        prices = list(self.cost_options.all())
-        general = next((price for price in prices if price.is_unqualified), None)
-        if general is None:
-            return
-        for name, value in read_price(self.fees).items():
-            setattr(general, name, value)
-        general._history_user = getattr(self, "_history_user", None)
-        self.cost_options.set([general, *(price for price in prices if not price.is_unqualified)])
-        self.fees = ""
 
     def get_absolute_url(self) -> str:
         return reverse("localoffer:service", args=[self.slug])

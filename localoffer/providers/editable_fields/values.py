@@ -63,7 +63,6 @@ def save_values(service: Service, values: Mapping[str, Value], *, by: Any, reaso
             raise ValidationError(errors)
         fresh._history_user = by
         fresh._change_reason = reason
-        fresh.fees_is_note = True
         fresh.save()
     for key, value in values.items():
         if key not in columns:

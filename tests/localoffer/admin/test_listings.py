@@ -427,23 +427,6 @@ def test_fortnightly_schedule_needs_a_start_date_unless_imported(editor: Client,
     assert imported.notes == "Bring a towel"
 
 
-def test_a_program_posts_a_venue_with_its_accessibility(editor: Client) -> None:
-    url = reverse("location:add")
-    values = form_of(editor, url) | {
-        "name": "Otter Hall",
-        "address_1": "1 Pool Road",
-        "accessibility-TOTAL_FORMS": "1",
-        "accessibility-INITIAL_FORMS": "0",
-        "accessibility-0-description": "Ramp at the side",
-    }
-
-    refused = editor.post(url, values | {"accessibility-0-answer": "perhaps"})
-    editor.post(url, values | {"accessibility-0-answer": "yes"})
-
-    assert refused.context["form"].has_error("__all__", "invalid_access")
-    assert Location.objects.get(name="Otter Hall").accessibility.get().description == "Ramp at the side"
-
-
 def test_an_editor_hides_an_address(editor: Client, sunbeams: Service) -> None:
     url = reverse("location:edit", args=[Location.objects.get().pk])
     values = form_of(editor, url) | {"mask_exact_address": "on"}

@@ -136,23 +136,5 @@ def test_a_term_in_a_full_year_can_be_split(editor: Client) -> None:
     assert SchoolTerm.objects.get(ends_on="2028-07-20").name == "July"
 
 
-def test_a_program_posts_one_term(editor: Client) -> None:
-    term = {"name": "Autumn 2031", "starts_on": "2031-09-03", "ends_on": "2031-10-24"}
-
-    signed_in("Moderator").post("/admin/schoolterm/new/", term)
-    editor.post("/admin/schoolterm/new/", term)
-
-    assert SchoolTerm.objects.get(name="Autumn 2031").ends_on == date(2031, 10, 24)
-
-
-def test_a_term_can_be_copied(editor: Client) -> None:
-    term = SchoolTerm.objects.first()
-    url = f"/admin/schoolterm/copy/{term.pk}/"
-
-    editor.post("/admin/schoolterm/new/", form_of(editor, url) | {"starts_on": "2031-09-03", "ends_on": "2031-10-24"})
-
-    assert SchoolTerm.objects.filter(name=term.name).count() == 2
-
-
 def test_a_moderator_cannot_enter_terms() -> None:
     assert signed_in("Moderator").get(reverse("schoolterm:add")).url == reverse("wagtailadmin_home")

@@ -131,11 +131,9 @@ def test_preview_combines_the_saved_pattern_with_unsaved_answers(editor, setting
     assert signed_in("Board member").post(url, answers).status_code == 302
 
 
-def test_ages_and_price_are_saved_and_a_post_without_them_keeps_them():
+def test_ages_and_price_are_saved():
     answers = ANSWERS | {"byday": ["SA"]}
     schedule = SessionForm(answers | {"maximum_age": "8", "price": "£3", "is_online": "on"}).save(commit=False)
-
-    schedule = SessionForm(answers, instance=schedule).save(commit=False)
 
     assert (schedule.maximum_age, schedule.price, schedule.is_online) == (8, 3, True)
 

@@ -111,14 +111,6 @@ def test_the_form_has_one_type_and_the_editor_can_correct_a_time(editor):
     assert get_stored(listing)[:2] == ("service", False)
 
 
-@pytest.mark.parametrize(("posted", "is_place"), [({}, True), ({"is_place_to_go": "False"}, False)])
-def test_an_earlier_form_still_saves(editor, posted, is_place):
-    place = add_place()
-    url = reverse("service:edit", args=[place.pk])
-    editor.post(url, form_of(editor, url) | {"kind": "activity", "seen": ""} | posted)
-    assert get_stored(place)[:2] == ("activity", is_place)
-
-
 def test_a_bulk_change_is_filtered_and_undone(editor, admin_user):
     listing = Service.objects.create(name="Tumbles", kind=Kind.CHILDCARE)
     plan = set_field(service_ids=[listing.pk], name="kind", value="place", by=admin_user)

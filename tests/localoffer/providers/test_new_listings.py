@@ -95,7 +95,8 @@ def test_one_approval_publishes_a_club_under_its_topic(
     with django_capture_on_commit_callbacks(execute=True):
         answer(shown, {"publish": ""})
 
-    club = Service.objects.published().about("need", ["autism"]).with_access(["step_free"], ["yes"]).get(photo=image)
+    club = Service.objects.published().about("need", ["autism"]).get(photo=image)
+    assert club.places.get().location.accessibility.get(point__code="step_free").answer == "yes"
     assert is_public(image)
     assert club.get_absolute_url() in mail.outbox[-1].body
     assert (recently_added("things-to-do"), recently_added("social-care")) == (["Knot club"], [])

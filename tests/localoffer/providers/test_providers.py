@@ -163,7 +163,9 @@ def test_provider_urls_reject_other_providers_and_anonymous_users(
     client: Client, signed_in: Client, swimming: Service
 ) -> None:
     named = {
-        route.name for route in urls.urlpatterns if route.name.startswith("provider-") and "slug" in str(route.pattern)
+        route.name
+        for route in urls.urlpatterns
+        if (route.name or "").startswith("provider-") and "slug" in str(route.pattern)
     }
     other = Service.objects.get(name="Sleep clinic")
     before = str(list(Service.objects.order_by("pk").values()))
@@ -1417,15 +1419,12 @@ def test_provider_email_is_erased_a_year_after_access_ends(provider: Provider, m
     assert claims.erase_former_providers(today=in_two_years) == 0
 
 
-def test_new_listing_is_public_only_after_review(client: Client, moderator: User, monkeypatch: Any) -> None:
-    monkeypatch.setattr("localoffer.lib.antispam.MIN_AGE_SECONDS", 0)
-    url = url_for("propose-listing")
-    form = form_of(client, url) | {
+def test_new_listing_is_public_only_after_review(client: Client, moderator: User) -> None:
+    answers = {
         "name": "Knot club", "kind": "activity", "organisation_name": "Knots", "description": "We tie knots.",
         "email": "kim@knots.example", "role": "Owner",
     }  # fmt: skip
-    client.post(url, form, **SAME_ORIGIN)
-    claims.accept(claim=Claim.objects.get(), by=moderator)
+    claims.accept(claim=claims.submit_claim(**answers), by=moderator)
     created, kim = Service.objects.get(name="Knot club"), Provider.objects.get()
     kim.terms_accepted_on = TODAY
     kim.save()

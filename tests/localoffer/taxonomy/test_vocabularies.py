@@ -424,7 +424,6 @@ def test_access_filter_includes_child_terms(client: Client, sand: Term) -> None:
     search.indexing.actions.rebuild()
 
     assert "Beach day" in search_titles(client, access="step_free")
-    assert Service.objects.with_access(["step_free"], ["yes"]).filter(name="Beach day").exists()
 
 
 def test_tree_counts_access_points_and_languages(council: None) -> None:

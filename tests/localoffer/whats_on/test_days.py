@@ -24,7 +24,7 @@ def names(element):
 
 def add_places(*places):
     import_services([club(name, days, "09:00", "17:00") for name, days in places], source="places")
-    Service.objects.from_source("places").update(is_place_to_go=True)
+    Service.objects.filter(source="places").update(is_place_to_go=True)
 
 
 def answer(venue, code, value):

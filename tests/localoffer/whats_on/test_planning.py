@@ -9,11 +9,10 @@ from django.db import connection
 from django.http import QueryDict
 from django.test.utils import CaptureQueriesContext
 
-from cms.compat.session_notes import is_free
 from localoffer.imports.actions.run import import_services
 from localoffer.models import Contact, CostOption, Location, Phone, Schedule, Service, ServiceTerm, Term
 from localoffer.schedules.session_keys import SessionKey
-from localoffer.schedules.session_notes import is_online_only
+from localoffer.schedules.session_notes import is_online_only, read_details
 from localoffer.shortlist.cookie import COOKIE, MyList
 from localoffer.whats_on.filters import parse_selection
 from search.lib.dates import LONDON
@@ -249,10 +248,10 @@ def test_an_online_session_has_its_own_note_and_price_and_no_venue(client):
 
 def test_only_a_plain_note_removes_a_venue_or_price():
     assert all(map(is_online_only, ["Online.", "Repeat, online only", "On Zoom"]))
-    assert is_free("Open morning, free, no booking")
+    assert read_details("Free. No booking").price == 0
     for note in ("Book online only", "Booking: online only", "In the room and online", "Free play", "Parking: free"):
         assert not is_online_only(note)
-        assert not is_free(note)
+        assert read_details(note).price is None
 
 
 def test_a_row_has_requirements_each_days_note_and_no_sibling_price(client):
@@ -268,16 +267,6 @@ def test_a_row_has_requirements_each_days_note_and_no_sibling_price(client):
     assert "3pm Quiet session" in row
     assert "£45" in row
     assert "£15" not in row
-
-
-@pytest.mark.parametrize("action", ["add", "remove"])
-def test_ticked_days_from_a_release_4_form_are_saved(client, chosen, action):
-    import_services([weekday_club("Acorns"), weekday_club("Owls")], source="clubs")
-    ticked = [rows[0].button["value"] for rows in get_rows(client).values()]
-
-    client.post(f"{MY_LIST}{action}/", {"ids": chosen, "ticked": ticked}, headers={"Origin": "http://testserver"})
-
-    assert client.cookies[COOKIE].value.split(".") == ([chosen, *ticked] if action == "add" else ticked)
 
 
 def test_an_age_error_comes_first_and_keeps_the_text(client):
