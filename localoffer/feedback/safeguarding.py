@@ -29,12 +29,12 @@ alert_referred = Signal()
 referral_undone = Signal()
 
 
-def raise_alert(*, text: str, source: str, contact: str, flag_reason: str = "", is_phrase_match: bool = False) -> None:
+def raise_alert(*, text: str, source: str, contact: str, flag_reason: str = "") -> None:
     """Save an alert and email staff. While it is unread, the same text raises no second one but can make it urgent."""
     fields = {"text": text, "source": Truncator(source).chars(SafeguardingAlert.SOURCE_LENGTH), "contact": contact}
     alert = SafeguardingAlert.objects.filter(**fields).first()
     if alert is None:
-        alert = SafeguardingAlert(**fields, is_phrase_match=is_phrase_match)
+        alert = SafeguardingAlert(**fields)
     elif alert.is_urgent or flag_reason in READ_TODAY_STATUSES:
         return
     alert.flag_reason = flag_reason

@@ -82,7 +82,7 @@ class Guide:
     services: list[Service] | None = None
 
 
-def import_guides(folder: Path, *, say: Callable[[str], None] = lambda line: None, by: Any = None) -> ImportCounts:
+def import_guides(folder: Path, *, say: Callable[[str], None] = lambda line: None) -> ImportCounts:
     """Import and publish the Markdown files in `folder`.
 
     Invalid files are reported and skipped, as are unrecognised needs and topics. Guides with no file are left alone,
@@ -101,7 +101,7 @@ def import_guides(folder: Path, *, say: Callable[[str], None] = lambda line: Non
             reader = BodyReader(folder)
             with batch_transaction():
                 guide.values["body"] = reader.blocks(guide.values["body"])
-                status = _publish(guide, index_page, terms, by)
+                status = _publish(guide, index_page, terms)
         except InvalidRowError as error:
             outcome.refused += 1
             say(collapse_whitespace(f"refused {path.stem}: {error.field}: {error.reason}"))
@@ -310,7 +310,7 @@ def _match_terms(front: dict[Any, Any], terms: Terms) -> tuple[list[tuple[str, s
 # Writing
 
 
-def _publish(guide: Guide, index_page: GuideIndexPage, terms: Terms, by: Any) -> str:
+def _publish(guide: Guide, index_page: GuideIndexPage, terms: Terms) -> str:
     """Create or update the page and publish it. Return "added", "changed" or "unchanged"."""
     page = GuidePage.objects.child_of(index_page).filter(slug=guide.slug).first()
     is_new = page is None
@@ -335,10 +335,10 @@ def _publish(guide: Guide, index_page: GuideIndexPage, terms: Terms, by: Any) ->
     with skip_wagtail_indexing():
         if is_new:
             index_page.add_child(instance=page)
-        revision = page.save_revision(user=by, log_action=True, clean=False)
+        revision = page.save_revision(log_action=True, clean=False)
     # Wagtail would index the whole guide's references again as it saved each term and service.
     with disable_reference_index_auto_update():
-        revision.publish(user=by)
+        revision.publish()
     ReferenceIndex.create_or_update_for_object(GuidePage.objects.get(pk=page.pk))
     return "added" if is_new else "changed"
 

@@ -26,7 +26,6 @@ from localoffer.models import (
 from localoffer.models.services.choices import NO_DIAGNOSIS, WITHOUT_DIAGNOSIS
 from localoffer.schedules.descriptions import is_upcoming
 from localoffer.schedules.occurrences import LONGEST_EVENT, SchoolCalendar, rule_days, weekdays
-from localoffer.schedules.school_calendar import school_calendar
 from localoffer.schedules.yearly_limits import get_yearly_limits
 from search.documents import DAY_PARTS, DAYS, PERIOD, half_hours, slots
 
@@ -172,11 +171,8 @@ def get_slots(running: Iterable[Schedule]) -> set[str]:
     return {code for schedule in running for code in slots(get_weekdays([schedule]), get_day_parts([schedule]))}
 
 
-def get_time_codes(
-    timetable: Iterable[Schedule], *, on: date, calendar: SchoolCalendar | None = None
-) -> frozenset[str]:
+def get_time_codes(timetable: Iterable[Schedule], *, on: date, calendar: SchoolCalendar) -> frozenset[str]:
     """Return the day, time, slot, hour and season codes of one venue's timetable."""
-    calendar = calendar or school_calendar()
     running = [schedule for schedule in timetable if is_upcoming(schedule, on)]
     codes = get_weekdays(running) | get_day_parts(running) | get_slots(running) | get_seasons(running, calendar)
     hours = half_hours(get_time_ranges(running))

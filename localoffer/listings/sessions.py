@@ -42,7 +42,7 @@ from localoffer.privacy.masking import get_text_masker, masked
 from localoffer.schedules.occurrences import SchoolCalendar, get_horizon
 from localoffer.schedules.school_calendar import school_breaks
 from localoffer.schedules.session_keys import SessionKey
-from localoffer.schedules.slots import AgeFit, Recurrence, Slot, drop_opening_hours, load_slots, merge_duplicates
+from localoffer.schedules.slots import AgeFit, Slot, drop_opening_hours, load_slots, merge_duplicates
 from search.areas.current import Area, area
 from search.lib import dates
 from signpost.caching.expiry import has_passed
@@ -57,56 +57,53 @@ DAYS_IN_WEEK = 7
 class ListingSession:
     """One session of a listing, ready to show on a card, a printout or a calendar. Its text is masked for the public.
 
-    The order of the fields is released, so add new ones at the end.
+    The defaults are for My list, which also shows visits to places and sessions that are no longer listed.
     """
 
-    # The main facts.
+    # What and when.
     starts: datetime
     ends: datetime | None
     title: str
     href: str  # of the listing's page
-    place: str = ""  # the venue's name; empty if the session is at all of several venues
-    ages: str = ""
-    cost: str = ""
-    is_full: bool = False
-    miles: float | None = None  # to the nearest venue, if the family gave a location and the listing is venue-based
+    summary: str = ""
+    note: str = ""
+    picture: Picture = NO_PICTURE
+    is_support_group: bool = False
 
-    # Whether it goes ahead, and how often.
+    # Whether it goes ahead.
+    is_cancelled: bool = False
     is_public_holiday: bool = False  # many venues close without saying so
     doubt: str = ""  # a warning to call first
-    is_cancelled: bool = False
-    recurrence: Recurrence = Recurrence.REGULAR
 
-    # For calendars and My list.
+    # Where.
+    place: str = ""  # the venue's name; empty if the session is at all of several venues
+    where: str = ""  # the venue as a card names it, or "3 venues"
     addresses: tuple[str, ...] = ()  # the public address of each venue
-    venue_key: str = ""  # identifies the venue in a calendar, however its town is shown
-    key: SessionKey | None = None  # identifies the session on My list
-    calendar_id: str = ""  # identifies it in a calendar, instead of its time and venue
-
-    # Spaces.
-    availability: str = ""  # such as "Spaces available"
-    has_waiting_list: bool = False
-
-    # How it suits the children in the family's filters.
-    suited_ages: tuple[float, ...] = ()
-    is_general: bool = False  # it passed the need filter only because it is for all needs
-    is_for_all_ages: bool = False
-
-    # What to know before going.
-    note: str = ""
     is_online: bool = False
-    requirements: str = ""
-    contact: str = ""  # set by `add_contacts()`
-    is_support_group: bool = False
+    miles: float | None = None  # to the nearest venue, if the family gave a location and the listing is venue-based
+    venue_access: VenueAccess = field(default_factory=VenueAccess)
     access: tuple[Badge, ...] = ()  # the main facilities; set by `add_contacts()`
+
+    # Who it is for, and how it suits the family's filters.
+    ages: str = ""
+    requirements: str = ""
+    suited_ages: tuple[float, ...] = ()
+    is_for_all_ages: bool = False
+    is_general: bool = False  # it passed the need filter only because it is for all needs
     unknown: tuple[Badge, ...] = ()  # the filtered facts that we cannot confirm
 
-    # For its card.
-    where: str = ""  # the venue as a card names it, or "3 venues"
-    summary: str = ""
-    picture: Picture = NO_PICTURE
+    # How to join.
+    cost: str = ""
     booking: str = ""  # a `Booking` code
-    venue_access: VenueAccess = field(default_factory=VenueAccess)
+    availability: str = ""  # such as "Spaces available"
+    is_full: bool = False
+    has_waiting_list: bool = False
+    contact: str = ""  # set by `add_contacts()`
+
+    # For calendars and My list.
+    key: SessionKey | None = None  # identifies the session on My list
+    venue_key: str = ""  # identifies the venue in a calendar, however its town is shown
+    calendar_id: str = ""  # identifies it in a calendar, instead of its time and venue
 
 
 @dataclass(frozen=True, slots=True)
@@ -203,7 +200,6 @@ def present_slots(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[Listi
                 is_public_holiday=calendar.is_public_holiday(slot.starts.date()),
                 doubt=_describe_doubt(service, slot),
                 is_cancelled=slot.is_cancelled,
-                recurrence=slot.recurrence,
                 addresses=tuple(mask(address) for address in addresses if address),
                 venue_key=mask(slot.venue),
                 key=slot.key,

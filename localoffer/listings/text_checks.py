@@ -36,9 +36,8 @@ class _Results:
     expires_at: datetime
 
 
-def find_listings_with_leaks(among: ServiceQuerySet | None = None) -> list[UUID]:
+def find_listings_with_leaks(among: ServiceQuerySet) -> list[UUID]:
     """Return the keys of running listings whose text contains a masked value."""
-    among = Service.objects.all() if among is None else among
     listings = load_with_parts(among.published_or_hidden().needing_masking())
     return [service.pk for service in listings if find_leaks(service)]
 

@@ -311,10 +311,6 @@ class PlanRow(models.Model):
     def taken_keys(self) -> set[str]:
         return {difference["key"] for difference in self.differences if difference["taken"]}
 
-    @property
-    def left_keys(self) -> set[str]:
-        return {difference["key"] for difference in self.differences if not difference["taken"]}
-
 
 class TermMapping(models.Model):
     """Map a source's category to a local need, topic or access term. With no term, the category is ignored."""

@@ -14,7 +14,7 @@ from django.db.models import QuerySet
 from localoffer.lib.combined_query import CombinedQuery, subquery
 from localoffer.models import Frequency, Kind, Location, Schedule, Service, ServiceAtLocation
 from localoffer.models.services.availability import AVAILABILITY_COLUMNS, get_availability
-from localoffer.schedules.details import DETAIL_FIELDS, NO_DETAILS, SessionDetails, get_details
+from localoffer.schedules.details import DETAIL_FIELDS, SessionDetails, get_details
 from localoffer.schedules.holiday_schemes import is_holiday_only
 from localoffer.schedules.occurrences import (
     DAYS,
@@ -59,7 +59,6 @@ class Recurrence(IntEnum):
     ONE_OFF = auto()
     REGULAR = auto()
     DAILY = auto()
-    UNKNOWN = auto()  # the slot was not made from a schedule
     HOLIDAY_CLUB = auto()
 
 
@@ -83,20 +82,20 @@ class Slot(NamedTuple):
     reach: str
     is_certain: bool  # false if it depends on unconfirmed school dates
     is_cancelled: bool
-    recurrence: Recurrence = Recurrence.UNKNOWN
+    recurrence: Recurrence
+    kind: str
+    is_holiday_only: bool
+    venue_checksum: str
+    note: str  # everything that is particular to it, in words
+    is_online: bool
+    details: SessionDetails
+    must_wait: bool  # the listing is full or has a waiting list
+    is_opening_hours: bool  # of a place to go
     miles: float | None = None
-    kind: str = Kind.ACTIVITY
-    is_holiday_only: bool = False
-    venue_checksum: str = ""
     suited_ages: tuple[float, ...] = ()  # of those in the filter
     is_general: bool = False  # it passed the need filter only because it is for all needs
     age_fit: AgeFit = AgeFit.UNKNOWN
-    note: str = ""  # everything that is particular to it, in words
-    is_online: bool = False
-    details: SessionDetails = NO_DETAILS
-    must_wait: bool = False  # the listing is full or has a waiting list
     unknown: UnknownFacts = ()
-    is_opening_hours: bool = False  # of a place to go
 
     @property
     def day_code(self) -> str:

@@ -38,9 +38,9 @@ class SchoolResult:
     card: Mapping[str, str]
     districts: Mapping[Point, str]
     district: str
+    phases: frozenset[str]
+    base_needs: frozenset[str]
     miles: float | None = None
-    phases: frozenset[str] = frozenset()
-    base_needs: frozenset[str] = frozenset()
 
 
 @dataclass(frozen=True, slots=True)

@@ -37,13 +37,13 @@ class GuideGroup:
 
 
 @request_cache_scope()
-def get_links_by_facet(facets: Iterable[str] = ("topic", "need")) -> dict[str, tuple[BrowseLink, ...]]:
-    """Return a link to every term of these facets."""
+def get_links_by_facet() -> dict[str, tuple[BrowseLink, ...]]:
+    """Return a link to every topic and need, by facet."""
     counts = {
         facet: {item.value: item.count for item in values}
         for facet, values in engine().search(SearchRequest()).facets.items()
     }
-    return {facet: _build_links(facet, counts.get(facet, {})) for facet in facets}
+    return {facet: _build_links(facet, counts.get(facet, {})) for facet in ("topic", "need")}
 
 
 @cache_until_changed

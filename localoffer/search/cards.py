@@ -37,12 +37,12 @@ class Card:
     hit: Hit
     kind_name: str
     freshness: Freshness
-    lacks: tuple[str, ...] = ()  # the filters that it does not match, in words
-    has_begun: bool = False  # on the requested day, so show its times instead of its next date
+    lacks: tuple[str, ...]  # the filters that it does not match, in words
+    has_begun: bool  # on the requested day, so show its times instead of its next date
+    caveats: tuple[str, ...]  # for the requested facts that are unknown, met partly or met at only some venues
+    asked_access: tuple[str, ...]  # the codes that have a badge because the family asked for them
+    names_a_day: bool  # the search asks for a day, so a place to go shows that day's hours
     near_duplicates: tuple["Card", ...] = ()  # near-duplicates, grouped under this card
-    caveats: tuple[str, ...] = ()  # for the requested facts that are unknown, met partly or met at only some venues
-    asked_access: tuple[str, ...] = ()  # the codes that have a badge because the family asked for them
-    names_a_day: bool = False  # the search asks for a day, so a place to go shows that day's hours
 
     @property
     def misses_a_filter(self) -> bool:

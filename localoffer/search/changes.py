@@ -76,7 +76,7 @@ def _list_changes(
 def find_wider_radius(asked: SearchParameters, answer: SearchResponse) -> WiderRadius | None:
     """Return the first of `DISTANCES` with a result, if the search's own radius has none at a venue."""
     radius = answer.request.radius
-    found = find_distances_beyond_radius(answer, max(DISTANCES))
+    found = _find_distances_beyond_radius(answer)
     if radius is None or not found:
         return None
     miles = next(miles for miles in DISTANCES if miles >= min(found))
@@ -86,8 +86,8 @@ def find_wider_radius(asked: SearchParameters, answer: SearchResponse) -> WiderR
     return WiderRadius(f"Nothing {within(radius)}", link)
 
 
-def find_distances_beyond_radius(answer: SearchResponse, max_miles: int) -> list[float]:
-    """Return the distance of each result within `max_miles`, if the search's own radius has none at a venue."""
+def _find_distances_beyond_radius(answer: SearchResponse) -> list[float]:
+    """Return the distance of each result within the widest radius, if the search's own radius has none at a venue."""
     request = answer.request
     radius = request.radius
     if radius is None or answer.is_emergency or answer.result.page > 1:
@@ -96,14 +96,14 @@ def find_distances_beyond_radius(answer: SearchResponse, max_miles: int) -> list
         return []
     anywhere = replace(
         request,
-        miles=max_miles,
+        miles=max(DISTANCES),
         preferences=tuple(preference for preference in request.preferences if preference.within is None),
         excluded=frozenset(),
         sort="near",
     )
     hits = iter_hits(require_access_at_venue(anywhere))
     found = [hit.distance_miles for hit in hits if hit.distance_miles is not None]
-    if not found or not radius < min(found) <= max_miles:
+    if not found or not radius < min(found) <= max(DISTANCES):
         return []
     return found
 

@@ -1,7 +1,7 @@
 """Build the My list page: chosen sessions, saved listings and guides, and those no longer available."""
 
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from datetime import date
 from uuid import UUID
 
@@ -22,8 +22,6 @@ from localoffer.schedules.timetable import Cancellation, get_cancellations, get_
 from localoffer.shortlist.cookie import MyList
 from localoffer.shortlist.guides import SavedGuide, load_guides
 from localoffer.shortlist.sessions import SavedSession, load_saved_sessions
-
-_NO_WORDING = Wording("", "", has_sessions=False, looks_after_children=False, has_disclaimer=False)
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,13 +50,13 @@ class SavedListing:
     ways: tuple[ContactMethod, ...]
     freshness: Freshness
     confirmed: Confirmed | None
-    school: SchoolFacts | None = None
-    wording: Wording = _NO_WORDING
-    times: tuple[Time, ...] = ()
-    schedules: tuple[Schedule, ...] = ()
-    venues: tuple[SavedVenue, ...] = ()
-    application: tuple[str, ...] = ()
-    website: str = ""
+    school: SchoolFacts | None
+    wording: Wording
+    times: tuple[Time, ...]
+    schedules: tuple[Schedule, ...]
+    venues: tuple[SavedVenue, ...]
+    application: tuple[str, ...]
+    website: str
 
     @property
     def is_outing(self) -> bool:
@@ -85,8 +83,8 @@ class MyListPage:
     saved: tuple[SavedListing | SavedGuide, ...]
     gone: tuple[str | None, ...]
     gone_ids: MyList
-    sessions: tuple[SavedSession, ...] = ()
-    listings: Mapping[UUID, SavedListing] = field(default_factory=dict)  # including those of the sessions
+    sessions: tuple[SavedSession, ...]
+    listings: Mapping[UUID, SavedListing]  # including those of the sessions
 
 
 def build_my_list_page(shortlist: MyList, *, is_copy: bool, today: date) -> MyListPage:

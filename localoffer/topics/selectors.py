@@ -1,6 +1,6 @@
 """Read the public guides and listings of a topic page, and the links to the browse pages."""
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from datetime import date, timedelta
 from urllib.parse import urlencode
 from uuid import UUID
@@ -68,14 +68,8 @@ class TopicContent:
     key_services: list[Entry]
     other_guides: list[Entry]
     other_services: list[Entry]
-    new_services: list[Entry] = field(default_factory=list)
-    search_url: str = ""
-
-    def __post_init__(self) -> None:
-        fifth: object = self.new_services
-        if isinstance(fifth, str):  # release 2 passed the URL in this position
-            object.__setattr__(self, "search_url", fifth)
-            object.__setattr__(self, "new_services", [])
+    new_services: list[Entry]
+    search_url: str
 
 
 def get_topic_pages(page_type: type[TopicPage] = TopicPage) -> list[Entry]:

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from datetime import date, timedelta
 from urllib.parse import urlencode
 
@@ -88,11 +88,11 @@ class ParsedSelection:
     asked: SearchParameters
     selection: Selection
     page: int
-    problems: tuple[Problem, ...] = ()
-    ages: Mapping[float, str] = field(default_factory=dict)  # each child's age, and its label
-    age_text: str = ""  # as typed
-    with_groups: bool = False
-    date_notice: str = ""  # why `span` is not, or may not be, the dates that the link was made for
+    problems: tuple[Problem, ...]
+    ages: Mapping[float, str]  # each child's age, and its label
+    age_text: str  # as typed
+    with_groups: bool
+    date_notice: str  # why `span` is not, or may not be, the dates that the link was made for
 
     @property
     def is_next_week(self) -> bool:

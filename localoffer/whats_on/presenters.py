@@ -4,7 +4,7 @@ A selection is the dates and filters that a family chose. Each day's less useful
 """
 
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 from itertools import islice
 from urllib.parse import urlencode
@@ -71,19 +71,19 @@ class WhatsOnResults:
     carried: Parameters  # the filters that links take to other pages
     wider: tuple[SearchLink, ...]  # if nothing matches, links to fewer filters or later dates
     selection: Selection
-    further_page: int | None = None  # the page on which the sessions beyond `nearby_miles` start
-    nearby_miles: int = 0
-    folds: Mapping[SessionKey | None, str] = field(default_factory=dict)  # the heading of each folded session
-    day_pages: Mapping[date, int] = field(default_factory=dict)  # the page on which each day starts
-    continued_day: date | None = None  # the day that the next page starts with
-    with_groups: bool = False
-    has_venues: bool = False
-    has_need: bool = False
-    has_general_sessions: bool = False
-    typed_ages: Mapping[float, str] = field(default_factory=dict)  # each child's age, and its label
-    term_dates_notice: str = ""
-    open_places: Mapping[date, OpenPlaces] = field(default_factory=dict)
-    asked_access: tuple[str, ...] = ()
+    further_page: int | None  # the page on which the sessions beyond `nearby_miles` start
+    nearby_miles: int
+    folds: Mapping[SessionKey | None, str]  # the heading of each folded session
+    day_pages: Mapping[date, int]  # the page on which each day starts
+    continued_day: date | None  # the day that the next page starts with
+    with_groups: bool
+    has_venues: bool
+    has_need: bool
+    has_general_sessions: bool
+    typed_ages: Mapping[float, str]  # each child's age, and its label
+    term_dates_notice: str
+    open_places: Mapping[date, OpenPlaces]
+    asked_access: tuple[str, ...]
 
     @property
     def ages(self) -> tuple[float, ...]:

@@ -30,9 +30,9 @@ def read_when(*cells: str, other_dates: Collection[date] = (), likely_hours: ran
     The source's `other_dates` can confirm a missing year, and `likely_hours` a missing am or pm.
     """
     if sum(map(len, cells)) > MAX_LENGTH:
-        return Reading([], cells, (Doubt.UNREAD,))
+        return Reading([], (Doubt.UNREAD,))
     sessions = []
-    unused: list[Part] = []
+    unread: list[Part] = []
     doubts: list[Doubt] = []
     for group in group_cells([cell for cell in cells if cell] or [""], doubts):
         builder = SessionBuilder(group, doubts, other_dates, likely_hours)
@@ -40,11 +40,11 @@ def read_when(*cells: str, other_dates: Collection[date] = (), likely_hours: ran
         notes = select(builder.parts, Kind.LABEL, Kind.WORD, Kind.EXCEPTION, Kind.HOLIDAY, Kind.MONTH_RANGE)
         description = "\n".join(capfirst(part.text) for part in notes)
         sessions += [session | {"description": description} if notes else session for session in built]
-        unused += [part for part in builder.parts if part in notes or _needs_reading(part)]
-    doubts += [_DOUBT_IF_UNUSED.get(part.kind, Doubt.UNREAD) for part in unused if _needs_reading(part)]
+        unread += filter(_needs_reading, builder.parts)
+    doubts += [_DOUBT_IF_UNUSED.get(part.kind, Doubt.UNREAD) for part in unread]
     if len(sessions) > 1 and not all(session.keys() & {"byday", "dtstart"} for session in sessions):
         doubts.append(Doubt.NO_DAYS)
-    return Reading(sessions, tuple(dict.fromkeys(part.text for part in unused)), tuple(dict.fromkeys(doubts)))
+    return Reading(sessions, tuple(dict.fromkeys(doubts)))
 
 
 def _needs_reading(part: Part) -> bool:

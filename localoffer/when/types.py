@@ -126,7 +126,6 @@ class Reading:
     """The sessions in a text, which are only a best guess if there are doubts."""
 
     sessions: list[Session]
-    unused: tuple[str, ...] = ()
     doubts: tuple[Doubt, ...] = ()
 
     @property

@@ -82,7 +82,7 @@ class SessionTable:
             chosen &= kept | self._find_listings_without(kept)[self._listing]
         return Choice(list(compress(self._sessions, chosen)), excluded, gaps)
 
-    def find_uneven_codes(self, request: SearchRequest, facet: str, among: frozenset[str] | None = None) -> list[str]:
+    def find_uneven_codes(self, request: SearchRequest, facet: str, among: frozenset[str] | None) -> list[str]:
         """Return the codes that a backend may miscount, because a listing has them only at sessions that fail.
 
         Only the listings with IDs in `among` count. None means all of them.

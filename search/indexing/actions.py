@@ -82,9 +82,9 @@ def _today() -> str:
     return dates.today().isoformat()
 
 
-def bring_up_to_date(progress: Progress = lambda step: None) -> IndexingResult:
+def bring_up_to_date() -> IndexingResult:
     """Rebuild each empty or corrupt replica, and refresh the others."""
-    results = [_rebuild_or_refresh(replica, progress) for replica in get_replicas()]
+    results = [_rebuild_or_refresh(replica, lambda step: None) for replica in get_replicas()]
     return _merge_results(results, drain(also_failed=True).failures)
 
 

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from search.backends import local_engine
-from search.query import Hit, SearchRequest, SearchResult
+from search.query import Hit, SearchRequest
 
 # Each page costs a search.
 MAX_PAGES = 10
@@ -12,14 +12,8 @@ MAX_PAGES = 10
 
 def iter_hits(request: SearchRequest, max_pages: int = MAX_PAGES) -> Iterator[Hit]:
     """Yield the hits that count towards the total, from the first `max_pages` pages."""
-    for result in iter_pages(request, max_pages):
-        yield from (hit for hit in result.hits if not hit.only_fills)
-
-
-def iter_pages(request: SearchRequest, max_pages: int = MAX_PAGES) -> Iterator[SearchResult]:
-    """Yield the first `max_pages` pages. There is always one, even with no results."""
     for page in range(1, max_pages + 1):
         result = local_engine().search(replace(request, page=page))
-        yield result
+        yield from (hit for hit in result.hits if not hit.only_fills)
         if page >= result.pages:
             return

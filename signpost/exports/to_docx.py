@@ -9,13 +9,11 @@ from django.utils import timezone
 from django.utils.html import conditional_escape, format_html, format_html_join
 
 from signpost.exports.control_characters import strip_control_characters
-from signpost.exports.letterhead import InvalidTemplateError, Letterhead
+from signpost.exports.letterhead import Letterhead
 from signpost.exports.outline import Bullets, Heading, Image, Outline, Paragraph, Part, PinnedText, Table, map_text
 from signpost.exports.word import page_layout, template
 from signpost.exports.word.from_html import BodyWriter
 from signpost.exports.word.styles import Styles
-
-__all__ = ["InvalidTemplateError", "render"]
 
 MAX_PROPERTY_LENGTH = 255
 

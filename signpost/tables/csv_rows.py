@@ -38,11 +38,9 @@ codecs.register_error("windows_1252", _decode_as_windows_1252)
 
 
 def read_csv_rows(
-    file: IO[bytes], expected: Collection[str], mixed_encodings: bool = False, warnings: list[str] | None = None
+    file: IO[bytes], expected: Collection[str], mixed_encodings: bool, warnings: list[str]
 ) -> Generator[NumberedRow, None, None]:
     """Yield each row with the number of the line that it starts on. Raises UnreadableInputError or LimitError."""
-    if warnings is None:
-        warnings = []
     encoding = _detect_encoding(file, mixed_encodings) or choose_legacy_encoding(file, warnings)
     file.seek(0)
     text = io.TextIOWrapper(file, encoding=encoding, errors="windows_1252" if mixed_encodings else "strict", newline="")

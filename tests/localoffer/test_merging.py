@@ -166,12 +166,13 @@ def test_links_follow_a_chain_of_merges(client, kept, duplicate, user) -> None:
 
 @pytest.mark.parametrize("source", ["First feed", "Second feed"])
 def test_imports_and_their_undo_leave_a_merge_alone(kept, user, source) -> None:
-    import_services([DUPLICATE], source=source, complete=False)
+    others = [KEPT] if source == "First feed" else []
+    import_services([*others, DUPLICATE], source=source)
     merged = merge(duplicate=Service.objects.get(name="Otter Club"), kept=kept, by=user)
     before = snapshot()
     changed = club("Otter Club", "MO", description="New.", status="temporarily closed")
 
-    import_services([changed], source=source, complete=False)
+    import_services([*others, changed], source=source)
     import_services([changed], source="A feed with the same IDs")
     assert not import_services([KEPT | {"schedules": []}], source="First feed").gone
     for plan in ImportPlan.objects.all():

@@ -34,7 +34,7 @@ def add_clubs(numbers):
     for listing in listings:
         location = listing["service_at_locations"][0]["location"]
         del location["latitude"], location["longitude"]
-    import_services(listings, source="Spreadsheet", complete=False)
+    import_services(listings, source=f"Spreadsheet {numbers[0]}")
     Service.objects.filter(name__startswith="Park").update(is_place_to_go=True)
 
 

@@ -80,7 +80,6 @@ def populate_plan(
     plan: ImportPlan,
     source_rows: Iterable[Any] | None = None,
     *,
-    terms: Terms | None = None,
     client: FeedClient | None = None,
     hides_at_once: bool = False,
 ) -> ImportPlan:
@@ -99,7 +98,7 @@ def populate_plan(
             if source_rows is None:
                 place = plan.file.path if plan.file else plan.place
                 source_rows = rows(place, source=source.name, columns=source.columns, client=client)
-            _PlanBuilder(plan, terms or Terms(source=source.name), hides_at_once).build(source_rows)
+            _PlanBuilder(plan, Terms(source=source.name), hides_at_once).build(source_rows)
     except UnmappedColumnsError:
         plan.state = PlanState.COLUMNS
         store_remote_csv(plan, client)
@@ -149,7 +148,7 @@ def plan_scheduled_imports(*, today: date) -> list[ImportPlan]:
     return plans
 
 
-def purge_old_import_data(*, today: date) -> int:
+def purge_old_import_data() -> int:
     """Erase the source data and undo logs of imports older than `RETENTION_DAYS`."""
     before = timezone.now() - timedelta(days=RETENTION_DAYS)
     for plan in ImportPlan.objects.filter(state__in=UNDECIDED, made_at__lt=before):

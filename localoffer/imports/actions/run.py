@@ -61,7 +61,6 @@ def import_services(
     source: str,
     terms: Terms | None = None,
     dry_run: bool = False,
-    complete: bool = True,
     say: Callable[[str], None] = lambda line: None,
     place: str = "",
     warn: Callable[[str], None] = lambda line: None,
@@ -69,14 +68,14 @@ def import_services(
 ) -> ImportCounts:
     """Import `rows` as the listings of `source`.
 
-    `say` is called with one line for each invalid row and each removed listing. `complete` means that `rows` is the
-    whole source, so missing listings are marked as removed. `dry_run` saves nothing. `place` is the path or URL to
+    `say` is called with one line for each invalid row and each removed listing. `rows` is the whole source, so
+    missing listings are marked as removed. `dry_run` saves nothing. `place` is the path or URL to
     show in the report. `warn` is called with one line for each value that was not read, then for the unpublished fields.
     `accept_suggestions` adds suggested types, topics and statutory requirements.
     """
     run = _ImportRun(source[:255], terms, dry_run, say, warn, place, accept_suggestions)
     with discard_writes() if dry_run else nullcontext():
-        run.execute(rows, complete)
+        run.execute(rows)
     return run.outcome
 
 
@@ -104,7 +103,7 @@ class _ImportRun:
         self.report: ImportPlan | None = None
         self.errors: list[tuple[str, InvalidRowError]] = []
 
-    def execute(self, rows: Iterable[Any], complete: bool) -> None:
+    def execute(self, rows: Iterable[Any]) -> None:
         reader = ListingReader(rows, source=self.source, terms=self.terms, refuse=self.reject, warn=self.log_warning)
         self.reader = reader
         self.duplicate_finder = DuplicateFinder(self.source)
@@ -112,8 +111,7 @@ class _ImportRun:
             for listings in batched((listing for _, listing in batch), LISTINGS_PER_TRANSACTION):
                 self.duplicate_finder.prepare(listings)
                 self.write(listings)
-        if complete:
-            self.mark_gone()
+        self.mark_gone()
         seen = SourceRecord.objects.of(self.source).listed().exclude(last_seen=self.today)
         update_in_batches(seen, last_seen=self.today)
         if self.outcome.changed and not self.dry_run:

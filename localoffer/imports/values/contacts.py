@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from django.core.exceptions import ValidationError
 from django.core.validators import validate_email
 
-from localoffer.imports.values.phones import correct_phones, find_phones
+from localoffer.imports.values.phones import find_phones
 
 MAX_LENGTH = 2_000
 PLACEHOLDERS = {"", "n/a", "na", "none", "nil", "tbc", "tba", "unknown", "not known", "not applicable", "-", "0"}
@@ -169,15 +169,6 @@ class Contacts:
     urls: list[str] = field(default_factory=list)
     name: str = ""
     rejected: list[str] = field(default_factory=list)
-
-
-def clean_phone(text: str) -> str | None:
-    """Return a phone number with any dropped leading zero restored, or None if it cannot be dialled.
-
-    The source's spacing and any words around the number, such as “option 2”, are unchanged.
-    """
-    number, rejected = correct_phones(text.strip())
-    return None if rejected else number
 
 
 def parse_contacts(text: str) -> Contacts:

@@ -58,11 +58,11 @@ class Waiting:
 
     is_open: bool | None
     summary: str
-    words: tuple[str, ...] = ()
-    meanwhile: tuple[str, ...] = ()
-    has_wait: bool | None = None
+    words: tuple[str, ...]
+    meanwhile: tuple[str, ...]
+    has_wait: bool | None
     # An answer that is out of date, for whoever checks the listing.
-    old_answer: str = ""
+    old_answer: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -114,7 +114,6 @@ class PublicListing:
     last_day: date | None  # set if all of its dates are in the past
     delivery: str
     reach: str
-    how_to_get_it: tuple[str, ...]
     languages: tuple[str, ...]
     interpreters: str
     description: tuple[str, ...]
@@ -138,10 +137,10 @@ class PublicListing:
     registrations: tuple[Registration, ...]
     charity_numbers: tuple[str, ...]
     provenance: tuple[Provenance, ...]
-    term_dates_notice: str = ""
-    key_facts: KeyFacts | None = None
-    is_place_to_go: bool = False
-    drawing: str = ""
+    term_dates_notice: str
+    key_facts: KeyFacts | None
+    is_place_to_go: bool
+    drawing: str
 
     @property
     def contact_methods(self) -> tuple[ContactMethod, ...]:
@@ -220,7 +219,6 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
         last_day=last_day((row for row, _ in times), today, is_event=service.kind == Kind.EVENT),
         delivery=_format_choices("delivery", service.delivery),
         reach=service.reach,
-        how_to_get_it=paragraphs(service.application_process),
         languages=tuple(str(language) for language in service.languages.all() if str(language)),
         interpreters=service.interpretation_services,
         description=paragraphs(service.description),

@@ -49,7 +49,6 @@ class Place:
     asked: Confirmed | None  # set if all accessibility answers share one confirmation
     not_asked: tuple[str, ...]
     confirmed: Confirmed | None  # set only if the venue was confirmed more recently than the listing
-    name_and_area: str = ""
     setting: str = ""  # whether it is indoors
     directions_url: str = ""
     badges: tuple[Badge, ...] = ()
@@ -108,7 +107,6 @@ def present_place(at: ServiceAtLocation, whole: date | None, today: date, points
         asked=confirmations.pop() if len(confirmations) == 1 else None,
         not_asked=tuple(point.public_name for point in points if point not in answered),
         confirmed=_get_venue_confirmation(at, whole),
-        name_and_area=location.name_and_label,
         setting=" ".join(_describe_setting(fact) for fact in indoors if fact.is_known),
         directions_url=get_directions_url(location),
         badges=_build_badges(known),

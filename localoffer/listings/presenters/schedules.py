@@ -35,9 +35,9 @@ class Time:
     closes: time | None
     season: str
     words: tuple[str, ...]
-    timetable: str = ""
+    timetable: str
+    first_day: date | None  # set until the pattern starts
     places: tuple[str, ...] = ()  # set if the listing has several venues
-    first_day: date | None = None  # set until the pattern starts
 
 
 @dataclass(frozen=True, slots=True)

@@ -34,8 +34,8 @@ class SchoolFacts:
     needs: tuple[str, ...]
     places: int | None
     pupils: int | None
-    is_section_41_approved: bool | None = None
-    must_publish_inclusion_strategy: bool = False
+    is_section_41_approved: bool | None
+    must_publish_inclusion_strategy: bool
 
     @property
     def right_to_request(self) -> str:

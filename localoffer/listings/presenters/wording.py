@@ -90,12 +90,12 @@ def get_booking(service: Service) -> str:
     return service.booking
 
 
-def describe_requirements(service: Service, *, with_referral: bool = True) -> str:
+def describe_requirements(service: Service) -> str:
     """Return a short sentence such as "You need an EHC plan and a referral.", or "" if anyone can go."""
     needed = {
         "an EHC plan": service.plan == Plan.NEEDED,
         "a diagnosis": service.diagnosis == Diagnosis.NEEDED,
-        "a referral": with_referral and needs_referral(service),
+        "a referral": needs_referral(service),
     }
     names = [name for name, is_needed in needed.items() if is_needed]
     if not names:

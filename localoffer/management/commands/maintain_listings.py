@@ -47,7 +47,7 @@ class Command(QuickStartCommand):
         plans = plan_scheduled_imports(today=today)
         for plan in plans:
             self.stdout.write(f"{plan.source}: {plan.get_state_display()} {plan.error}".strip())
-        self.stdout.write(f"{len(plans)} imports to review, {purge_old_import_data(today=today)} old imports erased")
+        self.stdout.write(f"{len(plans)} imports to review, {purge_old_import_data()} old imports erased")
         for problem in crisis_checks.validate_contacts(
             CrisisContact.objects.all(), on=today + crisis_checks.WARNING_PERIOD
         ):

@@ -25,11 +25,11 @@ class Command(QuickStartCommand):
         parser.add_argument("files", nargs="*", type=Path, help="raw email messages, one per file")
         parser.add_argument("--mailbox", action="store_true", help="read the new emails in BOUNCE_MAILBOX_URL")
 
-    def handle(self, *args: Any, mailbox: bool = False, **options: Any) -> None:
+    def handle(self, *args: Any, files: list[Path], mailbox: bool, **options: Any) -> None:
         if mailbox and not settings.BOUNCE_MAILBOX_URL:
             raise CommandError("Set BOUNCE_MAILBOX_URL to use --mailbox.", returncode=2)
         added = accepted = refused = 0
-        for name, read in _iter_reports(options["files"], mailbox=mailbox):
+        for name, read in _iter_reports(files, mailbox=mailbox):
             try:
                 added += process_bounce(read())
                 accepted += 1

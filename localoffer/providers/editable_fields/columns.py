@@ -30,10 +30,7 @@ class Column(Field):
 
     is_many = False
 
-    def __init__(
-        self, code: str, page: str, label: str, kind: str = "", *, only_of: Kind | None = None, **more: Any
-    ) -> None:
-        """`kind` is accepted for release 2's callers. The model field decides the input."""
+    def __init__(self, code: str, page: str, label: str, *, only_of: Kind | None = None, **more: Any) -> None:
         super().__init__(code, page, label, **more)
         self.field = BY_NAME[code]
         self.only_of = only_of

@@ -203,16 +203,8 @@ class PageForm(UploadForm):
     """One page of the form. `draft` is the draft so far, mapping each key to (original value, new value)."""
 
     def __init__(
-        self,
-        page: str,
-        service: Service,
-        draft: Mapping[str, tuple[Value, Value]],
-        post: Any = None,
-        *,
-        data: Any = None,
+        self, page: str, service: Service, draft: Mapping[str, tuple[Value, Value]], post: HttpRequest | None
     ) -> None:
-        """`post` is the request. Without uploads, the posted data will do, either there or as `data`."""
-        post = _as_request(post if data is None else data)
         changes = get_page_fields(page, service)
         seen = {change.key: change.field.read(service, change.key) for change in changes}
         seen |= {key: was for key, (was, _) in draft.items() if key in seen}
@@ -236,14 +228,6 @@ class PageForm(UploadForm):
     def page(self) -> list[tuple[str, Value, Value]]:
         """Return (key, original value, new value) for each field, once the form is valid."""
         return [(key, self.seen.get(key), value) for key, value in self.submitted.items()]
-
-
-def _as_request(post: Any) -> HttpRequest | None:
-    if post is None or isinstance(post, HttpRequest):
-        return post
-    request = HttpRequest()
-    request.POST = post
-    return request
 
 
 def _parse_seen(data: Any, known: Mapping[str, Value]) -> dict[str, Value]:

@@ -66,11 +66,8 @@ class ClaimForm(SpamProtectedForm):
         help_text="For example, your name is on its website, or we can call you on its number.",
     )
 
-    def __init__(
-        self, data: Any = None, *, network: str = "", provider: Provider | None = None, email: str = ""
-    ) -> None:
-        super().__init__(data, initial={"email": email}, network=network)
-        self.fields["email"].disabled = bool(email)
+    def __init__(self, data: Any = None, *, network: str = "", provider: Provider | None = None) -> None:
+        super().__init__(data, network=network)
         self.provider = provider
         if provider:
             del self.fields["email"]

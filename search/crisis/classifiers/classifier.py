@@ -19,11 +19,6 @@ WINDOW_STEP = 8
 BIAS = linear_model.BIAS
 
 
-def is_crisis(read: Sequence[str], stems: Sequence[str]) -> bool:
-    """Classify normalised words and their spell-corrected stems."""
-    return max_window_score(read, stems) > 0
-
-
 def max_window_score(read: Sequence[str], stems: Sequence[str]) -> float:
     """Return the highest score of any window. A positive score indicates a crisis."""
     return max(score(extract_features(piece, piece_stems)) for piece, piece_stems in sliding_windows(read, stems))

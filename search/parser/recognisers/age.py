@@ -323,7 +323,7 @@ def _explicit(stream: TokenStream) -> Iterator[Ages]:
         limit = MAX_IMPLICIT_AGE if match["old"] else MAX_AGE
         for age in (_number(number) for number in numbers if number):
             if age <= limit:
-                yield Ages(_from_number(stream, span, match["person"]), age, age)
+                yield Ages(_from_number(span, match["person"]), age, age)
 
 
 def _is_a_pronoun(match: re.Match[str], group: str) -> bool:
@@ -354,7 +354,7 @@ def _continues_list(stream: TokenStream, spans: list[Span], number: Span) -> boo
     return any(span.end == first for span in spans)
 
 
-def _from_number(stream: TokenStream, span: Span, person: str | None) -> Span:
+def _from_number(span: Span, person: str | None) -> Span:
     """Return the span without the word for the person, which may be a search term ("girls")."""
     skip = len(person.split()) if person else 0
     return Span(min(span.first + skip, span.end - 1), span.end)

@@ -31,17 +31,14 @@ def get_focus_codes(
     *,
     title: str,
     summary: str,
-    kind: str = "",
-    ages: tuple[float | None, float | None] | None = None,
-    minimum_age: float | None = None,
+    kind: str,
+    ages: tuple[float | None, float | None],
 ) -> frozenset[str]:
-    """Return the `focus` codes for a document with these `subjects` by facet. Age codes need the full `ages`."""
+    """Return the `focus` codes for a document with these `subjects` by facet."""
     topics = subjects.get("topic", ())
     main_topics = [code for topic in topics for code in topic.codes] if len(topics) <= MAX_SPECIALIST_TERMS else []
-    age_codes: frozenset[str] = frozenset()
-    if ages is not None:
-        minimum_age = ages[0]
-        age_codes = frozenset(get_age_codes(*ages, kind=kind, topics=main_topics))
+    minimum_age, _ = ages
+    age_codes = frozenset(get_age_codes(*ages, kind=kind, topics=main_topics))
     for_adults = (minimum_age or 0) >= ADULT_AGE
     return age_codes.union(
         _focus_code(facet, code, sign, for_adults=for_adults)

@@ -24,7 +24,7 @@ from governance.scrutiny.actions import recommendations
 from governance.states import Outcome
 from signpost.exports import formats, to_docx
 from signpost.exports.formats import FORMATS
-from signpost.exports.letterhead import Letterhead
+from signpost.exports.letterhead import InvalidTemplateError, Letterhead
 from signpost.exports.outline import Bullets, Heading, Outline, Paragraph, PinnedText, Table
 from tests.factories import governance as making
 from tests.factories.governance import BY
@@ -105,7 +105,7 @@ def test_invalid_word_template_is_rejected(settings, tmp_path):
     settings.DATA_DIR = tmp_path
     (tmp_path / "template.docx").write_bytes(b"not a Word file")
 
-    with pytest.raises(to_docx.InvalidTemplateError, match="not a Word file"):
+    with pytest.raises(InvalidTemplateError, match="not a Word file"):
         to_docx.render(EVERY_PART, COUNCIL)
 
 

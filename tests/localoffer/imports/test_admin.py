@@ -279,7 +279,7 @@ def test_old_imports_are_purged_and_cannot_be_undone(editor: Client, source: Sou
     plan = ImportPlan.objects.get()
     ImportPlan.objects.update(applied_at=plan.applied_at - timedelta(days=91))
 
-    assert purge_old_import_data(today=date(2026, 11, 2)) == 1
+    assert purge_old_import_data() == 1
 
     assert plan.rows.get().journal == []
     page = editor.post(reverse("imports:undo", args=[plan.pk]), follow=True)

@@ -496,7 +496,7 @@ def test_move_from_confidential_to_public_address_needs_review() -> None:
     Location.objects.filter(name="Home").update(mask_exact_address=True)
     moved = [home[0] | {"location": hall[0]["location"]}]
 
-    import_services([a_service(service_at_locations=moved)], source="feed", complete=False)
+    import_services([a_service(service_at_locations=moved), a_service("Two", service_at_locations=hall)], source="feed")
 
     assert Service.objects.get(name="Saturday Sunbeams").places.get().location.name == "Home"
 

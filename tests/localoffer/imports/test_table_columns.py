@@ -138,7 +138,7 @@ def test_morning_or_evening_is_shown_as_text(load):
     ],
 )
 def test_name_and_respondent_columns(headings, fields):
-    assert ",".join(guess_mapping(headings.split(",")).values()) == fields
+    assert ",".join(guess_mapping(headings.split(","), {}).values()) == fields
 
 
 def test_choice_between_two_name_columns_is_reported(load):

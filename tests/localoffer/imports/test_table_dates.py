@@ -4,12 +4,12 @@ from datetime import date
 
 import pytest
 
-from cms.compat.when import spell_out_dates
 from localoffer.listings.cards import format_times
 from localoffer.listings.presenters.schedules import present_times
 from localoffer.models import Service
 from localoffer.schedules.occurrences import SchoolCalendar, occurrences
 from localoffer.schedules.timetable import get_timetable
+from localoffer.when.reader import read_when
 from localoffer.when.types import Doubt
 
 pytestmark = pytest.mark.django_db
@@ -223,21 +223,24 @@ def test_a_sessions_ages_are_not_shown_as_its_days(load):
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
-        ("16 Feb", ["16 February 2027"]),
-        ("Weds 4th Aug", ["4 August 2027"]),
-        ("15-19 Feb", ["15 February 2027 to 19 February 2027"]),
-        ("26 July to 6 Aug 2028", ["26 July 2028 to 6 August 2028"]),
-        ("Tues 16th & Thurs 18th Feb", ["16 February 2027", "18 February 2027"]),
+        ("16 Feb", [("2027-02-16", "2027-02-16")]),
+        ("Weds 4th Aug", [("2027-08-04", "2027-08-04")]),
+        ("15-19 Feb", [("2027-02-15", "2027-02-19")]),
+        ("Mon-Fri, 26 July to 6 Aug 2028", [("2028-07-26", "2028-08-06")]),
+        ("Tues 16th & Thurs 18th Feb", [("2027-02-16", "2027-02-16"), ("2027-02-18", "2027-02-18")]),
         ("4 Aug", []),
         ("Tues 17 Feb", []),
         ("30-2 March", []),
-        ("15-19 Feb (not Weds)", []),
+        ("15-19 Feb (not Weds)", [("2027-02-15", "2027-02-19")]),
         ("Tues 16th", []),
-        ("10-12", []),
+        ("10-12", [(None, None)]),
     ],
 )
-def test_short_dates_are_spelled_out_only_when_sure(text, expected):
-    assert spell_out_dates(text, {date(2027, 2, 15)}) == expected
+def test_short_dates_are_read_only_when_sure(text, expected):
+    reading = read_when(text, other_dates={date(2027, 2, 15)})
+
+    periods = [(session.get("valid_from"), session.get("valid_to")) for session in reading.sessions]
+    assert (periods if reading.is_sure else []) == expected
 
 
 def test_a_list_of_dates_gives_a_session_on_each(load):

@@ -1,6 +1,5 @@
 import pytest
 
-from cms.compat.when import parse_start_and_end
 from localoffer.imports.formats.table.entry import Entry
 from localoffer.imports.formats.table.schedules import read_schedules
 from localoffer.imports.formats.unsure import SOURCE_WORDS
@@ -35,7 +34,6 @@ def read_hours(written, name="Club"):
     ],
 )
 def test_start_and_end(written, expected):
-    assert " ".join(parse_start_and_end(*written.split("|")).values()) == expected.removeprefix("? ")
     assert read_hours(written) == expected
 
 
@@ -52,7 +50,6 @@ def test_start_and_end(written, expected):
     ],
 )
 def test_times_that_may_be_twelve_hours_out_are_not_read(written):
-    assert parse_start_and_end(*written.split("|")) == {}
     assert read_hours(written).startswith("?")
 
 
@@ -61,7 +58,6 @@ def test_times_that_may_be_twelve_hours_out_are_not_read(written):
     [("10:30:00|02:30:00", "10:30 14:30"), ("12:30|01:30", "12:30 13:30"), ("09:00|05:00", "09:00 17:00")],
 )
 def test_an_end_that_a_spreadsheet_may_have_padded_is_only_a_guess(written, guess):
-    assert parse_start_and_end(*written.split("|")) == {}
     assert read_hours(written) == f"? {guess}"
 
 

@@ -130,7 +130,7 @@ def test_council_headings_map_without_help():
         "Old address": "",
         "Contact postcode": "",
     }
-    assert guess_mapping(expected) == expected
+    assert guess_mapping(expected, {}) == expected
 
 
 def test_listing_imported_without_its_loose_headings_is_not_added_again():

@@ -437,7 +437,7 @@ def test_a_place_to_go_has_its_quiet_hour_but_not_its_opening_hours(client: Clie
 
     assert sessions(soup) == ["Saturday swimming", "Toy Museum"]
     assert soup.main.find("a", string="Places to go")
-    # Programs that call the Python API still get the opening hours.
+    # The call in the manual gets the opening hours.
     monday = datetime(2026, 11, 30, tzinfo=LONDON)
     assert len(find_slots(monday.date(), monday.date(), now=monday, calendar=school_calendar())) == 1
 

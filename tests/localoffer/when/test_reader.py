@@ -194,10 +194,6 @@ def test_lists_in_two_cells_are_guessed_to_pair_up():
     assert list(map(describe, reading.sessions)) == ["MO 16:00 17:00", "WE 18:00 19:00"]
 
 
-def test_unused_words_are_returned():
-    assert read_when("Mon 6-8pm (dates vary). Please book").unused == ("dates vary", "Please book")
-
-
 @given(st.lists(st.lists(st.sampled_from(FIGURES) | st.sampled_from(sorted(WORDS))).map(" ".join), max_size=3))
 def test_no_words_give_a_session_that_ends_before_it_starts(cells):
     reading = read_when(*cells)
@@ -212,3 +208,10 @@ def test_a_named_session_after_opening_hours_keeps_its_name_and_its_own_day(open
 
     assert (hours["byday"], hours["opens_at"], hours.get("description")) == ("MO,TU,WE,TH,FR,SA,SU", "09:00", None)
     assert (session["byday"], session["opens_at"], session["description"]) == ("FR", "18:00", "SEND night")
+
+
+def test_other_words_become_the_description():
+    reading = read_when("Mon 6-8pm (dates vary). Please book")
+
+    assert reading.sessions[0]["description"] == "Please book"
+    assert not reading.is_sure

@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from cms.templating.filters import text_number
-from localoffer.imports.values.contacts import clean_phone
+from localoffer.imports.values.phones import correct_phones
 from localoffer.lib.personal_data import find_personal_data
 from localoffer.listings.presenters.contacts import present_contacts
 from localoffer.models import Contact, Phone
@@ -87,7 +87,7 @@ def test_forms_imports_moderation_and_masking_agree(written):
     [secret] = contact_secrets(Contact(phone="01632 960123"))
 
     validate_phone(written)
-    assert clean_phone(written) == written
+    assert correct_phones(written) == (written, [])
     assert normalize_numbers(written) == {"1632960123"}
     assert find_personal_data(f"Ring {written} 9am to 5pm") == ["a phone number"]
     assert secret.pattern.search(f"Ring {written} 9am to 5pm")

@@ -42,10 +42,9 @@ _BY_OTHER_HEADING = {heading_key(heading): code for code, headings in OTHER_HEAD
 PLAIN_LINKS = {"url", "link", "pageurl", "pagelink"}
 
 
-def guess_mapping(headings: Iterable[str], saved: Mapping[str, str] | None = None) -> dict[str, str]:
+def guess_mapping(headings: Collection[str], saved: Mapping[str, str]) -> dict[str, str]:
     """Return each column's saved field, or else a guess. Only a repeatable field is guessed more than once."""
-    headings = list(headings)
-    mapping = find_saved_mapping(headings, saved or {})
+    mapping = find_saved_mapping(headings, saved)
     # Choices that were saved for a different table do not say whose name and email address this one has.
     if len(mapping) < len(headings):
         mapping |= dict.fromkeys(find_respondent_columns(headings), SKIP)

@@ -152,7 +152,8 @@ def test_an_existing_listing_is_linked_and_only_its_blanks_filled(user):
     service = Service.objects.get()
     assert (service.name, service.description, service.places.count()) == (own.name, own.description, 1)
     assert (service.kind, service.maximum_age, service.school.urn) == (Kind.SETTING, 11, 900102)
-    assert preview(as_csv(WITH_BASE | RENAMED)).rows.get().left_keys == {"name"}
+    differences = preview(as_csv(WITH_BASE | RENAMED)).rows.get().differences
+    assert {difference["key"] for difference in differences if not difference["taken"]} == {"name"}
     undo(plan=plan, by=user)
     assert Service.objects.get(school=None, terms=None, sources=None).maximum_age is None
 

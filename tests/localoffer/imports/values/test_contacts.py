@@ -2,7 +2,8 @@ import pytest
 
 from localoffer.imports.formats.row import Row
 from localoffer.imports.formats.warnings import ImportWarnings
-from localoffer.imports.values.contacts import Contacts, clean_phone, parse_contacts
+from localoffer.imports.values.contacts import Contacts, parse_contacts
+from localoffer.imports.values.phones import correct_phones
 
 A, B, MOBILE, EMAIL = "01632 960114", "01632 960115", "07700 900123", "toys@example.org"
 
@@ -16,7 +17,7 @@ A, B, MOBILE, EMAIL = "01632 960114", "01632 960115", "07700 900123", "toys@exam
     ],
 )
 def test_valid_numbers_are_unchanged(text):
-    assert clean_phone(text) == text
+    assert correct_phones(text) == (text, [])
 
 
 @pytest.mark.parametrize(
@@ -32,7 +33,7 @@ def test_valid_numbers_are_unchanged(text):
     ],
 )
 def test_dropped_prefix_is_restored(text, number):
-    assert clean_phone(text) == number
+    assert correct_phones(text) == (number, [])
 
 
 @pytest.mark.parametrize(
@@ -40,7 +41,9 @@ def test_dropped_prefix_is_restored(text, number):
     ["960115", "1.63296E+09", "01632 96011", "01632 9601155", "07700 90012", "00000000000", "123", "2026-11-05", "n/a"],
 )
 def test_undiallable_numbers_are_rejected(text):
-    assert clean_phone(text) is None
+    number, _ = correct_phones(text)
+
+    assert number is None
 
 
 @pytest.mark.parametrize(
