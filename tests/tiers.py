@@ -10,6 +10,7 @@ EVERYDAY = (
     "tests/architecture/",
     "tests/signpost/",
     "tests/test_tiers.py",
+    "tests/compat/test_documented.py",
     # The site.
     "tests/cms/accounts/test_sign_in.py",
     "tests/cms/admin/test_menus.py",

@@ -1,4 +1,4 @@
-"""Read the lists and restore the sites that each release left in its folder."""
+"""Restore the site that each release left in its folder."""
 
 import os
 import shutil
@@ -11,13 +11,6 @@ from django.db import connection
 
 from cms.operations.backup import postgresql
 from tests import databases
-
-
-def read_released_list(name):
-    """Return the lines of that list in every release that has it."""
-    paths = list(Path(__file__).parent.glob(f"release_*/{name}"))
-    assert paths, f"No release has {name}"
-    return sorted({line for path in paths for line in path.read_text().splitlines()})
 
 
 def get_release_file(release, name):

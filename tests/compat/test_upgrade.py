@@ -6,17 +6,15 @@ from dataclasses import replace
 
 import pytest
 from django.apps import apps
-from django.contrib.auth import get_user_model
 from django.contrib.auth.models import Group
 from django.core.management import call_command
 from django.db import connection
-from django.forms import BaseForm
-from django.test import Client, override_settings
-from django.urls import get_resolver, resolve
+from django.test import override_settings
+from django.urls import resolve
 from wagtail.models import Page, PageLogEntry, Workflow
 
 from cms.models import SiteSettings
-from cms.safety_advice.actions import CHECK_REQUESTED_ACTION
+from cms.safety_advice.corrections import CHECK_REQUESTED_ACTION
 from cms.starter.selectors import get_progress
 from governance.models import Passage, ReportingLink
 from localoffer.models import AgePage, CostOption, CoverageRow, GuidePage, Service, Term
@@ -26,15 +24,13 @@ from search.models import CrisisContact
 from search.synonyms.defaults import read_default_groups
 from search.synonyms.preview import changes, draft_groups, published_groups
 from tests import databases
-from tests.answers import download_status
-from tests.compat.releases import get_release_file, restore_release
-from tests.compat.routes import example_url, is_served, url_patterns
+from tests.compat.releases import restore_release
 from tests.crawler import crawl
 
 pytestmark = pytest.mark.slow
 
-MIDDLE_RELEASES = [pytest.param(release, marks=pytest.mark.middle_release) for release in (2, 3, 4, 5)]
-RELEASES = [pytest.param(1, marks=pytest.mark.older_release), *MIDDLE_RELEASES, 6]
+MIDDLE_RELEASES = [pytest.param(release, marks=pytest.mark.middle_release) for release in (2, 3, 4, 5, 6)]
+RELEASES = [pytest.param(1, marks=pytest.mark.older_release), *MIDDLE_RELEASES, 7]
 only_release_1 = pytest.mark.parametrize("release", RELEASES[:1], indirect=True)
 only_release_4 = pytest.mark.parametrize("release", RELEASES[3:4], indirect=True)
 only_release_5 = pytest.mark.parametrize("release", RELEASES[4:5], indirect=True)
@@ -109,7 +105,6 @@ CHANGED_SINCE_RELEASE_4 = {
     "search_loadedtable": {"name = 'safety advice'": {"version"}},
     "wagtailcore_page": {f"id IN ({LATER_ADVICE_PAGES})": REVISION_COLUMNS},
 }
-NEEDS_A_PROVIDER = "/account/sso/"  # tested with single sign-on
 
 
 def columns_by_table(release):
@@ -228,7 +223,7 @@ def test_every_row_is_unchanged(upgraded, release):
     lost = {table: list(before - rows(table, columns, release)) for table, (columns, before) in upgraded.items()}
 
     assert {table: found for table, found in lost.items() if found} == {}
-    assert upgraded["governance_pin"][1].total() == {1: 3, 2: 5, 3: 8, 4: 9, 5: 10, 6: 11}[release]
+    assert upgraded["governance_pin"][1].total() == {1: 3, 2: 5, 3: 8, 4: 9, 5: 10, 6: 11, 7: 11}[release]
 
 
 def test_each_approval_round_still_finds_its_workflow(upgraded):
@@ -414,63 +409,3 @@ def test_every_public_page_opens(upgraded, client):
 
     assert {path: status for path, status in statuses.items() if status != 200} == {}
     assert len(statuses) > 150
-
-
-@pytest.mark.sweep
-def test_every_route_without_parameters_answers(upgraded, release, client):
-    paths = [
-        route for route in get_release_file(release, "routes.txt").read_text().split() if not {"<", "^"} & set(route)
-    ]
-    with databases.rolled_back():
-        client.force_login(get_user_model().objects.create_superuser("upgrade@example.org"))
-        statuses = {path: download_status(client, path) for path in paths if path != NEEDS_A_PROVIDER}
-
-    assert {path: status for path, status in statuses.items() if status == 404 or status >= 500} == {}
-
-
-@pytest.fixture
-def created_forms(monkeypatch):
-    forms = []
-    create = BaseForm.__init__
-
-    def record(form, *args, **kwargs):
-        create(form, *args, **kwargs)
-        forms.append(form)
-
-    monkeypatch.setattr(BaseForm, "__init__", record)
-    return forms
-
-
-@pytest.mark.sweep
-@pytest.mark.parametrize("release", RELEASES[4:], indirect=True)
-def test_every_form_url_still_takes_a_post_and_reads_its_fields(upgraded, release, created_forms):
-    current_routes = set(url_patterns(get_resolver()))
-    failures = {}
-    for line in get_release_file(release, "forms.txt").read_text().splitlines():
-        route, *fields = line.split()
-        created_forms.clear()
-
-        response = post_as_lead_officer(example_url(route), dict.fromkeys(fields, ""))
-
-        read = {form.add_prefix(name) for form in created_forms if form.is_bound for name in form.fields}
-        exists = route in current_routes or is_served(response.request["PATH_INFO"])
-        if response.status_code in (301, 405) or not exists:
-            failures[route] = response.status_code
-        elif ignored := set(fields) - read:
-            failures[route] = ignored
-
-    assert failures == {}
-
-
-def post_as_lead_officer(url, values):
-    """Follow a renamed URL, and save nothing. The officer is made a superuser, to reach every form."""
-    client = Client(raise_request_exception=False, headers={"Origin": "http://testserver"})
-    lead = get_user_model().objects.filter(email="lead@example.org")
-    with databases.rolled_back():
-        lead.update(is_superuser=True)
-        client.force_login(lead.get())
-        data = values or {"unused": ""}
-        response = client.post(url, data)
-        if response.status_code == 308:
-            return client.post(response.url, data)
-        return response

@@ -1,0 +1,101 @@
+"""A program that follows release 7's user manual keeps working, as do the examples in today's."""
+
+import argparse
+import re
+
+import pytest
+import yaml
+from django.contrib.auth import get_user_model
+from django.core.management import get_commands, load_command_class
+
+from governance import verify
+from governance.indicators.charts import build_panels
+from localoffer.models import Schedule
+from tests.compat.releases import get_release_file
+from tests.databases import ROOT
+from tests.factories import governance as making
+from tests.governance.indicators.tables import row, table
+
+DOCUMENTED = yaml.safe_load(get_release_file(7, "documented.yaml").read_text())
+
+
+@pytest.mark.parametrize("page", ["tests/compat/release_7/examples.md", "docs/reference/python-api.md"])
+def test_the_python_examples_run_in_order(council, tmp_path, monkeypatch, page):
+    # A Saturday club alone has no session left this week on a Saturday afternoon.
+    Schedule.objects.filter(byday="SA").update(byday="SA,SU")
+    board = making.board("SEND Board")
+    get_user_model().objects.filter(pk=board.clerk.user_id).update(email="clerk@example.gov.uk")
+    making.adopted(board)
+    item = making.item(board)
+    (tmp_path / "plans.csv").write_bytes(table(row(2024, 500), columns="plans").read())
+    monkeypatch.chdir(tmp_path)
+
+    script = {}
+    for example in re.findall(r"```python\n(.*?)```", (ROOT / page).read_text(), re.DOTALL):
+        exec(example, script)
+
+    for name in ("names", "titles", "sessions", "decisions", "is_intact"):
+        assert script[name], name
+    assert "<strong>1 March 2027</strong>" in script["guide"].html
+    assert (tmp_path / "report.docx").read_bytes().startswith(b"PK")
+    assert script["meeting"].body == board.body
+    assert script["decision"].agenda_item == item
+    (period,) = build_panels(script["series"])[0].periods
+    assert script["figures"] == {period.label: "500"}
+
+
+@pytest.mark.parametrize(("command", "flags"), DOCUMENTED["commands"].items(), ids=DOCUMENTED["commands"])
+def test_a_command_accepts_its_flags(command, flags):
+    name, *subcommands = command.split()
+
+    parser = load_command_class(get_commands()[name], name).create_parser("signpost", name)
+    for subcommand in subcommands:
+        (subparsers,) = [action for action in parser._actions if isinstance(action, argparse._SubParsersAction)]
+        parser = subparsers.choices[subcommand]
+
+    assert set(flags) <= set(parser._option_string_actions)
+
+
+def test_the_verifier_accepts_its_flags(capsys):
+    with pytest.raises(SystemExit):
+        verify.main(["--help"])
+
+    assert set(DOCUMENTED["verifier_flags"]) <= set(capsys.readouterr().out.split())
+
+
+def test_the_make_targets_exist():
+    targets = re.findall(r"^([a-z-]+):", (ROOT / "Makefile").read_text(), re.MULTILINE)
+
+    assert set(DOCUMENTED["make_targets"]) <= set(targets)
+
+
+def test_the_settings_are_read():
+    read = re.findall(r'env(?:\.\w+)?\(\s*"([A-Z_]+)"', (ROOT / "cms/settings.py").read_text())
+
+    assert set(DOCUMENTED["settings"]) <= set(read)
+
+
+def list_fields(data):
+    """Return an object's fields, and those of the objects directly inside it."""
+    fields = set(data)
+    for name, value in data.items():
+        for child in value if isinstance(value, list) else [value]:
+            if isinstance(child, dict):
+                fields.update(f"{name}.{field}" for field in child)
+    return fields
+
+
+def test_the_public_apis_answer_with_their_fields(demonstration, client):
+    for url, fields in DOCUMENTED["json"].items():
+        assert set(fields) - list_fields(client.get(url).json()) == set(), url
+    for url, media_type in DOCUMENTED["files"].items():
+        response = client.get(url)
+        assert (response.status_code, response["Content-Type"].partition(";")[0]) == (200, media_type), url
+    decision = client.get("/decisions.json").json()["decisions"][0]
+    assert client.get(f"/decisions/{decision['id']}.json").status_code == 200
+
+
+def test_the_link_in_an_old_review_email_leads_to_the_same_form(db, client):
+    response = client.get("/local-offer/still-right/a:b/")
+
+    assert (response.status_code, response.url) == (301, "/local-offer/confirm-listings/a:b/")
