@@ -39,7 +39,7 @@ from cms.operations.status import views as status_views
 from cms.poster import admin as poster_admin
 from cms.redirects.missing import admin as missing_admin
 from cms.safety_advice import admin as safety_advice
-from cms.safety_advice.actions import register_log_actions as register_safety_advice_actions
+from cms.safety_advice.corrections import register_log_actions as register_safety_advice_actions
 from cms.site_import.admin import hooks as site_import_hooks
 from cms.site_import.files.selectors import get_pages_replacing
 from cms.starter import admin as starter_admin

@@ -2,7 +2,7 @@
 
 from governance.approvals.actions import default_route
 from governance.coproduction import actions as coproduction_actions
-from governance.data_protection.actions import dispose, erase
+from governance.data_protection.actions import dispose
 from governance.evidence import actions as evidence_actions
 from governance.indicators import actions as indicator_actions
 from governance.ledger import triggers
@@ -12,10 +12,8 @@ from governance.ledger.actors import Command
 def set_up() -> None:
     """Install the triggers and the default retention rules, groups, criteria, indicators and plan route. Idempotent."""
     triggers.install()
-    erase.request_missed_versions(by=Command("set_up"))
     dispose.create_default_rules(by=Command("set_up"))
     coproduction_actions.create_default_groups(by=Command("set_up"))
     evidence_actions.create_default_criteria(by=Command("set_up"))
     indicator_actions.create_default_indicators(by=Command("set_up"))
-    indicator_actions.set_default_questions(by=Command("set_up"))
     default_route.create_plan_route(by=Command("set_up"))

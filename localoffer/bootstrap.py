@@ -6,10 +6,6 @@ from collections.abc import Iterator
 from django.db import transaction
 from wagtail.models import Page, Site
 
-from localoffer.imports.access.alias_upgrade import withdraw_guessed_facilities
-from localoffer.imports.hours_upgrade import queue_misread_hours
-from localoffer.imports.price_upgrade import move_stated_prices
-from localoffer.imports.session_upgrade import convert_session_notes
 from localoffer.models import (
     AgePage,
     ChangeRule,
@@ -29,7 +25,6 @@ from localoffer.models import (
     YoungPeopleTopicPage,
 )
 from localoffer.models.schedules import TO_CONFIRM
-from localoffer.models.taxonomy import FORMER_NAMES
 from localoffer.providers.editable_fields import FIELDS
 from localoffer.topics import initial_pages
 from signpost.resources import package_path
@@ -48,10 +43,6 @@ def set_up() -> None:
     set_up_review_rules()
     set_up_change_rules()
     set_up_pages()
-    convert_session_notes()
-    move_stated_prices()
-    queue_misread_hours()
-    withdraw_guessed_facilities()
 
 
 def set_up_vocabularies() -> None:
@@ -60,7 +51,7 @@ def set_up_vocabularies() -> None:
     vocabularies = {vocabulary.code: vocabulary for vocabulary in Vocabulary.objects.all()}
     terms = {(term.vocabulary.code, term.code): term for term in Term.everything.select_related("vocabulary")}
     retired = set(Term.history.filter(history_type="-").values_list("vocabulary__code", "code"))
-    for position, row in enumerate(_read_csv("vocabularies.csv")):
+    for position, row in enumerate(read_csv("vocabularies.csv")):
         key = row["vocabulary"], row["code"]
         if key not in terms and key not in retired:
             terms[key] = Term.objects.create(
@@ -72,24 +63,12 @@ def set_up_vocabularies() -> None:
                 aliases=[alias for alias in row["aliases"].split("|") if alias],
                 position=position,
             )
-        elif key in terms and terms[key].name == FORMER_NAMES.get(key):
-            _rename_default_term(terms[key], row["name"])
-
-
-def _rename_default_term(term: Term, name: str) -> None:
-    """Give a term its new default name, unless an editor has chosen its name. The old name becomes an alias."""
-    is_edited = term.plain_name or term.merged_into_id or term.history.exclude(name=term.name).exists()
-    if is_edited or Term.objects.filter(vocabulary=term.vocabulary, name__iexact=name).exists():
-        return
-    term.aliases = list(dict.fromkeys([*term.aliases, term.name]))
-    term.name = name
-    term.save()
 
 
 def set_up_calendar() -> None:
     """Load school terms if there are none yet."""
     if not SchoolTerm.objects.exists():
-        terms = (SchoolTerm(**row, note=TO_CONFIRM) for row in _read_csv("school_terms.csv"))
+        terms = (SchoolTerm(**row, note=TO_CONFIRM) for row in read_csv("school_terms.csv"))
         SchoolTerm.objects.bulk_create(terms)
 
 
@@ -98,7 +77,7 @@ def set_up_coverage() -> None:
     known = set(CoverageRow.objects.values_list("code", flat=True))
     if known:
         known.update(CoverageRow.history.values_list("code", flat=True))
-    for position, row in enumerate(_read_csv("coverage.csv")):
+    for position, row in enumerate(read_csv("coverage.csv")):
         if row["code"] not in known:
             CoverageRow.objects.create(position=position, **row)
 
@@ -106,7 +85,7 @@ def set_up_coverage() -> None:
 def set_up_consulted_groups() -> None:
     """Load the consultees for the Local Offer review if there are none."""
     if not ConsultedGroup.objects.exists():
-        for position, row in enumerate(_read_csv("consultees.csv")):
+        for position, row in enumerate(read_csv("consultees.csv")):
             ConsultedGroup.objects.create(position=position, **row)
 
 
@@ -169,7 +148,7 @@ def _set_up_browse_pages(offer: Page) -> None:
             slug="glossary",
             introduction="What the words and abbreviations used about special educational needs and disabilities "
             "(SEND) mean.",
-            entries=[GlossaryEntry(**row) for row in _read_csv("glossary.csv")],
+            entries=[GlossaryEntry(**row) for row in read_csv("glossary.csv")],
         )
         _get_or_create_child(offer, glossary)
 
@@ -186,6 +165,6 @@ def _get_or_create_child(parent: Page, page: Page) -> Page:
     return page
 
 
-def _read_csv(name: str) -> Iterator[dict[str, str]]:
+def read_csv(name: str) -> Iterator[dict[str, str]]:
     with (DATA / name).open(encoding="utf-8", newline="") as file:
         yield from csv.DictReader(file)

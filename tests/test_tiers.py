@@ -7,8 +7,8 @@ import pytest
 from tests import tiers
 from tests.databases import ROOT
 
-# It runs only during an upgrade.
-NO_EVERYDAY_USE = {"tests/cms/safety_advice/"}
+# These run only during an upgrade.
+NO_EVERYDAY_USE = {"tests/cms/repairs/", "tests/cms/safety_advice/"}
 
 
 @pytest.mark.parametrize(

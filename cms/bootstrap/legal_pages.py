@@ -2,16 +2,14 @@
 
 from django.utils import timezone
 
-from cms.legal.actions import read_standard_fields, update_unedited_page
+from cms.legal.actions import read_standard_fields
 from cms.models import HomePage, StandardPage
 
 SLUGS = ("accessibility", "privacy", "contact", "open-data", "help-now")
 
 
 def create_legal_pages(home: HomePage) -> None:
-    """Add any missing pages under `home`, and update those that still have an earlier release's wording."""
-    for page in StandardPage.objects.child_of(home).filter(slug__in=SLUGS, alias_of=None):
-        update_unedited_page(page)
+    """Add any missing pages under `home`."""
     present = set(home.get_children().values_list("slug", flat=True))
     for slug in SLUGS:
         if slug not in present:

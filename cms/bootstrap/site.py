@@ -25,12 +25,9 @@ from cms.bootstrap import schema, static_files
 from cms.bootstrap.legal_pages import create_legal_pages
 from cms.bootstrap.migration_order import get_early_targets
 from cms.integrations.kept_files.actions import queue_unread_files
-from cms.links.actions import index_links
 from cms.models import HomePage, PrivacySettings, StrategiesPage
 from cms.news.actions import get_or_create_index
-from cms.safety_advice.actions import correct_safety_advice
-from cms.starter.review_dates import set_missing_review_dates
-from localoffer.reviews.actions.date_conflicts import flag_date_conflicts
+from cms.repairs.run import repair_old_data
 from signpost.background.locks import distributed_lock
 
 LOCK_ID = 0x5EA2C8
@@ -65,7 +62,6 @@ def set_up(report: Report, *, accept_lost_files: bool = False) -> None:
         create_initial_data(report)
         report("static files")
         collecting.result()
-    flag_date_conflicts()
     report("search index")
     search.indexing.actions.bring_up_to_date()
     queue_unread_files()
@@ -93,11 +89,10 @@ def create_initial_data(report: Report) -> None:
     localoffer.bootstrap.set_up()
     report("postcodes and crisis contacts")
     search.bootstrap.set_up()
-    set_missing_review_dates()  # first, because a correction changes the date of publication
-    correct_safety_advice()
-    index_links()
     report("database triggers")
     governance.bootstrap.set_up()
+    report("repairs to older data")
+    repair_old_data()
     report("roles")
     with transaction.atomic():
         create_roles()

@@ -1,14 +1,11 @@
 """Give a page the standard wording in cms/data/pages."""
 
-import hashlib
 import re
 from typing import Any
 
 import yaml
-from bs4 import BeautifulSoup
 from markdown_it import MarkdownIt
-from wagtail.models import PageLogEntry, Revision
-from wagtail.rich_text import expand_db_html
+from wagtail.models import Revision
 
 from cms.models import StandardPage, User
 from cms.models.legal import BLOCK_NAME
@@ -16,13 +13,6 @@ from signpost.blocks import blocks_from_html
 from signpost.resources import package_path
 
 _BLOCK_FENCE = re.compile(r"```(\w+\n[\w-]+)\n```")
-# The `_digest_wording` of each page as releases 1 to 3 created it. `cms.safety_advice` corrects the urgent help page.
-_RELEASED_WORDING = {
-    "accessibility": {"842e307aee74c547", "6748abc12af175f3"},
-    "contact": {"f6b547be5a9d2946", "c96620a4f494e810"},
-    "open-data": {"52444b634de00107", "9ff8fcc751736610"},
-    "privacy": {"639921bf7b70b34f", "4a599a72c5835184", "b8bb2375daf158c8"},
-}
 
 
 def read_standard_fields(slug: str) -> dict[str, Any]:
@@ -57,24 +47,3 @@ def draft_standard_wording(page: StandardPage, user: User | None = None) -> Revi
     page.introduction = fields["introduction"]
     page.body = fields["body"]
     return page.save_revision(user=user, log_action=True)
-
-
-def update_unedited_page(page: StandardPage) -> None:
-    """Publish the standard wording if the page still has an earlier release's, and no editor chose to restore that."""
-    if not page.live or page.has_unpublished_changes or page.locked:
-        return
-    if any(block["type"] not in ("heading", "paragraph") for block in page.body.raw_data):
-        return
-    if _digest_wording(page) not in _RELEASED_WORDING.get(page.slug, ()):
-        return
-    if not PageLogEntry.objects.filter(page=page, action="wagtail.revert").exists():
-        draft_standard_wording(page).publish()
-
-
-def _digest_wording(page: StandardPage) -> str:
-    """Hash the words and links, but not the markup and spacing, which Wagtail's editor rewrites on every save."""
-    html = "".join(block["value"] for block in page.body.raw_data)
-    body = BeautifulSoup(expand_db_html(html), "html.parser")
-    links = [str(link.get("href")) for link in body.find_all("a")]
-    wording = "".join([page.title, page.introduction, body.get_text(), *links])
-    return hashlib.sha256("".join(wording.split()).encode()).hexdigest()[:16]

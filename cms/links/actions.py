@@ -1,4 +1,4 @@
-"""Bring the links that earlier releases stored into Wagtail's reference index."""
+"""Fill Wagtail's reference index for pages that were saved without it."""
 
 from django.db import transaction
 from wagtail.models import Page, ReferenceIndex

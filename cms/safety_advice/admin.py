@@ -13,7 +13,7 @@ from wagtail.admin.ui.components import Component
 from wagtail.log_actions import log
 from wagtail.models import BaseLogEntry, ModelLogEntry, Page, PageLogEntry
 
-from cms.safety_advice.actions import CHECK_REQUESTED_ACTION, CHECKED_ACTION, TASK_ACTIONS
+from cms.safety_advice.corrections import CHECK_REQUESTED_ACTION, CHECKED_ACTION, TASK_ACTIONS
 from search.models import CrisisContact
 from signpost.caching.lookups import cache_until_changed
 from signpost.pages.approval import has_publish_permission

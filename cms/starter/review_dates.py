@@ -2,7 +2,6 @@
 
 from datetime import date
 
-from django.db import transaction
 from django.db.models import Q
 from django.utils import timezone
 
@@ -13,12 +12,6 @@ from signpost.dates import months_after
 
 _GUIDES_WITH_NEWS = {"home-education", "send-reform"}
 _MONEY_TOPIC = "Money and benefits"
-
-
-@transaction.atomic
-def set_missing_review_dates() -> None:
-    for guide in GuidePage.objects.live().filter(review_by=None):
-        set_review_date(guide)
 
 
 def set_review_date(guide: GuidePage) -> None:

@@ -7,7 +7,7 @@ from django.urls import reverse
 from wagtail.models import Page, WorkflowState
 
 from cms.models import StarterRecord
-from cms.safety_advice.actions import read_corrections
+from cms.safety_advice.corrections import read_corrections
 from cms.starter import files
 from cms.starter.files import StarterFile
 from localoffer.lib.safe_markdown import to_html

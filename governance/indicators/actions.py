@@ -127,17 +127,6 @@ def create_default_indicators(*, by: Actor) -> None:
                 save_indicator(indicator=default.build(), by=by)
 
 
-def set_default_questions(*, by: Actor) -> None:
-    """Give each usual indicator its scorecard heading and direction, unless a heading has been chosen."""
-    defaults = {default.slug: default for default in DEFAULT_INDICATORS}
-    with chain.write_transaction():
-        raise_if_errors(validate_partnership_officer(by))
-        for indicator in Indicator.objects.filter(slug__in=defaults, question=""):
-            indicator.question = defaults[indicator.slug].question
-            indicator.direction = defaults[indicator.slug].direction
-            chain.save_with_entry(indicator, action="indicator.updated", by=by)
-
-
 def validate_periods(indicator: Indicator, periods: Iterable[Period]) -> list[str]:
     """Check that an indicator would have one type of period: 2022 and 2021/22 can be the same count."""
     periods = list(periods)

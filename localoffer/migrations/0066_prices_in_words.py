@@ -1,4 +1,4 @@
-"""Let a price hold any words. `set_up` then moves prices out of `fees`: see `imports/price_upgrade.py`."""
+"""Let a price hold any words. `set_up` then moves prices out of `fees`: see `cms/repairs/prices.py`."""
 
 from django.db import migrations, models
 

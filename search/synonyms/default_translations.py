@@ -3,29 +3,13 @@
 from collections.abc import Iterable
 from dataclasses import replace
 
-from django.db import transaction
-
-from search.lexicon.thesaurus import Group, groups_of
+from search.lexicon.thesaurus import Group
 from search.lib.data_files import rows
 from search.lib.translation_lines import MACHINE_WRITTEN
-from search.models import LoadedTable, SynonymGroup, SynonymVersion
+from search.models import LoadedTable, SynonymGroup
 from search.synonyms.preview import draft_groups
 
 TABLE_NAME = "translated terms"
-
-
-@transaction.atomic
-def add_once() -> None:
-    """Upgrade a site that has never had them. Its editors' unpublished changes stay unpublished."""
-    if LoadedTable.objects.filter(name=TABLE_NAME).exists():
-        return
-    add_to_draft()
-    if newest := SynonymVersion.objects.select_for_update().first():
-        SynonymVersion.objects.create(
-            number=newest.number + 1,
-            groups=[group.as_json() for group in _with_defaults(groups_of(newest.groups))],
-            reason="Signpost added machine-written translations",
-        )
 
 
 def add_to_draft() -> None:
@@ -33,7 +17,7 @@ def add_to_draft() -> None:
     SynonymGroup.objects.bulk_create(
         [
             SynonymGroup(term=group.term, translations="\n".join(group.translations))
-            for group in _with_defaults(draft_groups())
+            for group in with_defaults(draft_groups())
             if group.translations
         ],
         update_conflicts=True,
@@ -42,7 +26,7 @@ def add_to_draft() -> None:
     )
 
 
-def _with_defaults(groups: Iterable[Group]) -> list[Group]:
+def with_defaults(groups: Iterable[Group]) -> list[Group]:
     by_term = {group.term: group for group in groups}
     as_written = {term.casefold(): term for term in by_term}
     for row in rows("translated_terms.csv"):

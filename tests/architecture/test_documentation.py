@@ -21,7 +21,7 @@ def test_every_setting_is_documented_and_every_documented_one_exists():
         re.findall(r"^\| `([A-Z_]+)` \|", (ROOT / "docs" / "reference" / "settings.md").read_text(), re.MULTILINE)
     )
 
-    assert read == documented | {"SEARCH_RENEWS_ITSELF"}  # the former name of SEARCH_AUTO_REFRESH
+    assert read == documented
 
 
 @pytest.mark.parametrize("name", GUIDES)

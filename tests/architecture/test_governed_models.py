@@ -26,7 +26,9 @@ LEDGER_WRITE = re.compile(r"\b(?:ledger_)?chain\.(save_with_entry|append|write_t
 
 
 def is_action_module(path):
-    return "actions" in path.relative_to(ROOT).with_suffix("").parts and "admin" not in path.parts
+    """The repairs to older data are the actions of `set_up`."""
+    parts = path.relative_to(ROOT).with_suffix("").parts
+    return ("actions" in parts or "repairs" in parts) and "admin" not in parts
 
 
 def action_modules():

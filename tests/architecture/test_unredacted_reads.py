@@ -30,7 +30,7 @@ CHECKED = {
         "cms/integrations/personal_data/copies.py:find_copies",
         "cms/integrations/personal_data/website/records.py:iter_stored_texts",
         "cms/operations/status/report.py:_describe_index",
-        "cms/safety_advice/actions.py:_request_page_check",
+        "cms/repairs/safety_advice.py:_request_page_check",
         "governance/admin/dashboard/base.py:collect_tasks",
         "governance/admin/evidence/forms.py:configure",
         "governance/audit/integrity.py:_latest_history_rows",

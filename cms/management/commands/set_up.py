@@ -14,8 +14,8 @@ from cms import checks
 from cms.accounts.emails import get_password_link_days
 from cms.bootstrap.administrator import create_first_administrator
 from cms.bootstrap.area import configure_area
-from cms.bootstrap.reserved_pages import move_reserved_pages
 from cms.bootstrap.site import one_at_a_time, set_up
+from cms.repairs.reserved_pages import move_reserved_pages
 from search.areas import current
 from search.backends.embedded.checks import get_sqlite_problem
 from search.models import CouncilArea, Postcode

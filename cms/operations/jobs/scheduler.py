@@ -15,12 +15,6 @@ from cms.operations.jobs.timing import Every
 
 # The wait after each consecutive failure, unless the job's usual time comes sooner. The last one repeats.
 RETRY_DELAYS = tuple(timedelta(minutes=minutes) for minutes in (5, 30, 120, 720))
-# The names under which release 2 stored these jobs' due times and last results.
-FORMER_NAMES = {
-    "maintain_listings": "look_after_listings",
-    "send_safeguarding_reminders": "chase_safeguarding",
-    "send_webhooks": "share_changes",
-}
 
 logger = logging.getLogger(__name__)
 
@@ -29,8 +23,6 @@ def register(jobs: Sequence[Job]) -> None:
     """Give each new job its first due time. Daily and monthly jobs wait for their time, so start-up is quiet."""
     now = timezone.now()
     for job in jobs:
-        if job.name in FORMER_NAMES and not JobRun.objects.filter(name=job.name).exists():
-            JobRun.objects.filter(name=FORMER_NAMES[job.name]).update(name=job.name)
         due_at = now if isinstance(job.when, Every) else job.when.next_after(now)
         JobRun.objects.get_or_create(name=job.name, defaults={"due_at": due_at})
 

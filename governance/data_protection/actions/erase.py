@@ -13,7 +13,6 @@ from governance.data_protection import erasure_plan, erasure_scope, retention
 from governance.data_protection.actions import apply_erasure
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
-from governance.ledger.actors import Actor
 from governance.ledger.serializers import subject_of
 from governance.models import (
     Appointment,
@@ -28,7 +27,6 @@ from governance.models import (
 from governance.models.redaction.columns import text_columns
 from governance.models.redaction.hidden import withheld
 from governance.models.redaction.kinds import KINDS
-from governance.models.redaction.versions import versions_of
 from signpost.errors import ErrorDetail
 
 OFFICERS = (Post.DATA_PROTECTION_OFFICER, Post.MONITORING_OFFICER)
@@ -124,30 +122,6 @@ def approve_erasure(*, request: ErasureRequest, by: Person, leave: Collection[st
         for version in [row, *erasure_plan.list_other_versions(request, row)]:
             receipts += apply_erasure.erase_version(request=request, row=version, by=by)
         return receipts
-
-
-def request_missed_versions(*, by: Actor) -> None:
-    """Reopen each erasure that left a record's earlier versions, as releases 1 to 4 did.
-
-    They are already hidden from the public. A second officer checks them, because erasure cannot be undone.
-    """
-    requests = ErasureRequest.objects.exclude(basis=Basis.RETENTION)
-    for done in requests.filter(state=ErasureRequest.State.DONE):
-        earlier = [subject for subject in versions_of(done.subject).earlier if subject not in done.left]
-        missed = [subject_of(row) for row in erasure_scope.filter_erasable(earlier, done.part)]
-        is_reopened = requests.filter(subject__in=earlier, part=done.part, pk__gt=done.pk).exists()
-        if not missed or is_reopened or requests.filter(subject=missed[-1], part=done.part).exists():
-            continue
-        request = ErasureRequest(
-            subject=missed[-1],
-            part=done.part,
-            basis=done.basis,
-            reason=f"Signpost reopened erasure request {done.pk}, which missed this earlier version.",
-            asked_by=done.asked_by,
-            asked_at=timezone.now(),
-        )
-        with chain.write_transaction():
-            chain.save_with_entry(request, action="erasure.asked", by=by)
 
 
 def _validate_other_versions(request: ErasureRequest, row: Model) -> list[str]:

@@ -8,9 +8,10 @@ from bs4 import BeautifulSoup
 from django.core.exceptions import ValidationError
 from markdown_it import MarkdownIt
 
-from cms.bootstrap.legal_pages import SLUGS, create_legal_pages
+from cms.bootstrap.legal_pages import SLUGS
 from cms.legal.selectors import get_legal_page_statuses
 from cms.models import AccessibilitySettings, StandardPage
+from cms.repairs.legal_pages import update_unedited_pages
 from tests.cms.accounts.support import make_user
 
 pytestmark = pytest.mark.django_db
@@ -91,13 +92,13 @@ def test_a_statement_cannot_contradict_itself(change, code):
 
 
 def test_an_unedited_page_is_updated_once_and_can_be_restored(client, home, old_page):
-    create_legal_pages(home)
-    create_legal_pages(home)
+    update_unedited_pages()
+    update_unedited_pages()
 
     assert OLD_PROMISE not in read(client, "accessibility")
     original, _ = old_page.revisions.order_by("pk")
     original.as_object().save_revision(previous_revision=original, log_action=True).publish()
-    create_legal_pages(home)
+    update_unedited_pages()
     assert OLD_PROMISE in read(client, "accessibility")
 
 
@@ -108,7 +109,7 @@ def test_an_edited_page_is_left_alone(home, old_page, is_published):
     if is_published:
         revision.publish()
 
-    create_legal_pages(home)
+    update_unedited_pages()
 
     assert list(old_page.revisions.all()) == [revision]
 

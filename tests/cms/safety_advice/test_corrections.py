@@ -12,8 +12,9 @@ from wagtail.admin.rich_text.converters.contentstate import ContentstateConverte
 from wagtail.models import Locale, ModelLogEntry, PageLogEntry, Revision
 
 from cms.models import StandardPage, User
-from cms.safety_advice import actions
-from cms.safety_advice.actions import correct_safety_advice, read_corrections
+from cms.repairs import safety_advice
+from cms.repairs.safety_advice import correct_safety_advice
+from cms.safety_advice.corrections import read_corrections
 from cms.starter.actions import add_drafts
 from cms.starter.files import read_files
 from search.bootstrap import set_up_crisis_contacts
@@ -271,7 +272,9 @@ def test_a_second_run_changes_nothing():
 def test_a_later_release_adds_its_points_to_those_still_unchecked(client, monkeypatch, is_checked, count):
     store_page(REWORDED_BODY.replace("a textphone", "a minicom"))
     with monkeypatch.context() as patch:
-        patch.setattr(actions, "read_corrections", lambda: [each for each in read_corrections() if each.release == 4])
+        patch.setattr(
+            safety_advice, "read_corrections", lambda: [each for each in read_corrections() if each.release == 4]
+        )
         correct_safety_advice()
     if is_checked:
         submit(client, *get_tasks(client))

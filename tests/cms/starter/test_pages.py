@@ -14,7 +14,7 @@ from wagtail.models import Revision
 from cms.bootstrap.site import create_initial_data
 from cms.models import FooterSettings, User
 from cms.models.approval import turn_on_approval
-from cms.safety_advice.actions import correct_safety_advice
+from cms.repairs.safety_advice import correct_safety_advice
 from cms.starter import actions, admin, files, views
 from cms.starter.files import LANGUAGE_HELP, START_HERE, StarterFile
 from cms.starter.selectors import get_progress

@@ -6,7 +6,7 @@ from decimal import Decimal
 import pytest
 from django.contrib.auth.models import Permission
 
-from governance import bootstrap
+from cms.repairs.indicators import set_default_questions
 from governance.admin.meetings.papers.my_papers import PAPERS
 from governance.indicators import actions, changes
 from governance.indicators.periods import parse_period
@@ -111,7 +111,7 @@ def test_set_up_gives_an_older_site_the_defaults_and_keeps_a_choice():
     actions.save_indicator(indicator=Indicator(slug="ehc-plans-within-20-weeks", title="On time"), by=BY)
     actions.save_indicator(indicator=Indicator(slug="ehc-plans", title="Plans", question="money"), by=BY)
 
-    bootstrap.set_up()
+    set_default_questions()
 
     stored = {indicator.title: (indicator.question, indicator.direction) for indicator in Indicator.objects.all()}
     assert stored["On time"] == ("waiting", "higher")

@@ -7,7 +7,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
-from governance import bootstrap
+from cms.repairs.erasures import request_missed_versions
 from governance.admin.base_forms import OLD_WORDING_STAYS
 from governance.audit import integrity
 from governance.corrections.actions import wording
@@ -312,8 +312,8 @@ def test_upgrading_reopens_an_erasure_that_missed_a_version(client, send_board, 
         erase_row(second)
     assert_not_public(client)
 
-    bootstrap.set_up()
-    bootstrap.set_up()
+    request_missed_versions()
+    request_missed_versions()
     erase.approve_erasure(request=erase.pending_requests_for(monitoring).get(), by=monitoring)
 
     assert_erased()
@@ -330,7 +330,7 @@ def test_the_second_officer_can_leave_a_version_or_copy(kind, send_board, monito
 
     assert TYPO in officer.post(url, {}).text
     officer.post(url, {"seen": "on", "leave": f"{kind}:{rows[kind].pk}"})
-    bootstrap.set_up()
+    request_missed_versions()
 
     assert rows_containing("Kit Fallow") == []
     assert any(row.startswith(f"governance_{kind}:") for row in rows_containing(TYPO))

@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
+from cms.repairs.night_hours import queue_misread_hours
 from localoffer.imports.actions.run import import_services
 from localoffer.imports.formats.unsure import unsure_session
-from localoffer.imports.hours_upgrade import queue_misread_hours
 from localoffer.listings.cards import format_times
 from localoffer.listings.facets import get_schedules
 from localoffer.models import CheckedBy, Confirmation, Schedule, Service, Way

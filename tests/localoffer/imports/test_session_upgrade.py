@@ -6,8 +6,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from cms.repairs.session_details import convert_session_notes
 from localoffer.imports.actions.run import import_services
-from localoffer.imports.session_upgrade import convert_session_notes
 from localoffer.models import ImportPlan, PlanRow, Schedule, Service, Source, SourceRecord
 from localoffer.oruk.serializers import serialize_schedule
 from localoffer.schedules.details import NO_DETAILS, SessionDetails, get_details

@@ -8,10 +8,10 @@ from bs4 import BeautifulSoup
 from django.urls import reverse
 from django.utils import timezone
 
+from cms.repairs.prices import move_stated_prices
 from localoffer.imports.actions.run import import_services
 from localoffer.imports.actions.undo import undo
 from localoffer.imports.formats import csv_table
-from localoffer.imports.price_upgrade import move_stated_prices
 from localoffer.imports.writer.undo_log import Changed
 from localoffer.lib.values.prices import split_price
 from localoffer.listings.actions.restore import restore
@@ -123,49 +123,6 @@ def test_a_second_price_makes_it_a_list_in_the_api():
     CostOption.objects.create(service=load("£3"), option="Members", amount=2)
 
     assert published() == (None, [3, 2])
-
-
-@pytest.mark.parametrize("update_fields", [None, ["fees"]])
-@pytest.mark.parametrize("text", ["£6", "Free", "£30 a term", "Adults £6, children £3"])
-def test_a_price_that_a_program_saves_in_fees_replaces_the_imported_one(client, text, update_fields):
-    service = load("£2")
-
-    service.fees = text
-    service.save(update_fields=update_fields)
-    service.save()
-
-    page = BeautifulSoup(client.get(service.get_absolute_url()).text, "html.parser").main.text
-    assert text in page
-    assert "£2" not in page
-    assert published() == (text, [])
-
-
-def test_a_programs_price_is_filtered_on_and_outlasts_an_unchanged_source():
-    service = load("£2")
-    service.fees = "£6"
-    service.save()
-
-    assert get_cost_codes(load("£2", description="Diving"), dates.today()) == {"under_10"}
-
-
-def test_a_programs_price_leaves_prices_for_particular_people():
-    service = load("£2")
-    CostOption.objects.create(service=service, option="Members", amount=1)
-    service = listing()
-
-    service.fees = "£6"
-    service.save()
-
-    assert published() == (None, [6, 1])
-
-
-def test_help_with_costs_that_a_program_saves_stays_a_note():
-    service = load("£2")
-
-    service.fees = "Bursaries of up to £50"
-    service.save()
-
-    assert published() == ("£2\nBursaries of up to £50", [])
 
 
 def test_a_providers_note_never_replaces_the_price_then_or_later():

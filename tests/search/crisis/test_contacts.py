@@ -9,6 +9,7 @@ from django.urls import reverse
 from wagtail.models import ModelLogEntry
 
 from cms.checks import get_launch_blockers
+from cms.repairs.crisis_contacts import add_themed_contacts
 from search import bootstrap
 from search.crisis import site_contacts
 from search.crisis.assessment import assess
@@ -217,9 +218,9 @@ def contacts_without_themes(db):
 
 @pytest.mark.usefixtures("contacts_without_themes")
 def test_upgrade_adds_themed_contacts_once_and_keeps_edits():
-    bootstrap.set_up_crisis_contacts()
+    add_themed_contacts()
     CrisisContact.objects.filter(slug="police-101").delete()
-    bootstrap.set_up_crisis_contacts()
+    add_themed_contacts()
 
     assert [(row.slug, row.themes) for row in CrisisContact.objects.all()] == [
         ("samaritans", ["mental_health"]),
@@ -237,6 +238,6 @@ def test_upgrade_adds_themed_contacts_once_and_keeps_edits():
 def test_upgrade_does_not_block_a_launch(settings):
     settings.IS_HTTPS = True
 
-    bootstrap.set_up_crisis_contacts()
+    add_themed_contacts()
 
     assert get_launch_blockers() == ""

@@ -2,10 +2,10 @@
 
 import pytest
 
+from cms.repairs.synonyms import merge_defaults, upgrade_synonyms
 from search import bootstrap
 from search.lexicon.thesaurus import Group
 from search.models import SynonymGroup, SynonymVersion
-from search.synonyms import defaults
 from search.synonyms.actions import publish
 from search.synonyms.preview import draft_groups, published_groups
 
@@ -33,7 +33,7 @@ NEW = Group("grief", same=("death", "mourning"), narrower=("hospice",))
     ],
 )
 def test_corrections_apply_except_where_an_editor_made_a_change(stored, expected):
-    assert defaults.merge_defaults(stored, old=[OLD], new=[NEW]) == expected
+    assert merge_defaults(stored, old=[OLD], new=[NEW]) == expected
 
 
 @pytest.fixture
@@ -49,25 +49,25 @@ def test_an_upgrade_corrects_once_and_publishes_no_draft_changes(no_synonyms, mo
     grief.same += "\nunpublished"
     grief.save()
     renamed = Group("military", ("army",))
-    monkeypatch.setattr(defaults, "read_default_groups", lambda: [NEW, renamed])
+    monkeypatch.setattr("cms.repairs.synonyms.read_default_groups", lambda: [NEW, renamed])
 
-    defaults.upgrade_synonyms()
+    upgrade_synonyms()
     assert published_groups() == [NEW, renamed]
     assert draft_groups() == [Group("grief", ("death", "unpublished", "mourning"), ("hospice",)), renamed]
 
     # The editor puts "loss" back, and a later release changes something else.
     grief.save()
     publish(by=None)
-    monkeypatch.setattr(defaults, "read_default_groups", lambda: [NEW])
-    defaults.upgrade_synonyms()
-    defaults.upgrade_synonyms()
+    monkeypatch.setattr("cms.repairs.synonyms.read_default_groups", lambda: [NEW])
+    upgrade_synonyms()
+    upgrade_synonyms()
     assert published_groups() == [Group("grief", (*OLD.same, "unpublished"))]
     assert SynonymVersion.objects.count() == 4
 
 
 def test_a_new_site_needs_no_upgrade(no_synonyms):
     bootstrap.set_up_synonyms()
-    defaults.upgrade_synonyms()
+    upgrade_synonyms()
 
     assert SynonymVersion.objects.count() == 1
 
@@ -75,6 +75,6 @@ def test_a_new_site_needs_no_upgrade(no_synonyms):
 def test_a_site_that_never_had_the_defaults_keeps_its_own(no_synonyms):
     SynonymGroup.objects.create(term="bereavement", same="loss")
     publish(by=None, reason="Our own list")
-    defaults.upgrade_synonyms()
+    upgrade_synonyms()
 
     assert draft_groups() == published_groups() == [Group("bereavement", ("loss",))]

@@ -3,10 +3,10 @@
 import pytest
 from django.core.exceptions import ValidationError
 
+from cms.repairs.synonyms import add_translations
 from search.languages.translation import translate_query
 from search.lexicon import thesaurus
 from search.models import LoadedTable, SynonymGroup, SynonymVersion
-from search.synonyms import default_translations
 from search.synonyms.actions import publish, restore_version
 from search.synonyms.preview import changes, draft_groups, published_groups
 
@@ -24,7 +24,7 @@ def old_version(db):
 def test_an_upgrade_publishes_the_translations_and_nothing_else(old_version):
     english = thesaurus.concepts("autism special school")
 
-    default_translations.add_once()
+    add_translations()
 
     assert translate_query("autyzm", "pl") == "Autism"
     assert thesaurus.concepts("autism special school") == english
@@ -37,12 +37,12 @@ def test_an_upgrade_publishes_the_translations_and_nothing_else(old_version):
 
 
 def test_edits_and_deletions_outlast_later_upgrades(old_version):
-    default_translations.add_once()
+    add_translations()
     SynonymGroup.objects.filter(term="Autism").update(translations="pl: spektrum")
     SynonymGroup.objects.filter(term="school").delete()
     publish(by=None)
 
-    default_translations.add_once()
+    add_translations()
 
     assert [translate_query(text, "pl") for text in ("spektrum", "autyzm", "szkoła")] == ["Autism", "", ""]
 

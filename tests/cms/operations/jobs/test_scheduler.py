@@ -40,15 +40,6 @@ def test_a_new_site_starts_only_the_frequent_jobs(db):
     assert due == {"publish_scheduled", "send_webhooks", "search_sync", "send_safeguarding_reminders"}
 
 
-def test_a_renamed_job_keeps_its_due_time_and_last_result(db):
-    old = JobRun.objects.create(name="look_after_listings", due_at=timezone.now(), failures=2)
-
-    scheduler.register(schedule.JOBS)
-
-    new = JobRun.objects.get(name="maintain_listings")
-    assert (new.pk, new.due_at, new.failures) == (old.pk, old.due_at, 2)
-
-
 def test_a_job_missed_for_days_runs_once(db):
     job = make_due(Job("tidy", "Tidy", NIGHT, lambda: "3 tidied"), days_ago=5)
     scheduler.register([job])

@@ -3,7 +3,7 @@
 import pytest
 from django.utils import timezone
 
-from localoffer import bootstrap
+from cms.repairs.facilities import withdraw_guessed_facilities
 from localoffer.imports.access.selectors import count_waiting_venues
 from localoffer.imports.formats.oruk.places import access_point
 from localoffer.imports.term_mapping import Terms
@@ -66,7 +66,7 @@ def test_an_upgrade_withdraws_a_guess_unless_someone_vouched_for_it(vouched_by, 
     fact.save()
     LoadedTable.objects.filter(name="facility aliases").delete()
 
-    bootstrap.set_up()
+    withdraw_guessed_facilities()
 
     expected = (None, "not_asked") if vouched_by == "nobody" else ("low_sensory_times", "yes")
     assert list_facts() == {("Autism friendly", *expected), ("Quiet hour", "low_sensory_times", "yes")}

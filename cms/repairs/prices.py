@@ -1,7 +1,4 @@
-"""Move the prices that releases 1 to 5 kept in a listing's `fees` into its list of prices.
-
-`set_up` does this once. A migration cannot, because it may not import the price reader.
-"""
+"""Move the prices that releases 1 to 5 kept in a listing's `fees` into its list of prices."""
 
 from itertools import takewhile
 from typing import Any
@@ -9,18 +6,16 @@ from typing import Any
 from django.db.models import QuerySet
 from django.utils import timezone
 
+from cms.repairs.once import run_once
 from localoffer.imports.writer.undo_log import Created, Removed, serialize_values
 from localoffer.lib.values.prices import is_price, read_price
 from localoffer.models import CostOption, Outcome, PatchRow, PlanRow, Service
-from search.models import LoadedTable
 
 _HISTORY_FIELDS = ("history_date", "history_user_id", "history_change_reason")
 
 
+@run_once("stated prices")
 def move_stated_prices() -> None:
-    _, is_first_run = LoadedTable.objects.get_or_create(name="stated prices", defaults={"version": "1"})
-    if not is_first_run:
-        return
     texts = _select_unpriced().values_list("pk", "fees")
     prices = [CostOption(service_id=pk, **read_price(text)) for pk, text in texts if is_price(text)]
     CostOption.objects.bulk_create(prices, batch_size=500)

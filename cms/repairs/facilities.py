@@ -1,19 +1,17 @@
 """Withdraw the facilities that releases 1 to 6 took from a search alias, such as Quiet times from “Autism friendly”.
 
-`set_up` does this once. The source's words stay on the page, and Check access asks about those that it recognises.
+The source's words stay on the page, and Check access asks about those that it recognises.
 """
 
+from cms.repairs.once import run_once
 from localoffer.imports.formats.oruk.places import access_point
 from localoffer.imports.term_mapping import Terms, key
 from localoffer.listings.provenance import IMPORTED, get_manually_edited_fields
 from localoffer.models import AccessFact, Answer
-from search.models import LoadedTable
 
 
+@run_once("facility aliases")
 def withdraw_guessed_facilities() -> None:
-    _, is_first_run = LoadedTable.objects.get_or_create(name="facility aliases", defaults={"version": "1"})
-    if not is_first_run:
-        return
     unchecked = AccessFact.objects.filter(answer=Answer.YES, checked_on=None).exclude(description="")
     for fact in unchecked.select_related("point", "location"):
         if _rests_on_alias(fact) and _is_as_imported(fact):

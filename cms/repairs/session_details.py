@@ -1,25 +1,20 @@
-"""Fill in the details of sessions from releases 1 to 4, which had them in their notes.
-
-`set_up` does this once. A migration cannot, because it may not import the age parser.
-"""
+"""Fill in the details of sessions from releases 1 to 4, which had them in their notes."""
 
 from typing import Any
 
 from django.db.models import QuerySet
 
+from cms.repairs.once import run_once
 from localoffer.imports.writer.undo_log import serialize_values
 from localoffer.models import PlanRow, Schedule
 from localoffer.schedules.details import NO_DETAILS
 from localoffer.schedules.session_notes import TEXT_FIELDS, extract_details
-from search.models import LoadedTable
 
 _NO_TEXT = dict.fromkeys(TEXT_FIELDS, "")
 
 
+@run_once("session details")
 def convert_session_notes() -> None:
-    _, is_first_run = LoadedTable.objects.get_or_create(name="session details", defaults={"version": "1"})
-    if not is_first_run:
-        return
     _convert_undo_logs()  # first, because it reads the notes as they were
     _convert_rows(Schedule.objects.all())
     _convert_rows(Schedule.history.all())

@@ -1,13 +1,14 @@
 """Send the hours that earlier releases moved by twelve hours, such as 18:00-08:00, to Check times.
 
-`set_up` does this once. A migration cannot, because it may not import the reader. An import stores no words for a
-session that it is sure of, so a mistake can be found only where some other stored text gives the hours.
+An import stores no words for a session that it is sure of, so a mistake can be found only where some other stored text
+gives the hours.
 """
 
 from collections.abc import Iterable, Iterator
 from datetime import time
 from typing import NamedTuple
 
+from cms.repairs.once import run_once
 from localoffer.imports.diff import field_values
 from localoffer.imports.formats.table.entry import get_unpublished_cells
 from localoffer.imports.formats.unsure import mark_unsure
@@ -20,7 +21,6 @@ from localoffer.when.grammar import find_parts
 from localoffer.when.groups import select
 from localoffer.when.hours import find_exact_hours, have_same_figures
 from localoffer.when.types import Kind
-from search.models import LoadedTable
 from signpost.dates import format_date, format_hours
 
 _KEYS = ("id", "service_id", "service_at_location_id")
@@ -31,10 +31,8 @@ class _Correction(NamedTuple):
     hours: Values
 
 
+@run_once("night hours")
 def queue_misread_hours() -> None:
-    _, is_first_run = LoadedTable.objects.get_or_create(name="night hours", defaults={"version": "1"})
-    if not is_first_run:
-        return
     for session in Schedule.objects.filter(is_unsure=True):
         _correct_guesses(session)
     never_asked = Schedule.objects.filter(time_check__isnull=True).exclude(opens_at=None).exclude(closes_at=None)

@@ -10,8 +10,8 @@ from django.urls import reverse
 from django.utils import timezone
 from wagtail.models import Page
 
-from cms.bootstrap.reserved_pages import move_reserved_pages
 from cms.models import HomePage, StandardPage, User
+from cms.repairs.reserved_pages import move_reserved_pages
 from localoffer.admin.dashboard import find_lines
 from signpost import reserved_urls
 

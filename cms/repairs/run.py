@@ -1,0 +1,44 @@
+from collections.abc import Callable
+
+from cms.links.actions import index_links
+from cms.repairs import (
+    crisis_contacts,
+    erasures,
+    facilities,
+    indicators,
+    job_names,
+    legal_pages,
+    night_hours,
+    prices,
+    review_dates,
+    safety_advice,
+    session_details,
+    synonyms,
+    term_names,
+)
+from localoffer.reviews.actions.date_conflicts import flag_date_conflicts
+
+# In order. Each changes nothing on a new site, or when it is run again.
+_REPAIRS: tuple[Callable[[], object], ...] = (
+    legal_pages.update_unedited_pages,
+    term_names.rename_default_terms,
+    session_details.convert_session_notes,
+    prices.move_stated_prices,
+    night_hours.queue_misread_hours,
+    facilities.withdraw_guessed_facilities,
+    flag_date_conflicts,
+    crisis_contacts.add_themed_contacts,
+    synonyms.add_translations,
+    synonyms.upgrade_synonyms,
+    review_dates.set_missing_review_dates,  # before the safety advice, which changes the date of publication
+    safety_advice.correct_safety_advice,
+    index_links,
+    erasures.request_missed_versions,
+    indicators.set_default_questions,
+    job_names.rename_jobs,
+)
+
+
+def repair_old_data() -> None:
+    for repair in _REPAIRS:
+        repair()
