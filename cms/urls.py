@@ -28,7 +28,6 @@ handler404 = views.page_not_found
 handler500 = views.server_error
 
 urlpatterns = [
-    path("", include("cms.renamed_urls")),
     # Wagtail's two sign-in views would skip the second factor and the lock-out.
     path("_util/login/", sign_in_for_private_page, name="wagtailcore_login"),
     path("admin/login/", RedirectView.as_view(pattern_name="account_login", query_string=True)),

@@ -65,6 +65,8 @@ urlpatterns = [
     path("comments/<signed:token>/withdraw/", feedback_views.withdraw_comment, name="withdraw-comment"),
     path("confirm-listings/<str:token>/", review_views.still_right, name="confirm-listings"),
     path("confirm-listings/<str:token>/send/", review_views.send_answer, name="send-answer"),
+    # Review emails from releases 1 and 2 have this link.
+    path("still-right/<str:token>/", RedirectView.as_view(pattern_name="localoffer:confirm-listings", permanent=True)),
     path("annual-report/", report_views.annual_reports, name="annual-reports"),
     path("annual-report/<slug:slug>/", report_views.annual_report, name="annual-report"),
     path("annual-report/<slug:slug>/report.csv", report_views.annual_report_csv, name="annual-report-csv"),

@@ -16,39 +16,6 @@ from markdown_it import MarkdownIt
 from cms.home import roles
 from signpost.resources import manual_directory
 
-# A target with no anchor keeps the one in the visitor's URL.
-MOVED_PAGES = {
-    "explanation/languages.md": "explanation/search.md#other-languages",
-    "guides/agenda-packs.md": "guides/clerks.md#prepare-a-meeting",
-    "guides/board-reports.md": "guides/lead-officers.md#write-a-board-report",
-    "guides/check-access.md": "guides/imports.md#check-access",
-    "guides/check-times.md": "guides/imports.md#check-times",
-    "guides/clerks-and-chairs.md": "guides/clerks.md",
-    "guides/indicators.md": "guides/delivery.md#keep-indicators-up-to-date",
-    "guides/listings.md": "guides/editors.md#add-a-listing",
-    "guides/old-website.md": "guides/imports.md#import-your-old-website",
-    "guides/pages.md": "guides/editors.md",
-    "guides/places-to-go.md": "guides/editors.md#places-to-go",
-    "guides/providers-and-moderators.md": "guides/moderators.md",
-    "guides/reporting-rounds.md": "guides/members.md",
-    "guides/statutory-duties.md": "guides/editors.md#meet-the-statutory-duties",
-    "guides/tracker.md": "guides/members.md#see-what-is-late",
-    "guides/usage.md": "guides/editors.md",
-    "guides/word.md": "guides/editors.md#work-with-word-files",
-    "operations/move.md": "operations/setup.md",
-    "reference/approval-rules.md": "reference/governance-rules.md#drafts",
-    "reference/delivery-rules.md": "reference/governance-rules.md#plans",
-    "reference/hidden-content.md": "reference/information-rules.md#hidden-content",
-    "reference/listing-rules.md": "reference/local-offer-rules.md",
-    "reference/meeting-rules.md": "reference/governance-rules.md#meetings",
-    "reference/moderation-rules.md": "reference/local-offer-rules.md#safeguarding",
-    "reference/page-rules.md": "reference/local-offer-rules.md",
-    "reference/renamed.md": "operations/upgrade.md#version-3",
-    "reference/statutory-rules.md": "reference/local-offer-rules.md#the-law",
-    "reference/times.md": "reference/import-formats.md#days-and-times",
-    "reference/word-rules.md": "reference/import-formats.md#word-files",
-}
-
 
 @dataclass(frozen=True, slots=True)
 class ManualPage:
@@ -69,8 +36,6 @@ def open_guide(request: HttpRequest) -> HttpResponse:
 
 @require_safe
 def show_file(request: HttpRequest, name: str) -> HttpResponse:
-    if name in MOVED_PAGES:
-        return redirect(reverse("help") + MOVED_PAGES[name])
     file = _list_files().get(name)
     if file is None:
         raise Http404

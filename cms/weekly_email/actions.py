@@ -1,10 +1,8 @@
 """Send the weekly email, and turn it on or off."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass
 from datetime import date, timedelta
 
-from django.db.models import Model
 from django.utils import timezone
 
 from cms.models import WeeklyEmailPreference
@@ -23,17 +21,8 @@ from signpost.mail import send_notification
 INTERVAL = timedelta(days=7)
 
 
-@dataclass(frozen=True, slots=True)
-class SentEmail:
-    recipient: Recipient
-    tasks: list[TaskRow]
-
-
-def send_weekly_emails(*, by: Actor, about: tuple[type[Model], ...] = ()) -> list[SentEmail]:
-    """On a working day, email everyone who has something due and has had no weekly email for 7 days.
-
-    `about` limits it to the people who have a task about one of those models.
-    """
+def send_weekly_emails(*, by: Actor) -> list[Recipient]:
+    """On a working day, email and return everyone who has something due and has had no weekly email for 7 days."""
     today = timezone.localdate()
     if not _is_working_day(today):
         return []
@@ -42,10 +31,8 @@ def send_weekly_emails(*, by: Actor, about: tuple[type[Model], ...] = ()) -> lis
         if not _is_ready(recipient, today):
             continue
         tasks = selectors.list_due_tasks(recipient, today)
-        if about and not any(isinstance(task.subject, about) for task in tasks):
-            continue
         if tasks and _send(recipient, tasks, today, by):
-            sent.append(SentEmail(recipient, tasks))
+            sent.append(recipient)
     return sent
 
 

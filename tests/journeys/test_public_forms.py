@@ -16,7 +16,6 @@ from wagtail.documents import get_document_model
 from wagtail.models import Collection, CollectionViewRestriction, PageViewRestriction
 
 from cms.models import StandardPage, User, WeeklyEmailPreference
-from cms.renamed_urls import redirect_to_new_url
 from governance.consultations.actions import consultations
 from governance.decisions.actions import confirm
 from governance.models import Confirmation, Terms
@@ -92,8 +91,6 @@ def iter_post_routes(patterns, prefix="", namespace=""):
 
 def may_accept_post(view):
     """Return False for a redirect, or a view whose class or `require_http_methods` decorator refuses a POST."""
-    if view is redirect_to_new_url:
-        return False
     if view_class := getattr(view, "view_class", None):
         return hasattr(view_class, "post") and view_class is not RedirectView
     if methods := inspect.getclosurevars(view).nonlocals.get("request_method_list"):

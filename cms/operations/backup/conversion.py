@@ -16,7 +16,6 @@ from typing import Any
 import psycopg
 from django.db import IntegrityError, connection, transaction
 from django.db.migrations.executor import MigrationExecutor
-from django.db.migrations.loader import MigrationLoader
 
 from cms.bootstrap.migration_order import get_early_targets
 from cms.operations.backup.exceptions import BackupError
@@ -55,17 +54,10 @@ def copy_tables(database: sqlite3.Connection, tables: list[str]) -> None:
 def _create_tables(applied: set[tuple[str, str]]) -> None:
     """Apply the backup's migrations. Unlike `migrate`, this does not install the triggers, which would reject rows."""
     executor = MigrationExecutor(connection)
-    loader = executor.loader = MigrationLoader(connection, replace_migrations=False)
-    # Django would use every squashed migration in an empty database, but the backup may be part-way through one.
-    for key, squashed in loader.replacements.items():
-        if key in applied or applied.issuperset(squashed.replaces):
-            loader.graph.remove_replaced_nodes(key, squashed.replaces)
-            applied = applied | {key}
-        else:
-            loader.graph.remove_replacement_node(key, squashed.replaces)
+    graph = executor.loader.graph
     pending = set(applied)
     state = None
-    for targets in (get_early_targets(loader.graph), loader.graph.leaf_nodes()):
+    for targets in (get_early_targets(graph), graph.leaf_nodes()):
         plan = [
             (migration, backwards)
             for migration, backwards in executor.migration_plan(targets, clean_start=True)

@@ -1,7 +1,6 @@
 """The worker's main loop. It polls with reads only, and starts a thread for each due job and each busy queue."""
 
 import logging
-import math
 import signal
 import threading
 import time
@@ -24,19 +23,9 @@ logger = logging.getLogger(__name__)
 
 
 class Worker:
-    def __init__(
-        self,
-        jobs: Sequence[Job],
-        *,
-        worker_id: str | None = None,
-        runs_queue: Callable[[str], bool] = lambda name: True,
-        interval: float | None = None,
-        max_tasks: int | None = None,
-    ) -> None:
-        self.id = worker_id or uuid4().hex
+    def __init__(self, jobs: Sequence[Job]) -> None:
+        self.id = uuid4().hex
         self.jobs = jobs
-        self.runs_queue = runs_queue
-        self.interval = POLL_SECONDS if interval is None else interval
         self.has_failures = False
         # A plain flag, because setting a threading.Event from a signal handler can deadlock.
         self._is_stopping = False
@@ -44,8 +33,6 @@ class Worker:
         self._threads: dict[str, threading.Thread] = {}
         self._claimed_jobs: set[str] = set()
         self._next_heartbeat = float("-inf")
-        self._tasks_left = max_tasks or math.inf
-        self._claim_lock = threading.Lock()
 
     def stop(self, signal_number: int = signal.SIGTERM, frame: object = None) -> None:
         """Stop once the work in progress is done, or at once on a further Ctrl+C."""
@@ -53,7 +40,7 @@ class Worker:
         self._is_stopping = True
 
     def run(self, *, once: bool = False) -> None:
-        """Work until a signal or `max_tasks` or, with `once`, until nothing is due. Only `once` raises database errors."""
+        """Work until a signal or, with `once`, until nothing is due. Only `once` raises database errors."""
         is_main = threading.current_thread() is threading.main_thread()
         handlers = {number: signal.signal(number, self.stop) for number in (signal.SIGINT, signal.SIGTERM) if is_main}
         try:
@@ -74,8 +61,8 @@ class Worker:
             name = f"job-{job.group or job.name}"
             if name not in self._threads and self._claim_job(job):
                 self._start(name, partial(self._run_group, job))
-        for queue_name in filter(self.runs_queue, queue.get_ready_queues()):
-            if self._tasks_left and (name := f"queue-{queue_name}") not in self._threads:
+        for queue_name in queue.get_ready_queues():
+            if (name := f"queue-{queue_name}") not in self._threads:
                 self._start(name, partial(self._drain, queue_name))
         return bool(self._threads)
 
@@ -92,24 +79,17 @@ class Worker:
             self._join(POLL_SECONDS)
 
     def _run_until_stopped(self) -> None:
-        """Wake at least once a second, so that a long interval delays neither the heartbeat nor stopping."""
         was_available = True
-        next_poll = float("-inf")
         while not self._is_stopping:
             try:
-                if self._tasks_left and time.monotonic() < next_poll:
-                    self._renew_leases()
-                else:
-                    next_poll = time.monotonic() + self.interval
-                    if not self.poll() and not self._tasks_left:
-                        return
+                self.poll()
                 was_available = True
             except DatabaseError as error:
                 if was_available:
                     logger.warning("The worker is waiting for the database: %s", error)
                 was_available = False
                 connections.close_all()
-            time.sleep(min(self.interval, POLL_SECONDS))
+            time.sleep(POLL_SECONDS)
 
     def _start(self, name: str, work: Callable[[], None]) -> None:
         def run() -> None:
@@ -148,17 +128,10 @@ class Worker:
             self._claimed_jobs.discard(job.name)
 
     def _drain(self, queue_name: str) -> None:
-        while not self._is_stopping and (task := self._claim(queue_name)):
+        while not self._is_stopping and (task := queue.claim_next(queue_name, self.id)):
             error = queue.run(task)
             self.has_failures |= error is not None
             self._save_outcome(partial(queue.finish, task, error))
-
-    def _claim(self, queue_name: str) -> "queue.StoredTask | None":
-        with self._claim_lock:  # the queues' threads share one limit
-            task = queue.claim_next(queue_name, self.id) if self._tasks_left else None
-            if task:
-                self._tasks_left -= 1
-            return task
 
     def _save_outcome(self, save: Callable[[], None]) -> None:
         """Keep trying while the database is busy or restarting, because unrecorded work would run again."""

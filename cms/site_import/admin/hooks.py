@@ -23,7 +23,6 @@ def get_admin_urls() -> list[URLResolver]:
         path("<int:pk>/files/<int:file_pk>/", views.FileView.as_view(), name="file"),
         path("<int:pk>/files/hosts/", files.HostsView.as_view(), name="hosts"),
         path("<int:pk>/files/attach/", files.AttachView.as_view(), name="attach"),
-        path("<int:pk>/similar/", OverviewView.as_view(), name="similar"),
         path("<int:pk>/repeated-text/", repeats.RepeatsView.as_view(), name="repeats"),
         path("<int:pk>/parent/", views.ParentView.as_view(), name="parent"),
         path("<int:pk>/publish/", views.PublishView.as_view(), name="publish"),

@@ -4,18 +4,14 @@ from copy import copy
 from functools import cached_property
 from typing import Any
 
-from django.core.exceptions import ValidationError
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.utils.http import urlencode
-from wagtail.admin import messages
-from wagtail.admin.utils import get_valid_next_url_from_request
 
 from cms.models import OldPage
 from cms.site_import import actions, selectors
 from cms.site_import.admin import presenters
 from cms.site_import.admin.base import ImportScreen
-from cms.site_import.admin.earlier_fields import ChoicesForm, has_earlier_fields
 from cms.site_import.admin.forms import AreaForm
 from cms.site_import.extraction import suggest_areas
 
@@ -32,25 +28,6 @@ class ReviewScreen(ImportScreen):
     @cached_property
     def tree(self) -> list[tuple[OldPage, int]]:
         return selectors.get_tree(self.site_import)
-
-    def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        if has_earlier_fields(request):
-            return self._save_earlier_fields()
-        return super().post(request, *args, **kwargs)
-
-    def _save_earlier_fields(self) -> HttpResponse:
-        form = ChoicesForm(tree=self.tree, data=self.request.POST)
-        try:
-            if not form.is_valid():
-                raise ValidationError("Your choices were not saved. Make them again here.", code="invalid")
-            form.save(self.site_import, self.request.user)
-            if "create" in self.request.POST:
-                actions.create_drafts(site_import=self.site_import, by=self.request.user)
-                return redirect(self.get_url("status"))
-        except ValidationError as error:
-            messages.error(self.request, " ".join(error.messages))
-            return redirect(self.request.get_full_path())
-        return redirect(get_valid_next_url_from_request(self.request) or self.request.get_full_path())
 
     def find_undecided(self, after: int = -1) -> OldPage | None:
         """Return the next undecided page below a position in the tree, or else the first."""

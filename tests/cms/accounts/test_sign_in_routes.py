@@ -86,9 +86,7 @@ def test_the_admin_api_has_only_the_endpoints_checked_for_privacy():
     """Any new endpoint must be checked for exempt drafts and files."""
     urls = {url for url in sample_urls(get_resolver()) if url.startswith("/admin/api/")}
 
-    kinds = ("pages", "documents", "images")
-    released = {f"/admin/api/main/{kind}/{end}" for kind in kinds for end in ("", "1/", "find/")}
-    assert urls == {"/admin/api/", "/admin/api/explorer/1/", *released}
+    assert urls == {"/admin/api/", "/admin/api/explorer/1/"}
 
 
 def test_an_emailed_code_cannot_replace_a_password(client, administrator, mailoutbox):

@@ -12,15 +12,6 @@ from localoffer.admin.todo import LISTINGS
 from signpost.home import tasks
 from signpost.resources import manual_directory
 
-RELEASED_HELP_URLS = [
-    "guides/agenda-packs.md",
-    "guides/clerks-and-chairs.md#confirm-a-decision",
-    "guides/clerks-and-chairs.md#scrutiny",
-    "guides/pages.md",
-    "guides/providers-and-moderators.md#answer-a-claim",
-    "guides/reporting-rounds.md#update-an-action-while-signed-in",
-]
-
 
 def create_user(*role_names):
     user = User.objects.create_user(email="pat@example.org")
@@ -48,24 +39,6 @@ def test_help_opens_the_roles_guide_with_its_pictures(db, client):
     picture = BeautifulSoup(response.text, "lxml").select_one(".manual img")["src"]
     assert client.get(picture.replace("..", "/admin/help"))["Content-Type"] == "image/png"
     assert client.get("/admin/help/../README.md").status_code == 404
-
-
-def test_every_moved_page_leads_to_a_heading_that_exists():
-    for target in manual.MOVED_PAGES.values():
-        name, _, anchor = target.partition("#")
-        page = manual.read_page(manual_directory() / name)
-        assert not anchor or f'id="{anchor}"' in page.html, target
-
-
-@pytest.mark.parametrize("old_url", RELEASED_HELP_URLS)
-def test_a_released_help_url_still_opens_its_section(db, client, old_url):
-    name, _, anchor = old_url.partition("#")
-    client.force_login(create_user("Editor"))
-
-    response = client.get(f"/admin/help/{name}", follow=True)
-
-    assert response.status_code == 200
-    assert not anchor or f'id="{anchor}"' in response.text
 
 
 def test_an_editors_buttons_lead_with_listings_guides_and_news(db):

@@ -116,8 +116,6 @@ def test_the_admin_does_not_name_or_show_the_files(exempt, editor, is_superuser)
     of_image = [f"{pk}/", f"{pk}/delete/", f"usage/{pk}/", f"chooser/chosen/{pk}/", f"chooser/{pk}/select_format/"]
     urls = [
         *(f"/admin/images/{each}" for each in (*pages, *of_image)),
-        "/admin/api/main/images/",
-        f"/admin/api/main/images/{pk}/",
         f"/admin/bulk/wagtailimages/image/add_tags/?id={pk}",
         f"/admin/bulk/wagtaildocs/document/add_tags/?id={exempt.document.pk}",
         "/admin/reports/site-history/",

@@ -10,7 +10,6 @@ from tests.factories.files import located_photo
 from tests.governance.support import approval_rounds, officers
 
 SECRET = "Foxglove"
-API_LISTS = ("/admin/api/main/documents/", "/admin/api/main/images/")
 
 
 @pytest.fixture
@@ -59,7 +58,7 @@ def test_other_accounts_cannot_download_or_list_the_files(page, statuses, role):
     client = officers.of_role(role)
 
     assert statuses(client) == {404}
-    for url in (*API_LISTS, "/admin/documents/", "/admin/images/chooser/"):
+    for url in ("/admin/documents/", "/admin/images/chooser/"):
         assert SECRET not in client.get(url).text
 
 
@@ -98,16 +97,3 @@ def test_a_lead_officer_keeps_the_files_of_their_own_draft(page, body, statuses)
     draft.save_revision()
 
     assert statuses(officers.of_role("Lead officer")) == {200}
-
-
-def test_the_api_lists_only_public_files_to_an_account_without_the_library(home, body):
-    member = officers.of_role("Board member")
-    editor = officers.of_role("Editor")
-    for url in API_LISTS:
-        assert SECRET not in member.get(url).text
-        assert SECRET in editor.get(url).text
-
-    home.add_child(instance=StandardPage(title="News", body=body))
-
-    for url in API_LISTS:
-        assert SECRET in member.get(url).text

@@ -66,16 +66,6 @@ def test_only_post_forms_get_a_ticket(rf, user):
     assert [field.parent["id"] for field in parse(response).select(f"[name={TICKET_FIELD}]")] == ["post"]
 
 
-def test_the_middleware_keeps_its_old_path(settings, user):
-    old = "governance.middleware.PreservePostMiddleware"
-    settings.MIDDLEWARE = [old if "FormGuard" in name else name for name in settings.MIDDLEWARE]
-    client = Client()
-    client.force_login(user)
-
-    with pytest.warns(DeprecationWarning, match="PreservePostMiddleware"):
-        assert TICKET_FIELD in form_of(client, ADD)
-
-
 class TestRepeats:
     def test_a_repeat_gets_the_first_outcome_and_its_message(self, editor, form):
         first = editor.post(ADD, form)

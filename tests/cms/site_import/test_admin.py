@@ -76,25 +76,6 @@ def test_a_long_list_is_shown_in_parts(client, site_import, monkeypatch):
     assert [old_page.title for old_page, _, _ in rows] == ["Travel"]
 
 
-@pytest.mark.parametrize("screen", ["tree", "similar"])
-def test_an_earlier_releases_fields_are_saved_and_keep_a_colleagues_choice(client, site_import, ids, home, screen):
-    data = {f"{prefix}choice_{pk}": "page" for pk in ids.values() for prefix in ("", "initial-")}
-    data |= {f"choice_{ids['News']}": "skip", f"choice_{ids['Travel']}": "redirect", f"target_{ids['Travel']}": home.pk}
-    OldPage.objects.filter(title="Spring").update(choice="guide")
-
-    client.post(url_of(screen, site_import), data)
-
-    assert get_choices() == ["skip", "guide", "redirect"]
-
-
-def test_one_choice_for_a_section(client, site_import, ids):
-    data = {f"choice_{ids['News']}": "skip", "include_descendants": "on"}
-
-    client.post(url_of("preview", site_import, ids["News"]), data)
-
-    assert get_choices() == ["skip", "skip", "page"]
-
-
 def test_trying_a_content_area_saves_nothing(client, site_import, ids):
     response = client.post(url_of("area", site_import, ids["News"]), {"other_remove": ".x"})
 

@@ -112,7 +112,7 @@ def test_command_keeps_a_similar_page_and_names_the_guide(import_site, starter_g
 def test_topic_chosen_in_the_import_outlasts_another_import(import_site, editor, choice, code):
     site_import = import_site(publish=False)
     pk = site_import.pages.get(title="School transport").pk
-    data = {f"choice_{pk}": choice, f"topic_{pk}": code, f"initial-topic_{pk}": TRAVEL}
+    data = {"decision": choice, "topic": Term.objects.get(code=code).pk if code else ""}
     editor.post(reverse("site_import:preview", args=[site_import.pk, pk]), data)
     import_site()
 

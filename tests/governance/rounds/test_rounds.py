@@ -37,7 +37,7 @@ def test_the_weekly_email_gives_an_owner_without_an_account_their_link(plan, sen
 def test_the_weekly_email_skips_an_update_in_review(cast, plan):
     def remind():
         with as_of(timezone.localtime().replace(year=plan.year.ends_on.year, month=8, day=31, hour=12)):
-            return sum(each.recipient.person == plan.owner for each in send_weekly_emails(by=approval_rounds.BY))
+            return sum(each.person == plan.owner for each in send_weekly_emails(by=approval_rounds.BY))
 
     update = updates.submit_update(
         year=plan.year, subject=plan.action, round=plan.round, status="red", text="Late.", by=plan.owner

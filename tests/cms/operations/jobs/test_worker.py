@@ -4,7 +4,6 @@ import re
 import signal
 import threading
 from concurrent.futures import ThreadPoolExecutor
-from unittest.mock import Mock
 
 import psutil
 import pytest
@@ -13,10 +12,9 @@ from django.core import mail
 from django.core.management import CommandError, call_command
 from django.db import OperationalError, connection, connections
 from django.test.utils import CaptureQueriesContext
-from django_tasks_db.models import DBTaskResult
 
 from cms.models import JobRun
-from cms.operations.jobs import SHUTDOWN_SECONDS, heartbeats, queue, scheduler
+from cms.operations.jobs import SHUTDOWN_SECONDS, heartbeats, scheduler
 from cms.operations.jobs.schedule import Job
 from cms.operations.jobs.timing import Every
 from cms.operations.jobs.worker import Worker
@@ -159,71 +157,6 @@ def test_the_worker_uses_most_of_the_time_that_the_service_files_allow():
 
     for allowed in (int(re.search(r"TimeoutStopSec=(\d+)", unit)[1]), 60 * int(grace.removesuffix("m"))):
         assert 0.9 * allowed < SHUTDOWN_SECONDS < STOP_SECONDS < allowed
-
-
-def test_db_worker_still_runs_the_queue():
-    mail.send_mail("Hello", "", None, ["a@example.org"])
-    call_command("db_worker", "--batch", skip_checks=True)
-    assert len(mail.outbox) == 1
-
-
-def queue_emails(*queue_names):
-    """Queue an email in each named queue, with that name as its subject."""
-    for name in queue_names:
-        mail.send_mail(name, "", None, ["a@example.org"])
-        DBTaskResult.objects.filter(args_kwargs__kwargs__subject=name).update(queue_name=name)
-
-
-def db_worker(options):
-    call_command("db_worker", "--no-startup-delay", *options.split(), skip_checks=True)
-
-
-@pytest.mark.parametrize(
-    ("options", "expected"),
-    [
-        ("--backend default --queue-name default", ["email", "imports", "webhooks"]),
-        ("--backend background --queue-name email,webhooks", ["email", "webhooks"]),
-        ("--queue-name * --exclude-queues email", ["imports", "webhooks"]),
-        ("--queue-name * --exclude-queues default", []),
-    ],
-)
-def test_db_worker_runs_the_chosen_queues(options, expected):
-    queue_emails("email", "imports", "webhooks")
-    db_worker(f"--batch {options}")
-    assert sorted(message.subject for message in mail.outbox) == expected
-
-
-@pytest.mark.parametrize("options", ["--batch", "--interval 3600"])
-def test_db_worker_exits_after_max_tasks_across_all_queues(options):
-    queue_emails("email", "email", "imports", "webhooks")
-    db_worker(f"--max-tasks 2 {options}")
-    assert (len(mail.outbox), DBTaskResult.objects.ready().count()) == (2, 2)
-
-
-def test_a_long_interval_delays_polling_but_not_the_heartbeat(monkeypatch):
-    worker, beats = Worker([], interval=3600), []
-    monkeypatch.setattr("cms.operations.jobs.worker.HEARTBEAT_SECONDS", 0)
-    monkeypatch.setattr(heartbeats, "renew", lambda _: worker.stop() if len(beats) == 3 else beats.append(1))
-    monkeypatch.setattr(queue, "get_ready_queues", poll := Mock(return_value=set()))
-    worker.run()
-    assert poll.call_count == 1
-
-
-def test_db_worker_uses_its_id_and_recovers_the_task_of_a_killed_namesake(monkeypatch):
-    queue_emails("email", "imports")
-    heartbeats.renew("one")
-    queue.claim_next("email", "one")
-    monkeypatch.setattr(queue, "run", lambda task: ValueError())
-    db_worker("--batch --worker-id one")
-    assert list(DBTaskResult.objects.values_list("status", "worker_ids")) == [("READY", ["one"])] * 2
-
-
-def test_db_worker_reloads_unless_it_runs_a_batch(monkeypatch):
-    monkeypatch.setattr("cms.management.commands.db_worker.run_with_reloader", reloader := Mock())
-    db_worker("--reload --batch")
-    reloader.assert_not_called()
-    db_worker("--reload")
-    reloader.assert_called_once()
 
 
 @pytest.mark.skipif(not HAS_GLIBC, reason="only glibc is asked to give memory back")

@@ -290,7 +290,7 @@ def attached(committee):
 @pytest.mark.parametrize("role", ["Governance officer", "Administrator", "Editor", "Moderator"])
 def test_exempt_attachment_is_hidden_without_access(attached, role):
     client = outsider_client(role) if role == "Governance officer" else officers.of_role(role)
-    urls = ["/admin/documents/", "/admin/documents/chooser/", "/admin/api/main/documents/"]
+    urls = ["/admin/documents/", "/admin/documents/chooser/"]
     of_the_file = [f"/admin/documents/{act}/{attached.pk}/" for act in ("edit", "usage", "delete")]
 
     assert client.get(attached.url).status_code == 404
@@ -313,9 +313,6 @@ def _iter_wagtail_urls(page: Page) -> Iterator[str]:
     yield f"{reverse('wagtailadmin_choose_page_search')}?q=and"
     yield f"/admin/api/explorer/{page.get_parent().pk}/"
     yield f"/admin/api/explorer/{page.pk}/"
-    for query in (f"child_of={page.get_parent().pk}", f"slug={page.slug}", "search=and"):
-        yield f"/admin/api/main/pages/?{query}"
-    yield f"/admin/api/main/pages/{page.pk}/"
     for report in ("site-history", "page-types-usage", "workflow", "workflow_tasks", "locked", "aging-pages"):
         yield from (f"/admin/reports/{report}/", f"/admin/reports/{report}/?export=csv")
     yield reverse("wagtailadmin_pages:type_use", args=["cms", "strategypage"])
