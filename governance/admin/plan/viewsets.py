@@ -140,7 +140,7 @@ class YearViewSet(PlanViewSet):
 
     def save(self, row: None, **values: Any) -> PlanYear:
         if "document" in values:
-            return years.start_year(copy_previous=False, **values)
+            return years.start_year(**values)
         return years.start_first_year(**values)
 
     def get_urlpatterns(self) -> list[URLPattern]:

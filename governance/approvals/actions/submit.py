@@ -45,7 +45,7 @@ def submit_edition(
     change_reason: str = "",
     privacy: Privacy = OPEN,
     public_title: str = "",
-    engagement_reason: str | None = None,
+    engagement_reason: str = "",
     recommendation: str = "",
     implication_reviews: Sequence[implications.Review] = (),
 ) -> Submission:
@@ -54,7 +54,7 @@ def submit_edition(
     After an earlier round, the change counts as material and every body considers it again; see
     `decisions.actions.amend` for minor changes. With an exempt or confidential `privacy`, only entitled users can
     see that it was submitted, and its agenda item shows `public_title`. `engagement_reason` explains any stakeholder
-    groups that a strategy has not engaged; None skips that check. If the text has changed, an implication that is not
+    groups that a strategy has not engaged. If the text has changed, an implication that is not
     in `implication_reviews` is shown as signed off for an earlier version.
     """
     with chain.write_transaction():
@@ -62,8 +62,7 @@ def submit_edition(
         raise_if_errors(
             validate_submission(edition=edition, route=route, by=by, privacy=privacy, public_title=public_title)
         )
-        if engagement_reason is not None:
-            coproduction_actions.explain_gap(edition=edition, reason=engagement_reason, by=by)
+        coproduction_actions.explain_gap(edition=edition, reason=engagement_reason, by=by)
         pin = snapshots.pin_edition(edition=edition, by=by)
         implications.review_implications(edition=edition, implication_reviews=implication_reviews, by=by)
         number = edition.passages.count() + 1

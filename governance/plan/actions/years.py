@@ -24,11 +24,10 @@ from signpost.dates import AcademicYear
 from signpost.errors import ErrorDetail
 
 
-def start_year(*, document: Document, start_year: int, by: Person, copy_previous: bool = True) -> PlanYear:
+def start_year(*, document: Document, start_year: int, by: Person) -> PlanYear:
     """Start a year's plan in the document's draft edition for that year, creating the edition if there is none.
 
-    Only an earlier plan of the same document is copied, with the default choices of `start_next_plan`.
-    If the year's earlier edition was withdrawn or rejected, its plan moves to the new edition and nothing is copied.
+    If the year's earlier edition was withdrawn or rejected, its plan moves to the new edition.
     """
     with chain.write_transaction():
         raise_if_errors(validate_start_year(start_year))
@@ -37,12 +36,7 @@ def start_year(*, document: Document, start_year: int, by: Person, copy_previous
             raise_if_errors(validate_year(edition=edition, start_year=start_year, by=by))
             abandoned.edition = edition
             return chain.save_with_entry(abandoned, action="planyear.changed", by=by)
-        year = create_year(edition=edition, start_year=start_year, by=by)
-        earlier = annual_plans().filter(start_year__lt=start_year).exclude(edition__state__in=ABANDONED)
-        if copy_previous and (previous := earlier.filter(edition__document=document).first()):
-            previous = selectors.version_in_force(previous)
-            return _fill_from(previous, year, propose_choices(previous, year), by)
-        return year
+        return create_year(edition=edition, start_year=start_year, by=by)
 
 
 def start_next_plan(*, previous: PlanYear, by: Person, choices: Choices | None = None, **details: Any) -> PlanYear:
@@ -295,5 +289,5 @@ def _start_after(previous: PlanYear, by: Person, details: dict[str, Any]) -> Pla
     academic = AcademicYear.containing(values["starts_on"])
     is_academic_year = (values["starts_on"], values["ends_on"]) == (academic.first, academic.last)
     if previous.is_annual or (is_academic_year and not annual_plans().exists()):
-        return start_year(document=document, start_year=academic.begins, copy_previous=False, by=by)
+        return start_year(document=document, start_year=academic.begins, by=by)
     return start_plan(overseen_by=document.overseen_by, by=by, **values)

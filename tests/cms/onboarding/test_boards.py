@@ -151,7 +151,7 @@ def test_the_checklist_follows_the_site_and_disappears_when_done(admin):
     call_command("appoint", "mo@example.org", "--post", "monitoring_officer")
     lead = Person.objects.get(user__email="lead@example.org")
     document = editions.create_document(title="Plan", slug="plan", kind="action_plan", overseen_by=body, by=lead)
-    years.start_year(document=document, start_year=2030, copy_previous=False, by=lead)
+    years.start_year(document=document, start_year=2030, by=lead)
     assert steps_to_do(admin) == ["in_force", "national_figures"]
     set_council("E08000026")
     import_release(release=read_release(io.BytesIO(build_release())), by=lead)

@@ -53,5 +53,6 @@ def test_withholding_an_edition_hides_its_findings(client, monitoring, jsna, pri
 
 
 def test_a_new_year_keeps_the_evidence(send_board, priority, finding):
-    year = years.start_year(document=priority.year.edition.document, start_year=2025, by=send_board.lead)
+    year = years.start_next_plan(previous=priority.year, by=send_board.lead)
+
     assert year.priorities.get().citations.get().finding == finding

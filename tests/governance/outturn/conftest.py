@@ -31,7 +31,7 @@ def module_data(module_db):
     with on("2024-06-18"):
         progress.add_update(action=plan.action, status="complete", text="Ten more interns.", by=BY)
         update = progress.add_update(action=late, status="red", text="The lease fell through.", by=BY)
-        following = years.start_year(document=year.edition.document, start_year=2024, by=cast.lead)
+        following = years.start_next_plan(previous=year, by=cast.lead)
         copies = selectors.actions_in([following])
         content.remove_item(item=copies.get(carried_from=unwanted), by=cast.lead)
         dates = {"starts_on": date(2024, 6, 1), "ends_on": year.ends_on, "due_on": date(2024, 9, 9)}

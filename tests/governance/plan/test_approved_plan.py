@@ -49,7 +49,7 @@ def later(days):
 
 
 def next_year(cast, plan):
-    return years.start_year(document=plan.year.edition.document, start_year=plan.year.start_year + 1, by=cast.lead)
+    return years.start_next_plan(previous=plan.year, by=cast.lead)
 
 
 def test_approved_content_cannot_be_changed(cast, plan):

@@ -48,7 +48,7 @@ def test_it_is_imported_approved_shown_and_copied(cast, lead, client):
     for html in (pin.html, client.get(plan.priority.get_absolute_url()).text, admin_page.text):
         assert html.count("Reminded on") == 1
         assert "2 March 2026" in html
-    copy = years.start_year(document=plan.year.edition.document, start_year=plan.year.start_year + 1, by=cast.lead)
+    copy = years.start_next_plan(previous=plan.year, by=cast.lead)
     assert copy.priorities.get().actions.get(number=2).details == action.details
 
 

@@ -65,7 +65,8 @@ def test_a_target_after_the_plan_is_refused(measure, year):
 
 
 def test_next_years_copy_moves_the_targets(cast, year):
-    later = years.start_year(document=year.edition.document, start_year=year.start_year + 1, by=cast.lead)
+    approval_rounds.adopt(cast, year.edition)
+    later = years.start_next_plan(previous=year, by=cast.lead)
 
     [copy] = measures.list_measures(later)
     assert (copy.direction, copy.interim_targets) == ("higher", [{"due_on": f"{later.start_year}-12-31", "value": 40}])

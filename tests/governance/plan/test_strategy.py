@@ -82,7 +82,7 @@ def after(year):
 
 
 def start_next_year(cast, plan):
-    return years.start_year(document=plan.year.edition.document, start_year=plan.year.start_year + 1, by=cast.lead)
+    return years.start_next_plan(previous=plan.year, by=cast.lead)
 
 
 def test_one_form_links_a_promise_to_its_progress(client, lead, plan, initial_data):

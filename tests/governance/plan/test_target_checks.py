@@ -40,7 +40,7 @@ def module_data(module_db):
             priority=first.priority, indicator=indicator, baseline=30, target=20, direction="lower", by=BY
         )
         approval_rounds.adopt(cast, first.year.edition)
-        year = years.start_year(document=first.year.edition.document, start_year=2024, by=cast.lead)
+        year = years.start_next_plan(previous=first.year, by=cast.lead)
         [measure] = measures.list_measures(year)
         content.edit_item(item=measure, changes={"baseline": 28, "target": 24}, by=BY)
     return {"cast": cast, "plan": SimpleNamespace(year=year, priority=measure.priority)}

@@ -163,7 +163,7 @@ def test_a_plan_imports_its_tracker_until_a_round_opens(send_board, client, date
 def test_a_plan_leads_to_a_revision_and_to_next_years_plan(send_board):
     year = publish(send_board, "action_plan").edition.plan_year
     import_tracker(year, send_board)
-    following = years.start_year(document=year.edition.document, start_year=year.start_year + 1, by=send_board.lead)
+    following = years.start_next_plan(previous=year, by=send_board.lead)
     assert following.priorities.get().title == "Early help"
 
     revisions.start_revision(year=year, reason="New money.", by=send_board.lead)

@@ -65,7 +65,7 @@ def module_data(module_db):
     )
     approval_rounds.adopt(cast, plan.year.edition)
     update = progress.add_update(action=action, status="red", text="Wombat House has closed.", by=cast.lead)
-    next_year = years.start_year(document=plan.year.edition.document, start_year=plan.year.start_year + 1, by=cast.lead)
+    next_year = years.start_next_plan(previous=plan.year, by=cast.lead)
     approval_rounds.adopt(cast, strategy_showing(cast, plan.priority, indicator))
     report = BoardReport(
         kind=BoardReport.Kind.BRIEFING_NOTE,
