@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from localoffer.shared_contacts.blocks import SharedContactBlock
 from localoffer.shared_contacts.selectors import get_names
-from localoffer.shared_contacts.standard import LOCAL_OFFER_TEAM, get_standard_contacts
+from localoffer.shared_contacts.standard import LOCAL_OFFER_TEAM, StandardContact, get_standard_contacts
 from search.lib import analysis
 from search.parser.vocabulary import generic_words
 from search.pipeline.urgent_results import NO_ACTIVITIES
@@ -22,6 +22,8 @@ _CONTACT_REQUEST = re.compile(
 )
 _TEAM_WORDS = frozenset(analysis.tokens("team department office officer"))
 _IGNORED_WORDS = _TEAM_WORDS.union(analysis.tokens("service"))
+# A longer query mentions the team in passing, and its details would push the answer down the page.
+MAX_SENTENCE_WORDS = 10
 
 
 def render_contacts(request: SearchRequest) -> list[str]:
@@ -41,11 +43,32 @@ def _find_keys(request: SearchRequest) -> list[str]:
     subject = _CONTACT_REQUEST.sub("", text)
     wants_details = subject != text
     names_a_team = not _TEAM_WORDS.isdisjoint(analysis.tokens(text))
-    if not (wants_details or names_a_team):
+    words = _get_words(subject)
+    if not words:
+        return [LOCAL_OFFER_TEAM] if wants_details else []
+    keys = _match_names(words) if wants_details or names_a_team else []
+    return keys or _find_mentions(subject)
+
+
+def _find_mentions(text: str) -> list[str]:
+    """Return the contacts that a short sentence calls by one of their `team_names`."""
+    tokens = analysis.tokens(text.replace("co ordinator", "coordinator"))
+    if len(tokens) > MAX_SENTENCE_WORDS:
         return []
-    if words := _get_words(subject):
-        return _match_names(words)
-    return [LOCAL_OFFER_TEAM] if wants_details else []
+    return [key for key, contact in get_standard_contacts().items() if _is_mentioned(contact, tokens)]
+
+
+def _is_mentioned(contact: StandardContact, tokens: list[str]) -> bool:
+    """A name does not count if the word before it makes it someone else's: "housing caseworker", "school SEN team"."""
+    for name in filter(None, contact.team_names.split("|")):
+        phrase = analysis.tokens(name)
+        for start in range(len(tokens)):
+            if tokens[start : start + len(phrase)] != phrase:
+                continue
+            qualifier = set(analysis.remove_stop_words(tokens[:start][-1:]))
+            if qualifier <= generic_words() | _get_words(contact.other_names):
+                return True
+    return False
 
 
 def _match_names(words: set[str]) -> list[str]:
@@ -56,9 +79,12 @@ def _match_names(words: set[str]) -> list[str]:
         names = [name]
         if standard := get_standard_contacts().get(key):
             names += [standard.name, *standard.other_names.split("|")]
-        if words in map(_get_words, names):
+        word_sets = [_get_words(name) for name in names if name]
+        # Pieces of two names are not enough: "school SEN" is neither "school bus" nor "SEN transport".
+        fits_one_name = any(words <= name_words or name_words <= words for name_words in word_sets)
+        if words in word_sets:
             exact.append(key)
-        elif words <= _get_words(" ".join(names)):
+        elif fits_one_name and words <= set().union(*word_sets):
             partial.append(key)
     is_specific = not words <= generic_words()
     if is_specific and not exact and len(partial) == 1:

@@ -22,7 +22,10 @@ class StandardContact:
     advice: str
     finder_text: str
     finder_url: str
-    other_names: str = ""  # The names that families search for, separated by "|".
+    # The names that families search for, separated by "|". The first kind, such as "transport", needs a word such as
+    # "team" or "number". The second kind, such as "caseworker", means the team alone or in a sentence.
+    other_names: str = ""
+    team_names: str = ""
 
 
 @cache
