@@ -23,15 +23,13 @@ TITLE_WORD_WEIGHT = 0.3
 COVERAGE_WEIGHT = 0.5
 
 HOW_LONG = re.compile(r"\b(?:how (?:long|soon|quickly)|time ?scales?|time limits?)\b", re.IGNORECASE)
+DURATION = re.compile(
+    r"\b(?:\d+|one|two|three|four|five|six|eight|ten|twelve|twenty|several|few) (?:\w+ )?(?:day|week|month|year)"
+)
 # A time, a price or the next step after a refusal rarely repeats the question's words. Each pair is a kind of
 # question and the text that its answer must have.
 _ANSWER_TYPES = (
-    (
-        HOW_LONG,
-        re.compile(
-            r"\b(?:\d+|one|two|three|four|five|six|eight|ten|twelve|twenty|several|few) (?:\w+ )?(?:day|week|month|year)"
-        ),
-    ),
+    (HOW_LONG, DURATION),
     (
         re.compile(r"\b(?:how much (?:is|are|does|do|will|can|money)|costs?)\b", re.IGNORECASE),
         re.compile(r"£\d[.,]?\d|\b(?:is|are) free\b|\bhave to pay\b"),

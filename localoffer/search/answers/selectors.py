@@ -1,13 +1,15 @@
 """Find the quote for the guide that leads a results page."""
 
 import logging
+import re
 from dataclasses import dataclass, replace
 
 from wagtail.models import Page
 
 from localoffer.models import GuideKind, GuidePage
 from localoffer.search.answers.excerpts import Excerpt
-from localoffer.search.answers.matching import AnswerFinder, has_answer_type
+from localoffer.search.answers.matching import DURATION, AnswerFinder, has_answer_type
+from localoffer.waiting_times.guides import has_deadline_or_urgent_help
 from search.documents import PAGE
 from search.lexicon import thesaurus
 from search.pipeline.parameters import MAX_QUERY_LENGTH, SearchParameters
@@ -17,6 +19,8 @@ from signpost.caching.lookups import cache_until_changed
 from signpost.caching.page_tree import private_pages_q
 
 LEADING_RESULTS = 3
+
+_LAST_DATE = re.compile(r"\b(?:by|before|until|closes? on) (?:\d|the end of)", re.IGNORECASE)
 
 logger = logging.getLogger(__name__)
 
@@ -29,6 +33,12 @@ class Quote:
     @property
     def href(self) -> str:
         return f"{self.hit.url}#{self.excerpt.anchor}" if self.excerpt.anchor else self.hit.url
+
+    @property
+    def keeps_summary(self) -> bool:
+        """Whether the guide's summary stays above the excerpt, because it may give a deadline or urgent help."""
+        summary = self.hit.summary
+        return bool(DURATION.search(summary) or _LAST_DATE.search(summary)) or has_deadline_or_urgent_help(summary)
 
 
 def find_quote(asked: SearchParameters, response: SearchResponse) -> Quote | None:

@@ -117,6 +117,25 @@ def test_the_guide_with_the_answer_leads_and_links_to_its_heading(client, guide)
     assert guide.title not in text(next_search.select_one(".card"))
 
 
+@pytest.mark.parametrize(
+    "summary",
+    [
+        "You usually have 2 months.",
+        "Ask for changes within 15 calendar days.",
+        "Send the form by 15 January.",
+        "Claim before your child is 16.",
+    ],
+)
+def test_a_summary_with_a_deadline_stays_above_the_quote(client, guide, summary):
+    guide.summary = summary
+    guide.save_revision().publish()
+
+    card = text(page(client, q=QUESTION).select_one(".card"))
+
+    assert card.count(summary) == 1
+    assert card.index(summary) < card.index(LIMIT)
+
+
 def test_the_summary_is_shown_if_quoting_fails(client, guide, monkeypatch, caplog):
     monkeypatch.setattr(AnswerFinder, "find", Mock(side_effect=ValueError))
 
