@@ -10,6 +10,7 @@ class CmsConfig(AppConfig):
         from cms.accounts import signal_handlers as account_signal_handlers
         from cms.admin import csp_choosers, spreadsheet_exports
         from cms.integrations import (
+            built_in_pages,
             consultation_comments,
             consultation_topics,
             council_area,
@@ -43,6 +44,7 @@ class CmsConfig(AppConfig):
         spreadsheet_exports.install()
         sqlite_lookups.install()
         table_versions.install()
+        built_in_pages.register()
         council_area.register()
         consultation_comments.register()
         consultation_topics.register()

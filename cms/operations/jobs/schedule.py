@@ -8,6 +8,7 @@ from io import StringIO
 from django.conf import settings
 from django.core.management import CommandError, call_command
 
+from cms.integrations import built_in_pages
 from cms.media.documents import delete_held_uploads
 from cms.models import SiteSettings
 from cms.operations.backup import JOB_NAME
@@ -57,6 +58,7 @@ class Command:
 
 def sync_search_index() -> str:
     """Sync the index. Neither a rejected document nor another process holding the index is a failure of the job."""
+    built_in_pages.queue_changes()
     result = indexing_actions.sync()
     if result.waiting:
         return "Another process was updating the index"
