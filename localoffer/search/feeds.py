@@ -86,7 +86,7 @@ def _heading(asked: SearchParameters, answer: SearchResponse) -> str:
 
 def _format_contacts(urgent: Urgent) -> str:
     contacts = urgent.relevant_contacts if urgent.is_emergency else (urgent.calm_contact,)
-    lines = [urgent.instruction] if urgent.instruction else []
+    lines = [urgent.full_instruction] if urgent.full_instruction else []
     for contact in contacts:
         details = filter(None, (contact.phone, contact.text, contact.url, contact.hours))
         lines.append(" ".join((f"{contact.name}:", *details)))

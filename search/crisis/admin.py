@@ -22,6 +22,7 @@ from wagtail.log_actions import log
 from search.crisis import checks as crisis_checks
 from search.crisis import local_contacts
 from search.crisis.forms import CrisisContactForm, InstructionsForm, LocalNumbersForm
+from search.crisis.theme_help import EMERGENCY_INSTRUCTION
 from search.lib import dates
 from search.models import CrisisContact, CrisisInstruction
 
@@ -138,8 +139,9 @@ class InstructionsView(TaskView, FormView):
     page_title = EDIT_INSTRUCTIONS
     form_class = InstructionsForm
     introduction = (
-        "Each instruction is shown above the contacts for that kind of danger, as soon as you save. "
-        "Say when to call 999, and remember that a child may be reading."
+        f"Urgent help always starts with “{EMERGENCY_INSTRUCTION}” "
+        "Your instruction for that kind of danger follows it, as soon as you save. "
+        "Do not repeat or contradict it, and remember that a child may be reading."
     )
 
     @transaction.atomic

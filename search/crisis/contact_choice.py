@@ -4,8 +4,10 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from search.models import CrisisTheme
+from signpost.phones.recogniser import to_dial_string
 
 EMERGENCY_NUMBER = "999"
+NHS_NUMBER = "111"
 MAX_NATIONAL_HELPLINES = 4
 
 
@@ -45,3 +47,28 @@ def choose_family_support(contacts: Sequence[Contact]) -> list[Contact]:
     """Return the council's social care numbers or, if it has entered none, one general helpline."""
     social_care = [contact for contact in filter_by_theme(contacts, CrisisTheme.CHILD_ABUSE) if contact.is_local]
     return social_care or select_helplines(contacts, (CrisisTheme.UNKNOWN,))[:1]
+
+
+def find_medical_111(contacts: Sequence[Contact]) -> Contact | None:
+    medical = filter_by_theme(contacts, CrisisTheme.MEDICAL)
+    return next((contact for contact in medical if contact.phone == NHS_NUMBER), None)
+
+
+def find_listening_line(contacts: Sequence[Contact]) -> Contact | None:
+    """Return Samaritans, or else the first mental health number that an adult can call to talk."""
+    lines = [
+        contact
+        for contact in select_helplines(contacts, (CrisisTheme.MENTAL_HEALTH,))
+        if contact.phone and contact.phone != NHS_NUMBER and contact.slug != "childline"
+    ]
+    samaritans = [contact for contact in lines if contact.slug == "samaritans"]
+    return next(iter(samaritans or lines), None)
+
+
+def group_by_number(contacts: Sequence[Contact]) -> list[list[Contact]]:
+    """Return the contacts in order, with those that share a phone number together."""
+    groups: dict[str | Contact, list[Contact]] = {}
+    for contact in contacts:
+        number = to_dial_string(contact.phone)
+        groups.setdefault(number or contact, []).append(contact)
+    return list(groups.values())

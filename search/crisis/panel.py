@@ -2,14 +2,25 @@
 
 from dataclasses import dataclass
 
-from search.crisis.contact_choice import EMERGENCY_NUMBER, Contact, choose_family_support, select_helplines
+from search.crisis.contact_choice import (
+    EMERGENCY_NUMBER,
+    NHS_NUMBER,
+    Contact,
+    choose_family_support,
+    find_listening_line,
+    find_medical_111,
+    group_by_number,
+    select_helplines,
+)
 from search.crisis.levels import Level
 from search.crisis.rules.phrases import TERMINAL_ILLNESS
 from search.crisis.site_contacts import contacts, default_contacts
-from search.crisis.theme_help import DEFAULT_INSTRUCTIONS
+from search.crisis.theme_help import DEFAULT_INSTRUCTIONS, EMERGENCY_INSTRUCTION
 from search.models import CrisisTheme
 
 TITLE = "Get urgent help"
+# Sites store this at the start of 999's text. The panel's first instruction says it more fully.
+_WHEN_TO_CALL_999 = "Call if someone is in danger now."
 
 
 @dataclass(frozen=True, slots=True)
@@ -18,6 +29,7 @@ class Urgent:
 
     `contacts` are all the site's contacts. `themes` are those of the matching phrases, which only detect danger.
     `dangers` are the kinds of danger in the message, with the most immediate first, and `instruction` is for that one.
+    It follows `first_instruction`, which is the same for every danger.
     `is_about_behaviour` means that a child's behaviour is the only danger, so the parent needs social care.
     """
 
@@ -29,7 +41,7 @@ class Urgent:
     is_about_behaviour: bool = False
     level: Level = Level.EMERGENCY
     named_contact: Contact | None = None  # a helpline that the message asks for
-    is_only_a_vote: bool = False  # of the classifiers, with no other sign, so search shows the short panel
+    is_only_a_vote: bool = False  # of the classifiers, with no other sign, so the panel has fewer links
 
     @property
     def is_emergency(self) -> bool:
@@ -40,28 +52,76 @@ class Urgent:
         return self.dangers[0] if self.dangers else CrisisTheme.UNKNOWN
 
     @property
+    def first_instruction(self) -> str:
+        return EMERGENCY_INSTRUCTION
+
+    @property
+    def full_instruction(self) -> str:
+        """Both instructions as one text, or "" if danger is only possible."""
+        if not self.is_emergency:
+            return ""
+        return f"{EMERGENCY_INSTRUCTION} {self.instruction}".strip()
+
+    @property
+    def emergency_contact(self) -> Contact:
+        """999, even if the site has removed it."""
+        return next(item for item in (*self.contacts, *default_contacts()) if item.phone == EMERGENCY_NUMBER)
+
+    @property
+    def emergency_note(self) -> str:
+        """The text under the 999 button, which says what to do if you cannot speak."""
+        return self.emergency_contact.text.removeprefix(_WHEN_TO_CALL_999).strip()
+
+    @property
     def main_contacts(self) -> tuple[Contact, ...]:
-        """999, even if the site has removed it, then the contacts that best suit the dangers."""
-        emergency = next(item for item in (*self.contacts, *default_contacts()) if item.phone == EMERGENCY_NUMBER)
+        """999, then the contacts that best suit the dangers."""
         if self.is_about_behaviour:
-            return (emergency, *choose_family_support(self.contacts))
-        # Samaritans suit the parent of a dying child, and Childline does not.
-        fallback = CrisisTheme.MENTAL_HEALTH if TERMINAL_ILLNESS in self.themes else CrisisTheme.UNKNOWN
-        return (emergency, *select_helplines(self.contacts, self.dangers or (fallback,)))
+            helplines = choose_family_support(self.contacts)
+        else:
+            # Samaritans suit the parent of a dying child, and Childline does not.
+            fallback = CrisisTheme.MENTAL_HEALTH if TERMINAL_ILLNESS in self.themes else CrisisTheme.UNKNOWN
+            helplines = select_helplines(self.contacts, self.dangers or (fallback,))
+        return (self.emergency_contact, *self._add_medical_111(helplines))
+
+    def _add_medical_111(self, helplines: list[Contact]) -> list[Contact]:
+        """The danger may be an injury, so never offer 111 for mental health alone."""
+        medical = find_medical_111(self.contacts)
+        numbers = [contact.phone for contact in helplines]
+        if NHS_NUMBER in numbers:
+            medical = medical or find_medical_111(default_contacts())
+            position = numbers.index(NHS_NUMBER)
+        elif self.dangers or self.is_about_behaviour:
+            return helplines
+        else:
+            position = len(helplines)
+        if medical is None or medical in helplines:
+            return helplines
+        return [*helplines[:position], medical, *helplines[position:]]
+
+    @property
+    def helplines(self) -> list[list[Contact]]:
+        """The main contacts after 999, as one entry for each phone number."""
+        return group_by_number(self.main_contacts[1:])
+
+    @property
+    def listening_line(self) -> Contact | None:
+        """The calm line's contact for someone who is worn out or low, unless they asked for another."""
+        if self.named_contact or self.theme != CrisisTheme.MENTAL_HEALTH:
+            return None
+        return find_listening_line(self.contacts)
 
     @property
     def calm_contact(self) -> Contact:
         """The calm line's one number. It is a health line or 999, because a specialist one could seem to accuse."""
-        if self.named_contact:
-            return self.named_contact
-        emergency = self.main_contacts[0]
+        if chosen := self.named_contact or self.listening_line:
+            return chosen
         theme = self.theme if self.dangers else CrisisTheme.MEDICAL
         if theme not in {CrisisTheme.MEDICAL, CrisisTheme.MENTAL_HEALTH}:
-            return emergency
+            return self.emergency_contact
         for contact in select_helplines(self.contacts, (theme,)):
             if contact.phone:
                 return contact
-        return emergency
+        return self.emergency_contact
 
     @property
     def relevant_contacts(self) -> tuple[Contact, ...]:

@@ -3,30 +3,28 @@
 from search.models import CrisisInstruction, CrisisTheme
 from signpost.caching.lookups import cache_until_changed
 
-# Each must be safe for everything in its theme, and for a child to read. Each names 999, in case the theme is wrong.
+# Every panel opens with this, so that it is safe when the theme is wrong. Editors cannot change it.
+EMERGENCY_INSTRUCTION = "Call 999 if someone is hurt, very ill or in danger."
+# Each follows that, and must never seem to overrule it. Each must be safe for its whole theme, and for a child to read.
 DEFAULT_INSTRUCTIONS = {
-    CrisisTheme.MEDICAL: (
-        "Call 999 now if someone is very ill or badly hurt. After an overdose or swallowing something harmful, "
-        "call 999 even if they seem well."
-    ),
+    CrisisTheme.MEDICAL: "An overdose or swallowing something harmful needs 999 now, even if the person seems well.",
     CrisisTheme.MISSING: (
-        "Call 999 now if a child or a vulnerable person is missing. You do not have to wait 24 hours. "
+        "A missing child or vulnerable person needs 999 now. You do not have to wait 24 hours. "
         "If you are lost or have run away, you can call 999 too."
     ),
     CrisisTheme.MENTAL_HEALTH: (
-        "Call 999 now if a life is at risk or someone has taken an overdose. If not, talk to one of these services now."
+        "An overdose or any risk to life needs 999 now. If you do not need 999, talk to one of these services now."
     ),
     CrisisTheme.DOMESTIC_ABUSE: (
-        "Call 999 if anyone is in danger now. If not, call a helpline when it is safe to talk. "
-        "If you are a child, tell an adult you trust."
+        "If you do not need 999, call a helpline when it is safe to talk. If you are a child, tell an adult you trust."
     ),
     CrisisTheme.CHILD_ABUSE: (
-        "Call 999 if a child or young person is in danger now. If not, tell one of these services today. "
+        "If you are worried about a child or young person and do not need 999, tell one of these services today. "
         "You do not need to be sure. If it is happening to you, it is not your fault."
     ),
     CrisisTheme.HOUSING: (
-        "Call the council now, even at night, and say that you need somewhere to stay. "
-        "If you are under 18, ask for children’s social care. Call 999 if you are in danger."
+        "If you need somewhere to stay, call the council now and tell them, even at night. "
+        "If you are under 18, ask for children’s social care."
     ),
 }
 SERVICE_NAMES = {

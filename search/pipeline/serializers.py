@@ -105,7 +105,7 @@ def _urgent(urgent: Urgent) -> dict[str, Any]:
         "level": urgent.level.value,
         "title": urgent.title,
         "theme": urgent.theme.value,
-        "instruction": urgent.instruction,
+        "instruction": urgent.full_instruction,
         "contacts": [_contact(contact) for contact in urgent.relevant_contacts],
         "links": [{"theme": theme.value, "text": theme.label, "url": url} for theme, url in urgent.theme_links],
     }

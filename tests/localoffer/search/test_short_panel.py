@@ -14,11 +14,11 @@ FALSE_ALARM = "its chucking it down and the kids are climbing the walls what is 
 def test_the_short_panel_keeps_the_numbers_and_the_results(client):
     soup = page(client, q=FALSE_ALARM)
 
-    links = [link["href"] for link in soup.select(".urgent--brief a")]
+    links = [link["href"] for link in soup.select(".urgent--short a")]
     assert links[0] == "tel:999"
     assert [link for link in links[1:] if link.startswith("tel:")]
     assert links[-1] == "/help-now/"
-    assert not soup.select(".urgent--summary")
+    assert not soup.select(".urgent__who")
     assert "Saturday swimming" in titles(soup)
 
 
@@ -36,7 +36,7 @@ def test_forms_still_treat_it_as_an_emergency():
     ],
 )
 def test_any_other_sign_keeps_the_full_panel(client, query):
-    assert page(client, q=query).select(".urgent--summary")
+    assert page(client, q=query).select(".urgent--summary:not(.urgent--short)")
 
 
 @pytest.mark.parametrize(("module", "name"), [(long_text, "score_levels"), (theme_classifier, "score")])
@@ -46,4 +46,4 @@ def test_a_failed_check_keeps_the_full_panel(client, monkeypatch, module, name):
 
     monkeypatch.setattr(module, name, fail)
 
-    assert page(client, q=FALSE_ALARM).select(".urgent--summary")
+    assert page(client, q=FALSE_ALARM).select(".urgent--summary:not(.urgent--short)")

@@ -712,7 +712,7 @@ def test_crisis_query_shows_contacts_first(client):
     assert panel["role"] == "region"
     links = {link["href"] for link in panel.select("a")}
     assert {"tel:999", "tel:111", "tel:116123", "/help-now/"} <= links
-    assert len(panel.select(".urgent__contacts li")) == 5
+    assert len(panel.select(".urgent__call, .urgent__contacts li")) == 5
     assert any(link.startswith("https://") for link in links)
     assert soup.select_one(".govuk-exit-this-page") is not None
 
@@ -792,7 +792,7 @@ def test_the_translated_notice_is_above_the_english_panel(client):
 def test_a_possible_danger_gets_one_calm_line(client):
     soup = page(client, q="I can't cope any more")
 
-    assert [link["href"] for link in soup.select("#calm-line a")] == ["tel:111", "/help-now/"]
+    assert [link["href"] for link in soup.select("#calm-line a")] == ["tel:116123", "/help-now/"]
     assert not soup.select(".urgent, .govuk-exit-this-page")
     assert "cope" not in soup.title.string
 
@@ -814,7 +814,7 @@ def test_panel_and_json_give_the_themes_instruction_and_contacts(client):
 
     assert urgent["theme"] == "housing"
     assert [contact["phone"] for contact in urgent["contacts"]] == ["999", "0808 800 4444", "18000"]
-    assert urgent["instruction"] in text(panel)
+    assert urgent["instruction"] == " ".join(map(text, panel.select(".urgent__first, .urgent__advice")))
     assert [link["href"] for link in panel.select("a[href^=tel]")] == ["tel:999", "tel:08088004444"]
 
 

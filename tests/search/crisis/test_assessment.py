@@ -71,7 +71,7 @@ def test_a_possible_danger_has_no_instruction_and_puts_no_service_first():
 @pytest.mark.parametrize(
     ("text", "slug"),
     [
-        ("I can't cope any more", "nhs-111"),
+        ("I can't cope any more", "samaritans"),
         ("the wheelchair is too heavy", "nhs-111-medical"),
         ("my child is missing", "999"),
         ("childline", "childline"),

@@ -38,7 +38,8 @@ def test_the_most_immediate_danger_leads(message, theme):
     urgent = assess(message).urgent
 
     assert urgent.theme == theme
-    assert ("999" in urgent.instruction) is (theme != "unknown")
+    assert urgent.full_instruction.startswith("Call 999 if someone is hurt, very ill or in danger.")
+    assert bool(urgent.instruction) is (theme != "unknown")
     assert len(urgent.theme_links) == (6 if theme == "unknown" else 0)
 
 
