@@ -9,12 +9,17 @@ from localoffer.listings.pictures import NO_PICTURE, Picture
 from localoffer.listings.presenters.badges import Badge
 from localoffer.models import Booking
 
-_MAX_BADGES = 3
+_MAX_TAGS = 3
+_WARNING_COLOURS = frozenset({"red", "orange", "yellow"})
 
 
 class Tag(NamedTuple):
     text: str
     colour: str = "grey"
+
+    @property
+    def is_warning(self) -> bool:
+        return self.colour in _WARNING_COLOURS
 
 
 class ListingCard(NamedTuple):
@@ -63,16 +68,22 @@ def build_attendance_tags(booking: str, wait: str, *, is_full: bool) -> list[Tag
 
 
 def set_badges(card: ListingCard, badges: Sequence[Badge], tags: Sequence[Tag] = ()) -> ListingCard:
-    """Return the card with at most three badges and tags after its booking status, in the order given.
+    """Return the card with at most three tags and badges in all, counting the status tags that it already has.
 
-    Put the badges that the family asked for first. A facility that is missing or in doubt is the last to be left out.
+    `tags` say how it suits the family. Warnings are the last to be left out, then whatever the family asked for.
     """
+    all_tags = [*card.tags, *tags]
+    warnings = [tag for tag in all_tags if tag.is_warning]
     doubts = [badge for badge in badges if badge.answer != "yes"]
-    confirmed = [badge for badge in badges if badge.answer == "yes"]
-    kept = [*doubts, *tags, *confirmed][:_MAX_BADGES]
+    asked = [badge for badge in badges if badge.is_asked]
+    by_importance = dict.fromkeys([*warnings, *doubts, *tags, *asked, *card.tags, *badges])
+    kept = list(by_importance)[:_MAX_TAGS]
+    # A family must still learn that it has to book, so a status with no room becomes a plain fact.
+    other_statuses = [tag.text for tag in card.tags if tag not in kept]
     return card._replace(
+        facts=(*card.facts, *other_statuses),
         badges=tuple(badge for badge in badges if badge in kept),
-        tags=(*card.tags, *(tag for tag in tags if tag in kept)),
+        tags=tuple(tag for tag in all_tags if tag in kept),
     )
 
 

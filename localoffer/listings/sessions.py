@@ -217,7 +217,7 @@ def present_slots(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[Listi
                 booking=get_booking(service),
                 venue_access=get_access(service, slot.locations),
                 is_support_group=slot.kind == Kind.SUPPORT_GROUP,
-                unknown=tuple(Badge(name, answer) for name, answer in slot.unknown),
+                unknown=tuple(Badge(name, answer, is_asked=True) for name, answer in slot.unknown),
             )
         )
     return sessions

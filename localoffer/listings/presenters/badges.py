@@ -17,6 +17,7 @@ class Badge(NamedTuple):
 
     name: str
     answer: Literal["yes", "partly", "no", "unknown"]
+    is_asked: bool = False
 
     @property
     def text(self) -> str:
@@ -36,14 +37,15 @@ def build_access_badges(
         is_shown = unasked is None or term.code in unasked or term.code in asked
         if not is_shown:
             continue
+        is_asked = term.code in asked
         if term.code in access.yes:
-            badges.append(Badge(term.name, "yes"))
+            badges.append(Badge(term.name, "yes", is_asked))
         elif term.code in access.no:
-            badges.append(Badge(term.name, "no"))
+            badges.append(Badge(term.name, "no", is_asked))
         elif term.code in access.partly:
-            badges.append(Badge(term.name, "partly"))
-        elif term.code in asked:
-            badges.append(Badge(term.name, "unknown"))
+            badges.append(Badge(term.name, "partly", is_asked))
+        elif is_asked:
+            badges.append(Badge(term.name, "unknown", is_asked))
     return tuple(badges)
 
 

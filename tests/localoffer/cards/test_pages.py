@@ -9,6 +9,7 @@ import search.indexing.actions
 from localoffer.cards.card import Tag
 from localoffer.cards.sessions import present_session
 from localoffer.imports.actions.run import import_services
+from localoffer.listings.facets import VenueAccess
 from localoffer.listings.presenters.venue_names import describe_venue
 from localoffer.listings.sessions import ListingSession
 from localoffer.models import AccessFact, Booking, Location, Schedule, Service
@@ -105,7 +106,7 @@ def get_badges(card):
     return [text(badge) for badge in card.select(".card__foot .govuk-tag, .badge")]
 
 
-def test_a_card_has_its_booking_status_and_three_badges_starting_with_those_asked_for(client):
+def test_a_card_has_three_tags_in_all_and_keeps_warnings_and_what_was_asked_for(client):
     add_museum(at("CV6 1AA", 52.4, -1.5, "Clock Museum"))
     give_access("Clock Museum", "step_free", "changing_places", "low_sensory_times", "secure_site", "hoist")
     Service.objects.filter(name="Clock Museum").update(maximum_age=10)
@@ -113,10 +114,21 @@ def test_a_card_has_its_booking_status_and_three_badges_starting_with_those_aske
     def badges(**filters):
         return get_badges(get_card(client, "Clock Museum", PLACES, **filters))
 
-    assert badges(access="hoist") == ["Just turn up", "Hoist", "Step-free access", "Changing Places toilet"]
-    assert badges(access="hoist", age="7 and 13")[1:] == ["Suits only some of the ages", "Hoist", "Step-free access"]
+    assert badges(access="hoist") == ["Just turn up", "Hoist", "Step-free access"]
+    assert badges(access="hoist", age="7 and 13") == ["Just turn up", "Suits only some of the ages", "Hoist"]
     many = badges(access=["step_free", "changing_places", "hoist", "lift"])
-    assert many[1:] == ["Step-free access", "Changing Places toilet", "Lift: not known"]
+    assert many == ["Step-free access", "Changing Places toilet", "Lift: not known"]
+
+
+def test_a_booking_status_with_no_room_becomes_a_fact():
+    access = VenueAccess(yes=frozenset({"hoist", "lift", "step_free"}))
+    session = a_session(booking=Booking.BOOK_FIRST, is_full=True, availability="Currently full", venue_access=access)
+
+    card = present_session(session, asked_access=["hoist", "lift"])
+
+    assert card.tags == (Tag("Currently full", "red"),)
+    assert {badge.name for badge in card.badges} == {"Hoist", "Lift"}
+    assert "Book first" in card.facts
 
 
 def test_whats_on_shows_the_access_of_a_sessions_venue(client):
