@@ -1,6 +1,7 @@
 """Choose a listing's picture: its photo, the editor's drawing, or a drawing of its sort or topic."""
 
 import re
+from collections.abc import Collection, Iterable
 from typing import NamedTuple
 
 from django.urls import reverse
@@ -10,7 +11,7 @@ from localoffer.models import Kind, Service
 from localoffer.models.browse.illustrations import TERM_ILLUSTRATIONS, Illustration
 from localoffer.models.services.listing import ABUSE_PATTERN
 from localoffer.models.services.scenes import Scene
-from localoffer.taxonomy.sorts import PLACE_ROLES, Role, read_description, read_name
+from localoffer.taxonomy.sorts import PLACE_ROLES, Mention, Role, read_description, read_name
 from search.documents import LEISURE_TOPIC
 
 _BEREAVEMENT = r"bereave|grie[fv]|widow|died\b|dying|death|(?:baby|child|pregnancy) loss|miscarriage|stillbirth|funeral"
@@ -18,7 +19,7 @@ _END_OF_LIFE = r"hospice|palliative|end.of.life|life.(?:limit|shorten|threaten)|
 _CRISIS = r"crisis|suicid|self.?harm|eating disorder"
 _HARM = r"rape\b|assault|exploit|neglect|trauma|child protection"
 _DISTRESSING = re.compile(rf"{ABUSE_PATTERN}|\b(?:{_BEREAVEMENT}|{_END_OF_LIFE}|{_CRISIS}|{_HARM})")
-_USUAL_SCENES: dict[str, str] = {Kind.ACTIVITY: Scene.YOUTH_CLUB, Kind.EVENT: Scene.FAIR}
+_OUTING_KINDS = (Kind.ACTIVITY, Kind.EVENT)
 _USUAL_ILLUSTRATIONS: dict[str, str] = {
     Kind.CHILDCARE: Illustration.BLOCKS,
     Kind.SETTING: Illustration.SCHOOL,
@@ -73,9 +74,8 @@ def _choose_scene(service: Service, topics: list[str]) -> str:
     if service.kind == Kind.SUPPORT_GROUP:
         return Scene.PARENTS_GROUP
     is_leisure = not topics or LEISURE_TOPIC in topics
-    if service.kind in _USUAL_SCENES:
-        sort = _find_sort(service, (Role.ACTIVITY, *PLACE_ROLES), reads_description=is_leisure)
-        return sort or (_USUAL_SCENES[service.kind] if is_leisure else "")
+    if service.kind in _OUTING_KINDS:
+        return _find_sort(service, (Role.ACTIVITY, *PLACE_ROLES), reads_description=is_leisure)
     # "Service" is the default type, so it includes imported clubs.
     if service.kind == Kind.SERVICE and is_leisure and read_name(service.name).role != Role.NOT_A_PLACE:
         return _find_sort(service, (Role.ACTIVITY,), reads_description=False)
@@ -83,16 +83,30 @@ def _choose_scene(service: Service, topics: list[str]) -> str:
 
 
 def _find_sort(service: Service, roles: tuple[Role, ...], *, reads_description: bool = True) -> str:
-    # A name ends with what it is, as in "Castle Park". A description starts with it.
+    """Return the sort that the listing says it is, or "" if it names none or several."""
     name = read_name(service.name)
-    mentions = list(reversed(name.subject))
-    if reads_description:
-        mentions += read_description(service.description).mentions
-        mentions += name.mentions
-    return next((mention.sort for mention in mentions if mention.role in roles), "")
+    # A name ends with what it is, as in "Castle Park". But only a place is sure to be the "trail" or "wood" of its name.
+    sure_roles = [role for role in roles if service.is_place_to_go or role != Role.ENDING]
+    if named := _list_sorts(name.subject, sure_roles):
+        return named[-1]
+    if not reads_description:
+        return ""
+    description = read_description(service.description)
+    # A description starts with what it is, and then mentions other things in passing.
+    for mentions in (description.subject, (*description.mentions, *name.mentions)):
+        sorts = set(_list_sorts(mentions, roles))
+        if len(sorts) == 1:
+            return sorts.pop()
+    return ""
+
+
+def _list_sorts(mentions: Iterable[Mention], roles: Collection[Role]) -> list[str]:
+    return [mention.sort for mention in mentions if mention.role in roles]
 
 
 def _choose_illustration(service: Service, topics: list[str]) -> str:
     if service.kind in _USUAL_ILLUSTRATIONS:
         return _USUAL_ILLUSTRATIONS[service.kind]
+    if service.kind in _OUTING_KINDS and LEISURE_TOPIC in topics:
+        return TERM_ILLUSTRATIONS[LEISURE_TOPIC]
     return next((TERM_ILLUSTRATIONS[code] for code in topics if code in TERM_ILLUSTRATIONS), Illustration.SIGNPOST)

@@ -27,7 +27,12 @@ pytestmark = pytest.mark.usefixtures("directory")
         ("Cycling at Coombe Park", {"kind": "activity"}, "cycling"),
         ("Park Road Dancers", {"kind": "activity"}, "dance"),
         ("Otters", {"kind": "activity", "description": "Learn to swim."}, "pool"),
-        ("Friday Club", {"kind": "activity"}, "youth-club"),
+        ("Friday Club", {"kind": "activity"}, "signpost"),
+        ("Open day", {"kind": "event"}, "signpost"),
+        ("Friday Youth Club", {"kind": "activity"}, "youth-club"),
+        ("Warm water sessions", {"kind": "activity", "description": "Our pool is as warm as you like."}, "signpost"),
+        ("Waymarkers", {"kind": "activity", "description": "We meet weekly. Try cooking, art or judo."}, "signpost"),
+        ("Listening trail", {"kind": "event", "description": "A museum visit for blind children."}, "museum"),
         ("Swimming lessons", {}, "pool"),
         ("Music therapy", {}, "signpost"),
         ("Dads together", {"kind": "support_group"}, "parents-group"),
@@ -52,6 +57,13 @@ def test_a_service_has_its_topics_illustration_on_its_card_and_page(client):
     for image in (card, large):
         assert image["src"].endswith("/illustrations/money.svg")
         assert image["alt"] == ""
+
+
+def test_an_activity_of_no_known_sort_has_the_picture_for_things_to_do():
+    club = a_service("Otters", send={"kind": "activity"}, attributes=topics("Health and therapies", "Things to do"))
+    import_services([club], source="feed")
+
+    assert choose_picture(Service.objects.get()).drawing.endswith("/kite.svg")
 
 
 def test_a_photo_wins():
