@@ -161,9 +161,8 @@ def test_first_result_is_on_the_first_screen(live_demonstration, open_page, quer
 
 def assert_on_first_screen(page, selector):
     title = page.locator(selector).first.bounding_box()
-    demo_banner = page.locator(".site-phase").bounding_box()
 
-    assert title["y"] + title["height"] - demo_banner["height"] <= page.viewport_size["height"]
+    assert title["y"] + title["height"] <= page.viewport_size["height"]
 
 
 def test_results_have_no_separators_for_a_screen_reader_to_read(live_demonstration, desktop):
