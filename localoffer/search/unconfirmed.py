@@ -8,8 +8,8 @@ from localoffer.listings.related import INFORMATION_KINDS
 from localoffer.models import Reach
 from localoffer.search.filter_form import SHARED_FACETS
 from search.backends import embedded_engine
-from search.pipeline.guesses.unknown_facts import find_contradicting
 from search.pipeline.run import SearchResponse, execute_search, iter_full_matches
+from search.pipeline.unknown_facts import find_contradicting
 from search.query import PAGE_SIZE, Hit, Preference, SearchRequest
 
 

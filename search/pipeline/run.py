@@ -12,17 +12,17 @@ from search.pipeline.advice import find_advice, lead_with_guide
 from search.pipeline.browsing import rank_for_browsing
 from search.pipeline.browsing.leisure import find_ended, find_non_leisure, lead_with_activity, lead_with_attendable
 from search.pipeline.browsing.specialists import lead_with_need, rank_for_need
+from search.pipeline.definitions import find_definition
 from search.pipeline.exact_title import promote_title_matches
 from search.pipeline.guesses.close_guides import find_close_guides, find_unsafe_guides, offer_guides
-from search.pipeline.guesses.unknown_facts import mark_unknown_facts
 from search.pipeline.guesses.unlisted import ask_for_nearest, find_unlisted, keep_as_suggestions
+from search.pipeline.promotions import add_promoted
 from search.pipeline.sessions import recount_facets, require_same_session, require_same_venue
-from search.pipeline.site.definitions import find_definition
 from search.pipeline.site.pages import include_pages, place_best_file, place_old_news, place_pages
 from search.pipeline.site.priorities import lead_with_priority
-from search.pipeline.site.promotions import add_promoted
 from search.pipeline.site.stubs import place_stubs
 from search.pipeline.site.translations import lead_with_translations
+from search.pipeline.unknown_facts import mark_unknown_facts
 from search.query import Advice, Definition, Hit, SearchRequest, SearchResult
 
 # The page limit for `iter_full_matches`.

@@ -8,7 +8,7 @@ from wagtail.admin.forms import WagtailAdminModelForm
 from cms.integrations.promoted_results.selectors import find_public_result, get_promotions_by_search
 from localoffer.models import PromotedResult
 from search.models import lines
-from search.pipeline.site.promotions import normalize_search
+from search.pipeline.promotions import normalize_search
 
 
 class PromotedResultForm(WagtailAdminModelForm):

@@ -11,7 +11,7 @@ from search.lexicon import thesaurus
 from search.lib import analysis
 from search.lib.language_codes import ENGLISH
 from search.parser.activities import Activity, find_wanted_activities, load_activities
-from search.pipeline.site.promotions import add_promoted
+from search.pipeline.promotions import add_promoted
 from search.query import MAX_NEAR_MISSES, Intent, Preference, SearchRequest, SearchResult, any_of
 
 # "Where can he" and "is there" only ask for a listing.

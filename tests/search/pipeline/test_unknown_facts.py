@@ -3,7 +3,7 @@
 import pytest
 
 from search.backends import engine
-from search.pipeline.guesses.unknown_facts import mark_unknown_facts
+from search.pipeline.unknown_facts import mark_unknown_facts
 from search.query import Hit, Preference, SearchResult
 
 
