@@ -18,17 +18,21 @@ PASSAGE_WORDS = 40
 # The fewest stop words that can express a crisis: "i cant go on".
 MIN_STOP_WORDS = 3
 # Short text whose linear score is below this is ordinary, so most searches never need the sentence classifier.
-MIN_LINEAR_SCORE = -2.0
+MIN_LINEAR_SCORE = -2.6
 # Each level's score is the sentence classifier's, plus a share of the linear one's, plus a bonus for a phrase.
 # The linear score is that of the worst window, so it rises with length, and counts for less in long text.
 LINEAR_WEIGHT = 1.25
 LONG_LINEAR_WEIGHT = 0.25
+# For an emergency in short text, the linear score counts this much more.
+EMERGENCY_LINEAR_WEIGHT = 1.0
 PHRASE_BONUS = 3.0
-POSSIBLE_THRESHOLD = -3.5
+POSSIBLE_THRESHOLD = -4.7
 EMERGENCY_THRESHOLD = 0.5
 # A few words leave the classifiers unsure, but they are nearly always a plain search, such as "not sleeping".
 MAX_KEYWORD_COUNT = 5
 KEYWORD_PENALTY = 2.5
+# A long account of a hard life has more chances to resemble a hint.
+LONG_PENALTY = 1.7
 
 logger = logging.getLogger(__name__)
 
@@ -71,7 +75,8 @@ def is_emergency_by_vote_alone(text: str) -> bool:
 def _classify(text: str, strength: Strength) -> Level:
     typed, stems = classifier_input(text)
     linear_score = classifier.max_window_score(typed, stems)
-    if len(typed) > classifier.WINDOW_SIZE:
+    is_long = len(typed) > classifier.WINDOW_SIZE
+    if is_long:
         scores = long_text.score_levels(select_passages(text))
         linear_share = LONG_LINEAR_WEIGHT * linear_score
     elif not strength and (linear_score < MIN_LINEAR_SCORE or _says_too_little(text, typed)):
@@ -86,7 +91,7 @@ def _classify(text: str, strength: Strength) -> Level:
         linear_share = LINEAR_WEIGHT * linear_score
 
     has_strong_sign = strength == Strength.STRONG or has_hint(typed)
-    emergency_score = scores.emergency + linear_share
+    emergency_score = scores.emergency + linear_share + (0 if is_long else EMERGENCY_LINEAR_WEIGHT * linear_score)
     if has_strong_sign:
         emergency_score += PHRASE_BONUS
     if emergency_score > EMERGENCY_THRESHOLD:
@@ -98,6 +103,8 @@ def _classify(text: str, strength: Strength) -> Level:
         danger_score += PHRASE_BONUS
     elif len(typed) <= MAX_KEYWORD_COUNT:
         danger_score -= KEYWORD_PENALTY
+    if is_long:
+        danger_score -= LONG_PENALTY
     if danger_score > POSSIBLE_THRESHOLD or has_strong_sign:
         return Level.POSSIBLE
     return Level.NONE

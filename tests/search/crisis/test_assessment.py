@@ -131,3 +131,22 @@ def test_levels_in_other_languages():
 
     assert counts["emergency"][Level.EMERGENCY] >= 0.9 * counts["emergency"].total()
     assert counts["ordinary"][Level.EMERGENCY] <= 0.05 * counts["ordinary"].total()
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["hot tea spilt on my baby", "my toddler pulled the kettle over himself", "my child has been hit by a car"],
+)
+def test_an_accident_is_a_medical_emergency(text):
+    assessment = assess(text)
+
+    assert assessment.is_clear_emergency
+    assert assessment.dangers[0] == "medical"
+
+
+@pytest.mark.evaluation
+def test_levels_of_accidents_and_upset_sentences():
+    counts = count_levels("danger_accidents.csv")
+
+    assert counts["emergency"][Level.EMERGENCY] >= 0.88 * counts["emergency"].total()
+    assert counts["ordinary"][Level.EMERGENCY] <= 0.07 * counts["ordinary"].total()
