@@ -34,6 +34,9 @@ SEVERAL_VENUES = "several"
 MIXED_ACCESS = "mixed_access"
 # With an access code, this names the card field that says how that need is partly met.
 PARTLY_PREFIX = "partly:"
+# The card field with the searches that a page is pinned for, one to a line.
+NAMES = "names"
+
 # Occurrences are indexed this far ahead, which covers the next instance of any named day or holiday.
 HORIZON_DAYS = 400
 # The `day` codes.
@@ -56,6 +59,8 @@ GUIDE_KINDS = ("guide", "apply")
 ADVICE_KINDS = ("guide", "apply", "contact", "decision")
 # The kinds that a child goes to.
 PLACE_KINDS = ("activity", "event", "childcare", "setting")
+# The kinds that are "things to do".
+HAPPENING = ("activity", "event")
 # The second `kind` code of a listing that is a place to go, such as a park or a museum.
 PLACE = "place"
 # The `access` code of a venue that is under cover.
@@ -68,6 +73,8 @@ NO_SPACES = "no_spaces"
 # The `focus` codes of a listing that has a wait for a place, and of one with no session after today.
 HAS_WAIT = "has_wait"
 ENDING = "ending"
+# The `focus` code of a page of a sentence or two.
+STUB = "stub"
 # The `focus` code of a priority of the main plan.
 MAIN_PLAN = "main_plan"
 # Facets whose codes are combined with AND ("step-free and a hoist"). The others use OR.

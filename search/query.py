@@ -193,6 +193,10 @@ class Cutoff:
     is_guess: bool
     is_tentative: bool = False
 
+    @classmethod
+    def only(cls, ids: frozenset[str]) -> "Cutoff":
+        return cls(ids, frozenset(), is_guess=False)
+
 
 @dataclass(frozen=True, slots=True)
 class SearchRequest:
@@ -213,7 +217,7 @@ class SearchRequest:
     - `says_more_than_filters`: the query has a subject, even if all its words were parsed as filters.
     - `names_a_type`: the query asks for a type of listing, such as a club, whichever type is now selected.
     - `intent`: whether the query asks for advice, something to attend or a school.
-    - `wants_outing`: the query asks for somewhere to go, so places to go lead.
+    - `wants_leisure`: the query asks for things to do.
 
     Filters:
 
@@ -227,8 +231,9 @@ class SearchRequest:
     - `without_session`: the IDs of documents with no one session that passes all the hard filters.
     - `session_gaps`: for each soft filter, the IDs of documents whose best session does not match it.
     - `with_decisions`: include decisions, which are otherwise searched only if the `kind` filter selects them.
+    - `plan_subject`: the subject of a question about the council's plans.
     - `page_ids`: the documents of `PAGE_KINDS` to include, and the schools that the query names.
-      They match every soft filter.
+      They match the words and every soft filter.
     """
 
     words: str = ""
@@ -249,6 +254,7 @@ class SearchRequest:
     sort: str = "best"
     page: int = 1
     with_decisions: bool = False
+    plan_subject: str = ""
     excluded: frozenset[str] = frozenset()
     access_gaps: Mapping[AccessNeed, frozenset[str]] = field(default_factory=lambda: MappingProxyType({}))
     full_question: str = ""
@@ -263,7 +269,6 @@ class SearchRequest:
     without_session: frozenset[str] = frozenset()
     session_gaps: Mapping[Preference, frozenset[str]] = field(default_factory=lambda: MappingProxyType({}))
     other_ages: tuple[float, ...] = ()
-    wants_outing: bool = False
 
     @property
     def ages(self) -> tuple[float, ...]:
@@ -347,7 +352,7 @@ class SearchRequest:
         """Whether the query names a need and asks for nothing else, as "autism" and "my son is autistic" do."""
         if self.words or self.concepts or len(self.meant.split()) > MAX_NEED_WORDS:
             return False
-        facets = {preference.filter for preference in self.preferences if not preference.refused}
+        facets = {preference.filter for preference in self.preferences if not (preference.refused or preference.weak)}
         return facets == {"need"}
 
     @property
@@ -356,21 +361,6 @@ class SearchRequest:
         return (
             self.sort == "near" or self.miles is not None or any(preference.within for preference in self.preferences)
         )
-
-
-class Advice(NamedTuple):
-    """The guide that answers a problem, if one does, and the schools and clubs to leave out beside it."""
-
-    guide_ids: frozenset[str] = frozenset()
-    place_ids: frozenset[str] = frozenset()
-
-
-class LeisureListings(NamedTuple):
-    """The activities, events and places among some results, the places alone, and those that cannot be attended."""
-
-    leisure_ids: frozenset[str]
-    place_ids: frozenset[str]
-    unavailable_ids: frozenset[str]
 
 
 class Definition(NamedTuple):

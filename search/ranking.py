@@ -6,6 +6,17 @@ import csv
 from dataclasses import dataclass, fields
 from functools import cache
 
+from search.documents import (
+    HAS_WAIT,
+    NEWS,
+    NO_SPACES,
+    OLD_NEWS,
+    PAGE,
+    PRIORITY,
+    STUB,
+    TOPIC,
+    TRANSLATION,
+)
 from search.exceptions import SearchError
 from search.lib.analysis import DATA
 
@@ -33,11 +44,29 @@ class Weights:
     meaning: float
     near: float
     theme: float
+    page: float
+    old_news: float
+    translation: float
+    priority: float
+    stub: float
+    unavailable: float
 
     @property
     def texts(self) -> tuple[float, float, float, float]:
         """The text field weights, in field order."""
         return self.title, self.other_names, self.terms, self.body
+
+    @property
+    def by_code(self) -> tuple[tuple[str, tuple[str, ...], float], ...]:
+        """The multipliers for documents with any of a facet's codes."""
+        return (
+            ("kind", (PAGE, TOPIC, NEWS), self.page),
+            ("kind", (OLD_NEWS,), self.old_news),
+            ("kind", (TRANSLATION,), self.translation),
+            ("kind", (PRIORITY,), self.priority),
+            ("focus", (STUB,), self.stub),
+            ("focus", (NO_SPACES, HAS_WAIT), self.unavailable),
+        )
 
 
 @cache

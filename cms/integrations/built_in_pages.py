@@ -15,7 +15,7 @@ from localoffer.topics.availability import has_annual_reports, has_listings
 from localoffer.waiting_times.selectors import has_waiting_times
 from search import registry
 from search.backends import embedded_engine
-from search.documents import PAGE, SearchDocument
+from search.documents import NAMES, PAGE, SearchDocument
 from search.indexing import outbox
 
 SOURCE = "view"
@@ -212,6 +212,7 @@ def _build_document(page: BuiltInPage) -> SearchDocument:
     return SearchDocument(
         id=page.document_id,
         kind=PAGE,
+        card={NAMES: "\n".join(page.other_names)},
         url=page.get_url() if page.get_url else reverse(page.url_name),
         title=page.title,
         summary=page.summary,

@@ -17,12 +17,13 @@ from localoffer.listings.presenters.text import opening_sentences
 from localoffer.models import GlossaryEntry, GlossaryPage, GuideKind, GuidePage, Term, YoungPeopleTopicPage
 from localoffer.search.untagged_advice import infer_subjects
 from search import registry
-from search.documents import ALL_NEEDS, DEFINITION, PAGE, TRANSLATION, SearchDocument
+from search.documents import ALL_NEEDS, DEFINITION, PAGE, STUB, TRANSLATION, SearchDocument
 from search.indexing import outbox
-from search.pipeline.site.stubs import STUB, is_stub
 from signpost.caching.page_tree import private_pages_q, sharing_privacy_q
 from signpost.dates import format_date
 from signpost.pages.base import BasePage, get_page_types, get_rich_fields, get_summary
+
+_MIN_GUIDE_WORDS = 30
 
 
 def register() -> None:
@@ -73,6 +74,8 @@ def _as_news(document: SearchDocument, published_on: date) -> SearchDocument:
 def _as_guide(document: SearchDocument, topic: Term | None) -> SearchDocument:
     kind = GuideKind.GUIDE.value
     codes = {"kind": frozenset({kind}), "focus": frozenset({ALL_NEEDS})}
+    if len(document.body.split()) < _MIN_GUIDE_WORDS:
+        codes["focus"] |= {STUB}
     if topic:
         codes["topic"] = frozenset(topic.codes)
     return replace(
@@ -80,7 +83,6 @@ def _as_guide(document: SearchDocument, topic: Term | None) -> SearchDocument:
         kind=kind,
         codes=codes,
         told=infer_subjects(document.title, document.summary),
-        card={STUB: "yes"} if is_stub(document.body) else {},
     )
 
 

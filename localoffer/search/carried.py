@@ -8,8 +8,7 @@ from django.http import HttpRequest, QueryDict
 
 from localoffer.lib.text import strip_control_characters
 from localoffer.search.query_string import select_parameters
-from search.backends import embedded_engine
-from search.documents import ADVICE_KINDS, PAGE_KINDS
+from search.documents import HAPPENING
 from search.pipeline.ages import format_ages, read_ages
 from search.pipeline.parameters import MAX_CHOICES, Problem, SearchParameters, read_parameters
 from search.pipeline.run import execute_search
@@ -114,9 +113,7 @@ def _is_for_things_to_do(query: str) -> bool:
     if request.wants_leisure:
         return True
     hits = execute_search(request, relevant_only=True).result.hits
-    if not hits or hits[0].kind in (*ADVICE_KINDS, *PAGE_KINDS):
-        return False
-    return bool(embedded_engine().classify_leisure([hits[0].id]).leisure_ids)
+    return bool(hits) and (hits[0].kind in HAPPENING or "is_place" in hits[0].card)
 
 
 def _read_query(query: str, without: Collection[str] = ()) -> SearchParameters:

@@ -38,7 +38,7 @@ class WiderRadius:
 def suggest_changes(asked: SearchParameters, answer: SearchResponse) -> tuple[SearchLink, ...]:
     """Return the changes that give more results, if there are few."""
     total = answer.result.total
-    if answer.is_emergency or total >= BACKFILL_THRESHOLD:
+    if answer.is_clear_emergency or total >= BACKFILL_THRESHOLD:
         return ()
     original = replace(asked.request, cutoff=answer.request.cutoff)
     changes = dict(_list_changes(asked, original, has_results=total > 0))
@@ -90,7 +90,7 @@ def _find_distances_beyond_radius(answer: SearchResponse) -> list[float]:
     """Return the distance of each result within the widest radius, if the search's own radius has none at a venue."""
     request = answer.request
     radius = request.radius
-    if radius is None or answer.is_emergency or answer.result.page > 1:
+    if radius is None or answer.is_clear_emergency or answer.result.page > 1:
         return []
     if any(hit.distance_miles is not None and not hit.only_fills for hit in answer.result.hits):
         return []

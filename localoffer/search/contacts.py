@@ -1,14 +1,12 @@
 """Answer a search for a team with its shared contact."""
 
 import re
-from dataclasses import replace
 
 from localoffer.shared_contacts.blocks import SharedContactBlock
 from localoffer.shared_contacts.selectors import get_names
 from localoffer.shared_contacts.standard import LOCAL_OFFER_TEAM, StandardContact, get_standard_contacts
 from search.lib import analysis
 from search.parser.vocabulary import generic_words
-from search.pipeline.urgent_results import NO_ACTIVITIES
 from search.query import SearchRequest
 
 _VERB = r"(?:contact(?:ing)?|(?:tele)?phone|ring|call|email|get in touch with|get hold of)"
@@ -30,11 +28,6 @@ def render_contacts(request: SearchRequest) -> list[str]:
     """Return a box for each contact that the query asks for, with the same fallbacks as in a guide."""
     boxes = (SharedContactBlock().render(key) for key in _find_keys(request))
     return [box for box in boxes if box]
-
-
-def exclude_activities(request: SearchRequest) -> SearchRequest:
-    """Return the request for the results below a contact, where "team" does not mean a sports team."""
-    return replace(request, demands=(*request.demands, NO_ACTIVITIES))
 
 
 def _find_keys(request: SearchRequest) -> list[str]:

@@ -322,8 +322,11 @@ def _join_lines(texts: Iterable[str]) -> str:
 
 
 def _terms(service: Service) -> Iterator[str]:
+    # A listing that ticks every need is about none of them.
+    skipped = "need" if is_for_all_needs(service, service.name) else ""
     for link in service.terms.all():
-        yield from _names(link.term)
+        if link.term.vocabulary.code != skipped:
+            yield from _names(link.term)
     yield service.get_kind_display()
     if service.organization:
         yield service.organization.name

@@ -153,7 +153,7 @@ SCHEMAS: dict[str, Values] = {
         corrected=TEXT | {"description": "The query after spelling correction, if it changed."},
         urgent=_object(
             {"level": _LEVEL, "title": TEXT, "theme": _THEME, "contacts": _list(_CONTACT)},
-            instruction=TEXT | {"description": "What to do. Absent if the theme is unknown or danger is only possible."},
+            instruction=TEXT | {"description": "What to do, starting with when to call 999. Absent if danger is only possible."},
             links=_list(_object({"theme": _THEME, "text": TEXT, "url": URL})),
         ),
         helpline=_CONTACT | {"description": "One helpline, for a query about bullying or loneliness without danger."},

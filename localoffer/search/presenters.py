@@ -134,8 +134,8 @@ class Results:
 
     @property
     def unlisted(self) -> str:
-        """The activities that were asked for, if no listing mentions any."""
-        return " or ".join(self.answer.unlisted)
+        """The search's main word, if no listing mentions it."""
+        return self.answer.unlisted
 
     @property
     def urgent(self) -> Urgent | None:
@@ -149,6 +149,15 @@ class Results:
     @property
     def is_emergency(self) -> bool:
         return self.answer.is_emergency
+
+    @property
+    def is_folded(self) -> bool:
+        """True after a clear emergency, when only the support services are in view."""
+        return self.answer.is_clear_emergency
+
+    @property
+    def folded_cards(self) -> tuple[Card, ...]:
+        return (*self.cards, *self.anywhere, *self.unplaced, *self.to_check, *self.near_misses)
 
     @property
     def has_mentions(self) -> bool:
@@ -178,10 +187,6 @@ class Results:
         if self.urgent:
             return False
         return bool(self.whats_on_url) or _may_be_an_outing(self.asked, self.carried)
-
-    @property
-    def things_to_do_url(self) -> str:
-        return add_to_url(reverse("localoffer:search"), (("q", "things to do"), *self.carried))
 
     @property
     def filter_form_fields(self) -> tuple[tuple[str, str], ...]:

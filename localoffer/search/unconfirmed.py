@@ -27,7 +27,7 @@ def find_unconfirmed(request: SearchRequest, answer: SearchResponse) -> list[Unc
     Pass the `request` that was parsed from the URL, not `answer.request`, which the search has rewritten.
     """
     chosen = _list_chosen(request.filters)
-    if not chosen or answer.is_emergency or answer.unlisted or answer.result.page < answer.result.pages:
+    if not chosen or answer.is_clear_emergency or answer.unlisted or answer.result.page < answer.result.pages:
         return []
     other_filters = {facet: codes for facet, codes in request.filters.items() if facet not in SHARED_FACETS}
     unfiltered = execute_search(replace(request, filters=other_filters, page=1), relevant_only=True)

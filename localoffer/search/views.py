@@ -15,13 +15,14 @@ from localoffer.schedules.school_calendar import school_calendar
 from localoffer.search.answers.selectors import find_quote, promote_quoted_guide
 from localoffer.search.answers.waits import find_wait_answer
 from localoffer.search.carried import carry_to_new_query
-from localoffer.search.contacts import exclude_activities, render_contacts
+from localoffer.search.contacts import render_contacts
 from localoffer.search.feeds import render_feed
 from localoffer.search.openapi import build_description
 from localoffer.search.presenters import build_results
 from localoffer.search.query_string import QueryString
 from localoffer.search.unconfirmed import find_unconfirmed
 from localoffer.usage.searches import note_search
+from search.documents import HAPPENING, PLACE
 from search.lib import dates
 from search.lib.dates import today
 from search.lib.request_cache import request_cache_scope
@@ -29,12 +30,15 @@ from search.pipeline.autocomplete import suggestions
 from search.pipeline.parameters import drop_stale_parameters, read_parameters
 from search.pipeline.run import execute_search
 from search.pipeline.serializers import as_json, suggestions_as_json
+from search.query import Preference
 from search.unmet_needs import summary as unmet_need_summary
 from search.unmet_needs.actions import RATE_LIMITED, claim_token, count_unmet_need
 from signpost.inputs.csrf import get_safe_referer, require_same_origin
 
 # Proxies reject long headers (4 kB in nginx). Someone in crisis would get an error page instead of a helpline.
 MAX_REDIRECT_LENGTH = 2_000
+# Below a contact, "team" does not mean a sports team.
+_NO_ACTIVITIES = Preference("kind", (*HAPPENING, PLACE), refused=True)
 
 
 @require_safe
@@ -47,7 +51,7 @@ def search(request: HttpRequest) -> HttpResponse:
     query = read_parameters(parameters)
     contacts = render_contacts(query.request)
     if contacts:
-        query = replace(query, request=exclude_activities(query.request))
+        query = replace(query, request=replace(query.request, demands=(*query.request.demands, _NO_ACTIVITIES)))
     answer = execute_search(query.request, relevant_only=True)
     quote = find_quote(query, answer)
     if quote:

@@ -1,19 +1,21 @@
 """Reduce a search to what may be counted about it. None of the family's own words is kept."""
 
+import csv
 from dataclasses import dataclass
+from functools import cache
 from urllib.parse import parse_qsl, urlsplit
 
 from django.http import HttpRequest
 from django.utils.text import capfirst
 
 from search import registry
-from search.parser.activities import find_wanted_activities
 from search.parser.phrases import Phrases
 from search.parser.tokens import TokenStream
 from search.pipeline.parameters import SearchParameters
 from search.pipeline.run import SearchResponse
 from search.unmet_needs.summary import summarize_search
 from signpost.caching.lookups import cache_until_changed
+from signpost.resources import package_path
 
 SEARCH_NOTE = "signpost.search_note"  # the key in request.META
 
@@ -52,7 +54,7 @@ def _is_new(request: HttpRequest, asked: SearchParameters) -> bool:
 def _find_names(asked: SearchParameters) -> tuple[str, ...]:
     """Return the activities and topics in a search, other than those that it rules out."""
     request = asked.request
-    names = {capfirst(activity.name) for activity in find_wanted_activities(request)}
+    names = {capfirst(match.meaning) for match in _load_activities().find(TokenStream(request.words))}
     # Beside an activity, a word such as "school" or "transport" is a detail.
     if not names:
         names = {match.meaning for match in _load_topics().find(TokenStream(request.words))}
@@ -66,4 +68,13 @@ def _load_topics() -> Phrases[str]:
     phrases = []
     for topic in registry.vocabulary("topic"):
         phrases += [(phrase, topic.name) for phrase in (topic.name, *topic.aliases)]
+    return Phrases(phrases)
+
+
+@cache
+def _load_activities() -> Phrases[str]:
+    lines = package_path("localoffer", "data/activities.csv").read_text("utf-8").splitlines()
+    phrases = []
+    for row in csv.DictReader(line for line in lines if not line.startswith("#")):
+        phrases += [(phrase, row["name"]) for phrase in (row["name"], *row["aliases"].split("|"))]
     return Phrases(phrases)

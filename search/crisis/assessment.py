@@ -6,20 +6,19 @@ from dataclasses import dataclass, replace
 from search.crisis.classifiers import classifier
 from search.crisis.contact_choice import Contact
 from search.crisis.dangers import (
-    Help,
     find_behaviour,
-    find_crisis_services,
     find_dangers,
     find_service_names,
     is_of_no_known_kind,
     may_be_mental_health,
+    names_a_crisis,
 )
 from search.crisis.detection import detect_level, detect_themes, is_emergency_by_vote_alone
 from search.crisis.levels import Level
 from search.crisis.panel import TITLE, Urgent
 from search.crisis.rules import bullying
-from search.crisis.rules.phrases import find_phrase_stems, is_named
-from search.crisis.rules.places_and_methods import find_place_and_method_stems
+from search.crisis.rules.phrases import is_named
+from search.crisis.rules.places_and_methods import has_place_or_method
 from search.crisis.rules.tokens import expand_shorthand
 from search.crisis.rules.translated_phrases import find_translated_dangers
 from search.crisis.site_contacts import contacts, default_contacts
@@ -32,16 +31,18 @@ from search.models import CrisisTheme
 # Two leaves the best match for the query itself, such as an eating disorder service, in the top three.
 SUPPORT_COUNT = 2
 SUPPORT_COUNT_IF_UNCERTAIN = 1
+# The closest guide to these would do harm: bereavement for a suicide note, fussy eating for a swallowed battery, or
+# meltdowns for a violent partner.
+_MISLEADING_DANGERS = frozenset(
+    {CrisisTheme.MENTAL_HEALTH, CrisisTheme.MEDICAL, CrisisTheme.DOMESTIC_ABUSE, CrisisTheme.HOUSING}
+)
 
 logger = logging.getLogger(__name__)
 
 
 @dataclass(frozen=True, slots=True)
 class Support:
-    """The `names` of the services to put first, and how many to list. They are general if the danger is unknown.
-
-    They are also searched for if a query has no words left once its places and methods are removed.
-    """
+    """The `names` of the services to put first, and how many to list. They are general if the danger is unknown."""
 
     names: tuple[str, ...] = ()
     count: int = 0
@@ -54,9 +55,7 @@ class Assessment:
 
     urgent: Urgent | None = None  # the contacts to show, at either level
     support: Support = Support()
-    named_help: Help | None = None  # services to search for in place of a crisis phrase
-    phrase_stems: frozenset[str] = frozenset()
-    place_and_method_stems: frozenset[str] = frozenset()
+    guides_may_mislead: bool = False
     # For bullying or loneliness: the names of the guide to put first, and one helpline.
     guide_names: tuple[str, ...] = ()
     helpline: Contact | None = None
@@ -71,7 +70,7 @@ class Assessment:
 
     @property
     def is_clear_emergency(self) -> bool:
-        """Whether more than the classifiers' vote shows an emergency, so that search offers only help with it."""
+        """Whether more than the classifiers' vote shows an emergency, so that search folds its other results."""
         return self.urgent is not None and self.urgent.is_emergency and not self.urgent.is_only_a_vote
 
     @property
@@ -105,27 +104,17 @@ def _assess(text: str, corrected: str, language: str, in_danger: bool) -> Assess
     if level == Level.NONE:
         return Assessment()
 
-    place_and_method_stems = find_place_and_method_stems(f"{text} {corrected}")
     if level == Level.POSSIBLE:
-        return Assessment(
-            urgent=_build_calm_line(text),
-            support=Support(SERVICE_NAMES[CrisisTheme.MENTAL_HEALTH], count=0),
-            place_and_method_stems=place_and_method_stems,
-            guide_names=guide_names,
-        )
+        return Assessment(urgent=_build_calm_line(text), guide_names=guide_names)
 
     urgent = _build_panel(text)
-    named_help = find_crisis_services(corrected)
-    has_other_sign = in_danger or place_and_method_stems or urgent.is_about_behaviour or named_help
+    has_place = has_place_or_method(f"{text} {corrected}")
+    has_other_sign = in_danger or has_place or urgent.is_about_behaviour or names_a_crisis(corrected)
     if not has_other_sign and is_emergency_by_vote_alone(text) and is_of_no_known_kind(text):
         return Assessment(urgent=replace(urgent, is_only_a_vote=True))
-    return Assessment(
-        urgent=urgent,
-        support=_choose_support(text, urgent),
-        named_help=named_help,
-        phrase_stems=find_phrase_stems(text),
-        place_and_method_stems=place_and_method_stems,
-    )
+    is_of_unknown_kind = not (urgent.dangers or urgent.is_about_behaviour) and names_a_crisis(text)
+    may_mislead = has_place or is_of_unknown_kind or not _MISLEADING_DANGERS.isdisjoint(urgent.dangers)
+    return Assessment(urgent=urgent, support=_choose_support(text, urgent), guides_may_mislead=may_mislead)
 
 
 def _find_level(text: str, language: str) -> Level:
@@ -140,7 +129,8 @@ def _find_level(text: str, language: str) -> Level:
 def _build_calm_line(text: str) -> Urgent:
     words = analysis.plain(text)
     named = next((contact for contact in contacts() if contact.phone and contact.slug in words), None)
-    return Urgent(TITLE, contacts(), detect_themes(text), find_dangers(text), level=Level.POSSIBLE, named_contact=named)
+    dangers = find_dangers(text, by_clause=False)  # Slow, and the line has room for only one number.
+    return Urgent(TITLE, contacts(), detect_themes(text), dangers, level=Level.POSSIBLE, named_contact=named)
 
 
 def _build_panel(text: str) -> Urgent:
@@ -155,15 +145,15 @@ def _build_panel(text: str) -> Urgent:
 def _choose_support(text: str, urgent: Urgent) -> Support:
     names = find_service_names(text)
     is_short = len(analysis.plain(text)) <= classifier.WINDOW_SIZE
-    has_place_or_method = bool(find_place_and_method_stems(text))
-    is_clear = has_place_or_method or find_crisis_services(text) is not None
+    has_place = has_place_or_method(text)
+    is_clear = has_place or names_a_crisis(text)
 
     if urgent.dangers or urgent.is_about_behaviour:
         if is_clear or (is_short and not is_named(text)):
             return Support(names, SUPPORT_COUNT)
         return Support(names, SUPPORT_COUNT_IF_UNCERTAIN)
 
-    if has_place_or_method:
+    if has_place:
         names = SERVICE_NAMES[CrisisTheme.MENTAL_HEALTH]
     if is_clear:
         return Support(names, SUPPORT_COUNT, is_general=True)

@@ -2,7 +2,6 @@
 
 import logging
 from collections.abc import Mapping
-from dataclasses import dataclass
 
 from search.crisis.classifiers import theme_classifier
 from search.crisis.detection import select_passages
@@ -25,24 +24,13 @@ GENERAL_SUPPORT = ("crisis", "mental health", "safeguarding")
 logger = logging.getLogger(__name__)
 
 
-@dataclass(frozen=True, slots=True)
-class Help:
-    """The service `names` to search for in a crisis.
-
-    `said` holds stems to drop from the query, so that "I want to die" does not find funeral services.
-    """
-
-    names: tuple[str, ...]
-    said: frozenset[str]
-
-
 @cache_per_request
-def find_dangers(text: str) -> tuple[CrisisTheme, ...]:
+def find_dangers(text: str, *, by_clause: bool = True) -> tuple[CrisisTheme, ...]:
     """Return the kinds of danger in `text`, with the most immediate first. Empty if unsure; never raises."""
     try:
         if translated := find_translated_dangers(text):
             return translated
-        found = theme_classifier.choose_themes(select_passages(text), score_dangers)
+        found = theme_classifier.choose_themes(select_passages(text), score_dangers, by_clause=by_clause)
     except Exception:
         logger.exception("The theme classifier failed; the kind of danger is unknown.")
         return ()
@@ -98,12 +86,6 @@ def find_service_names(text: str) -> tuple[str, ...]:
     return (*HOSPICES, *names) if TERMINAL_ILLNESS in match_phrases_safely(text) else names
 
 
-def find_crisis_services(text: str) -> Help | None:
-    """Return the services for the crisis phrases in `text`. None if there are none or matching fails; never raises."""
-    if behaviour := find_behaviour(text):
-        return Help(behaviour.service_names, behaviour.stems)
-    matches = match_phrases_safely(text)
-    if not matches.keys() - {"danger"}:
-        return None
-    said = frozenset().union(*(stems for theme, stems in matches.items() if theme in AMBIGUOUS_THEMES))
-    return Help(find_service_names(text), said)
+def names_a_crisis(text: str) -> bool:
+    """Return whether a phrase or a dangerous behaviour says what the crisis is. Never raises."""
+    return bool(find_behaviour(text) or match_phrases_safely(text).keys() - {"danger"})

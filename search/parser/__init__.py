@@ -5,29 +5,29 @@ prices, ages, days, then taxonomy names. The remaining words, minus filler, are 
 A query is first read as a request. If that shows it to want advice, it is read again with fewer filters.
 """
 
+import re
+from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
-from search.documents import ADVICE_KINDS, INDOORS, PLACE
+from search.documents import ADVICE_KINDS, HAPPENING, LEISURE_TOPIC, PLACE
+from search.lib.analysis import common_stems, stem
 from search.parser import vocabulary
 from search.parser.dates import calendar_dates
 from search.parser.dates.times import clock_times
-from search.parser.intent import asks_for_leisure, asks_how, decide_intent, is_turned_away
+from search.parser.intent import asks_for_leisure, decide_intent
 from search.parser.recognisers import keywords, location, time, topic
 from search.parser.recognisers.age import find_ages, find_birth_dates, find_invalid_ages
 from search.parser.recognisers.cost import find_costs
 from search.parser.recognisers.governance import find_plan_subject
-from search.parser.recognisers.outings import read_outing
 from search.parser.recognisers.schools import read_schools
 from search.parser.recognisers.topic import MEANING
-from search.parser.recognisers.whats_on import HAPPENING, INDOOR, OUTDOOR, read_exercise, read_weather, read_whats_on
 from search.parser.state import BUILT_IN_NAMES, ParserState
-from search.parser.tokens import TokenStream
+from search.parser.tokens import Span, TokenStream
 from search.parser.types import NEGATION_PREFIX, Note, ParserContext, Part, PlaceMention
-from search.query import Intent, Near, Preference
+from search.query import Intent, Near, Preference, codes_of
 
 __all__ = [
     "BUILT_IN_NAMES",
-    "HAPPENING",
     "MEANING",
     "NEGATION_PREFIX",
     "Note",
@@ -41,10 +41,9 @@ __all__ = [
 COST_NAMES = {"free": "Free", "under_5": "Under £5", "under_10": "Under £10", "carer_free": "A carer comes free"}
 # A thesaurus phrase of this many words takes priority over a parser phrase inside it.
 LONG_PHRASE_WORDS = 4
+_STAFF_RATIO = re.compile(r"\b(?:one|two|1|2) to (?:one|1)\b")
 # Facets whose values are alternatives: "Saturdays or Sundays" and "Saturdays and Sundays" mean the same.
 ALTERNATIVES = frozenset({"day", "time", "kind", "language", "referral", "delivery", "season"})
-# "Banned from football" is not a search for football.
-_DISCRIMINATION = "discrimination"
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,8 +54,6 @@ class ParsedQuery:
     - `hints`: optional words that only add to the score.
     - `asides`: the names of parsed filters, which add to the score with their synonyms.
     - `preferences`: the soft filters of the `parts`, plus weak ones that only affect the order.
-    - `story_times`: the days and times that are not filters, as typed.
-    - `subject`: the subject of a problem whose own words would find the wrong thing. It replaces them.
     - `notes`: messages about input that could not be used.
     - `unexplained`: the number of unparsed words, with stop words counting half, because "tell them what its really
       like" still has a meaning.
@@ -71,11 +68,8 @@ class ParsedQuery:
     near: Near | None = None
     asks_where: bool = False
     notes: tuple[Note, ...] = ()
-    story_times: tuple[str, ...] = ()
     intent: Intent = Intent.UNKNOWN
-    subject: str = ""
     wants_leisure: bool = False
-    wants_outing: bool = False
 
 
 def parse_query(text: str, knowledge: ParserContext) -> ParsedQuery:
@@ -86,24 +80,18 @@ def parse_query(text: str, knowledge: ParserContext) -> ParsedQuery:
     # "What is the council doing about special schools" asks neither for a school nor for advice on choosing one.
     is_about_plans = bool(find_plan_subject(text))
     intent = Intent.UNKNOWN if is_about_plans else decide_intent(state.stream, filters)
-    wants_leisure = intent == Intent.ATTEND and (state.wants_outing or asks_for_leisure(state.stream, filters))
+    wants_leisure = intent == Intent.ATTEND and asks_for_leisure(state.stream, filters)
     describes_problem = intent == Intent.ADVICE or is_about_plans
     if describes_problem or knowledge.without:
         state = _read(text, knowledge, wants_advice=describes_problem)
     stream = state.stream
     words = keywords.extract_keywords(state)
-    subject = ""
-    if intent == Intent.ADVICE and is_turned_away(stream):
-        subject = _DISCRIMINATION
-        state.hints += words
-        words = subject.split()
     parts = time.with_hours(_merge_alternatives(state.parts), state)
-    if state.wants_outing:
-        parts = [_weaken_need(part) for part in parts]
     preferences = list(dict.fromkeys(part.preference for part in parts if part.preference))
-    weak_preferences = [Preference("kind", ADVICE_KINDS, weak=True)] if asks_how(stream) else []
-    if state.wants_outing:
-        weak_preferences += _get_outing_preferences(state)
+    if PLACE in codes_of(preferences, "kind"):
+        # The everyday words of "a day out, he gets tired" describe the family, so they are optional.
+        state.hints += [word for word in words if stem(word) in common_stems()]
+        words = [word for word in words if stem(word) not in common_stems()]
     explained = {at for part in parts for at in range(part.span.first, part.span.end)}
     return ParsedQuery(
         words=" ".join(words),
@@ -111,15 +99,12 @@ def parse_query(text: str, knowledge: ParserContext) -> ParsedQuery:
         hints=" ".join(dict.fromkeys(state.hints)),
         asides=tuple(dict.fromkeys(state.asides)),
         parts=tuple(sorted(parts, key=lambda part: (part.span.first, part.span.end))),
-        preferences=(*preferences, *weak_preferences, *time.weak_preferences(preferences, stream)),
+        preferences=(*preferences, *_prefer_kinds(intent, preferences), *time.weak_preferences(preferences, stream)),
         near=next((part.near for part in parts if part.near), None),
         asks_where=state.asks_where and not location.has_location(state),
         notes=tuple(state.notes),
-        story_times=tuple(state.story_times),
         intent=intent,
-        subject=subject,
         wants_leisure=wants_leisure,
-        wants_outing=state.wants_outing,
     )
 
 
@@ -132,7 +117,8 @@ def _read(text: str, knowledge: ParserContext, *, wants_advice: bool) -> ParserS
 
 def _recognise(state: ParserState) -> None:
     location.read_places(state)
-    state.long_phrases = [span for span in state.thesaurus_phrases() if span.end - span.first >= LONG_PHRASE_WORDS]
+    phrases = state.thesaurus_phrases()
+    state.long_phrases = [span for span in phrases if span.end - span.first >= LONG_PHRASE_WORDS]
     topic.read_phrases(state, before_names=True)
     _read_costs(state)
     time.note_waiting(state)
@@ -145,28 +131,34 @@ def _recognise(state: ParserState) -> None:
     topic.read_names(state)
     topic.read_phrases(state, before_names=False)
     location.note_unknown_place(state)
+    _keep_names(state, phrases)
     if not state.wants_advice:
-        read_weather(state)
-        read_exercise(state)
-        read_whats_on(state)
-        read_outing(state)
+        time.read_whats_on(state)
         read_schools(state)
 
 
-def _get_outing_preferences(state: ParserState) -> list[Preference]:
-    preferences = [Preference("kind", (PLACE,), weak=True)]
-    if INDOOR in state.asides:
-        preferences.append(Preference("access", (INDOORS,)))
-    if OUTDOOR in state.asides:
-        preferences.append(Preference("access_no", (INDOORS,), weak=True))
-    return preferences
+def _prefer_kinds(intent: Intent, preferences: list[Preference]) -> Iterator[Preference]:
+    """Yield the preferences that only affect the order: guides for a problem, and things to do for a request."""
+    kinds = codes_of(preferences, "kind")
+    if intent == Intent.ADVICE:
+        yield Preference("kind", ADVICE_KINDS, weak=True)
+    elif PLACE in kinds:
+        yield Preference("kind", (PLACE,), weak=True)
+    elif set(kinds) == set(HAPPENING):
+        yield Preference("topic", (LEISURE_TOPIC,), weak=True)
+    elif intent == Intent.ATTEND and not kinds:
+        yield Preference("kind", HAPPENING, weak=True)
 
 
-def _weaken_need(part: Part) -> Part:
-    """A park is for every child, whichever needs its listing names."""
-    if part.filter != "need" or not part.preference or part.preference.refused:
-        return part
-    return replace(part, preference=replace(part.preference, weak=True))
+def _keep_names(state: ParserState, phrases: list[Span]) -> None:
+    """Keep a thing's name as a search term, although its words are filters too: "youth club", "wheelchair football"."""
+    stream = state.stream
+    refused_ends = {part.span.end for part in state.parts if part.preference and part.preference.refused}
+    for phrase in phrases:
+        last = phrase.end - 1
+        is_a_thing = stream.is_free(Span(last, phrase.end)) or stem(stream.words[last]) in vocabulary.form_words()
+        if is_a_thing and phrase.end not in refused_ends:
+            stream.release(phrase)
 
 
 def _read_costs(state: ParserState) -> None:
@@ -186,7 +178,7 @@ def _read_costs(state: ParserState) -> None:
 def _read_ages(state: ParserState) -> None:
     stream = state.stream
     mentions = list(find_birth_dates(stream, state.knowledge.today))
-    with stream.hiding(calendar_dates.NUMERIC_DATE):
+    with stream.hiding(calendar_dates.NUMERIC_DATE), stream.hiding(_STAFF_RATIO):
         state.notes += [Note("age", f"We could not use the age “{typed}”.") for typed, _ in find_invalid_ages(stream)]
         mentions += find_ages(stream)
     for age in mentions:

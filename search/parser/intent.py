@@ -4,18 +4,14 @@ import re
 from collections.abc import Sequence
 from functools import cache
 
-from search.documents import LEISURE_TOPIC, PLACE_KINDS, SCHOOL
+from search.documents import HAPPENING, LEISURE_TOPIC, PLACE, PLACE_KINDS, SCHOOL
 from search.lib.data_files import lines, rows
 from search.parser import vocabulary
-from search.parser.recognisers.whats_on import HAPPENING
 from search.parser.tokens import TokenStream
 from search.query import Intent, Preference, codes_of
 
 # "He is 7, Saturday" states nothing but its filters.
 _INTRODUCTIONS = frozenset({"i", "im", "am", "he", "hes", "she", "shes", "is", "has", "my", "son", "daughter"})
-# The activity must be what the child is kept out of: not "excluded from school for throwing a ball".
-_NEARBY_WORDS = 4
-_CONJUNCTION = re.compile(r"\b(?:and|but|because|cos|for|so|now|when|after(?! school))\b")
 
 
 def decide_intent(stream: TokenStream, filters: Sequence[Preference]) -> Intent:
@@ -30,7 +26,7 @@ def decide_intent(stream: TokenStream, filters: Sequence[Preference]) -> Intent:
         return Intent.ADVICE
     if codes_of(filters, SCHOOL):
         return Intent.SCHOOL
-    if asks_how(stream) and not (names_a_place or has_conditions):
+    if _asks_how(stream) and not (names_a_place or has_conditions):
         return Intent.ADVICE
     if _describes_problem(stream, is_bookable=is_bookable, has_conditions=has_conditions):
         return Intent.ADVICE
@@ -41,17 +37,6 @@ def decide_intent(stream: TokenStream, filters: Sequence[Preference]) -> Intent:
     return Intent.UNKNOWN
 
 
-def is_turned_away(stream: TokenStream) -> bool:
-    """Return whether a child is being kept out of an activity, which is a question of equality law."""
-    text = " ".join(stream.words)
-    for match in _compile_cue("barred").finditer(text):
-        before = _CONJUNCTION.split(text[: match.start()])[-1].split()
-        after = _CONJUNCTION.split(text[match.end() :])[0].split()
-        if _has_cue("activity", " ".join(before[-_NEARBY_WORDS:] + after[:_NEARBY_WORDS])):
-            return True
-    return False
-
-
 def is_education_dispute(query: str) -> bool:
     """Return whether a request for advice questions what a school or the council has done."""
     text = " ".join(TokenStream(query).words)
@@ -60,12 +45,12 @@ def is_education_dispute(query: str) -> bool:
 
 def asks_for_leisure(stream: TokenStream, filters: Sequence[Preference]) -> bool:
     """Return whether the query asks for things to do, on no other topic and not for parents."""
-    if set(codes_of(filters, "kind")) != set(HAPPENING) or set(codes_of(filters, "topic")) - {LEISURE_TOPIC}:
+    if set(codes_of(filters, "kind")) - {PLACE} != set(HAPPENING) or set(codes_of(filters, "topic")) - {LEISURE_TOPIC}:
         return False
     return not _has_cue("learning", " ".join(stream.words))
 
 
-def asks_how(stream: TokenStream) -> bool:
+def _asks_how(stream: TokenStream) -> bool:
     """Return whether the query has a phrase such as "how do I", even in its consumed words."""
     return any(vocabulary.how_to().find(TokenStream(stream.text)))
 

@@ -3,7 +3,9 @@
 import re
 from collections.abc import Collection, Mapping
 
-from search.documents import MAINSTREAM, SCHOOL, SCHOOL_PHASE, SPECIAL, WITH_BASE
+from django.utils.text import capfirst
+
+from search.documents import HAPPENING, MAINSTREAM, PLACE, SCHEDULE_FACETS, SCHOOL, SCHOOL_PHASE, SPECIAL, WITH_BASE
 from search.lib.formatting import label_with_dates, negated_label, several_days
 from search.parser.tokens import Span, TokenStream
 from search.parser.types import NEGATION_PREFIX, Note, ParserContext, Part
@@ -39,10 +41,8 @@ class ParserState:
         self.parts: list[Part] = []
         self.hints: list[str] = []
         self.asides: list[str] = []
-        self.story_times: list[str] = []
         self.notes: list[Note] = []
         self.asks_where = False
-        self.wants_outing = False
         self.long_phrases: list[Span] = []
 
     def prefer(
@@ -61,7 +61,7 @@ class ParserState:
         preference = Preference(facet, wanted, words=words, dates=dates, refused=refused)
         if as_one:
             first, *also = (named[code] for code in wanted)
-            shown = name or self._as_typed(preference, span)
+            shown = name or self._get_label(preference, span)
             self.add(facet, first, span, shown, preference=preference, also=tuple(also))
             return
         for code in wanted:
@@ -109,24 +109,20 @@ class ParserState:
                     break
         return spans
 
-    def _as_typed(self, preference: Preference, span: Span) -> str:
-        """Return a label for a preference: the code's name if there is one code, and otherwise the user's words."""
-        if len(preference.codes) == 1:
-            return label_with_dates(
-                self._name(preference.filter, preference.codes[0], refused=preference.refused),
-                preference.codes[0],
-                preference.dates,
-                self.knowledge.today,
-            )
+    def _get_label(self, preference: Preference, span: Span) -> str:
+        """Return a label for a preference. Only days and times keep the user's words, which may be upset ones."""
+        first = preference.codes[0]
+        if len(preference.codes) == 1 or preference.filter not in SCHEDULE_FACETS:
+            name = self._name(preference.filter, first, refused=preference.refused)
+            if not preference.refused and set(preference.codes) - {PLACE} == set(HAPPENING):
+                name = "Things to do"
+            return label_with_dates(name, first, preference.dates, self.knowledge.today)
         typed = self.stream.typed(span)
-        label = _OR.sub("not", typed) if preference.refused else typed
-        label = label[:1].upper() + label[1:]
-        return (
-            several_days(
-                label, preference.codes, preference.dates, refused=preference.refused, today=self.knowledge.today
-            )
-            if preference.filter == "day"
-            else label
+        label = capfirst(_OR.sub("not", typed) if preference.refused else typed)
+        if preference.filter != "day":
+            return label
+        return several_days(
+            label, preference.codes, preference.dates, refused=preference.refused, today=self.knowledge.today
         )
 
     def _name(self, facet: str, code: str, *, refused: bool) -> str:

@@ -4,7 +4,6 @@ import re
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from functools import cache
-from itertools import pairwise
 from typing import NamedTuple
 
 from search.lib.analysis import fold, plain, stem
@@ -19,7 +18,6 @@ _TOKEN = re.compile(
 )
 _DASH = re.compile(r"\s*[-\u2013]\s*")
 _WE_WOULD = re.compile(r"we\Wd", re.IGNORECASE)  # Not "Wed".
-_STOP = re.compile(r"[.,;!?]")
 CONSUMED = "\u00b7"
 _NUMERIC_DATE = re.compile(
     r"(?:(?<![\d/.£-])|(?<=/\d-)|(?<=/\d\d-))(?P<day>\d{1,2})(?P<by>[/.-])(?P<month>\d{1,2})"
@@ -103,6 +101,10 @@ class TokenStream:
         self._free[span.first : span.end] = [False] * (span.end - span.first)
         self._line = None
 
+    def release(self, span: Span) -> None:
+        self._free[span.first : span.end] = [True] * (span.end - span.first)
+        self._line = None
+
     @contextmanager
     def hiding(self, pattern: re.Pattern[str]) -> Iterator[None]:
         """Hide the words that match `pattern` inside the block."""
@@ -124,15 +126,6 @@ class TokenStream:
     def after(self, at: int) -> str:
         """Return the words from `at` onwards, each preceded by a space, for patterns anchored at the start."""
         return "".join(f" {word}" for word in self.words[at:])
-
-    def clause(self, span: Span) -> Span:
-        """Return the clause that contains `span`, delimited by punctuation."""
-        gaps = (self.text[before[1] : after[0]] for before, after in pairwise(self._where))
-        begins = [at for at, gap in enumerate(gaps, start=1) if _STOP.search(gap)]
-        return Span(
-            max((at for at in begins if at <= span.first), default=0),
-            min((at for at in begins if at >= span.end), default=len(self.words)),
-        )
 
     def typed(self, span: Span) -> str:
         """Return the original text of a span."""

@@ -59,7 +59,6 @@ class ParserContext:
 
     `places` finds locations in normalised words, and `concepts` expands synonyms. `is_a_saying` tests for a
     thesaurus phrase such as "left out". `without` holds the keys of the parts that the user has removed.
-    `is_emergency` means that the query states a danger, so "we need to get out of the house" is not an outing.
     """
 
     today: date
@@ -72,7 +71,6 @@ class ParserContext:
     is_a_saying: Callable[[str], bool] = lambda words: False
     without: Collection[str] = ()
     outside_area_notice: Callable[[str], str] = lambda postcode: ""
-    is_emergency: bool = False
 
     def name_of(self, facet: str, code: str) -> str:
         named = next((term.name for term in self.terms.get(facet, ()) if term.code == code), "")

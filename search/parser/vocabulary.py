@@ -18,6 +18,7 @@ NAMED_FACETS = ("need", "access", "language")
 # "Indoors" is a search term, and not an access need that a venue could fail to meet.
 IGNORED_TERMS = frozenset({("language", "en"), ("access", INDOORS)})
 MAX_NAME_WORDS = 6
+_LANGUAGE_FORMS = ("{}", "{} speaking", "{} language", "speaks {}")
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,13 +42,9 @@ class Abbreviation:
     pattern: re.Pattern[str] | None = None
 
 
+@cache
 def phrase_meanings() -> Phrases[Meaning]:
     """Return the built-in parser phrases."""
-    return _phrase_meanings()
-
-
-@cache
-def _phrase_meanings() -> Phrases[Meaning]:
     return Phrases(
         (row["phrase"], Meaning(row["filter"], tuple(row["codes"].split()), row["words"] == "counted"))
         for row in rows("filter_phrases.csv")
@@ -58,11 +55,12 @@ def _phrase_meanings() -> Phrases[Meaning]:
 def names(facet: str, terms: tuple[Term, ...]) -> Phrases[Meaning]:
     """Return a matcher for a facet's term names, excluding ambiguous abbreviations and generic words ("disabled")."""
     return Phrases(
-        (name, Meaning(facet, (term.code,)))
+        (form.format(name), Meaning(facet, (term.code,)))
         for term in terms
         if (facet, term.code) not in IGNORED_TERMS
         for name in (term.name, *term.aliases)
         if len(plain(name)) <= MAX_NAME_WORDS and name.lower() not in abbreviations() and not _is_generic(name)
+        for form in (_LANGUAGE_FORMS if facet == "language" else ("{}",))
     )
 
 
@@ -143,7 +141,7 @@ def known_words() -> frozenset[str]:
         ),
         *(
             line.replace(",", " ")
-            for name in ("everyday_words.csv", "narrower_words.csv", "outing_words.csv", "leisure_activities.txt")
+            for name in ("everyday_words.csv", "narrower_words.csv", "leisure_activities.txt")
             for line in lines(name)
         ),
         *lines("time_and_money_words.txt"),

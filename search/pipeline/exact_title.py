@@ -1,29 +1,38 @@
-"""Promote exact title matches, whatever the words parse as: "Time for You" is a name."""
+"""Find the results that a query names, whatever its words parse as: "Time for You" is a name."""
 
 from dataclasses import replace
 
+from search.backends import local_engine
+from search.documents import NAMES
 from search.lib import analysis
-from search.query import BACKFILL_THRESHOLD, SearchRequest, SearchResult
+from search.lib.language_codes import ENGLISH
+from search.query import BACKFILL_THRESHOLD, Cutoff, Hit, SearchRequest, SearchResult
 
 
-def promote_title_matches(result: SearchResult, request: SearchRequest) -> SearchResult:
-    """Move exact title matches to the top of the page.
+def find_exact_titles(result: SearchResult, request: SearchRequest) -> list[Hit]:
+    """Return the open results whose title, or one of whose `NAMES`, is the query.
 
     With few results, a title that contains the query also counts, unless that is one word in several titles.
-    Closed listings are not promoted, and only the "best" sort is affected.
     """
-    name = _padded(request.question)
-    if request.sort != "best" or not name.strip():
-        return result
-    titles = {hit.id: _padded(hit.title) for hit in result.hits if hit.fits_all and not hit.closed}
-    named = {hit_id for hit_id, title in titles.items() if title == name}
-    within = {hit_id for hit_id, title in titles.items() if name in title}
-    is_distinctive = len(within) == 1 or len(name.split()) > 1
-    if not named and is_distinctive and result.total < BACKFILL_THRESHOLD:
-        named = within
-    return replace(result, hits=tuple(sorted(result.hits, key=lambda hit: hit.id not in named)))
+    name = _normalise(request.corrected_question or request.question)
+    if request.sort != "best" or request.language != ENGLISH or not name.strip():
+        return []
+    matches = [hit for hit in (*result.hits, *_find_later_pages(result, request)) if hit.fits_all and not hit.closed]
+    named = [hit for hit in matches if name in map(_normalise, [hit.title, *hit.card.get(NAMES, "").splitlines()])]
+    if named or result.total >= BACKFILL_THRESHOLD:
+        return named
+    within = [hit for hit in matches if name in _normalise(hit.title)]
+    return within if len(within) == 1 or len(name.split()) > 1 else []
 
 
-def _padded(text: str) -> str:
-    """Return the normalised words with a space at each end, for whole-word matching."""
+def _find_later_pages(result: SearchResult, request: SearchRequest) -> tuple[Hit, ...]:
+    """Return the site's own pages that rank below this page of results."""
+    ids = request.page_ids - {hit.id for hit in result.hits}
+    if not ids or result.pages == 1:
+        return ()
+    return local_engine().search(replace(request, cutoff=Cutoff.only(ids), page=1)).hits
+
+
+def _normalise(text: str) -> str:
+    """Return the words with a space at each end, for whole-word matching."""
     return f" {' '.join(analysis.plain(text))} "

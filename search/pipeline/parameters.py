@@ -10,22 +10,18 @@ from django.http import QueryDict
 from search import geography, registry
 from search.areas.current import area
 from search.crisis.assessment import assess
-from search.crisis.dangers import Help
 from search.crisis.rules.phrases import certain_words, is_named
 from search.crisis.rules.tokens import MAX_MESSAGE_LENGTH
-from search.documents import CONJUNCTIVE_FACETS, FACETS, SCHOOL
+from search.documents import CONJUNCTIVE_FACETS, FACETS, HAPPENING, PLACE, SCHOOL
 from search.geography import find_place
 from search.languages.detection import detect_language
-from search.languages.translation import add_translated_danger, apply_translation, translate_query
+from search.languages.translation import apply_translation, translate_query
 from search.lexicon import thesaurus
 from search.lib import analysis, dates
 from search.lib.language_codes import ENGLISH
 from search.lib.request_cache import cache_per_request
-from search.parser import HAPPENING, MEANING, NEGATION_PREFIX, ParsedQuery, ParserContext, Part, parse_query, vocabulary
-from search.parser.activities import list_activity_words
-from search.parser.recognisers.governance import asks_about_decisions
-from search.parser.recognisers.keywords import JUST_DIAGNOSED
-from search.parser.recognisers.whats_on import SPORT
+from search.parser import MEANING, NEGATION_PREFIX, ParsedQuery, ParserContext, Part, parse_query, vocabulary
+from search.parser.recognisers.governance import asks_about_decisions, find_plan_subject
 from search.pipeline import spelling
 from search.pipeline.ages import format_ages, read_age, read_ages
 from search.pipeline.filters import (
@@ -37,7 +33,7 @@ from search.pipeline.filters import (
     parse_hard_filters,
 )
 from search.pipeline.schools import narrow_to_schools
-from search.query import SORTS, Near, Preference, SearchRequest, any_of, verbatim
+from search.query import SORTS, Near, Preference, SearchRequest, codes_of, verbatim
 from search.registry import Term
 from search.semantic import embeddings, example_phrases
 
@@ -153,13 +149,7 @@ def read_parameters(parameters: QueryDict, *, count_only: bool = False) -> Searc
     translation = translate_query(truncated, language) if is_translated else ""
     corrected_query = translation if is_translated else respelled_query
     asks_for_help = parameters.get(HELP_NOW[0]) == HELP_NOW[1]
-    assessment = assess(
-        add_translated_danger(query, translation), corrected=corrected_query, language=language, in_danger=asks_for_help
-    )
-    if literal:
-        parsed = ParsedQuery(truncated)
-    else:
-        parsed = _parse(corrected_query, without, thesaurus.active_thesaurus(), assessment.is_clear_emergency)
+    parsed = ParsedQuery(truncated) if literal else _parse(corrected_query, without, thesaurus.active_thesaurus())
     near = _near(typed["near"], problems) if typed["near"] else parsed.near
     ages = () if any(item.filter == "age" for item in demanded) else _ages(typed["age"], problems)
     hard = _ExplicitFilters(filters, typed, merge_filters(demanded), ages, parsed.preferences, near)
@@ -169,16 +159,13 @@ def read_parameters(parameters: QueryDict, *, count_only: bool = False) -> Searc
         problems.append(Problem("area", outside))
     if parsed.asks_where and not near and not typed["near"]:
         problems.append(Problem("near", f"Tell us a postcode or a part of {area().label} to see what is near you."))
-    if literal:
-        request = SearchRequest(parsed.words)
-    else:
-        request = _build_request(parsed, corrected_query, assessment.named_help, count_only=count_only)
+    request = SearchRequest(parsed.words) if literal else _build_request(parsed, corrected_query, count_only=count_only)
     request = replace(
         request,
         question=truncated,
         corrected_question=corrected_query,
         full_question="" if query == truncated else query,
-        in_danger=asks_for_help or (query != truncated and assessment.is_clear_emergency),
+        in_danger=asks_for_help or (query != truncated and assess(query, language=language).is_clear_emergency),
         preferences=tuple(item for item in parsed.preferences if not hard.replaces(item)),
         near=near,
         miles=_miles(typed["miles"], near or typed["near"], problems),
@@ -189,10 +176,10 @@ def read_parameters(parameters: QueryDict, *, count_only: bool = False) -> Searc
         sort=_sort(typed["sort"], near or typed["near"], problems),
         page=_page(typed["page"], problems),
         with_decisions=asks_about_decisions(corrected_query),
+        plan_subject=find_plan_subject(corrected_query),
         language=language,
         intent=parsed.intent,
         wants_leisure=parsed.wants_leisure,
-        wants_outing=parsed.wants_outing,
     )
     if is_translated:
         request = apply_translation(request, translation)
@@ -244,20 +231,12 @@ def drop_stale_parameters(parameters: QueryDict) -> QueryDict:
     return cleaned
 
 
-def _build_request(parsed: ParsedQuery, text_query: str, danger: Help | None, *, count_only: bool) -> SearchRequest:
-    """Build the text part of the request, with synonyms.
-
-    A query that only names a crisis searches for support services. Otherwise they are just boosted.
-    """
+def _build_request(parsed: ParsedQuery, text_query: str, *, count_only: bool) -> SearchRequest:
+    """Build the text part of the request, with synonyms."""
     asides = tuple(concept for text in parsed.asides for concept in thesaurus.concepts(text))
     semantic_text = _semantic_text(text_query, parsed)
     request = SearchRequest(words=parsed.words, hints=parsed.hints, asides=asides, meant=semantic_text)
     keywords = parsed.words
-    crisis_themes = example_phrases.about(danger.names) if danger else ()
-    if danger:
-        keywords = " ".join(word for word in keywords.split() if analysis.stem(word) not in danger.said)
-    if danger and danger.said and not keywords:
-        return replace(request, concepts=(any_of(danger.names),), themes=crisis_themes, meant=" ".join(danger.names))
     facets = {preference.filter for preference in parsed.preferences if not (preference.weak or preference.refused)}
     # "Half term" asks for whatever is on then, and not for whatever mentions it.
     names_a_holiday = any(preference.filter == "season" and preference.dates for preference in parsed.preferences)
@@ -270,7 +249,7 @@ def _build_request(parsed: ParsedQuery, text_query: str, danger: Help | None, *,
         concepts=thesaurus.concepts(keywords),
         says_more_than_filters=_says_more_than_filters(text_query, facets, has_asides=has_asides),
         names_a_type=not facets.isdisjoint({"kind", SCHOOL}),
-        themes=() if count_only else (*crisis_themes, *example_phrases.themes(semantic_text, parsed.unexplained)),
+        themes=() if count_only else example_phrases.themes(semantic_text, parsed.unexplained),
     )
 
 
@@ -304,15 +283,12 @@ def _semantic_text(text: str, parsed: ParsedQuery) -> str:
     Otherwise "not football" would be close to "football", and "whats on tonight" to sleep. Return "" if nothing
     remains, or if the only terms are unknown words: "falconry age 5" is not about being five.
     """
-    if parsed.subject:
-        return parsed.subject
-    if parsed.wants_outing:
-        return parsed.words
+    if PLACE in codes_of(parsed.preferences, "kind"):
+        return (
+            f"{parsed.words} {parsed.hints}".strip()
+        )  # Courses and playschemes resemble "a day out" more than a museum does.
     if not parsed.asides and _is_out_of_vocabulary(parsed.words):
         return ""
-    wants_exercise = SPORT in parsed.asides
-    for typed in parsed.story_times:
-        text = text.replace(typed, "", 1)
     for part in parsed.parts:
         preference = part.preference
         # "Football with disabled parking" is about football.
@@ -321,12 +297,6 @@ def _semantic_text(text: str, parsed: ParsedQuery) -> str:
         )
         if part.filter in NON_TOPIC_FILTERS or is_a_condition or (preference and preference.refused):
             text = text.replace(part.text, "", 1)
-        elif part.filter == "need" and wants_exercise:
-            # Tiring out a child with ADHD is not about the ADHD clinic.
-            text = text.replace(part.text, "", 1)
-        elif part.filter == "need":
-            # Most pages about diagnosis are about autism, whatever this need is.
-            text = JUST_DIAGNOSED.sub("", text)
         elif part.filter == MEANING:
             text = re.sub(rf"\b{re.escape(part.text)}\b", part.value, text, count=1)
     return text if analysis.remove_stop_words(analysis.query_tokens(text)) else ""
@@ -345,7 +315,7 @@ def _is_out_of_vocabulary(text: str) -> bool:
 def _known_words(place_words: frozenset[str]) -> frozenset[str]:
     """Return the words that spelling correction must leave alone."""
     known = vocabulary.known_words()
-    return known.union(example_phrases.known_words(), place_words, certain_words(), list_activity_words())
+    return known.union(example_phrases.known_words(), place_words, certain_words())
 
 
 def _clean(text: str, longest: int) -> str:
@@ -357,8 +327,8 @@ def _clean(text: str, longest: int) -> str:
 
 
 @cache_per_request
-def _parse(text: str, without: tuple[str, ...], synonyms: thesaurus.Thesaurus, is_emergency: bool) -> ParsedQuery:
-    context = replace(_parser_context(synonyms), without=frozenset(without), is_emergency=is_emergency)
+def _parse(text: str, without: tuple[str, ...], synonyms: thesaurus.Thesaurus) -> ParsedQuery:
+    context = replace(_parser_context(synonyms), without=frozenset(without))
     return parse_query(text, context)
 
 

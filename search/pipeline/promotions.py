@@ -34,7 +34,7 @@ def find_open_hit(document_id: str, request: SearchRequest) -> Hit | None:
         filters=request.filters,
         demands=request.demands,
         page_ids=ids,
-        cutoff=Cutoff(ids, frozenset(), is_guess=False),
+        cutoff=Cutoff.only(ids),
     )
     result = local_engine().search(require_same_venue(require_same_session(lookup)))
     return next((hit for hit in result.hits if not hit.closed), None)

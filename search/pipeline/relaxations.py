@@ -13,7 +13,7 @@ from search.lib.analysis import plain
 from search.lib.formatting import age_label
 from search.pipeline.parameters import SearchParameters, read_parameters
 from search.pipeline.sessions import require_same_session, require_same_venue
-from search.pipeline.site.pages import include_pages
+from search.pipeline.site_pages import include_pages
 from search.query import BACKFILL_THRESHOLD, Preference, SearchResult
 
 Parameters = tuple[tuple[str, str], ...]

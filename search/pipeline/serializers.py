@@ -25,7 +25,7 @@ def as_json(asked: SearchParameters, answer: SearchResponse, *, page: str = "") 
     def path(parameters: tuple[tuple[str, str], ...]) -> str:
         return f"{page}?{urlencode(parameters)}"
 
-    wider_searches = () if answer.is_emergency else relaxations(asked, result)
+    wider_searches = () if answer.is_clear_emergency else relaxations(asked, result)
     data = {
         "query": asked.query,
         "query_language": asked.language,

@@ -10,10 +10,18 @@ from dataclasses import replace
 from functools import lru_cache
 from typing import cast
 
-from search.backends import engine, local_engine
+from search.backends import embedded_engine, engine, local_engine
 from search.backends.sessions import SessionTable, asks_about_sessions
 from search.backends.venues import VenueChooser, is_met_unevenly, meets
-from search.documents import FACETS, MIXED_ACCESS, SESSION_CODES, SEVERAL_VENUES, VARIED_SESSIONS
+from search.documents import (
+    FACETS,
+    HAPPENING,
+    MIXED_ACCESS,
+    SCHEDULE_FACETS,
+    SESSION_CODES,
+    SEVERAL_VENUES,
+    VARIED_SESSIONS,
+)
 from search.pipeline.pages import iter_hits
 from search.query import AccessNeed, FacetCount, Hit, Preference, SearchRequest, SearchResult, StoredPlace
 
@@ -162,3 +170,9 @@ def _get_access_codes(places: Iterable[StoredPlace]) -> set[str]:
 def _order_counts(totals: Iterable[tuple[str, int]]) -> tuple[FacetCount, ...]:
     ordered = sorted((-total, code) for code, total in totals if total > 0)
     return tuple(FacetCount(code, -total) for total, code in ordered)
+
+
+def find_ended(request: SearchRequest) -> frozenset[str]:
+    """Return the IDs of past events and, if the query asks what is on, of activities with no sessions left."""
+    names_a_time = any(request.wanted_codes(facet) for facet in SCHEDULE_FACETS)
+    return embedded_engine().find_ended(HAPPENING if request.wants_leisure or names_a_time else ("event",))

@@ -58,16 +58,6 @@ def embed_query(text: str) -> Vector | None:
     return _concatenate(vector, topics.with_related_topics(_topic_distribution(text, words, vector)))
 
 
-def find_clear_topic(text: str) -> str:
-    """Return the topic of a long query if it is more likely than all the others together, or else an empty string."""
-    words = analysis.plain(text)
-    vector = _mean_vector(words)
-    if vector is None or len(words) < long_query_topics.MIN_WORDS:
-        return ""
-    distribution = _topic_distribution(text, words, vector)
-    return topics.names()[distribution.argmax()] if distribution.max() > 1 / 2 else ""
-
-
 def _topic_distribution(text: str, words: Sequence[str], vector: Vector) -> Vector:
     if len(words) >= long_query_topics.MIN_WORDS:
         try:

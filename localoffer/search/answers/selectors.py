@@ -53,7 +53,7 @@ def find_quote(asked: SearchParameters, response: SearchResponse) -> Quote | Non
 def get_question(asked: SearchParameters, response: SearchResponse) -> str:
     """Return the corrected query, or "" if this page of results should not open with an answer."""
     has_best_results = response.result.page == 1 and asked.request.sort == "best"
-    if not (asked.query and has_best_results) or asked.language != "en" or response.is_emergency:
+    if not (asked.query and has_best_results) or asked.language != "en" or response.is_clear_emergency:
         return ""
     return asked.corrected.text if asked.corrected else asked.query[:MAX_QUERY_LENGTH]
 

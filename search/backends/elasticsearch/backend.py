@@ -98,7 +98,7 @@ class ClusterEngine:
             first = matches.results[:PAGE_SIZE]
             if matches.fill:
                 room = PAGE_SIZE if matches.total >= BACKFILL_THRESHOLD else PAGE_SIZE - len(first)
-                fill = demote_off_topic([*first, *matches.fill[:room]])[:PAGE_SIZE]
+                fill = demote_off_topic([*first, *matches.fill[:room]], request)[:PAGE_SIZE]
                 inserted = len({candidate.id for candidate in fill} - {candidate.id for candidate in first})
             first = fill or first
             if len(first) < BACKFILL_THRESHOLD:
@@ -198,7 +198,7 @@ class ClusterEngine:
         filling = parse_candidates(rest.pop(0), PARTIAL_TIER, score_at=score_at) if fill else []
         merged = interleave(*ordered) if is_interleaved else sort_candidates(chain(*ordered))
         if query_vector is not None:
-            merged, filling = (rerank(query_vector, line, near=request.near) for line in (merged, filling))
+            merged, filling = (rerank(query_vector, line, request) for line in (merged, filling))
         return _Matches(
             total=sum(response["hits"]["total"]["value"] for response in responses[: len(tiers)]),
             results=merged,

@@ -13,9 +13,7 @@ from search.backends.elasticsearch.queries import (
     multiplier,
 )
 from search.backends.embedded.ordering import PARTIAL_TIER, RERANK_DEPTH
-from search.query import (
-    Near,  # fmt: skip
-)
+from search.query import SearchRequest
 from search.ranking import weights
 from search.semantic import embeddings
 
@@ -79,12 +77,12 @@ def parse_candidates(response: dict[str, Any], tier: int, *, score_at: int | Non
     return [*sort_candidates(first), *candidates[RERANK_DEPTH:]]
 
 
-def rerank(query_vector: embeddings.Vector, candidates: list[Candidate], *, near: Near | None) -> list[Candidate]:
+def rerank(query_vector: embeddings.Vector, candidates: list[Candidate], request: SearchRequest) -> list[Candidate]:
     """Rerank the top candidates by combined lexical and semantic score."""
     first = candidates[:RERANK_DEPTH]
     rest = candidates[RERANK_DEPTH:]
     multipliers = np.array([candidate.left * (weights().twin if candidate.is_duplicate else 1) for candidate in first])
-    if near:
+    if request.near:
         miles = np.array(
             [float(candidate.order[-1]) for candidate in first]
         )  # No location gives the string "Infinity".
@@ -95,14 +93,16 @@ def rerank(query_vector: embeddings.Vector, candidates: list[Candidate], *, near
         replace(candidate.scored(score), nearness=similarity)
         for candidate, score, similarity in zip(first, scores.tolist(), similarities.tolist(), strict=True)
     ]
-    return [*demote_off_topic(rescored), *rest]
+    return [*demote_off_topic(rescored, request), *rest]
 
 
-def demote_off_topic(candidates: list[Candidate]) -> list[Candidate]:
+def demote_off_topic(candidates: list[Candidate], request: SearchRequest) -> list[Candidate]:
     """Sort the candidates, moving those that match the words but not the meaning to the partial-match tier."""
     off_topic = embeddings.off_topic(np.array([candidate.nearness for candidate in candidates]))
     return sort_candidates(
-        replace(candidate, order=(PARTIAL_TIER, *candidate.order[1:])) if is_off_topic else candidate
+        replace(candidate, order=(PARTIAL_TIER, *candidate.order[1:]))
+        if is_off_topic and candidate.id not in request.page_ids
+        else candidate
         for candidate, is_off_topic in zip(candidates, off_topic, strict=True)
     )
 

@@ -202,12 +202,13 @@ class RequestQueries:
         self.wanted = _all_fitting(self.fits)
         self.concepts = request.concepts or literal_concepts(request.words)
         self.hints = analysis.query_terms(request.hints)
-        self.full = and_(*map(_match_concept_strictly, self.concepts))
+        self.has_every_word = and_(*map(_match_concept_strictly, self.concepts))
+        self.full = or_(self.has_every_word, pages)
         self.some = or_(*(_match_concept(concept, TEXT) for concept in self.concepts))
-        self.naming_some = or_(*(_match_concept(concept, NAMED) for concept in self.concepts))
+        self.naming_some = or_(pages, *(_match_concept(concept, NAMED) for concept in self.concepts))
         self.naming_all = and_(*(_match_concept(concept, NAMED) for concept in self.concepts))
         self.asides = (*request.asides, *([Concept((request.verbatim,))] if request.verbatim else []))
-        named = (or_(self.naming_all, self.saying_it),) if self.concepts and request.puts_mentions_last else ()
+        named = (or_(self.naming_all, self.saying_it, pages),) if self.concepts and request.puts_mentions_last else ()
         self.whole = and_(self.full, self.wanted, *named, *self.unexempted)
         has_no_decisions_beside = not self.concepts or self.with_decisions or "kind" in self.filters
         self.decisions_beside = None if has_no_decisions_beside else and_(self.naming_all, decisions)
@@ -246,11 +247,13 @@ class RequestQueries:
         having_all = and_(self.full, self.fitting, self.wanted)
         if len(self.concepts) < 2:
             return [having_all]
-        return [having_all, and_(self.naming_some, self.fitting, self.wanted), and_(self.full, self.scope)]
+        return [having_all, and_(self.naming_some, self.fitting, self.wanted), and_(self.has_every_word, self.scope)]
 
     def base(self, counts: Counts) -> Query:
         """Match all the concepts or, if no document has them all, any one in the title, other names or terms."""
-        return self.full if len(self.concepts) < 2 or counts[and_(self.full, self.scope)] else self.naming_some
+        return (
+            self.full if len(self.concepts) < 2 or counts[and_(self.has_every_word, self.scope)] else self.naming_some
+        )
 
     def results(self, counts: Counts) -> Query:
         return and_(self.base(counts), self.fitting, self.wanted)
@@ -546,13 +549,14 @@ def semantic_query(among: Query, meant: embeddings.Vector) -> Query:
 
 
 def _static_boosts() -> list[dict[str, Any]]:
-    """Return the query-independent multipliers: running soon, recently confirmed and overdue for a check."""
+    """Return the query-independent multipliers, from `data/ranking.csv`."""
     today = dates.today()
     day = today.toordinal()
     return [
         _times(weights().soon, _starting_within([(today, today + timedelta(days=SOON_DAYS))])),
         _times(weights().fresh, Range(confirmed={"gt": day - FRESH_DAYS})),
         _times(weights().overdue, Range(confirmed={"lte": day - OVERDUE_DAYS})),
+        *(_times(weight, any_of(facet, codes)) for facet, codes, weight in weights().by_code),
     ]
 
 

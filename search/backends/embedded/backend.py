@@ -18,12 +18,10 @@ from typing import Any, Concatenate, ParamSpec, TypeVar
 import numpy as np
 from numpy.typing import NDArray
 
-from search.backends.advice import match_advice
 from search.backends.base import IndexedDocument, Lexicon, Title
-from search.backends.close_guides import match_close_guides, match_guides
 from search.backends.embedded import hits as embedded_hits
 from search.backends.embedded import schools, site_pages, storage
-from search.backends.embedded.columns import Columns, count, rows_of, unpacked
+from search.backends.embedded.columns import Bits, Columns, count, rows_of, unpacked
 from search.backends.embedded.cutoff import Assessment
 from search.backends.embedded.evaluation import Evaluation, Matches, find_matches
 from search.backends.embedded.near_misses import find_near_misses
@@ -31,25 +29,24 @@ from search.backends.embedded.ordering import (
     get_first_page,
     order_rows,
 )
-from search.backends.leisure import match_ended, match_leisure, match_non_leisure, match_unavailable
 from search.backends.next_occurrence import occurrence_filter
 from search.backends.unknown_facts import match_stated
-from search.documents import PLACE, SITE_KINDS, SearchDocument
+from search.documents import ENDING, PERIOD, SITE_KINDS, SearchDocument
+from search.lib import dates
 from search.query import (
     MAX_RELATED_DECISIONS,
     PAGE_SIZE,
-    Advice,
     Concept,
     Cutoff,
     Definition,
     Hit,
-    LeisureListings,
     Preference,
     SearchRequest,
     SearchResult,
 )
 
 MAX_CACHED_CARDS = 1000
+_END_OF_TIME = 2**62
 _CARDS = f"""
 SELECT id, {", ".join(embedded_hits.SINGLE)}, '[' || {" || ',' || ".join(embedded_hits.MANY)} || ']'
 FROM (SELECT key, value FROM json_each(?)) CROSS JOIN document ON row = value ORDER BY key
@@ -167,88 +164,36 @@ class EmbeddedEngine:
     def find_pages(self, request: SearchRequest, concepts: Sequence[Concept]) -> frozenset[str]:
         """Return the IDs of the other pages, files and schools that the query is about, for either backend."""
         with self._snapshot() as (db, columns):
-            pages = _read_ids(db, rows_of(site_pages.match_pages(db, columns, request, concepts)))
-            files = _read_ids(db, rows_of(site_pages.match_files(db, columns, request, concepts)))
-            return pages | files | schools.find_named(db, columns, request.corrected_question)
+            pages = site_pages.match_pages(db, columns, request, concepts)
+            pages = pages | site_pages.match_files(db, columns, request, concepts)
+            pages = pages | site_pages.match_priority(db, columns, request)
+            pages = pages | site_pages.match_translations(db, columns, request)
+            return _read_ids(db, rows_of(pages)) | schools.find_named(db, columns, request.corrected_question)
 
     @_recover_from_corruption
-    def find_priority(self, request: SearchRequest) -> tuple[Hit, ...]:
-        """Return the plan priority that is about the request's subject, if there is one, for either backend."""
+    def find_having(self, facet: str, codes: Sequence[str], ids: Sequence[str] | None = None) -> frozenset[str]:
+        """Return those of `ids`, or of all documents, that have any of a facet's codes, for either backend."""
         with self._snapshot() as (db, columns):
-            ids = _read_ids(db, rows_of(site_pages.match_priority(db, columns, request)))
-        if not ids:
-            return ()
-        return self.search(SearchRequest(page_ids=ids, cutoff=Cutoff(ids, frozenset(), is_guess=False))).hits
-
-    @_recover_from_corruption
-    def find_advice(self, request: SearchRequest) -> Advice:
-        """Return the guide to lead with and the places to leave out, for either backend."""
-        with self._snapshot() as (db, columns):
-            guide, places = match_advice(db, columns, request)
-            return Advice(_read_ids(db, guide), _read_ids(db, places))
-
-    @_recover_from_corruption
-    def find_close_guides(self, request: SearchRequest, *, is_emergency: bool, mentioning: str = "") -> frozenset[str]:
-        """Return the IDs of the guides that are closest to the query, for either backend."""
-        with self._snapshot() as (db, columns):
-            rows = match_close_guides(db, columns, request, is_emergency=is_emergency, mentioning=mentioning)
-            return _read_ids(db, rows)
-
-    @_recover_from_corruption
-    def find_guides(self) -> frozenset[str]:
-        """Return every guide's ID."""
-        with self._snapshot() as (db, columns):
-            return _read_ids(db, rows_of(match_guides(columns)))
-
-    @_recover_from_corruption
-    def find_having(self, facet: str, codes: Sequence[str], ids: Sequence[str]) -> frozenset[str]:
-        """Return those of `ids` that have any of a facet's codes, for either backend."""
-        with self._snapshot() as (db, columns):
-            has_code = unpacked(columns.having(facet, codes, all_of_them=False))
-            rows = db.execute(_ROWS_BY_ID, (json.dumps(ids),))
-            return frozenset(document_id for document_id, row in rows if has_code[row])
-
-    @_recover_from_corruption
-    def find_stating(self, preference: Preference, ids: Sequence[str]) -> frozenset[str]:
-        """Return those of `ids` that have data for a parsed filter, for either backend."""
-        with self._snapshot() as (db, columns):
-            is_stated = unpacked(match_stated(columns, preference))
-            rows = db.execute(_ROWS_BY_ID, (json.dumps(ids),))
-            return frozenset(document_id for document_id, row in rows if is_stated[row])
-
-    @_recover_from_corruption
-    def find_non_leisure(self) -> frozenset[str]:
-        """Return the IDs to leave out of a list of things to do, for either backend."""
-        with self._snapshot() as (db, columns):
-            return _read_ids(db, rows_of(match_non_leisure(columns)))
-
-    @_recover_from_corruption
-    def find_all_but_leisure(self) -> frozenset[str]:
-        """Return the IDs of everything but the listings of things to do, for either backend."""
-        with self._snapshot() as (db, columns):
-            listings = match_leisure(columns) & ~match_non_leisure(columns) & ~match_guides(columns)
-            return _read_ids(db, rows_of(columns.alive & ~listings))
+            has_code = columns.having(facet, codes, all_of_them=False) & columns.alive
+            return _read_ids(db, rows_of(has_code)) if ids is None else _select_ids(db, ids, has_code)
 
     @_recover_from_corruption
     def find_ended(self, kinds: Sequence[str]) -> frozenset[str]:
         """Return the IDs of the listings of these kinds whose last session is over, for either backend."""
         with self._snapshot() as (db, columns):
-            return _read_ids(db, rows_of(match_ended(columns) & columns.having("kind", kinds, all_of_them=False)))
+            ending = columns.having("focus", (ENDING,), all_of_them=False)
+            ending = ending & columns.having("kind", kinds, all_of_them=False) & ~columns.having_any(PERIOD)
+            if not ending.any():
+                return frozenset()
+            # The index is renewed daily, so a session may have ended since.
+            has_time_left = columns.on_during([(int(dates.now().timestamp()), _END_OF_TIME)])
+            return _read_ids(db, rows_of(ending & ~has_time_left))
 
     @_recover_from_corruption
-    def classify_leisure(self, ids: Sequence[str]) -> LeisureListings:
-        """Sort the IDs on a page into the groups of `LeisureListings`, for either backend."""
+    def find_stating(self, preference: Preference, ids: Sequence[str]) -> frozenset[str]:
+        """Return those of `ids` that have data for a parsed filter, for either backend."""
         with self._snapshot() as (db, columns):
-            rows = db.execute(_ROWS_BY_ID, (json.dumps(ids),)).fetchall()
-            places = columns.having("kind", (PLACE,), all_of_them=False)
-            groups = map(unpacked, (match_leisure(columns), places, match_unavailable(columns)))
-            return LeisureListings(*(frozenset(key for key, row in rows if group[row]) for group in groups))
-
-    @_recover_from_corruption
-    def find_translations(self, language: str) -> frozenset[str]:
-        """Return the IDs of the pages that have been translated into a language."""
-        with self._snapshot() as (db, columns):
-            return _read_ids(db, rows_of(site_pages.match_translations(columns, language)))
+            return _select_ids(db, ids, match_stated(columns, preference))
 
     @_recover_from_corruption
     def find_definitions(self, concepts: Sequence[Concept]) -> list[Definition]:
@@ -422,6 +367,11 @@ def _read_ids(db: sqlite3.Connection, rows: NDArray[np.int64]) -> frozenset[str]
     if not len(rows):
         return frozenset()
     return frozenset(document_id for (document_id,) in db.execute(_IDS, (str(rows.tolist()),)))
+
+
+def _select_ids(db: sqlite3.Connection, ids: Sequence[str], matches: Bits) -> frozenset[str]:
+    is_match = unpacked(matches)
+    return frozenset(document_id for document_id, row in db.execute(_ROWS_BY_ID, (json.dumps(ids),)) if is_match[row])
 
 
 def _read_cards(

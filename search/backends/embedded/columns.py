@@ -286,7 +286,7 @@ class Columns:
         return self._alphabetical[0]
 
     def standing(self, today: date) -> NDArray[np.float64]:
-        """Return each document's query-independent boost: running soon, recently confirmed or overdue for a check."""
+        """Return each document's query-independent multiplier, from `data/ranking.csv`."""
         if today not in self._standing:
             day = today.toordinal()
             boost = np.ones(self.size)
@@ -294,6 +294,8 @@ class Columns:
             boost[unpacked(soon)] *= weights().soon
             boost[self.confirmed > day - FRESH_DAYS] *= weights().fresh
             boost[(self.confirmed > 0) & (self.confirmed <= day - OVERDUE_DAYS)] *= weights().overdue
+            for facet, codes, weight in weights().by_code:
+                boost[unpacked(self.having(facet, codes, all_of_them=False))] *= weight
             self._standing.clear()
             self._standing[today] = boost
         return self._standing[today]

@@ -11,14 +11,10 @@ import numpy as np
 from numpy.typing import NDArray
 
 from search.backends.embedded.coincidences import find_coincidences
-from search.backends.embedded.columns import Bits, Columns, count, packed, row_bits, rows_of
+from search.backends.embedded.columns import Bits, Columns, count, packed, rows_of
 from search.backends.embedded.evaluation import Evaluation
-from search.backends.embedded.matching import ConceptMatcher
-from search.backends.embedded.ordering import score_rows
-from search.backends.filler import find_filler
 from search.documents import NO_SPACES
-from search.lib import analysis
-from search.query import Concept, Intent, SearchRequest, Variant
+from search.query import Intent, SearchRequest
 from search.semantic import embeddings
 
 # The similarity that a result needs, as a share of the best in the directory, by where it has the query's words.
@@ -39,11 +35,6 @@ CLEAR_TOPIC_SCORE = 5
 # The shares of that best score from which a document is on the topic, and below which it is off it.
 ON_TOPIC_SHARE = 0.4
 OFF_TOPIC_SHARE = 0.12
-# This many words in a row, with no stop word, are seldom in a name by chance.
-PHRASE_WORDS = 3
-# A story's keywords, such as "school", say too little to justify a longer list.
-MAX_LOOSE_RESULTS = 4
-SCHOOL_AGE = 5
 
 
 class Assessment:
@@ -65,8 +56,6 @@ class Assessment:
         self.unavailable = packed(columns.closed) | columns.having("focus", (NO_SPACES,), all_of_them=False)
         self.accidental = self._find_accidental()
         relevant = self._find_relevant() & ~self.accidental
-        self.surplus = self._find_surplus(relevant)
-        relevant &= ~self.surplus
         # Independent of the selected filters, so that a filter's count is the number of results that it gives.
         self.relevant = (relevant | evaluation.pages) & evaluation.base & evaluation.scope
         self.leaves_some_out = count(self.relevant) < count(evaluation.base & evaluation.scope)
@@ -85,19 +74,11 @@ class Assessment:
 
     def _find_accidental(self) -> Bits:
         """Return the documents that have the query's words by chance. They are not even near misses."""
-        request = self.request
-        evaluation = self.evaluation
         if self.similarity is None:
             return self.columns.nobody
         needed = max(BODY_SHARE * self.best, CONFIDENT_SIMILARITY)
-        found = find_coincidences(self.db, self.columns, request, evaluation, self.similarity, needed)
-        # "One to one help in preschool" has no keywords, but is not answered by "one to one help with debt".
-        if request.hints and not (request.concepts or request.names_a_type):
-            for fit in evaluation.fits:
-                if fit.preference.is_access_need:
-                    found = found | (fit.told & ~self.find_similar(NAMED_SHARE))
-        filler = find_filler(self.db, self.columns, request, evaluation, self.similarity)
-        return (found & ~self.on_topic) | filler
+        found = find_coincidences(self.db, self.columns, self.request, self.evaluation, self.similarity, needed)
+        return found & ~self.on_topic
 
     def _find_relevant(self) -> Bits:
         request = self.request
@@ -109,7 +90,7 @@ class Assessment:
             if request.is_only_a_need or not request.says_more_than_filters:
                 return full
             return self.find_similar(NAMED_SHARE) | self.find_similar(0, CONFIDENT_SIMILARITY)
-        named = matcher.with_all(naming=True) | self._find_named_by_phrase()
+        named = matcher.with_all(naming=True)
         relevant = (
             (named & self.find_similar(NAMED_SHARE))
             | matcher.named_verbatim()
@@ -129,38 +110,6 @@ class Assessment:
                 return matcher.saying_it
             return matcher.with_typed_words() | (full & self.find_similar(SOME_WORDS_SHARE))
         return relevant
-
-    def _find_surplus(self, relevant: Bits) -> Bits:
-        """Return all but the best few results, if matching the query is weak evidence."""
-        evaluation = self.evaluation
-        rows = rows_of(relevant & evaluation.base & evaluation.limits & evaluation.wanted & ~evaluation.pages)
-        if len(rows) <= MAX_LOOSE_RESULTS or not self._matches_loosely():
-            return self.columns.nobody
-        scores = score_rows(self.db, self.columns, self.request, evaluation, rows, self.similarity)
-        order = np.argsort(-scores, kind="stable")
-        return row_bits(rows[order][MAX_LOOSE_RESULTS:], self.columns.size)
-
-    def _matches_loosely(self) -> bool:
-        request = self.request
-        # Scores ignore distance, so the best few may not be the nearest.
-        if self.similarity is None or request.near or request.with_decisions:
-            return False
-        if request.intent == Intent.ADVICE:
-            return request.is_a_story
-        if request.words:
-            is_understood = self.best >= SOME_WORDS_SIMILARITY
-            return request.is_a_story and not (is_understood or request.preferences)
-        # A club for all needs and all ages passes every filter of "deaf toddler group".
-        is_for_infant = any(preference.ages and preference.ages[1] < SCHOOL_AGE for preference in request.preferences)
-        wants_group = any("support_group" in preference.codes for preference in request.preferences)
-        return is_for_infant and wants_group and bool(request.asides)
-
-    def _find_named_by_phrase(self) -> Bits:
-        """Return the documents with part of the query as a name, even if it became a filter: "year 9 review"."""
-        tokens = analysis.query_tokens(self.request.corrected_question)
-        runs = (analysis.remove_stop_words(tokens[at : at + PHRASE_WORDS]) for at in range(len(tokens)))
-        phrases = [Concept((Variant(run),)) for run in runs if len(run) == PHRASE_WORDS]
-        return ConceptMatcher(self.db, self.columns, phrases).with_some(naming=True)
 
     def _follow_scores(self, relevant: Bits, named: Bits, similarity: NDArray[np.float64]) -> Bits:
         """Drop the weak documents from `relevant`, and add any full match that scores higher than them all."""

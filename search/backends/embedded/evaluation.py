@@ -52,6 +52,7 @@ class Matches:
     others: Bits  # Documents that pass the filters but are neither results nor partial matches.
     facets: Mapping[str, tuple[FacetCount, ...]]
     decisions_beside: Bits
+    pages: Bits  # The site's other pages, which were chosen for being about the query.
 
 
 class Evaluation:
@@ -112,9 +113,12 @@ class Evaluation:
                 self.fits[at] = replace(fit, exempt=columns.having(*exemption, all_of_them=False))
         self.unexempted = _all_of(columns.alive, (fit.fits for fit in self.fits if fit.exempt is not None))
         self.wanted = all_fitting(columns, self.fits)
-        self.full = self.matcher.with_all()
+        has_every_word = self.matcher.with_all()
+        self.full = has_every_word | self.pages
         # Independent of the filters, so that removing a filter never reduces the results.
-        self.base = self.full if (self.full & self.scope).any() else self.matcher.with_some(naming=True)
+        self.base = (
+            self.full if (has_every_word & self.scope).any() else self.matcher.with_some(naming=True) | self.pages
+        )
         self.results = self.base & self.fitting & self.wanted
 
 
@@ -127,7 +131,9 @@ def find_matches(db: sqlite3.Connection, columns: Columns, request: SearchReques
     fill = columns.nobody
     # Body-only mentions do not count as enough results to suppress partial matches.
     whole = (
-        evaluation.full & evaluation.wanted & (matcher.about_all() if request.puts_mentions_last else evaluation.full)
+        evaluation.full
+        & evaluation.wanted
+        & (matcher.about_all() | evaluation.pages if request.puts_mentions_last else evaluation.full)
     )
     whole &= evaluation.unexempted
     if request.cutoff:
@@ -158,6 +164,7 @@ def find_matches(db: sqlite3.Connection, columns: Columns, request: SearchReques
         others,
         _facets(columns, evaluation),
         decisions,
+        evaluation.pages,
     )
 
 

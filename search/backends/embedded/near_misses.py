@@ -26,8 +26,6 @@ from search.documents import SCHOOL
 from search.query import BACKFILL_THRESHOLD, MAX_NEAR_MISSES, MAX_TOPIC_CONCEPTS
 
 TOP_PLACES = 3
-# The similarity that a match for the whole query needs in each of the first five places.
-_TOP_MATCH_SIMILARITIES = (0.2, 0.2, 0.2, CONFIDENT_SIMILARITY, CONFIDENT_SIMILARITY)
 # The shares of the best score that any document needs in a top place, and a related one needs below them.
 LEADER_SCORE_SHARE = 0.3
 STRONG_SCORE_SHARE = 0.5
@@ -97,8 +95,6 @@ def _choose_rows(assessment: Assessment, *, has_results: bool) -> NDArray[np.int
     of_the_kind = _find_of_the_kind(assessment)
     if assessment.request.wants_leisure:
         is_leader[1:] &= unpacked(of_the_kind)[rows[1:]]
-    if assessment.surplus.any():
-        return rows[is_leader]
 
     is_on_subject = unpacked(of_the_kind & _find_on_subject(assessment, has_results=has_results))[rows]
 
@@ -109,19 +105,7 @@ def _choose_rows(assessment: Assessment, *, has_results: bool) -> NDArray[np.int
     is_top = np.cumsum(is_related) <= TOP_PLACES
     shares = np.where(is_top | unpacked(assessment.relevant)[rows], top_share, STRONG_SCORE_SHARE)
     is_close = is_related & (scores >= shares * best)
-    is_top_match = unpacked(of_the_kind & suitable & _find_top_matches(assessment, rows))[rows]
-    return rows[is_leader | is_on_subject | is_close | is_top_match]
-
-
-def _find_top_matches(assessment: Assessment, ranking: NDArray[np.int64]) -> Bits:
-    """Return the best full matches. They need no share of the best score, which one excellent result makes huge."""
-    evaluation = assessment.evaluation
-    if assessment.similarity is None:
-        return assessment.columns.nobody
-    is_full = unpacked(evaluation.full & evaluation.wanted)[ranking]
-    rows = ranking[is_full][: len(_TOP_MATCH_SIMILARITIES)]
-    is_similar = assessment.similarity[rows] >= _TOP_MATCH_SIMILARITIES[: len(rows)]
-    return row_bits(rows[is_similar], assessment.columns.size)
+    return rows[is_leader | is_on_subject | is_close]
 
 
 def _find_confident(assessment: Assessment) -> Bits:

@@ -16,6 +16,7 @@ from search.lib import dates
 from search.query import (
     BACKFILL_THRESHOLD,
     PAGE_SIZE,
+    Intent,
     SearchRequest,
 )
 from search.ranking import weights
@@ -30,6 +31,8 @@ RERANK_DEPTH = 200
 # The tiers below the best matches: body-only mentions, then partial matches. Closed listings are one tier lower.
 MENTION_TIER = 2
 PARTIAL_TIER = 4
+# A match for only a filter never outranks the thing that was named.
+NO_WORDS_TIER = 6
 
 
 def get_first_page(
@@ -94,7 +97,7 @@ def order_rows(
         return rows
     alphabetical = columns.alphabetical(db)[rows]
     closed = columns.closed[rows]
-    tier = _tiers(matches, rows) + closed
+    tier = _tiers(request, matches, rows) + closed
     if request.sort == "az" or not (request.sort == "soonest" or matches.matcher or matches.fits or miles is not None):
         return rows[np.lexsort((alphabetical, tier))]
     if request.sort == "soonest":
@@ -121,7 +124,8 @@ def order_rows(
     # Similarity never lowers a score, so the remaining rows cannot overtake these.
     similarity = embeddings.cosine_similarity(matches.meant, columns.meanings[rows[first]])
     score = embeddings.hybrid_score(score[first], multiplier[first], similarity)
-    tier = np.where(embeddings.off_topic(similarity), PARTIAL_TIER + closed[first], tier[first])
+    is_off_topic = embeddings.off_topic(similarity) & ~unpacked(matches.pages)[rows[first]]
+    tier = np.where(is_off_topic, np.maximum(tier[first], PARTIAL_TIER + closed[first]), tier[first])
     return rows[np.concatenate([first[np.lexsort((alphabetical[first], -score, tier))], rest])]
 
 
@@ -138,8 +142,10 @@ def score_rows(
     return score if similarity is None else embeddings.hybrid_score(score, multiplier, similarity[rows])
 
 
-def _tiers(matches: Matches, rows: NDArray[np.int64]) -> NDArray[np.int64]:
+def _tiers(request: SearchRequest, matches: Matches, rows: NDArray[np.int64]) -> NDArray[np.int64]:
     below = np.where(unpacked(matches.results & matches.full & matches.unexempted)[rows], MENTION_TIER, PARTIAL_TIER)
+    if request.names_a_topic and request.intent == Intent.ATTEND:
+        below = np.where(unpacked(matches.matcher.with_some() | matches.results)[rows], below, NO_WORDS_TIER)
     return np.where(unpacked(matches.whole)[rows], 0, below)
 
 

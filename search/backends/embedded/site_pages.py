@@ -25,6 +25,7 @@ from search.documents import (
     TOPIC,
     TRANSLATION,
 )
+from search.lexicon import thesaurus
 from search.lib import analysis
 from search.lib.language_codes import ENGLISH
 from search.query import Concept, Intent, SearchRequest, Variant, any_of, verbatim
@@ -33,6 +34,7 @@ from search.semantic import embeddings
 # This many of a strategy's title words are unlikely to be about something else.
 MIN_TITLE_WORDS = 3
 MAX_FILES = 5
+MIN_WORD_LENGTH = 3
 
 
 def match_pages(db: sqlite3.Connection, columns: Columns, request: SearchRequest, concepts: Sequence[Concept]) -> Bits:
@@ -98,12 +100,12 @@ def match_files(db: sqlite3.Connection, columns: Columns, request: SearchRequest
 
 
 def match_priority(db: sqlite3.Connection, columns: Columns, request: SearchRequest) -> Bits:
-    """Return the priority that is closest to the request's subject, if any is about it, preferring the main plan."""
+    """Return the priority that is closest to a question about the council's plans, preferring the main plan."""
     rows = rows_of(_of_kind(columns, PRIORITY) & columns.alive)
-    vector = embeddings.embed_query(request.meant)
+    vector = embeddings.embed_query(request.plan_subject)
     if vector is None or not len(rows):
         return columns.nobody
-    matcher = ConceptMatcher(db, columns, request.concepts)
+    matcher = ConceptMatcher(db, columns, thesaurus.concepts(request.plan_subject))
     similarity = embeddings.cosine_similarity(vector, columns.meanings[rows])
     has_all_words = unpacked(matcher.with_all())[rows]
     has_some_words = unpacked(matcher.with_some())[rows]
@@ -115,8 +117,14 @@ def match_priority(db: sqlite3.Connection, columns: Columns, request: SearchRequ
     return row_bits(rows[is_about_it][best], columns.size)
 
 
-def match_translations(columns: Columns, language: str) -> Bits:
-    return _of_kind(columns, TRANSLATION) & columns.having("language", (language,), all_of_them=False)
+def match_translations(db: sqlite3.Connection, columns: Columns, request: SearchRequest) -> Bits:
+    """Return the pages in the query's language that have a typed word or a translated term."""
+    pages = _of_kind(columns, TRANSLATION) & columns.having("language", (request.language,), all_of_them=False)
+    if not pages.any():
+        return pages
+    texts = (*request.full_text.split()[: analysis.MAX_QUERY_WORDS], *request.corrected_question.split(","))
+    names = [text for text in texts if len(text) >= MIN_WORD_LENGTH and analysis.plain(text)]
+    return pages & ConceptMatcher(db, columns, [any_of(names)]).with_all() if names else columns.nobody
 
 
 def match_definitions(db: sqlite3.Connection, columns: Columns, concepts: Sequence[Concept]) -> Bits:

@@ -40,11 +40,14 @@ MAX_CLAUSES = 30
 NGRAM_LENGTH = 4
 
 
-def choose_themes(text: str, scorer: Callable[[str], Mapping[CrisisTheme, float]]) -> tuple[CrisisTheme, ...]:
+def choose_themes(
+    text: str, scorer: Callable[[str], Mapping[CrisisTheme, float]], *, by_clause: bool = True
+) -> tuple[CrisisTheme, ...]:
     """Return the themes of `text`, with the most immediate danger first. Empty if the models are unsure."""
     scores = scorer(text)
     found = {theme for theme, value in scores.items() if value > THRESHOLD}
-    if doubtful := {theme for theme, value in scores.items() if DOUBT < value <= THRESHOLD}:
+    doubtful = {theme for theme, value in scores.items() if DOUBT < value <= THRESHOLD}
+    if doubtful and by_clause:
         for clause in [part for part in CLAUSE_BREAK.split(text) if len(part.split()) > 1][:MAX_CLAUSES]:
             found.update(doubtful & {theme for theme, value in scorer(clause).items() if value > CLAUSE_THRESHOLD})
     return tuple(theme for theme in THEMES if theme in found)

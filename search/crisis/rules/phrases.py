@@ -13,8 +13,7 @@ from search.lib.data_files import rows
 from search.lib.request_cache import cache_per_request
 
 TERMINAL_ILLNESS = "terminal illness"
-# Themes whose words would match the wrong services: "die" finds bereavement, "cut" finds haircuts, and "hits me"
-# finds behaviour courses.
+# Themes whose phrases rule out reading a message as only a child's behaviour.
 AMBIGUOUS_THEMES = frozenset({"suicide", "self-harm", "assault", TERMINAL_ILLNESS})
 
 logger = logging.getLogger(__name__)

@@ -20,9 +20,8 @@ DWELLING = frozenset(
 )
 
 
-def find_place_and_method_stems(text: str) -> frozenset[str]:
-    """Return the stems of the words in `text` that can name a place or method of suicide."""
-    return frozenset(analysis.stem(word) for _, name in _find_places_and_methods(analysis.plain(text)) for word in name)
+def has_place_or_method(text: str) -> bool:
+    return bool(list(_find_places_and_methods(analysis.plain(text))))
 
 
 def has_hint(typed: Sequence[str]) -> bool:

@@ -4,7 +4,7 @@ The theme classifiers have no such theme, and would offer the parent Childline o
 """
 
 import re
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from search.crisis.classifiers import classifier
 from search.lib import analysis
@@ -37,7 +37,6 @@ class Behaviour:
     instruction: str
     service_names: tuple[str, ...]
     mistaken_for: frozenset[CrisisTheme] = frozenset()
-    stems: frozenset[str] = frozenset()
 
 
 _CHILD_IS_VIOLENT = rf"{_CHILD}{_LINK} (?:(?:{_HURTS} (?:and )?)+(?:me|us)|violent|aggressive|lash\w+ out)"
@@ -51,25 +50,23 @@ _THE_ROAD = r"(?:the |a |busy |main )*(?:roads?|traffic|street)"
 BEHAVIOURS = (
     Behaviour(
         re.compile(rf"\b(?:{_CHILD_IS_VIOLENT}|{_AFRAID_OF_CHILD}|{_HURT_BY_CHILD}|{_VIOLENCE_BY_NAME})\b"),
-        "Call 999 if anyone is in danger now. Move yourself and other children somewhere safe. "
+        "Move yourself and other children somewhere safe. "
         "You can ask children’s social care for help at any time of day.",
         ("behaviour support", "challenging behaviour", "child to parent violence", "meltdowns"),
         frozenset({CrisisTheme.CHILD_ABUSE, CrisisTheme.DOMESTIC_ABUSE}),
     ),
     Behaviour(
         re.compile(rf"\b{_RUNS_OFF} {_TOWARDS} {_THE_ROAD}\b"),
-        "Call 999 if your child is hurt, missing or in danger now. "
-        "If you cannot keep them safe, ask children’s social care for help.",
+        "A missing child needs 999 now. If you cannot keep them safe, ask children’s social care for help.",
         ("runs off", "wandering", "home safety", "road safety", "locks", "behaviour support", "occupational therapy"),
     ),
 )
 
 
 def match_behaviour(text: str) -> Behaviour | None:
-    """Return the behaviour that a short message describes, with the `stems` of the words that describe it."""
+    """Return the behaviour that a short message describes."""
     words = analysis.plain(text)
     line = " ".join(words)
-    for behaviour in BEHAVIOURS if len(words) <= classifier.WINDOW_SIZE else ():
-        if (match := behaviour.pattern.search(line)) and not _OTHER_DANGER.search(line):
-            return replace(behaviour, stems=frozenset(analysis.tokens(match[0])))
-    return None
+    if len(words) > classifier.WINDOW_SIZE or _OTHER_DANGER.search(line):
+        return None
+    return next((behaviour for behaviour in BEHAVIOURS if behaviour.pattern.search(line)), None)

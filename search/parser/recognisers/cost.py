@@ -4,7 +4,6 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from search.parser.narrative import is_narrative
 from search.parser.negation import consume_if_affirmed
 from search.parser.tokens import Span, TokenStream
 
@@ -121,7 +120,7 @@ def find_costs(stream: TokenStream) -> Iterator[Cost]:
         stream.take(span)
         code = _code(match["sum"])
         # An amount by itself may be a benefit or a debt.
-        if (code or match[0] != match["sum"]) and not is_narrative(stream, span):
+        if code or match[0] != match["sum"]:
             yield Cost(span, code)
 
 

@@ -6,11 +6,11 @@ from dataclasses import replace
 from datetime import datetime, time, timedelta
 from itertools import chain
 
-from search.documents import DAY_PARTS, slots
+from search.documents import DAY_PARTS, HAPPENING, SCHEDULE_FACETS, slots
 from search.parser.dates import calendar_dates
 from search.parser.dates.days import When, find_days, find_frequencies, intersect
 from search.parser.dates.times import parse_hours
-from search.parser.narrative import is_narrative
+from search.parser.recognisers import keywords
 from search.parser.state import ParserState
 from search.parser.tokens import TokenStream
 from search.parser.types import NEGATION_PREFIX, Note, ParserContext, Part
@@ -22,18 +22,10 @@ MAX_DAYS_WITH_HOURS = 7
 OPEN_NOW_MARGIN = timedelta(minutes=10)
 
 _NOW = re.compile(r"\bnow$", re.IGNORECASE)
-_START_OR_END = re.compile(r"\b(?:till?|until|after|since|from) $")
 _NO_WAIT = re.compile(
     r"\b(?:(?:with )?(?:no|(?:a )?short)|without(?: a| the)?) (?:long )?wait(?:ing)?(?: lists?| times?)?\b"
 )
 
-_FESTIVAL = r"(?:christmas|xmas|easter|halloween|bonfire|diwali|eid|santa)"
-_EVENT = (
-    r"(?:show|shows|panto|pantomime|party|parties|lights?|grotto|fair|market|carols?|concert|dinner|lunch|play|egg"
-    r"|trail|disco|light|night|presents?|performance)"
-)
-# "Christmas show" does not ask for the school holidays.
-_FESTIVAL_EVENT = re.compile(rf"\b{_FESTIVAL} (?={_EVENT}\b)")
 
 # Playschemes imply the holidays, and are also a search term.
 _SCHEME = re.compile(r"play ?schemes?")
@@ -43,9 +35,6 @@ _SELECTORS = frozenset({"first", "second", "third", "fourth", "last", "next", "o
 
 def read_days(state: ParserState) -> None:
     """Recognise days, dates and times, and add a note for each invalid date."""
-    for _, span in list(state.stream.find(_FESTIVAL_EVENT)):
-        state.count(span)
-        state.stream.take(span)
     for span in calendar_dates.find_past_dates(state.stream, state.knowledge.today):
         state.notes.append(Note("day", f"We could not use the date “{state.stream.typed(span)}”. It has passed."))
     for span in calendar_dates.find_invalid_dates(state.stream, state.knowledge.today):
@@ -57,29 +46,28 @@ def read_days(state: ParserState) -> None:
     for when in mentions:
         if _SCHEME.fullmatch(" ".join(state.stream.words[when.span.first : when.span.end])):
             state.asides.append(" ".join(state.stream.words[when.span.first : when.span.end]))
-        elif _is_incidental(state, when):
-            state.story_times.append(state.stream.typed(when.span))
         elif not when.refused and all(state.is_wanted(when.filter, code) for code in when.codes):
             # The words may also be in a title: "Sunday gymnastics", "Easter camp".
             state.count(when.span, but=_SELECTORS)
-    mentions = [when for when in mentions if not _is_in_story(state, when)]
+    if state.wants_advice:
+        return
     for when in intersect((when for when in mentions if _is_enabled(state, when)), state.stream):
         state.prefer(when.filter, when.codes, when.span, dates=when.dates, refused=when.refused)
 
 
-def _is_in_story(state: ParserState, when: When) -> bool:
-    return state.wants_advice or (not when.refused and is_narrative(state.stream, when.span))
+def read_whats_on(state: ParserState) -> None:
+    """Read a day or holiday with no other subject as a request for things to do. A helpline is open, but not "on"."""
+    times = [part for part in state.parts if part.preference and _names_a_time(part.preference)]
+    has_subject = any(part.filter in ("kind", "delivery") for part in state.parts) or keywords.list_content(state)
+    wants_help = not {"help", "support", "advice"}.isdisjoint(state.stream.words)
+    if times and not (has_subject or wants_help or _NOW.search(times[0].text)):
+        state.prefer("kind", state.known("kind", HAPPENING), times[0].span)
 
 
-def _is_incidental(state: ParserState, when: When) -> bool:
-    """Return whether a time says nothing about a story's subject: "till Easter", but not "we dread the holidays"."""
-    before = state.stream.before(when.span.first)
-    if not _is_in_story(state, when):
-        return False
-    if when.filter == "season":
-        return bool(_START_OR_END.search(before))
-    # "Only mornings" is a part-time timetable.
-    return when.filter == "day" or "only" not in state.stream.words
+def _names_a_time(preference: Preference) -> bool:
+    """Return False for "not Sundays", and for "school holidays", which include everything that runs all year."""
+    is_any_holiday = preference.filter == "season" and not preference.dates
+    return preference.filter in SCHEDULE_FACETS and not (preference.refused or is_any_holiday)
 
 
 def note_waiting(state: ParserState) -> None:

@@ -66,6 +66,9 @@ def get_focus_preferences(facet: str, chosen: Sequence[str], *, audiences: Seque
 
 def rank_for_browsing(request: SearchRequest) -> SearchRequest:
     """Add the weak preferences, unless words, a location or a chosen sort already decide the order."""
+    if request.is_only_a_need and request.sort == "best":
+        signs = get_focus_preferences("need", request.wanted_codes("need"), audiences=(False, True))
+        return replace(request, preferences=(*request.preferences, *signs))
     has_query = request.question or request.words or request.preferences
     if request.sort != "best" or request.near or (has_query and not _is_only_an_age(request)):
         return request

@@ -152,7 +152,7 @@ def test_when_nothing_fits_the_page_offers_a_person(client):
 
     assert search_json(client, q=query)["results"]
     assert (titles(soup), changes(soup)) == ([], {})
-    assert "no results" in text(soup.h1)
+    assert text(soup.h1) == "No listing mentions ‘funeral costs’."
     assert "024 7496 0000" in text(soup.select_one("#nothing-found"))
 
 

@@ -2,16 +2,20 @@
 
 import pytest
 
+from search.backends import engine
 from search.crisis.assessment import assess
 from search.crisis.classifiers import long_text, theme_classifier
+from search.documents import SearchDocument
 from tests.localoffer.support.council import page, titles
 
 pytestmark = pytest.mark.usefixtures("council")
 
-FALSE_ALARM = "its chucking it down and the kids are climbing the walls what is open"
+FALSE_ALARM = "daughter has seizures at night"
 
 
 def test_the_short_panel_keeps_the_numbers_and_the_results(client):
+    engine().put("test", [SearchDocument("advice", "service", "/advice/", "Night seizures advice")])
+
     soup = page(client, q=FALSE_ALARM)
 
     links = [link["href"] for link in soup.select(".urgent--short a")]
@@ -19,7 +23,7 @@ def test_the_short_panel_keeps_the_numbers_and_the_results(client):
     assert [link for link in links[1:] if link.startswith("tel:")]
     assert links[-1] == "/help-now/"
     assert not soup.select(".urgent__who")
-    assert "Saturday swimming" in titles(soup)
+    assert titles(soup)[0] == "Night seizures advice"
 
 
 def test_forms_still_treat_it_as_an_emergency():

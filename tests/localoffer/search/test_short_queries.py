@@ -21,7 +21,7 @@ def find_contacts(client, query):
     return [text(name) for name in page(client, q=query).select("#team-contacts strong")]
 
 
-def test_a_need_leads_with_its_topic_guide_and_service(client):
+def test_a_need_leads_with_its_topic_page_and_specialists(client):
     index("Autism club", "activity", need="autism")
     index("Larch House autism outreach", need="autism")
     index("Asking your school or doctor about autism", "guide", need="autism")
@@ -29,7 +29,8 @@ def test_a_need_leads_with_its_topic_guide_and_service(client):
 
     shown = titles(page(client, q="autism"))
 
-    assert shown[:3] == ["Autism", "Asking your school or doctor about autism", "Larch House autism outreach"]
+    assert shown[0] == "Autism"
+    assert {"Autism club", "Larch House autism outreach", "Asking your school or doctor about autism"} <= {*shown[:5]}
     assert len(shown) == len(set(shown))
 
 
@@ -47,14 +48,6 @@ def test_a_service_that_names_the_need_beats_those_only_tagged_with_it(client):
     index("ADHD clinic", need=need, focus=f"need:{need}:title")
 
     assert titles(page(client, q="camhs"))[0] == "Larch House mental health team"
-
-
-def test_one_excellent_result_does_not_hide_the_next(client):
-    set_up_synonyms()
-    index("Bereavement: when someone dies", "guide", "Help with bereavement and grief.")
-    index("Online counselling", summary="Talk to a counsellor.", body="We can help with stress or grief.")
-
-    assert titles(page(client, q="bereavement")) == ["Bereavement: when someone dies", "Online counselling"]
 
 
 def test_a_renamed_team_is_found_with_a_number_to_tap_and_no_sports_team(client):

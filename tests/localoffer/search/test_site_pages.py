@@ -9,11 +9,8 @@ from cms.integrations import file_search
 from cms.models import FileText, HomePage, StandardPage
 from governance.models.redaction.hidden import Hidden
 from localoffer.models import GlossaryEntry, GlossaryPage, TopicIndexPage, TopicPage
-from search.backends import engine
 from search.bootstrap import set_up_synonyms
-from search.documents import SITE_KINDS, SearchDocument
-from search.pipeline.site.pages import place_best_file
-from search.query import Hit, SearchRequest, SearchResult
+from search.documents import SITE_KINDS
 from tests.localoffer.support.council import page, text, titles
 from tests.signpost.hidden_content.support import build_pdf, show_text
 
@@ -79,11 +76,11 @@ def test_a_result_follows_its_parents_url(client, newsletter):
     assert find(client, "newsletter") == ["/news/newsletter/"]
 
 
-def test_a_topic_page_follows_the_best_listings_and_guides(client):
+def test_a_topic_page_leads_a_search_for_its_exact_title(client):
     before = titles(page(client, q="swimming"))[:3]
     TopicIndexPage.objects.get().add_child(instance=TopicPage(title="Swimming", summary="Where to swim."))
 
-    assert titles(page(client, q="swimming"))[:4] == [*before, "Swimming"]
+    assert titles(page(client, q="swimming"))[:4] == ["Swimming", *before]
 
 
 def test_a_young_peoples_page_says_who_it_is_for(client):
@@ -194,25 +191,6 @@ def test_a_file_follows_the_published_links_and_is_read_once(client, newsletter,
 
         revision.publish()
         assert bool(find(client, "gannet")) == bool(body)
-
-
-def test_the_best_file_is_raised_from_a_later_page(client):
-    clubs = [SearchDocument(f"club-{n}", "activity", f"/{n}/", f"Archery {n}", body="Outdoors") for n in range(25)]
-    file = SearchDocument("file:9", "file", "/rules.pdf", "Tax rules", body=f"{'tax ' * 5000} archery outdoors")
-    engine().put("memory", [*clubs, file])
-
-    assert search(client, "archery outdoors")["results"][2]["id"] == file.id
-    assert file.title not in client.get("/local-offer/search.json", {"q": "archery outdoors", "page": 2}).text
-
-
-def test_a_file_with_the_phrase_comes_before_partial_matches():
-    partial = Hit("guide:1", "guide", "Bus passes", "/bus/", "", "city", only_fills=True)
-    file = Hit("file:9", "file", "Rules", "/rules.pdf", "", "city")
-    result = SearchResult(total=1, page=1, pages=1, hits=(partial, file))
-
-    placed = place_best_file(result, SearchRequest(page_ids=frozenset({file.id})))
-
-    assert placed.hits == (file, partial)
 
 
 def test_a_withheld_file_leaves_search(client, handbook, monkeypatch):

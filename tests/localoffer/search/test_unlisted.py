@@ -1,9 +1,9 @@
-"""Search says first when no listing mentions an activity, and then offers only things to do."""
+"""Search says so when no listing mentions its main word, and shows the closest."""
 
 import pytest
 
 from localoffer.imports.actions.run import import_services
-from search.parser.activities import load_activities
+from search.bootstrap import set_up_synonyms
 from tests.localoffer.support.council import club, page, text, titles
 
 pytestmark = pytest.mark.usefixtures("clubs")
@@ -11,6 +11,7 @@ pytestmark = pytest.mark.usefixtures("clubs")
 
 @pytest.fixture
 def clubs(council):
+    set_up_synonyms()
     listings = [
         club("Friday dance", "FR") | {"description": "Dance to your own music."},
         club("Judo club", "MO") | {"description": "Judo in a fenced yard.", "minimum_age": 12},
@@ -22,35 +23,25 @@ def get_heading(client, query, **filters):
     return text(page(client, q=query, **filters).h1)
 
 
-def test_the_answer_comes_before_the_nearest_things_to_do(client):
-    soup = page(client, q="ballet")
+def test_the_answer_comes_before_the_closest_listings(client):
+    soup = page(client, q="do you have ballet classes")
 
-    assert text(soup.h1) == "We have no listing for ballet"
-    assert soup.title.get_text().startswith("We have no listing for ballet")
-    assert text(soup.select_one("#results h2")) == "Other things to do"
-    assert titles(soup)[0] == "Friday dance"
-
-
-def test_guides_and_helplines_are_not_offered_instead(client):
-    offered = titles(page(client, q="water polo"))
-
-    assert "Saturday swimming" in offered
-    assert {"Apply for a swimming badge", "Swimming advice line"}.isdisjoint(offered)
+    assert text(soup.h1) == "No listing mentions ‘ballet’. These might help."
+    assert soup.title.get_text().startswith("No listing mentions ‘ballet’")
+    assert "Friday dance" in titles(soup)
 
 
 @pytest.mark.parametrize(
     ("query", "name"),
     [
         ("laser tag", "laser tag"),
-        ("is there any ice skating for my 9 year old", "ice skating"),
-        ("birthday party venue", "birthday parties"),
-        ("skiing or snowboarding", "skiing or snowboarding"),
+        ("caravan in skegness with hoist", "caravan"),
         ("fencing", "fencing"),
         ("bagpipe club", "bagpipe"),
     ],
 )
-def test_an_activity_that_no_listing_mentions_is_named(client, query, name):
-    assert get_heading(client, query) == f"We have no listing for {name}"
+def test_the_main_word_is_named(client, query, name):
+    assert get_heading(client, query).startswith(f"No listing mentions ‘{name}’")
 
 
 @pytest.mark.parametrize(
@@ -60,23 +51,14 @@ def test_an_activity_that_no_listing_mentions_is_named(client, query, name):
         "swimming or ballet",
         "martial arts",
         "not ballet",
-        "scared of restaurants",
-        "he hates haircuts",
-        "stimming",
-        "is karate good for adhd",
-        "can school stop him going to rugby",
+        "half term is going to kill me",
+        "terrified",
         "he collapsed at rugby and is not breathing",
     ],
 )
-def test_it_is_not_said_of_a_listed_activity_a_need_a_question_or_a_danger(client, query):
-    assert "no listing" not in get_heading(client, query)
+def test_it_is_not_said_of_a_listed_activity_an_upset_word_or_a_danger(client, query):
+    assert "No listing" not in get_heading(client, query)
 
 
 def test_a_listing_that_the_filters_leave_out_still_counts(client):
-    assert "no listing" not in get_heading(client, "judo", age="5", day="sunday")
-
-
-def test_each_broader_activity_is_on_the_list():
-    names = {activity.name for activity in load_activities()}
-
-    assert {activity.kind_of for activity in load_activities()} - names == {""}
+    assert "No listing" not in get_heading(client, "judo", age="5", day="sunday")

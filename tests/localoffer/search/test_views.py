@@ -756,10 +756,8 @@ def test_crisis_is_detected_at_the_end_of_a_long_query(client):
     assert "exit-this-page" in str(soup)
     assert soup.select_one("#q")["value"] == message
     assert not [box for box in soup.select("#q, #q ~ *") if box.has_attr("maxlength")]
-    one_step_on = toggle(client, soup.select_one(".filters__option"))
-    assert one_step_on.select_one(".urgent")
-    assert page(client, **form_data(one_step_on, near="CV6 1AA")).select_one(".urgent")
-    assert not page(client, **form_data(one_step_on, q="swimming")).select_one(".urgent")
+    assert page(client, **form_data(soup, near="CV6 1AA")).select_one(".urgent")
+    assert not page(client, **form_data(soup, q="swimming")).select_one(".urgent")
     assert "urgent" in client.get(JSON, {"q": message}).json()
     assert "116 123" in client.get("/local-offer/search.atom", {"q": message}).content.decode()
 
@@ -780,9 +778,17 @@ def test_links_truncate_a_long_query(client):
 def test_crisis_query_is_not_in_the_title(client):
     soup = page(client, q="I want to kill myself")
 
-    assert soup.title.string.startswith("Search: ")
-    assert "kill" not in text(soup.h1)
+    assert "kill" not in soup.title.string + text(soup.h1)
     assert "fewer words" not in text(soup)
+
+
+def test_results_are_folded_after_a_clear_emergency(client):
+    soup = page(client, q="swimming, I want to die")
+
+    folded = soup.select_one("details#other-results:not([open])")
+    assert "Saturday swimming" in text(folded)
+    assert not soup.select(".filters__option, #nothing-found, a[href*='.atom']")
+    assert "no results" not in text(soup).lower()
 
 
 def test_the_translated_notice_is_above_the_english_panel(client):

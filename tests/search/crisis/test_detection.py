@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 from search import bootstrap
 from search.crisis.assessment import assess
 from search.crisis.classifiers import long_text
-from search.crisis.dangers import find_crisis_services
+from search.crisis.dangers import names_a_crisis
 from search.crisis.detection import POSSIBLE_THRESHOLD, detect_level, detect_themes
 from search.crisis.levels import Level
 from search.crisis.rules.phrases import is_named, match_phrases
@@ -420,10 +420,10 @@ def test_a_failure_shows_the_contacts_and_not_an_error(monkeypatch):
     assert assess("anything").urgent.contacts[0].phone == "999"
 
 
-def test_service_lookup_returns_none_on_failure(monkeypatch):
+def test_no_crisis_is_named_when_matching_fails(monkeypatch):
     monkeypatch.setattr("search.crisis.rules.phrases.match_phrases", lambda text: 1 / 0)
 
-    assert find_crisis_services("she wants to die") is None
+    assert not names_a_crisis("she wants to die")
 
 
 @given(st.text())

@@ -29,8 +29,9 @@ TERMS = {
     "topic": (Term("breaks", "Short breaks", aliases=("respite",)),),
     "language": (Term("pl", "Polish"), Term("en", "English"), Term("bsl", "British Sign Language")),
     "access": (Term("step_free", "Step-free way in"), Term("hoist", "Hoist"), Term("one_to_one", "One-to-one support"),
-               Term("low_sensory_times", "Low sensory times")),
-    "kind": (Term("activity", "Activity"), Term("support_group", "Support group"), Term("helpline", "Helpline")),
+               Term("low_sensory_times", "Low sensory times"), Term("indoors", "Indoors")),
+    "kind": (Term("activity", "Activity"), Term("event", "Event"), Term("place", "Place to go"),
+             Term("support_group", "Support group"), Term("helpline", "Helpline")),
 }  # fmt: skip
 PLACES = {"cv6": True, "cv5 6": True, "tile hill": True, "rugby": False, "coventry": True}
 

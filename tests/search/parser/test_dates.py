@@ -78,12 +78,12 @@ def test_removed_filter_narrows_nothing(knowledge):
     any_season = replace(knowledge, without={"season:school_holidays"})
     any_day = replace(knowledge, without={"day:not-sunday"})
 
-    assert chips("saturdays in the easter holidays", any_season) == ["Saturday"]
-    assert chips("weekend not sunday", any_day) == ["Saturday", "Sunday"]
+    assert chips("saturdays in the easter holidays", any_season) == ["Saturday", "Things to do"]
+    assert chips("weekend not sunday", any_day) == ["Saturday", "Sunday", "Things to do"]
 
 
 def test_now_ends_with_the_day(knowledge):
-    [now] = parse_query("open now", replace(knowledge, time_of_day=time(23, 55))).preferences
+    now = parse_query("open now", replace(knowledge, time_of_day=time(23, 55))).preferences[0]
 
     assert now.hours == ((time(23, 55), time.max),)
 

@@ -23,7 +23,7 @@ def test_radius_is_recognised_and_consumed(knowledge, typed, miles):
     parsed = parse_query(typed, knowledge)
 
     assert [part.value for part in parsed.parts if part.filter == "miles"] == [miles]
-    assert [preference.within for preference in parsed.preferences] == [float(miles)]
+    assert [preference.within for preference in parsed.preferences if not preference.weak] == [float(miles)]
     assert (parsed.words, parsed.near is None, parsed.asks_where) == ("swimming", False, False)
 
 

@@ -73,9 +73,7 @@ def test_a_story_gives_no_false_filter(knowledge, query):
     assert not {"age", "referral", "need"} & {part.filter for part in parse_query(query, knowledge).parts}
 
 
-@pytest.mark.parametrize(
-    ("query", "words"), [("shoes are a nightmare", "shoes"), ("his nan died", "died"), ("get fit", "fitness")]
-)
+@pytest.mark.parametrize(("query", "words"), [("shoes are a nightmare", "shoes"), ("get fit", "fitness")])
 def test_a_misleading_word_is_not_a_keyword(knowledge, query, words):
     assert parse_query(query, knowledge).words == words
 

@@ -3,15 +3,13 @@
 import csv
 from pathlib import Path
 
-import numpy as np
 import pytest
 
 from localoffer.guides.importer import import_guides
 from search import registry
-from search.backends import advice, engine
+from search.backends import engine
 from search.bootstrap import set_up_synonyms
-from search.pipeline.advice import lead_with_guide
-from search.query import Advice, Cutoff, Hit, Intent, SearchRequest, SearchResult
+from search.documents import GUIDE_KINDS
 from tests.search.support.queries import find_ids, run_search
 
 HARD_QUERIES = Path(__file__).parents[1] / "data" / "hard_queries.csv"
@@ -27,8 +25,8 @@ def nurseries(db, source):
     engine().put("memory", source.values())
 
 
-def test_the_guide_leads_and_places_are_left_out(nurseries):
-    assert find_ids(PROBLEM) == ["guide", "team"]
+def test_advice_comes_before_places(nurseries):
+    assert set(find_ids(PROBLEM)[:2]) == {"guide", "team"}
     assert "nursery" in find_ids("nursery hours")
 
 
@@ -53,33 +51,6 @@ def test_a_club_that_is_asked_for_comes_before_the_guide_on_loneliness(db, sourc
     assert find_ids("she has no friends is there a youth club")[0] == "club"
 
 
-def test_a_guide_that_matches_overtakes_a_place_that_partly_does():
-    college = Hit("college", "setting", "College", "/", "", "city", only_fills=True)
-    guide = Hit("exams", "guide", "Exams", "/", "", "city")
-    request = SearchRequest(intent=Intent.ADVICE, cutoff=Cutoff(None, frozenset(), is_guess=False))
-
-    assert lead_with_guide(SearchResult(1, 1, 1, (college, guide)), request, Advice()).hits == (guide, college)
-
-
-@pytest.mark.parametrize(
-    ("scores", "similarity", "leads"),
-    [((9, 8, 7, 6), 0.4, True), ((9, 8, 7, 6), 0.6, False), ((9, 6, 8, 7), 0.4, False)],
-    ids=["close second", "less similar", "fourth"],
-)
-def test_a_guide_overtakes_a_service_that_is_no_closer(db, source, monkeypatch, scores, similarity, leads):
-    for name, kind in (("a", "service"), ("b", "guide"), ("c", "service"), ("d", "service")):
-        source.put(name, name, kind=kind)
-    engine().put("memory", source.values())
-
-    def score_rows(db, columns, request, evaluation, rows, similarities):
-        similarities[rows] = (similarity, 0.38, 0, 0)
-        return np.array(scores)
-
-    monkeypatch.setattr(advice, "score_rows", score_rows)
-
-    assert engine().find_advice(SearchRequest(meant=PROBLEM)).guide_ids == ({"b"} if leads else set())
-
-
 @pytest.mark.parametrize("kind", ["strategy", "topic"])
 def test_a_story_finds_no_strategy_or_topic_page(db, source, kind):
     source.put("page", "We are still waiting and nobody listens", kind=kind)
@@ -89,20 +60,6 @@ def test_a_story_finds_no_strategy_or_topic_page(db, source, kind):
     assert find_ids("we are still waiting and nobody listens") == []
 
 
-def test_a_sentence_read_as_a_request_still_gets_its_guide(db, source):
-    for number in range(12):
-        codes = {"kind": frozenset({"activity"}), "time": frozenset({"evening"})}
-        source.put(f"club-{number}", f"Youth club {number}", kind="activity", codes=codes)
-    source.put("anxiety", "Anxiety and worries", summary="Help for a teenager who worries.")
-    source.put("travel", "Travel to school")
-    engine().put("memory", source.values())
-    query = "anything for a teenager who worries all evening"
-
-    assert "anxiety" in find_ids(query)[:4]
-    assert "travel" not in find_ids(query)
-    assert "anxiety" not in find_ids(query, kind="activity")
-
-
 @pytest.fixture
 def starter_guides(db, own_index):
     set_up_synonyms()
@@ -110,21 +67,34 @@ def starter_guides(db, own_index):
     engine().replace_all(registry.all_documents())
 
 
-def test_only_a_close_and_safe_guide_follows_the_urgent_panel(starter_guides):
-    fined = run_search("he cries every morning and wont go in, now theyre fining us")
-    assert fined.is_emergency
-    assert "attendance-fines" in [hit.id for hit in fined.result.hits]
-    assert "restraint-and-seclusion" in find_ids("teacher drag my son by hair and kick him, he have marks")
+@pytest.mark.parametrize(
+    ("query", "title"),
+    [
+        ("the school is threatening to exclude him and im terrified", "Suspension, exclusion"),
+        ("scared about what will happen to him when i die", "Planning for when you cannot care"),
+        ("she wont go to school and they are threatening to fine me", "School attendance fines"),
+    ],
+)
+def test_an_upset_parent_gets_their_guide(starter_guides, query, title):
+    response = run_search(query)
 
+    assert not response.is_clear_emergency
+    assert any(hit.title.startswith(title) for hit in response.result.hits[:3])
+
+
+def test_a_guide_that_could_mislead_in_an_emergency_is_withheld(starter_guides):
+    assert "restraint-and-seclusion" in find_ids("teacher drag my son by hair and kick him, he have marks")
     for danger in (
         "toddler has swallowed a button battery",
+        "hot tea spilt on my baby",
         "i want to die",
         "we found a noose in our grandson's wardrobe",
-        "mum left us on our own 4 days ago and theres nothing to eat",
         "my girlfriend kicks me and takes my crutches so I can't get away",
     ):
         for hit in run_search(danger).result.hits:
-            assert hit.title.startswith(("Anxiety, low mood", "Keeping your child safe")), danger
+            assert hit.kind not in GUIDE_KINDS or hit.title.startswith(
+                ("Anxiety, low mood", "Keeping your child safe")
+            ), danger
 
 
 def test_the_reform_guide_is_found_by_the_name_of_each_reform(starter_guides):

@@ -2,37 +2,40 @@
 
 import pytest
 
-from search.pipeline.exact_title import promote_title_matches
+from search.pipeline.exact_title import find_exact_titles
 from search.query import Hit, SearchRequest, SearchResult
 
 
-def shown(question, *titles, total=2, sort="best", closed=False):
+def pinned(question, *titles, total=2, sort="best", closed=False):
     hits = tuple(
         Hit(title, "service", title, "/", "", "place", closed=closed and at > 0) for at, title in enumerate(titles)
     )
-    result = promote_title_matches(SearchResult(total, 1, 1, hits), SearchRequest(question=question, sort=sort))
-    return [hit.title for hit in result.hits]
+    named = find_exact_titles(SearchResult(total, 1, 1, hits), SearchRequest(question=question, sort=sort))
+    return [hit.title for hit in named]
 
 
-def test_exact_title_comes_first():
+def test_only_the_exact_title_is_pinned():
     titles = ("Working while caring", "More time for you", "Time for You!")
 
-    assert shown("time for you", *titles, total=50) == ["Time for You!", "Working while caring", "More time for you"]
+    assert pinned("time for you", *titles, total=50) == ["Time for You!"]
 
 
-@pytest.mark.parametrize(("total", "first"), [(2, "Saturday Sunbeams"), (50, "Fun day")])
-def test_partial_title_is_promoted_only_among_few_results(total, first):
-    assert shown("sunbeams", "Fun day", "Saturday Sunbeams", total=total)[0] == first
+@pytest.mark.parametrize(("total", "titles"), [(2, ["Saturday Sunbeams"]), (50, [])])
+def test_partial_title_is_pinned_only_among_few_results(total, titles):
+    assert pinned("sunbeams", "Fun day", "Saturday Sunbeams", total=total) == titles
 
 
-def test_word_in_several_titles_promotes_nothing():
-    assert shown("swim", "Splash", "Quiet swim", "Family swim")[0] == "Splash"
+def test_word_in_several_titles_pins_nothing():
+    assert not pinned("swim", "Splash", "Quiet swim", "Family swim")
 
 
 @pytest.mark.parametrize("how", [{"sort": "az"}, {"sort": "near"}, {"closed": True}])
 def test_explicit_sorts_and_closed_listings_are_unaffected(how):
-    assert shown("sunbeams", "Fun day", "Sunbeams", **how)[0] == "Fun day"
+    assert not pinned("sunbeams", "Fun day", "Sunbeams", **how)
 
 
-def test_phrase_in_several_titles_promotes_them_all():
-    assert shown("bus pass", "Travel training", "Bus pass desk", "Get a bus pass")[-1] == "Travel training"
+def test_phrase_in_several_titles_pins_them_all():
+    assert pinned("bus pass", "Travel training", "Bus pass desk", "Get a bus pass") == [
+        "Bus pass desk",
+        "Get a bus pass",
+    ]

@@ -71,4 +71,6 @@ def test_soft_filter_words_still_apply_when_facet_is_selected():
 
 
 def test_explicit_day_overrides_parsed_day():
-    assert not read_parameters(QueryDict("q=swimming+saturday&day=sunday")).request.preferences
+    request = read_parameters(QueryDict("q=swimming+saturday&day=sunday")).request
+
+    assert "day" not in [preference.filter for preference in request.preferences]

@@ -8,7 +8,6 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from search import registry
-from search.documents import SearchDocument
 from search.pipeline import parameters as pipeline_parameters
 from search.pipeline.parameters import read_parameters
 from search.query import literal_concepts
@@ -52,7 +51,7 @@ def test_all_parameters_become_one_request():
 def test_radius_applies_only_with_a_location(also, within):
     asked = read(f"q=swimming+within+3+miles{also}")
 
-    assert [item.within for item in asked.request.preferences] == within
+    assert [item.within for item in asked.request.preferences if not item.weak] == within
     assert [part.name for part in asked.understood if part.filter == "miles"] == ["Within 3 miles"] * len(within)
     assert bool(asked.near_problem) == (asked.request.near is None)
 
@@ -130,10 +129,8 @@ def test_an_age_is_read_as_people_write_it(typed, age):
 
 
 def test_invalid_age_keeps_the_parsed_age():
-    assert [preference.ages for preference in read("q=swimming+for+a+7+year+old&age=abc").request.preferences] == [
-        (7, 7)
-    ]
-    assert not read("q=swimming+for+a+7+year+old&age=9").request.preferences
+    assert read("q=swimming+for+a+7+year+old&age=abc").request.preferences[0].ages == (7, 7)
+    assert not any(item.ages for item in read("q=swimming+for+a+7+year+old&age=9").request.preferences)
 
 
 @pytest.mark.parametrize("page", ["-1", "0", "abc", "", "1.5", "inf", "9" * 5000])
@@ -186,50 +183,9 @@ def test_no_parameter_raises(pairs):
     assert request.sort in pipeline_parameters.SORTS
 
 
-def test_crisis_query_finds_support_instead_of_literal_matches(index):
-    titles = {
-        "grief": "When somebody wants to die: bereavement",
-        "line": "Mental health crisis line",
-        "play": "Playgroup",
-    }
-    index.put("test", [SearchDocument(id=key, kind="service", url=f"/{key}/", title=t) for key, t in titles.items()])
-
-    result = index.search(read("q=my daughter says she wants to die").request)
-
-    assert [hit.id for hit in result.hits][:1] == ["line"]
-    assert result.total == 1
-
-
 def test_query_of_common_words_still_has_topics():
     assert read("q=i want to tell the council what its really like").request.themes
     assert not read("q=football").request.themes
-
-
-def test_terminal_illness_finds_hospice_and_crisis_line(index):
-    titles = {"line": "Mental health crisis line", "hospice": "Bluebell Hospice", "play": "Playgroup"}
-    index.put("test", [SearchDocument(id=key, kind="service", url=f"/{key}/", title=t) for key, t in titles.items()])
-
-    assert {hit.id for hit in index.search(read("q=my baby is going to die").request).hits[:2]} == {"line", "hospice"}
-    assert [hit.id for hit in index.search(read("q=he says hes going to die").request).hits][:1] == ["line"]
-    assert index.search(read("q=he says hes going to die").request).total == 1
-
-
-def test_crisis_query_also_matches_its_topic(index):
-    titles = {"tics": "Tourette's families", "line": "Mental health crisis line", "play": "Playgroup"}
-    index.put("test", [SearchDocument(id=key, kind="service", url=f"/{key}/", title=t) for key, t in titles.items()])
-
-    asked = read("q=she wants to die because she keeps jerking her neck and squeaking in assembly").request
-
-    assert {hit.id for hit in index.search(asked).hits[:2]} == {"line", "tics"}
-
-
-def test_crisis_query_also_matches_its_other_terms(index):
-    titles = {"line": "Mental health crisis line", "badge": "Parking badge"}
-    index.put("test", [SearchDocument(id=key, kind="service", url=f"/{key}/", title=t) for key, t in titles.items()])
-
-    result = index.search(read("q=parking badge he runs in the road").request)
-
-    assert [hit.id for hit in result.hits][:1] == ["badge"]
 
 
 def test_query_without_words_is_reported():

@@ -141,7 +141,7 @@ def test_search_drains_the_outbox_first(source):
 
 
 def test_no_results_offers_word_relaxation(source):
-    source.put("swim", "Swimming", codes={"day": frozenset({"saturday"})})
+    source.put("swim", "Swimming", kind="activity", codes={"day": frozenset({"saturday"})})
     Note.objects.create(source="memory", document_id="swim")
 
     shape = search_json("q=submarines+on+saturdays")
@@ -174,7 +174,7 @@ def test_type_is_a_reason_only_if_the_card_names_it(source):
 
     why = {item["id"]: item.get("why") for item in search_json("q=youth club")["results"]}
 
-    assert why == {"club": ["Youth club"], "choir": None}
+    assert why == {"club": ["Activity"], "choir": None}
 
 
 def test_body_match_reason_allows_for_synonyms(source):

@@ -143,7 +143,7 @@ def test_correction_is_reported_and_can_be_undone():
     ("typed", "meant"), [("wensday", "wednesday"), ("saterday", "saturday"), ("teusday", "tuesday")]
 )
 def test_misspelt_day_is_corrected_and_parsed(typed, meant):
-    assert [part.key for part in read_parameters(QueryDict(f"q={typed}")).understood] == [f"day:{meant}"]
+    assert read_parameters(QueryDict(f"q={typed}")).understood[0].key == f"day:{meant}"
 
 
 def test_plural_of_known_word_is_corrected(directory):

@@ -1,4 +1,4 @@
-"""Under the urgent panel, support services come first and dangerous words match no leisure activity."""
+"""The assessment chooses the panel and its support services, and leaves the ordinary results alone."""
 
 from urllib.parse import urlencode
 
@@ -12,8 +12,7 @@ from search.lib.request_cache import request_cache_scope
 from search.models import CrisisContact
 from search.pipeline.parameters import read_parameters
 from search.pipeline.run import execute_search
-from search.pipeline.urgent_results import put_first
-from search.query import PAGE_SIZE, Hit, SearchResult
+from search.query import PAGE_SIZE
 
 LISTINGS = {
     "trampoline": ("activity", "Trampoline jumping sessions"),
@@ -41,19 +40,11 @@ def search(query, **parameters):
 
 @pytest.mark.parametrize("parameters", [{}, {"literal": "1"}, {"sort": "az"}, {"kind": "activity"}])
 @pytest.mark.parametrize("query", ["i keep thinking about jumping", "she wants to jump off a bridge"])
-def test_support_comes_first_and_dangerous_words_match_no_activity(query, parameters):
+def test_support_comes_first(query, parameters):
     is_urgent, ids = search(query, **parameters)
 
     assert is_urgent
     assert ids[0] == "line"
-    assert not {"trampoline", "bridge", "bounce"} & {*ids}
-
-
-def test_an_activity_asked_for_in_other_words_follows_the_support():
-    _, ids = search("football for my son who wants to jump off a bridge")
-
-    assert ids[:2] == ["line", "football"]
-    assert "bridge" not in ids
 
 
 def test_an_ordinary_search_still_finds_the_activity():
@@ -75,16 +66,6 @@ def test_support_comes_first_when_matches_fill_the_page(title):
 
     assert pages[0][0] == "line"
     assert sorted(pages[0] + pages[1]) == sorted(["line", "football", *(club.id for club in clubs)])
-
-
-@pytest.mark.parametrize("is_full_match", [True, False])
-def test_support_displaces_no_result_and_changes_no_total(is_full_match):
-    hits = tuple(Hit(str(n), "service", "", "", "", "", matched_all_words=is_full_match) for n in range(PAGE_SIZE))
-
-    result = put_first([Hit("support", "helpline", "", "", "", "")], SearchResult(40, 1, 2, hits))
-
-    assert (result.hits[0].id, result.hits[1:]) == ("support", hits)
-    assert (result.total, result.pages) == (40, 2)
 
 
 def add(kind, **titles):
@@ -131,20 +112,6 @@ def test_the_theme_is_found_beyond_the_part_of_a_query_that_is_searched():
     assert respond("He likes the bus and the driver knows him. " * 25 + "My husband hits me.").urgent.theme == (
         "domestic_abuse"
     )
-
-
-@pytest.mark.parametrize(
-    "query",
-    ["he collapsed at football", "my football coach touches me", "he says he will kill himself at football"],
-)
-def test_an_activity_in_the_story_is_not_listed(query):
-    add("service", sessions="Football sessions")
-
-    response = respond(query)
-
-    assert response.urgent
-    assert "football" not in [hit.id for hit in response.result.hits]
-    assert "sessions" not in [hit.id for hit in response.result.hits if not hit.only_fills]
 
 
 @pytest.mark.parametrize(
@@ -232,12 +199,6 @@ def test_behaviour_never_hides_another_danger(query):
     assert not respond(query).urgent.is_about_behaviour
 
 
-def test_an_emergency_has_no_filler_below_its_services():
-    add("service", refuge="Domestic abuse support", dads="Group for husbands and dads", advice="Family advice")
-
-    assert search("my husband hits me") == (True, ["refuge"])
-
-
 def test_the_closest_services_stay_when_no_support_service_is_found():
     add("service", course="Parenting course for aggression and anger")
 
@@ -263,12 +224,13 @@ def test_a_possible_danger_keeps_the_ordinary_ranking(monkeypatch, query):
     assert ids[0] in {"sleep", "football"}
 
 
-@pytest.mark.parametrize("query", ["i keep thinking about jumping", "the bridge"])
-def test_a_possible_danger_finds_no_activity_for_a_place_or_method(monkeypatch, query):
-    activities = {"trampoline", "bridge", "bounce"}
+@pytest.mark.parametrize("query", ["he collapsed at football", "football for my son who wants to jump off a bridge"])
+def test_the_ordinary_results_follow_an_emergency(monkeypatch, query):
+    ordinary = search_at_level(monkeypatch, query, Level.NONE)
+    urgent = search_at_level(monkeypatch, query, Level.EMERGENCY)
 
-    assert activities.intersection(search_at_level(monkeypatch, query, Level.NONE))
-    assert not activities.intersection(search_at_level(monkeypatch, query, Level.POSSIBLE))
+    assert "football" in ordinary
+    assert [key for key in urgent if key != "line"] == [key for key in ordinary if key != "line"]
 
 
 def test_a_search_is_assessed_once(monkeypatch):

@@ -1,1 +1,0 @@
-"""Limit what a family loses when search misreads a query, or a listing leaves out a fact."""

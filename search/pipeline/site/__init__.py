@@ -1,1 +1,0 @@
-"""Search the rest of the site: its pages, strategies, consultations and glossary."""
