@@ -69,7 +69,7 @@ def guess_mapping(headings: Collection[str], saved: Mapping[str, str]) -> dict[s
     return {heading: mapping[heading] for heading in headings}
 
 
-def _find_session_date(headings: list[str], mapping: Mapping[str, str]) -> str | None:
+def _find_session_date(headings: Collection[str], mapping: Mapping[str, str]) -> str | None:
     """Return a plain “Date” heading that is next to a day or time. Elsewhere it may be when the row was added."""
     for pair in pairwise(headings):
         for heading, neighbour in permutations(pair):
