@@ -129,7 +129,8 @@ def _find_level(text: str, language: str) -> Level:
 def _build_calm_line(text: str) -> Urgent:
     words = analysis.plain(text)
     named = next((contact for contact in contacts() if contact.phone and contact.slug in words), None)
-    dangers = find_dangers(text, by_clause=False)  # Slow, and the line has room for only one number.
+    # One word, such as "CAMHS", says nothing of how they feel. Clauses are slow to read, and the line has one number.
+    dangers = find_dangers(text, by_clause=False) if len(words) > 1 else ()
     return Urgent(TITLE, contacts(), detect_themes(text), dangers, level=Level.POSSIBLE, named_contact=named)
 
 

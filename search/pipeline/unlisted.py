@@ -7,9 +7,10 @@ from search.crisis.classifiers import classifier
 from search.documents import ADVICE_KINDS, GUIDE_KINDS, PAGE_KINDS
 from search.lib import analysis
 from search.lib.language_codes import ENGLISH
-from search.query import MAX_NEAR_MISSES, MAX_TOPIC_CONCEPTS, Concept, Intent, Preference, SearchRequest, SearchResult
+from search.query import MAX_NEAR_MISSES, Concept, Intent, Preference, SearchRequest, SearchResult
 
 _LEADERS = 3
+_MAX_CONCEPTS = 3
 _ONLY_LISTINGS = Preference("kind", (*GUIDE_KINDS, "decision"), refused=True)
 
 
@@ -19,7 +20,7 @@ def find_unlisted_word(request: SearchRequest, result: SearchResult) -> str:
     The main word is the first that is not an everyday word. A story has none, and an upset word is never repeated.
     Filters do not count.
     """
-    if request.language != ENGLISH or not 0 < len(request.concepts) <= MAX_TOPIC_CONCEPTS:
+    if request.language != ENGLISH or not 0 < len(request.concepts) <= _MAX_CONCEPTS:
         return ""
     is_question = request.intent == Intent.ADVICE
     leaders = result.hits[:_LEADERS] if is_question else result.hits[:1]

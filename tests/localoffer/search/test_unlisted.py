@@ -35,7 +35,7 @@ def test_the_answer_comes_before_the_closest_listings(client):
     ("query", "name"),
     [
         ("laser tag", "laser tag"),
-        ("caravan in skegness with hoist", "caravan"),
+        ("caravan hire in skegness with hoist", "caravan"),
         ("fencing", "fencing"),
         ("bagpipe club", "bagpipe"),
     ],

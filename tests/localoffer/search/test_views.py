@@ -795,6 +795,10 @@ def test_the_translated_notice_is_above_the_english_panel(client):
     assert page(client, q="Moje dziecko nie oddycha").select_one(".language-help + .urgent")
 
 
+def test_a_services_name_is_not_taken_for_a_worn_out_parent(client):
+    assert page(client, q="camhs").select_one("#calm-line a")["href"] == "tel:111"
+
+
 def test_a_possible_danger_gets_one_calm_line(client):
     soup = page(client, q="I can't cope any more")
 
