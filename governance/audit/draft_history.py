@@ -7,7 +7,7 @@ from django.utils.text import get_text_list
 from wagtail.models import PageLogEntry
 
 from governance.audit.field_changes import Line
-from governance.audit.record_history import UNKNOWN_USER
+from governance.audit.record_history import name_user
 from governance.models import Edition
 from signpost.dates import format_date_time
 
@@ -44,7 +44,7 @@ def fold_saves(history: list[Line]) -> list[Line]:
 
 
 def _line(entry: PageLogEntry) -> Line:
-    who = (entry.user.get_full_name() or str(entry.user)) if entry.user else UNKNOWN_USER
+    who = name_user(entry.user)
     if entry.action == "wagtail.edit":
         return DraftSave(0, entry.timestamp, f"{who} saved the draft.", author=who)
     if entry.action == "wagtail.create":

@@ -36,10 +36,14 @@ def lines(row: Model) -> list[Line]:
     return result
 
 
+def name_user(user: Any) -> str:
+    return (user.get_full_name() or str(user)) if user else UNKNOWN_USER
+
+
 def _serialize(value: Any) -> Any:
     return value.isoformat() if hasattr(value, "isoformat") else value
 
 
 def _user_names(records: list[Any]) -> dict[int, str]:
     accounts = get_user_model().objects.filter(pk__in={record.history_user_id for record in records})
-    return {user.pk: user.get_full_name() or str(user) for user in accounts}
+    return {user.pk: name_user(user) for user in accounts}

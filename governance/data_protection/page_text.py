@@ -28,6 +28,8 @@ class PageVersion:
     is_current: bool
     saved_at: datetime | None
     paragraphs: list[str]
+    # The revision, or None for the page's own row.
+    revision_id: int | None = None
 
 
 def iter_versions(page_ids: Collection[int] | None = None) -> Iterator[PageVersion]:
@@ -36,7 +38,8 @@ def iter_versions(page_ids: Collection[int] | None = None) -> Iterator[PageVersi
     for page in pages.specific().iterator():
         for revision in page.revisions.order_by("-pk").iterator(chunk_size=20):
             is_current = revision.pk in (page.latest_revision_id, page.live_revision_id)
-            yield PageVersion(page.pk, page.draft_title, is_current, revision.created_at, read_revision(revision))
+            paragraphs = read_revision(revision)
+            yield PageVersion(page.pk, page.draft_title, is_current, revision.created_at, paragraphs, revision.pk)
         content = {field.name: field.value_to_string(page) for field in _get_text_fields(type(page))}
         is_current = page.live or page.latest_revision_id is None
         saved_at = page.last_published_at or page.latest_revision_created_at
@@ -62,18 +65,19 @@ def _read_content(model: Any, content: Mapping[str, Any]) -> list[str]:
         if isinstance(field, StreamField) and isinstance(value, str):
             with suppress(ValueError):
                 value = json.loads(value)
-        paragraphs += _iter_paragraphs(value)
+        paragraphs += iter_paragraphs(value)
     return paragraphs
 
 
-def _iter_paragraphs(value: Any) -> Iterator[str]:
+def iter_paragraphs(value: Any) -> Iterator[str]:
+    """Yield the plain text and the links' URLs in a JSON value."""
     if isinstance(value, str):
         for text in (*split_paragraphs(value), *_LINK_URL.findall(value)):
             yield html.unescape(text)
     elif isinstance(value, list):
         for item in value:
-            yield from _iter_paragraphs(item)
+            yield from iter_paragraphs(item)
     elif isinstance(value, dict):
         for key, item in value.items():
             if key not in _GENERATED:
-                yield from _iter_paragraphs(item)
+                yield from iter_paragraphs(item)

@@ -9,14 +9,17 @@ from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, replace
 from datetime import date
+from functools import cache
 from typing import Any, TypeAlias
 
 from django.db.models import ForeignKey, Model, Q, QuerySet
 from django.urls import reverse
 from django.utils import timezone
 from wagtail import hooks
+from wagtail.models import Revision
 
 from governance.audit.field_changes import RelatedNames, display_value
+from governance.audit.record_history import name_user
 from governance.audit.timeline import entries
 from governance.data_protection import erasure_scope, page_comments, page_text
 from governance.documents.text_diff import extract_paragraphs
@@ -63,6 +66,8 @@ class SearchMatch:
     says: str
     url: str = ""
     removal: str = ""
+    # Who wrote this version of a draft.
+    author: str = ""
 
     @property
     def model_name(self) -> str:
@@ -127,15 +132,22 @@ def search_by_name(
 
 
 def _quote_snapshot(match: SearchMatch, pin: Pin, names: Collection[str]) -> SearchMatch:
-    """Quote the paragraphs that have a name, because the whole text would bury it."""
-    paragraphs = [
-        paragraph
-        for paragraph in extract_paragraphs(pin.html)
-        if any(name in normalize_text(paragraph) for name in names)
-    ]
+    """Add the authors, and quote the paragraphs that have a name in place of the stored JSON and HTML."""
+
+    def has_name(text: str) -> bool:
+        return any(name in searchable_text(text) for name in names)
+
+    match = replace(match, author=", ".join(map(str, pin.authors.all())) or str(pin.pinned_by or ""))
+    paragraphs = list(filter(has_name, [pin.title, *extract_paragraphs(pin.html)]))
     if not paragraphs:
-        return match
-    return replace(match, says=f"in “{pin}”: {' … '.join(paragraphs)}")
+        # A link's URL or a file's name is not in the visible text.
+        stored = [json.loads(text) for text in (pin.content, pin.manifest) if text.startswith("{")]
+        paragraphs = list(dict.fromkeys(filter(has_name, page_text.iter_paragraphs(stored))))
+    if paragraphs:
+        return replace(match, says=f"in “{pin}”: {' … '.join(paragraphs)}")
+    if any(map(has_name, (pin.html, pin.content, pin.manifest))):
+        return replace(match, says=f"in the formatting of “{pin}”, such as a link’s title")
+    return match
 
 
 def _add_removal(match: SearchMatch) -> SearchMatch:
@@ -214,27 +226,31 @@ def _get_other_bodies_pages(body: Body | None) -> set[int | None]:
 
 def _page_text_matches(names: Collection[str], body: Body | None, period: tuple[date, date]) -> Iterator[SearchMatch]:
     """Yield each paragraph of a draft that contains one of the names, once however often it was saved."""
-    other_pages = _get_other_bodies_pages(body)
     editions = dict(Edition._base_manager.exclude(page=None).values_list("page", "pk"))
-    seen = set()
-    for version in page_text.iter_versions(editions):
-        if version.page_id in other_pages:
-            continue
-        if version.saved_at and not period[0] <= timezone.localdate(version.saved_at) <= period[1]:
-            continue
-        for paragraph in version.paragraphs:
-            if (version.page_id, paragraph) in seen:
-                continue
-            seen.add((version.page_id, paragraph))
-            if any(name in searchable_text(paragraph) for name in names):
-                yield _build_page_match(version, paragraph, editions[version.page_id])
+    has_name = cache(lambda paragraph: any(name in searchable_text(paragraph) for name in names))
+    found: dict[tuple[int, str], list[page_text.PageVersion]] = defaultdict(list)
+    for version in page_text.iter_versions(editions.keys() - _get_other_bodies_pages(body)):
+        for paragraph in filter(has_name, version.paragraphs):
+            found[version.page_id, paragraph].append(version)
+    for (page_id, paragraph), versions in found.items():
+        days = [timezone.localdate(version.saved_at) for version in versions if version.saved_at]
+        if not days or any(period[0] <= day <= period[1] for day in days):
+            yield _build_page_match(versions, paragraph, editions[page_id])
 
 
-def _build_page_match(version: page_text.PageVersion, paragraph: str, edition_id: int) -> SearchMatch:
-    entered = format_timestamp(version.saved_at) if version.saved_at else ""
-    where = "in" if version.is_current else f"{_EARLIER} of"
-    says = f"{where} “{version.title}”: {paragraph}"
-    return SearchMatch(f"edition:{edition_id}", "draft", entered, says)
+def _build_page_match(versions: list[page_text.PageVersion], paragraph: str, edition_id: int) -> SearchMatch:
+    """Credit the paragraph to the first version that had it. Whoever saved a later one only left it there."""
+    revisions = Revision.objects.filter(pk__in=[version.revision_id for version in versions])
+    first = revisions.select_related("user").defer("content").order_by("pk").first()
+    saved_at = first.created_at if first else versions[0].saved_at
+    where = "in" if any(version.is_current for version in versions) else f"{_EARLIER} of"
+    return SearchMatch(
+        f"edition:{edition_id}",
+        "draft",
+        format_timestamp(saved_at) if saved_at else "",
+        f"{where} “{versions[0].title}”: {paragraph}",
+        author=name_user(first.user if first else None),
+    )
 
 
 def _page_comment_matches(
