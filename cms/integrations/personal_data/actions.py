@@ -10,7 +10,7 @@ from django_tasks import task
 from wagtail.log_actions import LogActionRegistry, log
 
 from cms.integrations.personal_data.contacts import ContactVersion, list_versions
-from cms.integrations.personal_data.copies import (
+from cms.integrations.personal_data.eraser import (
     Eraser,
     find_contacts_named,
     find_copies,

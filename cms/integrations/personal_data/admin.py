@@ -12,7 +12,7 @@ from django.urls import URLPattern, path, reverse
 
 from cms.integrations.personal_data import actions
 from cms.integrations.personal_data.contacts import list_versions
-from cms.integrations.personal_data.copies import get_readable_comments, is_searchable
+from cms.integrations.personal_data.eraser import get_readable_comments, is_searchable
 from cms.integrations.personal_data.forms import EraseCommentForm, EraseContactForm, EraseNameForm, NameInPlace
 from cms.integrations.personal_data.places import Places
 from governance.admin.base import form_view, is_information_officer, render_admin, run_action

@@ -9,7 +9,7 @@ from django.template.loader import render_to_string
 from django.utils.text import capfirst
 
 from cms.integrations.personal_data.contacts import ContactVersion, find_own_details, list_versions
-from cms.integrations.personal_data.copies import Eraser, find_contacts_named, find_copies
+from cms.integrations.personal_data.eraser import Eraser, find_contacts_named, find_copies
 from cms.integrations.personal_data.matches import describe_comment
 from cms.integrations.personal_data.mentions import group_mentions
 from cms.integrations.personal_data.places import Places

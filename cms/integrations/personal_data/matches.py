@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from cms.integrations.kept_files import selectors as kept_files
 from cms.integrations.personal_data.contacts import ContactVersion, list_versions
-from cms.integrations.personal_data.copies import Eraser, find_copies, get_readable_comments
+from cms.integrations.personal_data.eraser import Eraser, find_copies, get_readable_comments
 from cms.integrations.personal_data.mentions import group_mentions
 from cms.integrations.personal_data.places import Places
 from cms.integrations.personal_data.website.matches import find_website_matches

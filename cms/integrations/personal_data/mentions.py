@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from difflib import SequenceMatcher
 
 from cms.integrations.personal_data.contacts import ContactVersion
-from cms.integrations.personal_data.copies import Copy, Eraser
+from cms.integrations.personal_data.eraser import Copy, Eraser
 from localoffer.models import Location, Organization, PlanRow, Service
 
 _CONTEXT_WORDS = 10

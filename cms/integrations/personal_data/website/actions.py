@@ -13,7 +13,7 @@ from wagtail.fields import StreamField
 from wagtail.images.models import Image
 from wagtail.models import Page, Revision
 
-from cms.integrations.personal_data.copies import Eraser
+from cms.integrations.personal_data.eraser import Eraser
 from cms.integrations.personal_data.website.changes import Change, find_changes
 from cms.integrations.personal_data.website.records import LIBRARIES, OTHER, PAGE, split_place
 from cms.models import OldPage

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from html import unescape
 from typing import Any
 
-from cms.integrations.personal_data.copies import Eraser
+from cms.integrations.personal_data.eraser import Eraser
 from cms.integrations.personal_data.mentions import Mention, quote_changes
 from cms.integrations.personal_data.website.records import StoredText, get_governed_places, iter_stored_texts
 from governance.models.redaction.matching import split_paragraphs

@@ -5,7 +5,7 @@ from datetime import date
 
 from django.urls import reverse
 
-from cms.integrations.personal_data.copies import Eraser
+from cms.integrations.personal_data.eraser import Eraser
 from cms.integrations.personal_data.website import records
 from cms.integrations.personal_data.website.changes import iter_paragraphs
 from governance.data_protection.page_comments import find_comments
