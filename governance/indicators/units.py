@@ -3,7 +3,8 @@
 import re
 
 from governance.indicators.dfe import Extract, Level
-from governance.indicators.values import Unit
+from governance.indicators.values import Unit, validate_value
+from governance.lib.small_counts import is_small
 from governance.models import Indicator
 
 WORD = re.compile(r"[A-Z]?[a-z]+|[A-Z]+(?![a-z])|%")
@@ -27,11 +28,16 @@ def guess_unit(extract: Extract) -> str:
         return Unit.PERCENT
     if words & RATE_WORDS:
         return ""
-    if words & AVERAGE_WORDS or any(value < 0 or value % 1 for value in values):
+    if words & AVERAGE_WORDS or not _could_be_counts(extract):
         return Unit.NUMBER
     # A council may have under 100 of something, but England or a region rarely does.
     is_local = all(observation.level == Level.LOCAL_AUTHORITY for observation in extract.observations)
     return Unit.COUNT if not fits_percent or words & COUNT_WORDS or (is_local and words & COUNTED_THINGS) else ""
+
+
+def choose_safe_unit(extract: Extract) -> str:
+    """Return the unit for figures whose unit is unclear. Whole numbers may be people, so they are counts."""
+    return Unit.COUNT if _could_be_counts(extract) else Unit.NUMBER
 
 
 def describe_unit_doubt(extract: Extract, indicator: Indicator) -> str:
@@ -44,6 +50,17 @@ def describe_unit_doubt(extract: Extract, indicator: Indicator) -> str:
         finding = "seems to hold counts"
     elif is_new_column and not unit and indicator.unit == Unit.COUNT:
         finding = "may hold percentages or rates"
+    elif is_new_column and indicator.unit == Unit.NUMBER and _may_hold_small_counts(extract):
+        finding = "may hold counts that are too small to publish"
     else:
         return ""
     return f"“{extract.column}” {finding}, but this indicator’s unit is “{indicator.get_unit_display()}”."
+
+
+def _could_be_counts(extract: Extract) -> bool:
+    return not any(validate_value(observation.value, Unit.COUNT) for observation in extract.observations)
+
+
+def _may_hold_small_counts(extract: Extract) -> bool:
+    unit = guess_unit(extract) or choose_safe_unit(extract)
+    return unit == Unit.COUNT and any(is_small(observation.value) for observation in extract.observations)

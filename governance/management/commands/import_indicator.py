@@ -36,7 +36,11 @@ class Command(QuickStartCommand):
             help="import only matching rows; repeat until one row is left for each area and period",
         )
         parser.add_argument("--title", default="", metavar="TEXT", help="the title of a new indicator")
-        parser.add_argument("--unit", choices=Indicator.Unit.values, help="the unit of the figures, if it is unclear")
+        parser.add_argument(
+            "--unit",
+            choices=Indicator.Unit.values,
+            help="the unit of the figures; if it is unclear, whole numbers are read as counts",
+        )
         parser.add_argument("--release", default="", metavar="TEXT", help="the publication and release to credit")
         parser.add_argument("--published-on", type=iso_date, metavar="DATE", help="the release's date; default: today")
         parser.add_argument("--dry-run", action="store_true", help="show what would change, and change nothing")
@@ -85,17 +89,18 @@ class Command(QuickStartCommand):
             title = title or slug.replace("-", " ").replace("_", " ").capitalize()
             unit = unit or units.guess_unit(extract)
             if not unit:
-                unit = Indicator.Unit.NUMBER
+                unit = units.choose_safe_unit(extract)
+                read_as = "counts, and 1 to 4 are suppressed" if unit == Indicator.Unit.COUNT else "plain numbers"
                 self.stderr.write(
-                    f"The unit of “{extract.column}” is unclear, so it is read as plain numbers and small counts are "
-                    "not suppressed. For counts or percentages, change the unit in the admin, or give --unit when "
-                    "you create an indicator."
+                    f"The unit of “{extract.column}” is unclear, so its figures are read as {read_as}. "
+                    "If that is wrong, change the unit in the admin, or give --unit when you create an indicator."
                 )
             return Indicator(slug=slug, title=title, unit=unit, source=actions.DFE)
         if unit != indicator.unit and (doubt := units.describe_unit_doubt(extract, indicator)):
             advice = f"{doubt} Change the unit in the admin, or give --unit {indicator.unit} if it is right."
             is_clear_mismatch = bool(units.guess_unit(extract))
-            if is_clear_mismatch:
+            could_publish_small_counts = indicator.unit != Indicator.Unit.COUNT
+            if is_clear_mismatch or could_publish_small_counts:
                 raise UnreadableInputError(advice, code="unclear_unit")
             self.stderr.write(advice)
         if title not in ("", indicator.title) or unit not in (None, indicator.unit):
