@@ -35,6 +35,9 @@ from cms.media import views as media_views
 from cms.media.forms import DOCUMENT_LINK_RULE
 from cms.news import admin as news_admin
 from cms.onboarding import checklist, completion
+from cms.operations.backup import admin as backup_admin
+from cms.operations.backup import erasures, restore_log
+from cms.operations.status import home_task as status_task
 from cms.operations.status import views as status_views
 from cms.poster import admin as poster_admin
 from cms.redirects.missing import admin as missing_admin
@@ -108,6 +111,11 @@ hooks.register("register_admin_urls", links_admin.admin_urls)
 hooks.register("register_reports_menu_item", links_admin.menu_item)
 hooks.register(tasks.TASKS_HOOK, links_task.get_tasks, order=1)
 hooks.register(tasks.TASKS_HOOK, accounts_task.get_tasks)
+hooks.register(tasks.TASKS_HOOK, status_task.get_tasks)
+hooks.register(tasks.TASKS_HOOK, backup_admin.get_tasks)
+hooks.register("register_admin_urls", backup_admin.get_admin_urls)
+hooks.register("register_log_actions", erasures.register_log_actions)
+hooks.register("register_log_actions", restore_log.register_log_actions)
 hooks.register("construct_homepage_panels", header.add_header)
 hooks.register("construct_homepage_panels", dashboard.remove_workflow_panels)
 hooks.register("construct_homepage_panels", dashboard.remove_author_panels)

@@ -8,11 +8,8 @@ from django.utils import timezone
 
 from governance.models import LedgerEntry, Meeting
 from governance.packs import storage, tasks
+from governance.redaction.removals import REMOVALS
 
-# Redacted text may be repeated in any meeting's papers, so these delete every pack.
-REMOVALS = frozenset(
-    {"withholding.made", "membership.name_withheld", "erasure.made", "item.closed", "paper.closed", "submission.closed"}
-)
 # The packs of older meetings are rebuilt only when someone opens them.
 REBUILT_FOR = timedelta(days=31)
 
@@ -21,6 +18,7 @@ def update_packs(instance: LedgerEntry, **kwargs: Any) -> None:
     if instance.action == "meeting.published":
         tasks.queue_published(Meeting.objects.get(pk=instance.subject.partition(":")[2]))
     elif instance.action in REMOVALS:
+        # Redacted text may be repeated in any meeting's papers, so delete every pack.
         transaction.on_commit(_delete_and_rebuild, robust=True)
 
 

@@ -6,7 +6,8 @@ import shutil
 import zipfile
 import zlib
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
+from datetime import datetime
 from pathlib import Path
 from typing import IO, Literal
 
@@ -80,6 +81,19 @@ def verify(path: Path) -> Manifest:
         except _READ_ERRORS as error:
             raise BackupError(f"{path} is damaged, incomplete or not a Signpost backup.", code="damaged") from error
     return manifest
+
+
+def find_newer(path: Path, created_at: datetime) -> Path | None:
+    """Return the newest archive in the same folder as `path`, if it was made after `created_at`. It is not verified."""
+    newest = None
+    newest_at = created_at
+    for other in filter(Path.is_file, path.parent.glob("*.zip")):
+        with suppress(BackupError, *_READ_ERRORS), zipfile.ZipFile(other) as zip_file:
+            other_at = _read_manifest(zip_file).created_at
+            if other_at > newest_at:
+                newest = other
+                newest_at = other_at
+    return newest
 
 
 def extract(zip_file: zipfile.ZipFile, name: str, target: Path, mode: int = 0o600) -> None:

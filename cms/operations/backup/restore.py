@@ -18,7 +18,7 @@ from django.db.migrations.loader import MigrationLoader
 import search.indexing.actions
 from cms.bootstrap import static_files
 from cms.bootstrap.site import create_initial_data
-from cms.operations.backup import archive, databases, pending_work, site_files
+from cms.operations.backup import archive, databases, pending_work, restore_log, site_files
 from cms.operations.backup.exceptions import BackupError
 from governance.audit import integrity, last_check
 from search.backends.embedded.checks import get_sqlite_problem
@@ -32,6 +32,7 @@ class RestoreResult:
     manifest: archive.Manifest
     ledger: integrity.Report
     warnings: list[str]
+    newer_archive: Path | None
 
 
 def restore(path: Path, report: Report = lambda step: None) -> RestoreResult:
@@ -43,6 +44,7 @@ def restore(path: Path, report: Report = lambda step: None) -> RestoreResult:
     report("checking the archive")
     manifest = archive.verify(path)
     _validate_compatibility(manifest)
+    newer_archive = archive.find_newer(path, manifest.created_at)
     with _remove_files_on_failure(), databases.empty_on_failure():
         with zipfile.ZipFile(path) as zip_file:
             report("files")
@@ -53,10 +55,11 @@ def restore(path: Path, report: Report = lambda step: None) -> RestoreResult:
         report("static files")
         static_files.collect()
         create_initial_data(report)
+        restore_log.record_restore(manifest.created_at)
         report("search index")
         warnings += _rebuild_indexes(manifest)
         report("checking the ledger")
-        return RestoreResult(manifest, last_check.save(integrity.verify()).report, warnings)
+        return RestoreResult(manifest, last_check.save(integrity.verify()).report, warnings, newer_archive)
 
 
 def _validate_site() -> None:

@@ -12,7 +12,7 @@ from cms.integrations import built_in_pages
 from cms.media.documents import delete_held_uploads
 from cms.models import SiteSettings
 from cms.operations.backup import JOB_NAME
-from cms.operations.backup.nightly import back_up_and_prune
+from cms.operations.backup.scheduled import back_up_after_erasure, back_up_nightly
 from cms.operations.jobs import heartbeats, queue
 from cms.operations.jobs.timing import Daily, Every, Monthly
 from cms.site_import import stored_copies
@@ -114,7 +114,9 @@ JOBS = (
 def get_schedule() -> tuple[Job, ...]:
     jobs = list(JOBS)
     if settings.BACKUP_DIR:
-        jobs.append(Job(JOB_NAME, "Back up the site", Daily(time(4, 0)), back_up_and_prune, NIGHTLY))
+        jobs.append(Job(JOB_NAME, "Back up the site", Daily(time(4, 0)), back_up_nightly, NIGHTLY))
+        # In the same group, because only one backup can run at a time.
+        jobs.append(Job("backup_after_erasure", "Back up after an erasure", Every(2), back_up_after_erasure, NIGHTLY))
     if settings.BOUNCE_MAILBOX_URL:
         jobs.append(Job("process_bounces", "Read bounced emails", Every(60), Command("process_bounces", "--mailbox")))
     if settings.CHECKPOINT_MAIL_TO:

@@ -5,6 +5,7 @@ from urllib.parse import unquote, urljoin, urlsplit
 
 from bs4 import BeautifulSoup
 
+from cms.operations.backup.restore_log import RESTORED_ACTION
 from tests.browser.first_year.steps import read_file
 
 # A restore rebuilds these or leaves them out, or the original's worker has changed them since the backup.
@@ -47,10 +48,12 @@ def list_differences(before, after):
 
 
 def read_tables(council):
-    sql = 'SELECT (to_jsonb(row) - %s::text)::text FROM "{}" AS row ORDER BY 1'
+    """Return every table's rows, except the log entry that a restore adds."""
+    sql = """SELECT (to_jsonb(row) - %s::text)::text FROM "{}" AS row
+        WHERE to_jsonb(row) ->> 'action' IS DISTINCT FROM %s ORDER BY 1"""
     tables = council.query("SELECT tablename FROM pg_tables WHERE schemaname = 'public'")
     return {
-        table: council.query(sql.format(table), [NEW_COLUMNS.get(table, "")])
+        table: council.query(sql.format(table), [NEW_COLUMNS.get(table, ""), RESTORED_ACTION])
         for (table,) in tables
         if table not in WORKING_TABLES
     }

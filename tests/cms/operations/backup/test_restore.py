@@ -1,12 +1,15 @@
 import os
+from datetime import timedelta
 
 import pytest
+import time_machine
 from django.conf import settings
 from django.core.management.base import CommandError
 from django.db import connection
+from django.utils import timezone
 
 from cms.models import JobRun
-from cms.operations.backup import postgresql_clients, restore, site_files
+from cms.operations.backup import archive, postgresql_clients, restore, restore_log, site_files
 from governance.ledger import chain, checkpoints, signing_keys
 from search.indexing import actions as indexing
 from tests.cms.operations.backup.sites import (
@@ -24,12 +27,14 @@ CHANGED = ("cms_jobrun", "cms_tableversion", "search_note", "signpost_cache", "w
 
 
 def read_rows():
+    """Return every table's rows, except the log entry that a restore adds."""
+    tables = {}
     with connection.cursor() as cursor:
-        return {
-            table: sorted(map(repr, cursor.execute(f'SELECT * FROM "{table}"').fetchall()))
-            for table in connection.introspection.table_names()
-            if not table.startswith(CHANGED)
-        }
+        for table in connection.introspection.table_names():
+            if not table.startswith(CHANGED):
+                rows = cursor.execute(f'SELECT * FROM "{table}"').fetchall()
+                tables[table] = sorted(repr(row) for row in rows if restore_log.RESTORED_ACTION not in row)
+    return tables
 
 
 def read_files():
@@ -100,6 +105,23 @@ def test_newer_pg_restore_loads_an_older_server(backup, tmp_path, monkeypatch):
         restore.restore(backup)
 
         assert read_rows() == rows
+
+
+def test_restore_gives_the_backups_age_names_a_newer_one_and_leaves_a_task(backup, tmp_path):
+    (checkpoints.folder() / "7.txt").unlink()
+    with time_machine.travel(timezone.now() - timedelta(days=3)):
+        run("backup", older := tmp_path / "older.zip")
+    (tmp_path / "other.zip").write_text("not an archive")
+    write_archive(tmp_path / "oldest.zip", created_at="2020-01-01T00:00:00Z")
+
+    with empty_site(tmp_path / "new"):
+        output = run("restore", older)
+
+        assert "3\xa0days old" in output
+        assert "must be repeated" in output
+        assert str(backup) in output
+        assert restore_log.get_unconfirmed_period().backed_up_at == archive.verify(older).created_at
+    assert archive.find_newer(backup, archive.verify(backup).created_at) is None
 
 
 def test_late_failure_leaves_a_site_that_can_be_restored_into(backup, tmp_path, monkeypatch):
