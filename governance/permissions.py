@@ -5,6 +5,7 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from datetime import date
 from itertools import product
+from typing import Any
 
 from django.db.models import Exists, Q, QuerySet
 from django.utils import timezone
@@ -15,6 +16,8 @@ from signpost.errors import ErrorDetail
 
 # The Django permission that the governance admin views require.
 PERMISSION = "governance.view_edition"
+# The information officers, who answer requests for information and erase it.
+INFORMATION_POSTS = (Post.DATA_PROTECTION_OFFICER, Post.MONITORING_OFFICER)
 
 # Results of `holds()`, keyed by person, post, body and date, while `cache_lookups()` is active.
 _cache: ContextVar[dict[tuple[int, Post, int | None, date], bool] | None] = ContextVar("authority_known", default=None)
@@ -88,6 +91,12 @@ def list_holders(*, post: Post, body: Body, on: date) -> list[Person]:
     if key not in cache:
         cache[key] = list(holders(post=post, body=body, on=on).select_related("user"))
     return cache[key]
+
+
+def holds_information_post(user: Any) -> bool:
+    """Return whether the account belongs to today's monitoring officer or data protection officer."""
+    posts = Appointment.objects.on(timezone.localdate()).filter(post__in=INFORMATION_POSTS)
+    return posts.filter(person__user=user.pk).exists()
 
 
 def monitoring_officers() -> QuerySet[Person]:

@@ -14,7 +14,7 @@ from wagtail.admin.menu import Menu, MenuItem, SubmenuMenuItem
 
 from cms.home import roles
 from governance.admin.menu import STATUTORY_OFFICER_ENTRIES
-from governance.data_protection.actions.erase import OFFICERS
+from governance.permissions import INFORMATION_POSTS
 
 _TRACKER = "governance_admin:editions"
 _MEETINGS = "governance_admin:meetings"
@@ -112,7 +112,7 @@ def _exclude_urls(request: HttpRequest, items: list[MenuItem], urls: set[str]) -
 
 def _list_usable_entries(request: HttpRequest, submenu: SubmenuMenuItem) -> list[MenuItem]:
     entries: list[MenuItem] = sorted(submenu.menu.menu_items_for_request(request), key=attrgetter("order"))
-    if roles.get_current_posts(request.user).isdisjoint(OFFICERS):
+    if roles.get_current_posts(request.user).isdisjoint(INFORMATION_POSTS):
         refused = {reverse(name) for name in STATUTORY_OFFICER_ENTRIES}
         return [entry for entry in entries if entry.url not in refused]
     return entries

@@ -323,6 +323,7 @@ _ENGAGEMENT = {
     "consultation.comment_answered": "answered a comment on {what}",
     "consultation.comment_closed": "closed, without an answer, a comment on {what}",
     "consultation.answers_sent": "sent the answers to the reviewers of {what}",
+    "feedbacktheme.summary_withdrawn": "removed a private summary, because a comment was withdrawn",
     "feedbacktheme.removed": "removed the answer to {what}",
     "themesource.linked": "linked an answer to an engagement: {what}",
     "themesource.unlinked": "unlinked an answer from an engagement: {what}",

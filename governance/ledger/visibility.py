@@ -97,12 +97,8 @@ def _unpublished_subjects() -> Iterator[str]:
             yield f"datecorrection:{redated}"
     for pk in _unpublished_attendance().values_list("pk", flat=True):
         yield f"attendance:{pk}"
-    for pk in _private_answers().values_list("pk", flat=True):
+    for pk in FeedbackTheme.objects.filter(is_private=True).values_list("pk", flat=True):
         yield f"feedbacktheme:{pk}"
-
-
-def _private_answers() -> QuerySet[FeedbackTheme]:
-    return FeedbackTheme.objects.filter(is_private=True)
 
 
 def meetings_with_public_record() -> QuerySet[Meeting]:
@@ -155,7 +151,7 @@ def removed_attachment_files() -> frozenset[str]:
 # Marks the payload of minutes saved before publication. Free text cannot match it, because its quotes are escaped.
 _UNPUBLISHED = '"is_unpublished":true'
 # Marks the payload of an answer while it was private. Publishing a summary does not publish these earlier versions.
-_PRIVATE = '"is_private":true'
+PRIVATE_ANSWER = '"is_private":true'
 
 
 @dataclass(frozen=True, slots=True)
@@ -177,7 +173,7 @@ class PayloadFilter:
         text = str(entry.payload.canonical)  # may be bytes after tampering
         if _UNPUBLISHED in text or _was_corrected_before_publication(entry):
             return _NOT_PUBLISHED
-        if entry.subject.startswith("feedbacktheme:") and _PRIVATE in text:
+        if entry.subject.startswith("feedbacktheme:") and PRIVATE_ANSWER in text:
             return _NOT_PUBLISHED
         if self.small_counts.is_revealed_by(entry.subject, text):
             return stored_counts.GROUND
@@ -203,7 +199,6 @@ def private_rows() -> Iterator[QuerySet]:
         yield model._default_manager.filter(is_private)
     for rows, _ in _private_texts():
         yield rows
-    yield _private_answers()
     yield Minutes.objects.filter(pk__in=minutes_revealing_private_items().values("id"))
 
 

@@ -5,6 +5,8 @@
 - Auditors, read-only.
 - The owner of an action from a private item, for that action.
 
+Private answers to reviewers have fewer readers: see `private_answers`.
+
 No other group grants this, and nor does being a superuser. Everyone else sees the lawful public part, with a notice
 that the rest is private or withheld and on which ground.
 """
@@ -40,6 +42,7 @@ from governance.models.redaction.reader import Redactor, current_officer, neutra
 from governance.models.redaction.related_rows import by_kind
 from governance.models.submissions import Access
 from governance.permissions import covered_by_partnership
+from governance.redaction import private_answers
 from signpost.caching.lookups import cache_until_changed
 from signpost.database.compiled import cache_sql, fetch_rows
 from signpost.database.prepared import fetch_prepared
@@ -171,6 +174,17 @@ class OfficerRedactor(Redactor):
     def rights(self) -> Rights:
         return rights_of(self.bodies)
 
+    @cached_property
+    def _closed_answers(self) -> private_answers.ClosedAnswers:
+        with unredacted():
+            return private_answers.find_closed_answers(self.user.pk, timezone.localdate())
+
+    def _get_whole_notice(self, subject: str) -> str | None:
+        """Return the notice for a row that is hidden in full, apart from its public fields."""
+        if subject.startswith("feedbacktheme:") and subject in self._closed_answers.current:
+            return private_answers.NOTICE
+        return self.rights.wholly.get(subject)
+
     def can_read(self, subject: str) -> bool:
         """Return whether the row belongs to one of the user's bodies, or its text was submitted to one."""
         if subject not in self._are_over:
@@ -193,7 +207,7 @@ class OfficerRedactor(Redactor):
                 set_redacted(row, SLUG_COLUMN, address)
         if (
             kind not in _HIDDEN_IN_FULL
-            or (placeholder := self.rights.wholly.get(f"{kind}:{row.pk}")) is None
+            or (placeholder := self._get_whole_notice(f"{kind}:{row.pk}")) is None
             or self._is_own_action(row)
         ):
             return row
@@ -225,8 +239,10 @@ class OfficerRedactor(Redactor):
 
     def keeps_back(self, subject: str, text: str = "") -> str:
         """Return the notice that replaces a subject's payload or `text`, or "" if the user may read it."""
-        if whole := self.rights.wholly.get(subject):
+        if whole := self._get_whole_notice(subject):
             return whole
+        if visibility.PRIVATE_ANSWER in text and subject in self._closed_answers.earlier:
+            return private_answers.NOTICE
         if parts := self.hidden.parts.get(subject):
             return next(iter(parts.values()))
         with unredacted():
@@ -237,11 +253,10 @@ class OfficerRedactor(Redactor):
         """Return a filter for the rows of a model that the user cannot read in full."""
         condition = Q(pk__in=by_kind([*self.rights.wholly, *self.hidden.parts]).get(kind, ()))
         if self.hidden.copies and (columns := PUBLIC_TEXT_COLUMNS.get(kind, ())):
-            rows = apps.get_model("governance", kind)._base_manager.values_list("pk", *columns)
+            with unredacted():
+                rows = list(apps.get_model("governance", kind)._base_manager.values_list("pk", *columns))
             repeating = [
-                pk
-                for pk, *texts in rows
-                if any(copy.is_in(text) for copy in self.hidden.copies for text in texts if text)
+                pk for pk, *texts in rows if any(self.hidden.repeated(text, f"{kind}:{pk}") for text in texts if text)
             ]
             condition |= Q(pk__in=repeating)
         return condition
@@ -249,7 +264,7 @@ class OfficerRedactor(Redactor):
     def _redact_payload(self, payload: LedgerPayload) -> LedgerPayload:
         """Redact a ledger payload, which repeats its row's text."""
         with unredacted():
-            if not (self.rights.wholly or self.hidden):
+            if not (self.rights.wholly or self.hidden or visibility.PRIVATE_ANSWER in str(payload.canonical)):
                 return payload
             text = str(payload.canonical).replace('\\"', '"')
             placeholder = self.keeps_back(payload.entry.subject, text)
@@ -310,6 +325,14 @@ def private_columns(kind: str) -> list[str]:
     declared = KINDS[kind]
     columns = (*declared.public, *declared.never_public)
     return [column for column in columns if column not in (*declared.public_part, *_COMPARED, SLUG_COLUMN)]
+
+
+def redactable_columns(kind: str) -> set[str]:
+    """Return every column of a model that some reader may see a notice in."""
+    if kind == "ledgerpayload":
+        return {"canonical"}
+    private = private_columns(kind) if kind in _HIDDEN_IN_FULL else ()
+    return {*KINDS[kind].public, *KINDS[kind].computed, *private}
 
 
 def related_notices(notices: dict[str, str]) -> dict[str, str]:

@@ -22,6 +22,7 @@ from governance.models import (
     CallIn,
     ConsultationComment,
     ConsultationResponse,
+    FeedbackTheme,
     KeptFile,
     MeetingAction,
     Paper,
@@ -40,6 +41,7 @@ from governance.models.redaction.columns import PUBLIC_TEXT_COLUMNS
 from governance.models.redaction.reader import redacted
 from governance.public.views.documents import serve_file, serve_unredacted_file
 from governance.redaction import permissions as redaction_permissions
+from governance.redaction.private_answers import can_read_private
 
 KINDS = {str(model._meta.model_name): model for model in map(ledger_registry.get_model, ledger_registry.POLICIES)}
 
@@ -54,6 +56,8 @@ def record(request: HttpRequest, kind: str, pk: int) -> HttpResponse:
         raise Http404
     is_restricted = isinstance(row, Reviewer | ConsultationResponse | ReportingLink | SubmittedUpdate)
     if is_restricted and not is_information_officer(request):
+        raise Http404
+    if isinstance(row, FeedbackTheme) and row.is_private and not can_read_private(row.edition, request.user):
         raise Http404
     return render_admin(
         request,

@@ -5,16 +5,8 @@ from typing import Any
 from django.db.models import Count, Q, QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.urls import URLPattern, path, reverse
-from django.utils import timezone
 
-from governance.admin.base import (
-    Crumb,
-    get_blocking_errors,
-    get_current_person,
-    is_information_officer,
-    read_only_view,
-    render_admin,
-)
+from governance.admin.base import Crumb, get_blocking_errors, get_current_person, read_only_view, render_admin
 from governance.admin.consultations import circulation_forms as forms
 from governance.admin.consultations.forms import get_drafts_led_by
 from governance.admin.consultations.viewsets import NO_DRAFTS, REFER_SCREEN
@@ -27,8 +19,9 @@ from governance.coproduction import actions as coproduction_actions
 from governance.coproduction import participation
 from governance.emails import absolute_url
 from governance.files import snapshot_html
-from governance.models import Appointment, Consultation, ConsultationComment, Person, Post, Reviewer
+from governance.models import Consultation, ConsultationComment, Person, Reviewer
 from governance.redaction.permissions import redactor_for
+from governance.redaction.private_answers import get_editions_read_in_full
 
 Status = ConsultationComment.Status
 RECEIVED = Count("comments", filter=~Q(comments__status=Status.WITHDRAWN))
@@ -183,13 +176,10 @@ class ReviewCommentViewSet(LedgerViewSet):
 
 
 def get_circulations(request: HttpRequest) -> QuerySet[Consultation]:
-    """Return the circulations that the user may open. Other officers and board members may be reviewers themselves."""
+    """Return the circulations that the user may open."""
     hidden_pages = redactor_for(request.user).rights.pages
-    rows = Consultation.objects.filter(is_private=True).exclude(edition__page__in=hidden_pages)
-    if is_information_officer(request):
-        return rows
-    posts = Appointment.objects.on(timezone.localdate()).filter(person__user=request.user.pk, post=Post.LEAD_OFFICER)
-    return rows.filter(edition__document__overseen_by__in=posts.values("body"))
+    editions = get_editions_read_in_full(request.user).exclude(page__in=hidden_pages)
+    return Consultation.objects.filter(is_private=True, edition__in=editions)
 
 
 def _get_crumbs(consultation: Consultation) -> list[Crumb]:

@@ -5,11 +5,10 @@ from dataclasses import replace
 from django.db.models import QuerySet
 from django.http import HttpRequest
 
-from governance.admin.base import get_blocking_errors, get_current_person, is_information_officer
-from governance.coproduction.actions import validate_lead_officer
 from governance.coproduction.comments import Comment, Source, list_comments
 from governance.models import Edition
 from governance.redaction.permissions import can_read_draft, private_pages
+from governance.redaction.private_answers import can_read_private
 
 
 def get_editions(request: HttpRequest) -> QuerySet[Edition]:
@@ -17,19 +16,12 @@ def get_editions(request: HttpRequest) -> QuerySet[Edition]:
     return Edition.objects.exclude(page__in=private_pages(request.user)).select_related("document__overseen_by")
 
 
-def can_read_private(edition: Edition, request: HttpRequest) -> bool:
-    """Return whether the user may read circulated comments and unpublished answers. Other officers may be reviewers."""
-    if is_information_officer(request):
-        return True
-    return not get_blocking_errors(validate_lead_officer, edition=edition, by=get_current_person(request))
-
-
 def list_readable_comments(edition: Edition, request: HttpRequest) -> list[Comment]:
     """Return the comments. Only those who may open the draft's circulations get theirs, and private answers."""
     if not can_read_draft(edition, request.user):
         return []
     comments = list_comments(edition)
-    if can_read_private(edition, request):
+    if can_read_private(edition, request.user):
         return comments
     return [_drop_private_answers(comment) for comment in comments if comment.source != Source.CIRCULATION]
 

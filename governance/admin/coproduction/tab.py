@@ -10,7 +10,7 @@ from governance.admin.base import get_blocking_errors
 from governance.admin.consultations.circulations import get_circulations
 from governance.admin.consultations.forms import get_drafts_led_by
 from governance.admin.coproduction.changed_sections import ChangedSection, ChangedSections
-from governance.admin.coproduction.readable import can_read_private, get_editions, list_readable_comments
+from governance.admin.coproduction.readable import get_editions, list_readable_comments
 from governance.admin.documents.page.facts import EditionFacts
 from governance.approvals.actions import workshops
 from governance.audit import timeline
@@ -20,6 +20,7 @@ from governance.coproduction import selectors
 from governance.coproduction.actions import answers
 from governance.coproduction.comments import Comment
 from governance.models import ConsultationComment, FeedbackTheme
+from governance.redaction.private_answers import can_read_private
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,7 +34,7 @@ def get_context(facts: EditionFacts) -> dict[str, Any]:
     context: dict[str, Any] = {"workshop": facts.workshop, "workshop_links": workshop_links(facts.workshop, facts.by)}
     if not get_editions(facts.request).contains(edition):
         return context
-    reads_private = can_read_private(edition, facts.request)
+    reads_private = can_read_private(edition, facts.request.user)
     record = selectors.get_record(edition, with_private=reads_private)
     context |= {
         "is_readable": True,

@@ -10,7 +10,7 @@ from django.views.generic import RedirectView
 from governance.admin.base import Crumb, read_only_view
 from governance.admin.coproduction import answer_forms, answer_views, forms
 from governance.admin.coproduction.answer_views import get_tab_url
-from governance.admin.coproduction.readable import can_read_private, get_editions
+from governance.admin.coproduction.readable import get_editions
 from governance.admin.ledger_views import FormScreen, LedgerViewSet
 from governance.coproduction import actions
 from governance.coproduction.actions import answers
@@ -24,6 +24,7 @@ from governance.models import (
     Person,
     StakeholderGroup,
 )
+from governance.redaction.private_answers import can_read_private
 from governance.states import EditionState
 
 OPEN_STATES = (EditionState.DRAFTING, EditionState.IN_GOVERNANCE)
@@ -177,7 +178,7 @@ class ThemeViewSet(RecordPartViewSet):
 
     def get_row(self, request: HttpRequest, pk: int | None = None, parent_pk: int | None = None) -> FeedbackTheme:
         theme: FeedbackTheme = super().get_row(request, pk, parent_pk)
-        if theme.is_private and not can_read_private(theme.edition, request):
+        if theme.is_private and not can_read_private(theme.edition, request.user):
             raise Http404
         return theme
 

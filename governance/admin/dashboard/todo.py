@@ -22,7 +22,6 @@ from governance.admin.dashboard import (
     scrutiny,
 )
 from governance.admin.dashboard.base import Task, TaskSource, collect_tasks
-from governance.data_protection.actions import erase
 from governance.models import (
     Appointment,
     Body,
@@ -56,7 +55,7 @@ def get_tasks(person: Person, *, on: date | None = None, extra_sources: Sequence
     if boards := _bodies_with_post(appointments, Post.SCRUTINY_OFFICER):
         not_clerked = [board for board in boards if board not in clerked]  # a clerk has every overdue action already
         sources += [scrutiny.overdue_response_tasks(not_clerked, on), scrutiny.unrecorded_meeting_tasks(boards, on)]
-    if any(appointment.post in erase.OFFICERS for appointment in appointments):
+    if any(appointment.post in permissions.INFORMATION_POSTS for appointment in appointments):
         sources += [data_protection.erasure_tasks(person), data_protection.legal_hold_tasks(person, on)]
     if any(appointment.post == Post.MONITORING_OFFICER for appointment in appointments):
         sources.append(data_protection.takedown_tasks(on))

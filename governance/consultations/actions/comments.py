@@ -15,6 +15,7 @@ from governance.consultations import emails
 from governance.consultations.actions.consultations import PRIVATE
 from governance.consultations.permissions import can_review
 from governance.consultations.screening import get_screening
+from governance.coproduction.actions.answers import withdraw_summaries
 from governance.coproduction.sections import section_headings
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
@@ -80,20 +81,20 @@ def _receive(consultation: Consultation, section: int, text: str, token: str, **
     return comment
 
 
-@transaction.atomic
 def withdraw_comment(*, comment: ConsultationComment) -> None:
-    """Delete the text at the writer's request, or once any legal hold on it is lifted.
+    """Delete the text at the writer's request, or once any legal hold on it is lifted. Its private summary goes too.
 
     An unread safeguarding alert keeps its own copy until it is read.
     """
-    subject = subject_of(comment)
-    holds = LegalHold.objects.filter(lifted_at=None, subject__in={subject, *related_subjects([subject])[subject]})
-    if not holds.exists() or comment.status == Status.HELD:
-        comment.text = ""
-    comment.status = Status.WITHDRAWN
-    comment.public_text = comment.rejection_reason = comment.respondent = ""
-    comment.save()
-    comment.themes.clear()
+    with chain.write_transaction():
+        subject = subject_of(comment)
+        holds = LegalHold.objects.filter(lifted_at=None, subject__in={subject, *related_subjects([subject])[subject]})
+        if not holds.exists() or comment.status == Status.HELD:
+            comment.text = ""
+        comment.status = Status.WITHDRAWN
+        comment.public_text = comment.rejection_reason = comment.respondent = ""
+        comment.save()
+        withdraw_summaries(comment=comment)
 
 
 def approve_comment(*, comment: ConsultationComment, public_text: str, by: Person) -> None:

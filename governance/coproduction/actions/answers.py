@@ -12,11 +12,15 @@ from governance.coproduction import actions, priorities, quoting
 from governance.coproduction.comments import Comment, Source, list_comments
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
+from governance.ledger.actors import System
 from governance.models import ConsultationComment, Edition, Engagement, FeedbackTheme, Person, PlanAction, Workshop
+from governance.redaction.private_answers import SUMMARY_WITHDRAWN
 from signpost.errors import ErrorDetail
 
 Status = ConsultationComment.Status
 THEME_REMOVED = ErrorDetail("This answer has been removed.", code="theme_removed")
+# Stored in place of a private summary whose comment was withdrawn.
+WITHDRAWN_SUMMARY = "[summary removed, because a comment was withdrawn]"
 
 
 def answer_comments(
@@ -104,15 +108,32 @@ def publish_answer(
     with chain.write_transaction():
         row = FeedbackTheme.objects.get(pk=theme.pk)
         raise_if_errors(validate_publish(theme=row, by=by))
-        if not you_said.strip():
+        if you_said.strip() in ("", WITHDRAWN_SUMMARY):
             raise_if_errors([ErrorDetail("Enter a summary of what people said.", code="summary_required")])
         row.you_said = you_said.strip()
         row.title = title.strip() or row.title
+        if row.title == WITHDRAWN_SUMMARY:
+            raise_if_errors([ErrorDetail("Enter a heading.", code="title_required")])
         row.response = response.strip() or row.response
         raise_if_errors(quoting.validate_own_words(edition=row.edition, texts=(row.title, row.you_said, row.response)))
         row.is_private = False
         row.published_on = timezone.localdate()
         return chain.save_with_entry(row, action="feedbacktheme.published", by=by)
+
+
+def withdraw_summaries(*, comment: ConsultationComment) -> None:
+    """Unlink a withdrawn comment from its answers, inside the caller's transaction.
+
+    A private summary may repeat the comment's details, so it goes. So does the answer, unless it has other comments.
+    """
+    private = list(comment.themes.filter(is_private=True))
+    comment.themes.clear()
+    for theme in private:
+        theme.title = theme.you_said = WITHDRAWN_SUMMARY
+        if not (theme.comments.exists() or theme.priorities or theme.engagements):
+            theme.response = ""
+            theme.is_removed = True
+        chain.save_with_entry(theme, action=SUMMARY_WITHDRAWN, by=System("withdrawal"))
 
 
 def renumber_priorities(*, workshop: Workshop, before: Sequence[str], by: Person) -> None:

@@ -22,14 +22,13 @@ from governance.models import (
     Membership,
     Minutes,
     Person,
-    Post,
 )
 from governance.models.redaction.columns import text_columns
 from governance.models.redaction.hidden import withheld
 from governance.models.redaction.kinds import KINDS
+from governance.permissions import INFORMATION_POSTS
 from signpost.errors import ErrorDetail
 
-OFFICERS = (Post.DATA_PROTECTION_OFFICER, Post.MONITORING_OFFICER)
 Basis = ErasureRequest.Basis
 
 
@@ -181,7 +180,7 @@ def validate_erasure_refusal(*, request: ErasureRequest, by: Person, why: str | 
 
 
 def validate_officer(by: Person) -> list[str]:
-    appointments = Appointment.objects.on(timezone.localdate()).filter(post__in=OFFICERS, person=by)
+    appointments = Appointment.objects.on(timezone.localdate()).filter(post__in=INFORMATION_POSTS, person=by)
     return (
         []
         if appointments.exists()

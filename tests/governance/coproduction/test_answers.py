@@ -187,7 +187,7 @@ def test_an_officer_of_another_body_cannot_read_a_private_answer(cast, review, a
 
     assert ANSWER["response"] in officers.signed_in(cast.lead).get(record).text
     page = outsider.get(record)
-    assert page.status_code == 200
+    assert page.status_code == 404
     assert ANSWER["response"] not in page.text
     assert ANSWER["title"] not in page.text
 
@@ -272,6 +272,19 @@ def test_subject_access_finds_the_answers_that_a_reviewer_was_given(review, answ
     answer()
 
     assert any(ANSWER["response"] in match.says for match in subject_access.search_by_name(review.reviewer.name))
+
+
+def test_a_withdrawn_summary_can_be_erased_from_the_audit_trail(review, answer, monitoring, protection):
+    theme = answer(you_said="Zoë Quill waited.")
+    comments.withdraw_comment(comment=review)
+    assert subject_access.search_by_name("Quill")
+
+    withhold(subject=theme, ground="personal", by=monitoring)
+    request = erase.request_erasure(subject=theme, part="", basis="person", reason="Asked.", by=protection)
+    erase.approve_erasure(request=request, by=monitoring)
+
+    assert subject_access.search_by_name("Quill") == []
+    assert integrity.verify().problems == ()
 
 
 def test_an_answer_can_be_redacted_and_erased(cast, edition, review, answer, monitoring, protection):
