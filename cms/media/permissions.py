@@ -26,14 +26,20 @@ def is_public_image(pk: int) -> bool:
 
 def can_open_image(pk: int, request: HttpRequest) -> bool:
     """Return whether the visitor may open an image that is not public."""
-    if request.user.has_perm("wagtailadmin.access_admin") and pk not in get_hidden_image_ids(request.user):
+    if attachments.can_open_unpublished(get_image_model(), pk, request.user):
         return True
+    if request.user.has_perm("localoffer.view_service") and _is_for_a_listing(pk):
+        return pk not in get_hidden_image_ids(request.user)
     provider = get_provider(request)
     if provider and pk in _get_listing_image_ids(provider.listings()):  # to preview an unpublished listing
         return True
     if provider and provider.pending_photos.filter(pk=pk).exists():
         return True
     return attachments.is_shown(get_image_model()(pk=pk), request)
+
+
+def _is_for_a_listing(pk: int) -> bool:
+    return pk in _get_pending_ids() or pk in _get_listing_image_ids(Service.objects.all())
 
 
 def get_hidden_image_ids(user: Any) -> frozenset[int]:

@@ -1,8 +1,10 @@
 """Access control for Wagtail documents, and the rules that images share with them.
 
 A Wagtail document is public only if a published ordinary page links to it and it is not withheld. For a governed
-page, the public gets the snapshot's copy instead. Files in exempt text or on private pages are restricted in the admin
-too. A page that replaced one on the old website counts as linking to that page's documents.
+page, the public gets the snapshot's copy instead. Any other file is for those who may read a draft that has it, and for the
+library's editors unless it is in exempt text or on a private page.
+
+A page that replaced one on the old website counts as linking to that page's documents.
 """
 
 from collections.abc import Collection, Iterator
@@ -25,6 +27,7 @@ from wagtail.query import PageQuerySet
 from governance.documents import serializers
 from governance.documents.pages import GovernedPage
 from governance.models.redaction.reader import current_officer, is_file_withheld
+from governance.permissions import PERMISSION, holds_information_post
 from governance.redaction import permissions as redaction_permissions
 from signpost.caching.lookups import cache_until_changed
 from signpost.caching.page_tree import get_restricted_page_ids, private_pages_q
@@ -36,10 +39,31 @@ DOCUMENT_PAGES_HOOK = "register_document_pages"
 
 def check_document_access(document: AbstractDocument, request: HttpRequest) -> None:
     """Raise Http404 if the user may not open the document. Called before Wagtail serves it."""
-    if request.user.has_perm("wagtailadmin.access_admin") and document.pk not in get_hidden_document_ids(request.user):
+    if can_open_unpublished(get_document_model(), document.pk, request.user):
         return
     if not is_shown(document, request) or _is_withheld(document):
         raise Http404
+
+
+def can_open_unpublished(model: type[Model], pk: int, user: Any) -> bool:
+    """Return whether the user may open an image or document that no published page shows them."""
+    if not user.has_perm("wagtailadmin.access_admin") or pk in get_hidden_file_ids(model, user):
+        return False
+    library = policy_registry.get_by_type(model)
+    if library.instances_user_has_any_permission_for(user, ["choose", "change"]).filter(pk=pk).exists():
+        return True
+    if holds_information_post(user):  # a subject access search covers the whole library
+        return True
+    return pk in _get_ids_in_history(model, _get_readable_drafts(user))
+
+
+def _get_readable_drafts(user: Any) -> frozenset[int]:
+    """Return the IDs of the pages that the user can edit, and of the governed pages that they can read as an officer."""
+    pages = set(get_editable_pages(user).values_list("pk", flat=True))
+    if user.has_perm(PERMISSION):
+        pages.update(Page.objects.type(GovernedPage).values_list("pk", flat=True))
+    closed = redaction_permissions.redactor_for(user).rights.pages | redaction_permissions.discarded_pages()
+    return frozenset(pages - closed)
 
 
 class FilePolicy(CollectionOwnershipPermissionPolicy):
