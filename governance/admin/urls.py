@@ -16,6 +16,7 @@ from governance.admin.decisions import views as decision_views
 from governance.admin.decisions.conditions import views as condition_views
 from governance.admin.documents import corrections as correction_views
 from governance.admin.documents import history as history_views
+from governance.admin.documents import saved_drafts as saved_draft_views
 from governance.admin.documents import views as document_views
 from governance.admin.documents.start import start_as_officer
 from governance.admin.imports import views as import_views
@@ -47,6 +48,9 @@ urlpatterns = [
     path("editions/<int:pk>/comments.docx", comment_downloads.download_word, name="coproduction-comments-docx"),
     path("editions/<int:pk>/comments.xlsx", comment_downloads.download_excel, name="coproduction-comments-xlsx"),
     path("editions/<int:pk>/compare/", history_views.compare, name="edition-compare"),
+    path("editions/<int:pk>/drafts/", saved_draft_views.index, name="edition-drafts"),
+    path("editions/<int:pk>/drafts/<int:number>/", saved_draft_views.detail, name="edition-draft"),
+    path("editions/<int:pk>/drafts.csv", saved_draft_views.export, name="edition-drafts-csv"),
     path("editions/<int:pk>/timeline/", history_views.full_timeline, name="edition-timeline"),
     path("editions/<int:pk>/submit/", approval_views.submit, name="edition-submit"),
     path("editions/<int:pk>/agenda/", approval_views.put_on_agenda, name="edition-list"),

@@ -29,7 +29,10 @@ class CompareView(RevisionsCompareView):
         return context
 
 
-def compare_pages(before: Page, after: Page) -> Comparison:
+def compare_pages(before: Page | None, after: Page) -> Comparison:
+    """Without an earlier version, all the text counts as added."""
+    if before is None:
+        return compare_html("", "".join([format_html("<p>{}</p>", after.title), *_render_page(after)]))
     return compare_html("".join(_render_page(before)), "".join(_render_page(after)), titles=(before.title, after.title))
 
 

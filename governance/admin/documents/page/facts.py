@@ -10,7 +10,7 @@ from django.urls import reverse
 
 from governance import permissions
 from governance.admin.action_views import registry as action_registry
-from governance.admin.base import AvailableAction, get_current_person
+from governance.admin.base import AvailableAction, get_current_person, is_information_officer
 from governance.admin.documents.page.loader import FactLoader
 from governance.documents import draft_diff, implications
 from governance.documents.actions import snapshots
@@ -230,6 +230,13 @@ class EditionFacts(SharedFacts):
     def may_edit(self) -> bool:
         page = self.edition.page
         return page is not None and page.specific_deferred.permissions_for_user(self.request.user).can_edit()
+
+    @cached_property
+    def may_read_saved_drafts(self) -> bool:
+        """Earlier drafts can have text that was taken out before any board saw it."""
+        if self.edition.page_id is None:
+            return False
+        return self.may_edit or is_information_officer(self.request)
 
     @cached_property
     def text_errors(self) -> list[str]:
