@@ -20,15 +20,18 @@ class GovernanceConfig(AppConfig):
         from governance.ledger.actors import register_sqlite_functions
         from governance.packs.signal_handlers import update_packs
         from governance.plan.actions.strategy import copy_links
+        from governance.redaction.read_guard import refuse_unredacted_read
         from governance.rounds import signal_handlers as owner_links
         from governance.signals import edition_copied, priority_copied
         from signpost import reserved_urls
+        from signpost.database.reads import pre_read
 
         checks.register(check_text_columns, checks.Tags.models)
         checks.register(check_triggers, checks.Tags.database)
         reserved_urls.register()
         connection_created.connect(register_sqlite_functions)
         connection_created.connect(erasure_triggers.register_sqlite_functions)
+        pre_read.connect(refuse_unredacted_read)
         priority_copied.connect(copy_citations)
         edition_copied.connect(copy_evidence)
         priority_copied.connect(copy_links)

@@ -6,6 +6,7 @@ from typing import Any
 
 from governance.audit.field_changes import Line
 from governance.models import Attendance, LedgerEntry, Meeting
+from governance.models.redaction.reader import unredacted
 
 
 def add_headcount_changes(meeting: Meeting, lines: list[Line]) -> list[Line]:
@@ -16,7 +17,9 @@ def add_headcount_changes(meeting: Meeting, lines: list[Line]) -> list[Line]:
     entries = LedgerEntry.objects.filter(subject__in=attendance, payload__isnull=False).order_by("seq")
     notes: dict[int, str] = {}
     present: dict[str, bool] = {}
-    for seq, subject, text in entries.values_list("seq", "subject", "payload__canonical"):
+    with unredacted():  # only states and times are shown
+        payloads = list(entries.values_list("seq", "subject", "payload__canonical"))
+    for seq, subject, text in payloads:
         row = json.loads(text)["row"]
         before = sum(present.values())
         was_known = subject in present

@@ -28,7 +28,7 @@ from governance.models import (
     Withholding,
 )
 from governance.models.redaction.columns import ERASED
-from governance.models.redaction.reader import public_redactor, redaction_notice
+from governance.models.redaction.reader import public_redactor, redaction_notice, unredacted
 
 
 def sentences(found: Iterable[LedgerEntry]) -> list[Line]:
@@ -176,5 +176,6 @@ def _unnamed(actor: str) -> str:
 def _load_payloads(listed: list[LedgerEntry]) -> dict[int, tuple[str, dict[str, Any]]]:
     """Return every readable payload about the entries' subjects, with its subject, by entry number in order."""
     related = LedgerEntry.objects.filter(subject__in={entry.subject for entry in listed}, payload__isnull=False)
-    payloads = related.order_by("seq").values_list("seq", "subject", "payload__canonical")
+    with unredacted():
+        payloads = list(related.order_by("seq").values_list("seq", "subject", "payload__canonical"))
     return {seq: (subject, json.loads(text)) for seq, subject, text in payloads if not redaction_notice(subject, text)}

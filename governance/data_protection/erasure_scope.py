@@ -49,10 +49,16 @@ from governance.models import (
 )
 from governance.models.redaction import cleaned_copies, indicators
 from governance.models.redaction.columns import ERASED, SLUG_COLUMN, text_columns
-from governance.models.redaction.hidden import scopes, shared_labels, titles_of_open_texts, withheld_parts
+from governance.models.redaction.hidden import (
+    build_short_matchers,
+    scopes,
+    shared_labels,
+    titles_of_open_texts,
+    withheld_parts,
+)
 from governance.models.redaction.kinds import KINDS
 from governance.models.redaction.matching import TextMatcher, has_letters, matchers_for, normalize_text
-from governance.models.redaction.reader import neutral_slug
+from governance.models.redaction.reader import neutral_slug, unredacted
 from governance.models.redaction.related_rows import related_subjects, repeat_scopes
 from governance.models.redaction.versions import versions_of
 from governance.redaction import report_files
@@ -81,6 +87,7 @@ class ErasureTarget:
     part: str = ""
 
 
+@unredacted()
 def target_for(row: Model, part: str = "") -> ErasureTarget:
     """Return the row's own current and historical text, optionally for one field."""
     model = type(row)
@@ -131,6 +138,8 @@ def find_repeats(taken: ErasureTarget, chosen: Collection[str] | None = None) ->
     matchers = build_matchers(taken)
     matches = _find_earlier_wording(taken.row) | _find_correction_reasons(taken.row) | _find_paper_copies(taken)
     matches |= _find_title_copies(taken)
+    for subject, words in _find_short_copies(taken):
+        matches.setdefault(subject, set()).add(words)
     if not (matchers or matches):
         return []
     within = _get_scope(taken)
@@ -144,6 +153,23 @@ def find_repeats(taken: ErasureTarget, chosen: Collection[str] | None = None) ->
         for subject, words in sorted(matches.items())
         if (row := row_of(subject)) is not None
     ]
+
+
+def _find_short_copies(taken: ErasureTarget) -> Iterator[tuple[str, str]]:
+    """Yield (subject, text as typed) for each copy of a short word, which would otherwise be public again."""
+    matchers = _build_short_matchers(taken)
+    if not matchers:
+        return
+    within = matchers[0].within  # the same for all of a row's fields
+    for subject, words in {*_in_rows(matchers), *_in_payloads(matchers)}:
+        if subject != taken.subject and within & repeat_scopes(subject):
+            yield subject, words
+
+
+def _build_short_matchers(taken: ErasureTarget) -> list[TextMatcher]:
+    if isinstance(taken.row, Membership) or is_copy_of_current_draft(taken.row):
+        return []
+    return build_short_matchers(taken.subject, {taken.part: ERASED})
 
 
 def _find_earlier_wording(row: Model) -> dict[str, set[str]]:
@@ -249,6 +275,7 @@ def namesakes(taken: ErasureTarget) -> list[Person]:
     return list(Person.objects.filter(pk__in=named - {taken.row.pk}))
 
 
+@unredacted()
 def all_names() -> dict[int, set[str]]:
     """Map each person's ID to their current and former names."""
     names: dict[int, set[str]] = {}
@@ -297,6 +324,7 @@ def files_repeating(taken: ErasureTarget) -> list[Model]:
     if within == frozenset() or namesakes(taken):
         return []
     matchers = [replace(matcher, within=within or frozenset()) for matcher in build_matchers(taken)]
+    matchers += _build_short_matchers(taken)
     charts = indicators.chart_hashes(taken.words if isinstance(taken.row, Indicator) else ())
     return [*report_files.find_reports_containing(matchers), *PinnedFile.objects.filter(sha256__in=set(charts))]
 
@@ -510,7 +538,9 @@ def texts_of_rows() -> Iterator[tuple[str, list[str | None]]]:
         ]
     for model, rows in sources:
         if columns := text_columns(model):
-            for pk, *row in rows.order_by().values_list(model._meta.pk.attname, *columns).iterator():
+            with unredacted():
+                stored = list(rows.order_by().values_list(model._meta.pk.attname, *columns))
+            for pk, *row in stored:
                 yield f"{model._meta.model_name}:{pk}", row
 
 
@@ -520,10 +550,11 @@ def _find_spellings(matchers: list[TextMatcher], row: Iterable[Any]) -> Iterator
             yield from matcher.find_in(text)
 
 
-def payloads() -> Iterator[tuple[str, str]]:
-    """Return an iterator of (subject, payload) for the ledger. Entries about accounts hold no personal data."""
+@unredacted()
+def payloads() -> list[tuple[str, str]]:
+    """Return each (subject, payload) for the ledger. Entries about accounts hold no personal data."""
     about_rows = LedgerPayload.objects.exclude(entry__subject__startswith="account:")
-    return about_rows.order_by().values_list("entry__subject", "canonical").iterator()
+    return list(about_rows.order_by().values_list("entry__subject", "canonical"))
 
 
 def _in_payloads(matchers: list[TextMatcher]) -> Iterator[tuple[str, str]]:

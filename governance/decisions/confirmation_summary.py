@@ -10,7 +10,7 @@ from governance.ledger import chain, embargo
 from governance.lib.dates import format_moment
 from governance.models import Basis, Condition, Decision
 from governance.models.decisions.decision import OUTSIDE_A_MEETING
-from governance.models.redaction.reader import public_redactor
+from governance.models.redaction.reader import public_redactor, unredacted
 from governance.models.redaction.related_rows import repeat_scopes
 from governance.rules import attendance, exempt_information, voting
 from governance.states import ConditionState, EditionState, Outcome
@@ -86,7 +86,8 @@ def _get_correction_reason(decision: Decision) -> str:
         return _WITHHELD
     subject = chain.subject_of(decision)
     entries = embargo.get_reason_entries(decision)
-    payload = entries.values_list("payload__canonical", flat=True).first() or "{}"
+    with unredacted():
+        payload = entries.values_list("payload__canonical", flat=True).first() or "{}"
     reason: str = json.loads(payload).get("why", "")
     if any(copy.is_repeated_in(reason, lambda: repeat_scopes(subject)) for copy in public_redactor().hidden.copies):
         return _WITHHELD

@@ -11,6 +11,7 @@ from governance.ledger.corrections import format_note, is_different
 from governance.meetings import details
 from governance.models import DateCorrection, Decision, Meeting, MeetingAction
 from governance.models.meeting_fields import MINUTED_FIELDS
+from governance.models.redaction.reader import unredacted
 from governance.rules import exempt_information, voting
 from signpost.dates import format_date_time
 
@@ -79,6 +80,7 @@ def _get_proceedings(decision: Decision) -> dict[str, object]:
     }
 
 
+@unredacted()
 def describe_meeting(meeting: Meeting) -> list[str]:
     """Return sentences about the last change to the meeting's start or to a minuted detail that had been given."""
     versions = Meeting.history.filter(id=meeting.pk).order_by("-history_id").values("starts_at", *MINUTED_FIELDS)
@@ -94,6 +96,7 @@ def describe_meeting(meeting: Meeting) -> list[str]:
     return []
 
 
+@unredacted()
 def describe_action(action: MeetingAction) -> str:
     """Return the words that introduce a corrected action, naming what last changed."""
     versions = MeetingAction.history.filter(id=action.pk).order_by("-history_id").values(*_ACTION_FIELDS)

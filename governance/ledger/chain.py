@@ -184,6 +184,7 @@ def prefetch_payloads(rows: Iterable[models.Model]) -> Iterator[None]:
         _prefetched.set(before)
 
 
+@reader.unredacted()
 def _latest_payloads(subjects: Iterable[str]) -> dict[str, str | None]:
     """Map each subject to its latest payload, or None if it was withheld or erased. Omit subjects with no entry."""
     payloads: dict[str, str | None] = {}

@@ -44,6 +44,7 @@ def subject_of(row: models.Model) -> str:
     return f"{row._meta.model_name}:{row.pk}"
 
 
+@reader.unredacted()
 def serialize_row(row: models.Model) -> dict[str, Any]:
     """Read a row from the database and return its values as they appear in a payload."""
     model: Any = type(row)

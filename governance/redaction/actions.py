@@ -27,7 +27,9 @@ from governance.models import (
     Withholding,
 )
 from governance.models.redaction.columns import PUBLIC_TEXT_COLUMNS
+from governance.models.redaction.hidden import withheld_parts
 from governance.models.redaction.kinds import KINDS
+from governance.models.redaction.reader import unredacted
 from governance.models.redaction.related_rows import by_kind, dependent_decisions, related_subjects
 from governance.models.redaction.versions import versions_of
 from governance.redaction.references import row_of
@@ -44,10 +46,12 @@ def withhold(
     part: str = "",
     note: str = "",
     keep_current: bool = False,
+    also: Iterable[tuple[models.Model, str]] = (),
 ) -> Withholding:
     """Replace the field `part`, or all the text, with a notice for the public, in every version of the record.
 
     `keep_current` leaves its current version public, for when a correction has already removed the information.
+    `also` lists (row, field) for other records to redact on the same ground. Each gets a redaction of its own.
     """
     with chain.write_transaction():
         raise_if_errors(validate_withholding(subject=subject, ground=ground, part=part, by=by))
@@ -58,6 +62,10 @@ def withhold(
         withholding = record_redaction(subject=subject, ground=ground, part=part, note=note, by=by, kept_version=kept)
         for version in later:
             _copy_redaction(withholding, onto=version, by=by)
+        for row, column in also:
+            is_hidden = {"", column} & withheld_parts().get(subject_of(row), {}).keys()  # with another version
+            if not is_hidden:
+                withhold(subject=row_of(subject_of(row)), part=column, ground=ground, note=note, by=by)
         return withholding
 
 
@@ -172,7 +180,8 @@ def on_other_agendas(item: AgendaItem) -> list[AgendaItem]:
             meeting__continues=current.meeting_id
         )
         deferred = models.Q(led_to__agenda_item=current.pk) | models.Q(work_item__arose_from=current.pk)
-        titles = {current.title, *current.history.values_list("title", flat=True)}
+        with unredacted():
+            titles = {current.title, *current.history.values_list("title", flat=True)}
         same = AgendaItem.objects.filter(
             of_meetings | deferred, meeting__body=current.meeting.body_id, title__in=titles
         )

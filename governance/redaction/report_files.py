@@ -14,7 +14,7 @@ from governance.ledger.serializers import subject_of
 from governance.models import KeptFile, PinnedFile
 from governance.models.redaction import reader
 from governance.models.redaction.matching import TextMatcher, normalize_text
-from governance.models.redaction.related_rows import REPORT_FILE_NAME, REPORTS, repeat_scopes
+from governance.models.redaction.related_rows import REPORT_FILE_NAME, REPORTS, quote_of, repeat_scopes
 
 # It interrupts a paragraph that runs over two pages.
 _PDF_FOOTER = re.compile(r"Page \d+ of \d+")
@@ -42,7 +42,7 @@ def _contains(file: KeptFile, matchers: Collection[TextMatcher]) -> bool:
     found = [matcher for matcher in matchers if _is_printed(_words(matcher.plain), pages)]
     if not found:
         return False
-    scopes = {REPORTS}.union(*(repeat_scopes(subject_of(paper)) for paper in file.papers.all()))
+    scopes = {REPORTS, quote_of(REPORTS)}.union(*(repeat_scopes(subject_of(paper)) for paper in file.papers.all()))
     return any(not matcher.within or matcher.within & scopes for matcher in found)
 
 

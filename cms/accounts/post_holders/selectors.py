@@ -10,6 +10,7 @@ from django.db.models.functions import Concat, Trim
 from cms.models import User
 from governance.bodies import access
 from governance.models import Appointment, Membership, Person
+from governance.models.redaction.reader import unredacted
 from signpost.caching.lookups import cache_until_changed
 
 
@@ -31,6 +32,7 @@ class Holder:
 
 
 @cache_until_changed
+@unredacted()
 def find_matches(on: date) -> tuple[Match, ...]:
     """Match the holders of posts and seats to accounts by email address, or by name if the person has no address."""
     accounts = User.objects.filter(is_active=True, person=None).alias(

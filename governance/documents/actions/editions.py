@@ -19,6 +19,7 @@ from governance.exceptions import ActionError, raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
 from governance.models import CLOSED, Appointment, Body, Document, Edition, Person, Post, Submission
+from governance.models.redaction.reader import unredacted
 from governance.signals import edition_copied, record_changed
 from governance.states import EditionState
 from signpost.errors import ErrorDetail
@@ -331,6 +332,7 @@ def _slugify_period(period: str) -> str:
     return slugify(_BETWEEN_YEARS.sub("-", period))
 
 
+@unredacted()
 def _get_available_slug(document: Document, period: str) -> str:
     """Return the period's slug, with a numeric suffix if a withdrawn or rejected edition already has it."""
     slug = _slugify_period(period)

@@ -37,6 +37,8 @@ _ROLE_WORDS = """
     chair councillor director executive leader monitoring scrutiny vice without
 """
 _MAX_JOB_TITLE_WORDS = 4
+# Stop words that are names when they stand alone.
+_NAMES = frozenset({"may", "will"})
 
 
 def _words(text: str) -> frozenset[str]:
@@ -52,6 +54,8 @@ _WORD = re.compile(r"(?!\d{1,2}\b)\w+")
 def is_boilerplate(plain: str, titles: Iterable[str] = ()) -> bool:
     """Return whether a lower-case line has only common words and words from the public `titles`."""
     words = _tokenize(plain)
+    if words and _NAMES.issuperset(words):
+        return False
     common = _COMMON_IN_SHORT_LINES if len(words) <= _MAX_JOB_TITLE_WORDS else _COMMON
     return common.union(*map(_tokenize, titles)).issuperset(words)
 

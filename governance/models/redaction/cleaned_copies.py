@@ -12,6 +12,7 @@ from django.db.models import Q
 
 from governance.models.redaction.active import list_cached_redactions
 from governance.models.redaction.columns import ERASED, PUBLIC_TEXT_COLUMNS
+from governance.models.redaction.context import unredacted
 from governance.models.redaction.related_rows import by_kind
 from governance.models.redaction.versions import find_versions
 
@@ -25,6 +26,7 @@ def find_kept_versions() -> dict[str, str]:
     return kept
 
 
+@unredacted()
 def get_kept_texts() -> dict[str, str]:
     """Map each redacted subject to the text of its version that was left public, for matching only."""
     texts = {}
@@ -34,6 +36,7 @@ def get_kept_texts() -> dict[str, str]:
     return texts
 
 
+@unredacted()
 def get_cleared_text(pin_id: int) -> str:
     """Return the titles and text of the cleaned copies of this snapshot, for matching only."""
     copies = _find_cleaned_copies(pin_id).values_list("title", "html")

@@ -11,6 +11,7 @@ from django.db.models import Q, QuerySet
 from governance.models.redaction import cleaned_copies, indicators
 from governance.models.redaction.active import Redaction, list_cached_redactions, list_redactions
 from governance.models.redaction.columns import PUBLIC_TEXT_COLUMNS, SLUG_COLUMN
+from governance.models.redaction.context import unredacted
 from governance.models.redaction.kinds import KINDS, MEMBERSHIP_KIND
 from governance.models.redaction.matching import TextMatcher, has_letters, matchers_for, normalize_text
 from governance.models.redaction.paper_files import FILE_PART, with_file_names
@@ -18,7 +19,9 @@ from governance.models.redaction.related_rows import (
     REPORTS,
     by_kind,
     cached_related_subjects,
+    copy_of,
     editions_of,
+    quote_of,
     related_subjects,
     repeat_scopes,
 )
@@ -33,6 +36,8 @@ _OF_THE_EDITION = ("edition", "pin")
 _IN_REPORTS = ("document", "edition", "pin", "workshop", "nationaldocument", "boardreport", "reportparagraph")
 # These models own a text's title. Other rows only repeat it.
 _SAY_THEIR_TITLE = ("document", *_OF_THE_EDITION)
+# The short paragraphs of a snapshot are its headings and table cells, and a slug only repeats a title.
+_NO_SHORT_TEXT = ("html", SLUG_COLUMN)
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,6 +69,7 @@ class Hidden:
         )
 
 
+@unredacted()
 def withheld(read: Callable[[Collection[str]], Collection[str]] = lambda subjects: ()) -> Hidden:
     """Return everything that is withheld, erased or was made private after being public.
 
@@ -98,6 +104,7 @@ def _build_hidden(
     return Hidden(with_file_names(parts), copies, files, erased, titles, late_counts)
 
 
+@unredacted()
 def withheld_parts() -> dict[str, dict[str, str]]:
     """Map each subject to notices for its fields that are withheld or were made private after being public.
 
@@ -173,9 +180,10 @@ def _build_matchers(
     """Yield matchers for the withheld text, to find repeats of it."""
     if kind == MEMBERSHIP_KIND:
         seats = _model(kind)._base_manager.filter(pk__in=numbers)
-        for seat in seats.values("person__name", "seat"):
+        for seat in seats.values("pk", "person__name", "seat"):
+            short_within = frozenset({copy_of(f"{kind}:{seat['pk']}")})
             notice = _model(kind)(seat=seat["seat"]).anonymous_name
-            yield from matchers_for(seat["person__name"], notice=notice, is_name=True)
+            yield from matchers_for(seat["person__name"], notice=notice, is_name=True, short_within=short_within)
         return
     subjects = [f"{kind}:{number}" for number in numbers]
     columns = PUBLIC_TEXT_COLUMNS[kind]
@@ -197,11 +205,24 @@ def _build_matchers(
                 within=_scope(kind, related[subject]),
                 is_text=column == "html",
                 titles=open_titles[subject],
+                short_within=frozenset() if column in _NO_SHORT_TEXT else _copy_scope(subject, related[subject]),
             )
             is_chosen_title = kind == "pin" and column == "title" and column in hidden
             for matcher in matchers:
                 if is_chosen_title or not matcher.is_in(cleared.get(subject, "")):
                     yield matcher
+
+
+@unredacted()
+def build_short_matchers(subject: str, notices: dict[str, str]) -> list[TextMatcher]:
+    """Return the matchers that redacting these fields of a row gives for text that could be an ordinary word."""
+    kind, _, pk = subject.partition(":")
+    if not KINDS[kind].is_redactable:
+        return []
+    parts = withheld_parts() | {subject: notices}
+    related = related_subjects([subject])
+    matchers = _build_matchers(kind, [int(pk)], parts, related, titles_of_open_texts([subject], parts, related))
+    return [matcher for matcher in matchers if matcher.is_short]
 
 
 def _list_versions(kind: str, numbers: list[int], columns: Collection[str]) -> QuerySet:
@@ -219,6 +240,7 @@ def _list_versions(kind: str, numbers: list[int], columns: Collection[str]) -> Q
     return current.union(versions.filter(id__in=corrected))
 
 
+@unredacted()
 def shared_labels(subject: str, parts: dict[str, dict[str, str]]) -> set[str]:
     """Return the row's labels, such as a job title, that other unredacted rows give too or that it borrowed.
 
@@ -244,6 +266,7 @@ def shared_labels(subject: str, parts: dict[str, dict[str, str]]) -> set[str]:
     }
 
 
+@unredacted()
 def titles_of_open_texts(
     subjects: Collection[str], parts: dict[str, dict[str, str]], related: dict[str, frozenset[str]] | None = None
 ) -> dict[str, frozenset[str]]:
@@ -290,6 +313,17 @@ def _scope(kind: str, belongs: Iterable[str]) -> frozenset[str]:
     else:
         within = {subject for subject in belongs if not subject.startswith("document:")}
     return frozenset({*within, REPORTS} if is_copied or kind in _IN_REPORTS else within)
+
+
+def _copy_scope(subject: str, belongs: Collection[str]) -> frozenset[str]:
+    """Return the part of `_scope()` that holds only the record and its copies."""
+    kind = subject.partition(":")[0]
+    # A paper or decision takes its title from its item. An edition shares its title with its snapshots and uploads.
+    sources = ("edition",) if kind in ("pin", "priorapproval") else ("agendaitem", "decision")
+    originals = {subject, *(row for row in belongs if row.partition(":")[0] in sources)}
+    within = _scope(kind, belongs)
+    quoted = within if KINDS[kind].is_copied else within & {REPORTS}
+    return frozenset({*map(copy_of, originals), *map(quote_of, quoted)})
 
 
 def _files(parts: dict[str, dict[str, str]]) -> Iterator[str]:

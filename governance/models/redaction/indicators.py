@@ -8,13 +8,14 @@ A snapshot also shows small counts in full if it was taken before the indicator'
 
 import html
 import re
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Mapping
 from typing import Any
 
 from django.apps import apps
 from django.db.models import Q
 
 from governance.lib.small_counts import SMALLEST_PUBLIC_COUNT
+from governance.models.redaction.context import unredacted
 
 PRIVATE_NOTICE = "This measure is not public."
 _SMALL_COUNT_NOTICE = "This chart is not public, because it has a number that is too small to publish."
@@ -81,13 +82,16 @@ def hide_small_counts(markup: str, titles: Collection[str]) -> str:
     return _BLOCK.sub(hide_chart, _TARGET.sub(suppress_target, markup)) if titles else markup
 
 
-def chart_hashes(titles: Collection[str], count_titles: Collection[str] = ()) -> Iterator[str]:
-    """Yield the SHA-256 of each snapshot image that charts one of `titles`, or a small count of `count_titles`."""
+@unredacted()
+def chart_hashes(titles: Collection[str], count_titles: Collection[str] = ()) -> set[str]:
+    """Return the SHA-256 of each snapshot image that charts one of `titles`, or a small count of `count_titles`."""
     pins = _model("Pin")._base_manager.filter(html__contains=_BLOCK_START)
+    hashes = set()
     for markup in pins.values_list("html", flat=True).iterator() if titles or count_titles else ():
         for block in _BLOCK.findall(markup):
             if not _chart_titles(block).isdisjoint(titles) or _has_small_count(block, count_titles):
-                yield from _IMAGE.findall(block)
+                hashes.update(_IMAGE.findall(block))
+    return hashes
 
 
 def _has_small_count(block: str, titles: Collection[str]) -> bool:

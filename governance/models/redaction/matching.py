@@ -13,10 +13,12 @@ from governance.models.redaction.boilerplate import is_boilerplate
 from governance.models.redaction.columns import ERASED
 from signpost.exports.rich_text import linkify
 
-# Minimum lengths of text, names and document paragraphs that are distinctive enough to search for.
+# Minimum lengths of text, names and document paragraphs that are distinctive enough to search for widely.
 _SHORTEST = 8
 _SHORTEST_NAME = 5
 _SHORTEST_PARAGRAPH = 24
+# Two words, such as "Mia Lee", are distinctive however short they are.
+_TWO_WORDS = re.compile(r"[^\W\d]{2}\S*\s+[^\W\d]{2}")
 # A briefing note replaces this opening with the priority's number.
 ORIGIN_OPENING = "This priority "
 
@@ -125,12 +127,14 @@ def searchable_text(text: str) -> str:
 class TextMatcher:
     """A matcher for one withheld text, however it is typed.
 
-    It applies to rows in the `within` scopes, or everywhere if that is empty.
+    It applies to rows in the `within` scopes, or everywhere if that is empty. `is_short` marks text that could be an
+    ordinary word.
     """
 
     said: str
     notice: str
     within: frozenset[str]
+    is_short: bool = False
     plain: str = field(init=False)
     words: re.Pattern[str] = field(init=False)
     address: str = field(init=False)
@@ -239,10 +243,12 @@ def matchers_for(
     is_name: bool = False,
     is_text: bool = False,
     titles: Collection[str] = (),
+    short_within: frozenset[str] = frozenset(),
 ) -> Iterator[TextMatcher]:
     """Yield a matcher for each distinctive paragraph of `words`, longest first.
 
-    A paragraph must be long enough and contain more than boilerplate and `titles`. Names skip the boilerplate check.
+    A paragraph must contain more than boilerplate and `titles`. Names skip that check. One that is short enough to be
+    an ordinary word matches only in the scopes `short_within`, and has no matcher without them.
     """
     if is_text:
         shortest = _SHORTEST_PARAGRAPH
@@ -254,7 +260,10 @@ def matchers_for(
     if not is_text:  # also look for each line as a report prints it
         lines |= {str(linkify(line, {}, is_typed=True)).removeprefix(ORIGIN_OPENING) for line in lines}
     for line in sorted({words.strip(), *lines} if not is_text else lines, key=len, reverse=True):
-        if len(line) < shortest or line == ERASED or not (plain := normalize_text(line).strip()):
+        plain = normalize_text(line).strip()
+        if line == ERASED or not plain or (not is_name and is_boilerplate(plain, titles)):
             continue
-        if is_name or not is_boilerplate(plain, titles):
+        if len(line) >= shortest or (not is_text and _TWO_WORDS.search(plain)):
             yield TextMatcher(line, notice, within)
+        elif short_within and sum(map(str.isalnum, plain)) > 1:  # not a list's "(b)"
+            yield TextMatcher(line, notice, short_within, is_short=True)

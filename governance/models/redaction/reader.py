@@ -5,21 +5,21 @@ public request redacts every row, however it was fetched (`as_the_public`). The 
 officer's rights (`as_officer`).
 """
 
-import json
 from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
-from functools import cached_property
+from functools import cached_property, partial
 from typing import Any
 
 from django.db.models import Q
 from django.db.models.query import ModelIterable
 
 from governance.models.redaction.columns import ERASED, PUBLIC_TEXT_COLUMNS, SLUG_COLUMN, WITHHELD
+from governance.models.redaction.context import get_redactor, officer_reader, public_reader, unredacted
 from governance.models.redaction.hidden import Hidden, withheld_from_all
 from governance.models.redaction.indicators import hide_indicators, hide_small_counts
 from governance.models.redaction.kinds import KINDS
-from governance.models.redaction.matching import has_letters
+from governance.models.redaction.matching import has_letters, map_strings
 from governance.models.redaction.related_rows import repeat_scopes
 
 
@@ -44,10 +44,10 @@ class Redactor:
             if (text := row.__dict__.get(column)) and (read := self._read(row, subject, column, text)) != text:
                 set_redacted(row, column, read)
         for column in KINDS[kind].computed:
-            if text := json.dumps(row.__dict__.get(column), ensure_ascii=False):
-                read = self._redact_repeats(row, text)
-                if read != text:
-                    set_redacted(row, column, json.loads(read))
+            value = row.__dict__.get(column)
+            read = map_strings(value, partial(self._redact_repeats, row))
+            if read != value:
+                set_redacted(row, column, read)
         return row
 
     def redact_file_text(self, row: Any, text: str) -> str:
@@ -98,10 +98,7 @@ def _marked_up(column: str, notice: str) -> str:
     return f"<p>{notice}</p>" if column == "html" else notice
 
 
-_reader: ContextVar[Redactor | None] = ContextVar("governance_reader", default=None)
-# The redactor for the current admin user (see governance/redaction/permissions.py).
-_officer: ContextVar[Any] = ContextVar("governance_officer", default=None)
-# The same redactor, which `unredacted()` leaves in place. It tells what the user's forms showed.
+# The current admin user's redactor, which `unredacted()` leaves in place. It tells what the user's forms showed.
 _editor: ContextVar[Any] = ContextVar("governance_editor", default=None)
 
 
@@ -114,12 +111,12 @@ def set_redacted(row: Any, column: str, read: Any) -> None:
 @contextmanager
 def as_officer(reading: Any) -> Iterator[None]:
     """Redact every row loaded in this block according to an officer's rights."""
-    token = _officer.set(reading)
+    token = officer_reader.set(reading)
     editor = _editor.set(reading)
     try:
         yield
     finally:
-        _officer.reset(token)
+        officer_reader.reset(token)
         _editor.reset(editor)
 
 
@@ -147,20 +144,20 @@ def restore_redacted_text(row: Any) -> list[str]:
 
 def current_officer() -> Any:
     """Return the current admin user's redactor, or None outside the admin."""
-    return _officer.get()
+    return officer_reader.get()
 
 
 def redaction_notice(subject: str, text: str = "") -> str:
     """Return the notice that replaces a subject's payload or `text` for the current officer, or "" if they may read
     it.
     """
-    officer = _officer.get()
+    officer = officer_reader.get()
     return officer.keeps_back(subject, text) if officer else ""
 
 
 def redacted_rows_filter(kind: str) -> Q:
     """Return a filter for the rows of a model that the current officer cannot read in full."""
-    officer = _officer.get()
+    officer = officer_reader.get()
     return officer.kept_back(kind) if officer else Q(pk__in=[])
 
 
@@ -168,28 +165,16 @@ def redacted_rows_filter(kind: str) -> Q:
 def as_the_public(reading: Redactor | None = None) -> Iterator[Redactor]:
     """Redact every row loaded in this block for the public."""
     reading = reading or public_redactor()
-    token = _reader.set(reading)
+    token = public_reader.set(reading)
     try:
         yield reading
     finally:
-        _reader.reset(token)
-
-
-@contextmanager
-def unredacted() -> Iterator[None]:
-    """Load rows unredacted in this block, even during a public request. Use it in code that acts on them."""
-    before = _reader.set(None)
-    officer = _officer.set(None)
-    try:
-        yield
-    finally:
-        _reader.reset(before)
-        _officer.reset(officer)
+        public_reader.reset(token)
 
 
 def redact_for_reader(row: Any) -> Any:
     """Redact the row for the current reader."""
-    reading = _reader.get() or _officer.get()
+    reading = get_redactor()
     return reading.redact(row) if reading else row
 
 
@@ -229,7 +214,7 @@ def is_file_withheld(file: Any) -> bool:
 
 def public_redactor() -> Redactor:
     """Return the current public request's redactor, or a new one."""
-    return _reader.get() or Redactor()
+    return public_reader.get() or Redactor()
 
 
 class RedactedIterable(ModelIterable):

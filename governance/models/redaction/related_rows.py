@@ -21,6 +21,8 @@ _DEPENDENCIES = {name: kind.depends_on for name, kind in KINDS.items() if kind.d
 _MATTERS = ("decision", "agendaitem")
 # Models that may mention anything considered at their meeting.
 _MEETING_WIDE = ("agendaitem", "paper", "minutes", "meetingaction")
+# Models into which Signpost writes the text of plans and indicators.
+_QUOTING = ("pin", "boardreport", "reportparagraph")
 # The scope of board reports, which quote the plan, indicators and documents to any body, and of meetings that had one.
 REPORTS = "reports"
 # The start of the file name of a report that Signpost wrote.
@@ -65,15 +67,33 @@ def repeat_scopes(subject: str) -> frozenset[str]:
     """Return the scopes whose text the row may repeat.
 
     These are its related rows and their editions; for agendas, minutes and actions, everything else at the same
-    meeting; every edition submitted to the same body; and what a snapshot or report quotes.
+    meeting; every edition submitted to the same body; and what a snapshot or report quotes. The narrower scopes of
+    `copy_of()` and `quote_of()` say which records the row is a copy of.
     """
     belongs = related_subjects([subject])[subject]
     near = by_kind(belongs)
     containers = _follow_lookups(_matters(belongs), _CONTAINERS).values()
-    about = (place for places in containers for place in places if not place.startswith("meeting:"))
+    about = {place for places in containers for place in places if not place.startswith("meeting:")}
     at_meeting = _business_of_meetings(near.get("meeting", ())) if _kind(subject) in _MEETING_WIDE else ()
     submitted = _iter_submitted_scopes(near.get("meeting", ()), near.get("body", ()))
-    return belongs.union(about, at_meeting, submitted, _quoted_by(subject, near))
+    scopes = belongs.union(about, at_meeting, submitted, _quoted_by(subject, near))
+
+    if _kind(subject) == "minutes":
+        originals = belongs.union(at_meeting)
+    else:
+        originals = frozenset(row for row in belongs | about if _kind(row) not in ("meeting", "body"))
+    quoted = scopes if _kind(subject) in _QUOTING else ()
+    return scopes.union(map(copy_of, {subject, *originals}), map(quote_of, quoted))
+
+
+def copy_of(subject: str) -> str:
+    """Return the scope of a row, the rows that arose from it, and its minutes."""
+    return f"copy-of-{subject}"
+
+
+def quote_of(scope: str) -> str:
+    """Return the scope of only the snapshots and reports in `scope`."""
+    return f"quote-of-{scope}"
 
 
 def _iter_submitted_scopes(meetings: Collection[int], bodies: Collection[int]) -> Iterator[str]:

@@ -12,6 +12,7 @@ from django.apps import apps
 from django.db.models import Case, F, When
 from django.db.models.functions import Coalesce
 
+from governance.models.redaction.context import unredacted
 from governance.models.redaction.related_rows import by_kind
 
 # The IDs of each row's versions, by the row's ID.
@@ -81,6 +82,7 @@ def _group_snapshots(pks: Iterable[int]) -> _Groups:
     return groups
 
 
+@unredacted()
 def _group_conditions(pks: Iterable[int]) -> _Groups:
     """Group the conditions that stand for each other in the versions of a decision."""
     conditions = _rows("Condition")

@@ -5,12 +5,13 @@ from django.db.backends.postgresql import base, operations
 from django.db.backends.utils import CursorWrapper
 
 from signpost.caching.table_versions import VersionedDatabaseWrapper
+from signpost.database.reads import ReadSignalOperations
 
 # Each plan takes memory on the server, and a statement has a variant for each length of a list of IDs.
 MAX_PREPARED_STATEMENTS = 20
 
 
-class DatabaseOperations(operations.DatabaseOperations):
+class DatabaseOperations(ReadSignalOperations, operations.DatabaseOperations):
     def last_executed_query(self, cursor: Any, sql: Any, params: Any) -> str:
         """Return the text for the query log. The driver keeps none for a prepared statement."""
         return super().last_executed_query(cursor, sql, params) or str(sql)

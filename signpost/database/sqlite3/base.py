@@ -1,7 +1,12 @@
-from django.db.backends.sqlite3 import base
+from django.db.backends.sqlite3 import base, operations
 
 from signpost.caching.table_versions import VersionedDatabaseWrapper
+from signpost.database.reads import ReadSignalOperations
+
+
+class DatabaseOperations(ReadSignalOperations, operations.DatabaseOperations):
+    pass
 
 
 class DatabaseWrapper(VersionedDatabaseWrapper, base.DatabaseWrapper):
-    pass
+    ops_class = DatabaseOperations
