@@ -1,8 +1,8 @@
 """Access control for Wagtail documents, and the rules that images share with them.
 
 A Wagtail document is public only if a published ordinary page links to it and it is not withheld. For a governed
-page, the public gets the snapshot's copy instead. Any other file is for those who may read a draft that has it, and for the
-library's editors unless it is in exempt text or on a private page.
+page, the public gets the snapshot's copy instead. Any other file is for those who may read a draft that has it, and
+for the library's editors unless it is in exempt text or on a private page.
 
 A page that replaced one on the old website counts as linking to that page's documents.
 """
@@ -58,7 +58,7 @@ def can_open_unpublished(model: type[Model], pk: int, user: Any) -> bool:
 
 
 def _get_readable_drafts(user: Any) -> frozenset[int]:
-    """Return the IDs of the pages that the user can edit, and of the governed pages that they can read as an officer."""
+    """Return the IDs of the pages that the user can edit, and of governed pages that they read as an officer."""
     pages = set(get_editable_pages(user).values_list("pk", flat=True))
     if user.has_perm(PERMISSION):
         pages.update(Page.objects.type(GovernedPage).values_list("pk", flat=True))
