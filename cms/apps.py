@@ -25,6 +25,7 @@ class CmsConfig(AppConfig):
             report_approval,
         )
         from cms.integrations.kept_files import actions as kept_files
+        from cms.integrations.personal_data import checks as personal_data_checks
         from cms.integrations.promoted_results import selectors as promoted_results
         from cms.media import addresses as document_addresses
         from cms.models import NewsPage
@@ -39,6 +40,8 @@ class CmsConfig(AppConfig):
         from signpost.database import sqlite_lookups
 
         checks.register(check_page_types, checks.Tags.models)
+        checks.register(personal_data_checks.check_file_fields, checks.Tags.models)
+        checks.register(personal_data_checks.check_folders, checks.Tags.files, deploy=True)
         NewsPage.base_form_class = NewsForm
         csp_choosers.install()
         spreadsheet_exports.install()

@@ -8,6 +8,10 @@ from django.db import models
 from wagtail.models import Page, Revision
 
 
+def decompress_html(data: bytes) -> str:
+    return zlib.decompress(data).decode() if data else ""
+
+
 class SiteImport(models.Model):
     class Status(models.TextChoices):
         READING = "reading", "Reading pages"
@@ -169,7 +173,7 @@ class OldPage(OldAddress):
 
     @property
     def html(self) -> str:
-        return zlib.decompress(self.compressed_html).decode() if self.compressed_html else ""
+        return decompress_html(self.compressed_html)
 
     @html.setter
     def html(self, html: str) -> None:

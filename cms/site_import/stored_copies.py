@@ -19,26 +19,26 @@ FOLDER = "imports/sites"
 KEEP_DAYS = 30
 
 
-def _get_upload_path(site_import: SiteImport) -> Path:
+def get_upload_path(site_import: SiteImport) -> Path:
     return Path(settings.DATA_DIR, FOLDER, f"{site_import.uuid}.zip")
 
 
 def save_upload(site_import: SiteImport, upload: "File[bytes]") -> None:
-    path = _get_upload_path(site_import)
+    path = get_upload_path(site_import)
     path.parent.mkdir(parents=True, exist_ok=True)
     with path.open("wb") as stored:
         stored.writelines(upload.chunks())
 
 
 def delete_upload(site_import: SiteImport) -> None:
-    _get_upload_path(site_import).unlink(missing_ok=True)
+    get_upload_path(site_import).unlink(missing_ok=True)
 
 
 def open_source(site_import: SiteImport, wait: Wait = time.sleep) -> sources.Source:
     """Raises UnreadableInputError."""
     if site_import.is_from_web:
         return open_website(site_import, wait)
-    path = _get_upload_path(site_import) if site_import.is_upload else Path(site_import.source)
+    path = get_upload_path(site_import) if site_import.is_upload else Path(site_import.source)
     return sources.open_source(path, folder_url=site_import.folder_url)
 
 

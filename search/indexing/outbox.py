@@ -12,7 +12,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import datetime, timedelta
 from uuid import UUID
 
 from django.conf import settings
@@ -141,7 +141,7 @@ def drain(
             drained = _drain(replica, _pending_batches(replica, entries, tried), tried, progress)
             done = max(done, drained.done)
             failures += drained.failures
-    _prune_entries()
+    prune_entries(before=timezone.now() - timedelta(days=RETENTION_DAYS))
     return DrainResult(done, tuple(dict.fromkeys(failures)), waiting and not done)
 
 
@@ -234,8 +234,8 @@ def _batches(due: list[UUID], tried: set[UUID]) -> Iterator[list[UUID]]:
             yield batch
 
 
-def _prune_entries() -> None:
-    old = Note.objects.untried().filter(noted_at__lt=timezone.now() - timedelta(days=RETENTION_DAYS))
+def prune_entries(*, before: datetime) -> None:
+    old = Note.objects.untried().filter(noted_at__lt=before)
     (old.filter(on_cluster=True) if settings.SEARCH_URL else old).delete()
 
 

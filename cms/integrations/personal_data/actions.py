@@ -1,4 +1,4 @@
-"""Erase a name from listings and ungoverned pages, or a listing's contact, or a family's comment. One officer is enough."""
+"""Erase a name, a listing's contact or a family's comment from outside governance. One officer is enough."""
 
 from collections.abc import Collection
 from typing import Any
@@ -6,20 +6,18 @@ from typing import Any
 from django.db import transaction
 from django.db.models import Q
 from django.utils import timezone
-from django_tasks import task
-from wagtail.log_actions import LogActionRegistry, log
+from wagtail.documents.models import Document
+from wagtail.images.models import Image
+from wagtail.log_actions import LogActionRegistry, LogFormatter, log
+from wagtail.models import Page
 
+from cms.integrations.personal_data.changes import find_changes
 from cms.integrations.personal_data.contacts import ContactVersion, list_versions
-from cms.integrations.personal_data.eraser import (
-    Eraser,
-    find_contacts_named,
-    find_copies,
-    get_readable_comments,
-    is_searchable,
-)
-from cms.integrations.personal_data.places import ELSEWHERE, Places
-from cms.integrations.personal_data.website.actions import erase_from_website
-from cms.integrations.personal_data.website.records import is_website_place
+from cms.integrations.personal_data.eraser import Eraser, find_contacts_named, is_searchable
+from cms.integrations.personal_data.files import delete_imported_file, find_imported_files
+from cms.integrations.personal_data.places import Places, get_noun, split_place
+from cms.integrations.personal_data.rules import get_readable_comments
+from cms.integrations.personal_data.writing import write_changes
 from governance.data_protection.actions.erase import validate_officer
 from governance.data_protection.stored_text import clean_up_after_commit
 from governance.exceptions import raise_if_errors
@@ -27,9 +25,7 @@ from governance.models import Person
 from localoffer.feedback.actions import submit
 from localoffer.imports.actions.consent import record_consent_changes
 from localoffer.models import Comment, Contact, Patch, PatchRow, Phone, RowState, Service, ServiceSlug
-from localoffer.providers.actions import changes
-from search.indexing import actions as indexing
-from signpost.background.tasks import BACKEND, IMPORT_QUEUE
+from localoffer.providers.actions import changes as change_requests
 from signpost.errors import ErrorDetail
 
 _CONTACT_LOG_ACTION = "cms.erase_contact"
@@ -38,9 +34,23 @@ _NAME_LOG_ACTION = "cms.erase_name"
 _REASON = "Personal details erased"
 
 
+class _ErasureFormatter(LogFormatter):
+    def format_message(self, log_entry: Any) -> str:
+        records = log_entry.data.get("records")
+        return f"{self.message} from {', '.join(records)}" if records else str(self.message)
+
+
 def register_log_actions(actions: LogActionRegistry) -> None:
-    actions.register_action(_CONTACT_LOG_ACTION, "Erase contact", "Erased a listing’s contact")
-    actions.register_action(_NAME_LOG_ACTION, "Erase name", "Erased a name")
+    @actions.register_action(_CONTACT_LOG_ACTION)
+    class ContactFormatter(_ErasureFormatter):
+        label = "Erase contact"
+        message = "Erased a listing’s contact"
+
+    @actions.register_action(_NAME_LOG_ACTION)
+    class NameFormatter(_ErasureFormatter):
+        label = "Erase name"
+        message = "Erased a name"
+
     actions.register_action(_COMMENT_LOG_ACTION, "Erase Local Offer comment", "Erased")
 
 
@@ -67,8 +77,7 @@ def erase_contact(*, names: Collection[str], places: Collection[str], by: Person
     versions = [version for version in list_versions(all_places) if version.person in names and version.place in places]
     if not versions:
         raise_if_errors([ErrorDetail("Select a listing that has this contact.", code="nothing_selected")])
-    _erase(Eraser(versions), versions, places, all_places, by)
-    log(instance=by, action=_CONTACT_LOG_ACTION, user=by.user)
+    _erase(Eraser(versions), versions, places, all_places, by, _CONTACT_LOG_ACTION)
     return len(versions)
 
 
@@ -83,37 +92,40 @@ def erase_name(*, name: str, places: Collection[str], by: Person) -> int:
         raise_if_errors([ErrorDetail("Enter the name to erase.", code="name_required")])
     if not places:
         raise_if_errors([ErrorDetail("Select the records to erase the name from.", code="nothing_selected")])
-    website_places = set(filter(is_website_place, places))
-    if website_places:
-        for page_or_file in erase_from_website(Eraser([], [name]), website_places):
-            log(instance=page_or_file, action=_NAME_LOG_ACTION, user=by.user)
     all_places = Places()
     versions = [version for version in find_contacts_named(name, list_versions(all_places)) if version.place in places]
-    _erase(Eraser(versions, [name]), versions, set(places) - website_places, all_places, by)
-    log(instance=by, action=_NAME_LOG_ACTION, user=by.user)
+    _erase(Eraser(versions, [name]), versions, places, all_places, by, _NAME_LOG_ACTION)
     return len(places)
 
 
 def _erase(
-    eraser: Eraser, versions: Collection[ContactVersion], places: Collection[str], all_places: Places, by: Person
+    eraser: Eraser,
+    versions: Collection[ContactVersion],
+    places: Collection[str],
+    all_places: Places,
+    by: Person,
+    action: str,
 ) -> None:
     _delete_contacts(versions, by)
     _withdraw_changes(_get_pks(versions, "patchrow"))
-    for copy in find_copies(eraser, all_places):
-        if copy.place in places:
-            copy.model._base_manager.filter(pk=copy.pk).update(**copy.cleaned)
+    files = {place: path for place, path in find_imported_files(eraser).items() if place in places}
+    for path in files.values():
+        delete_imported_file(path)
+    changes = [change for change in find_changes(eraser, all_places) if change.place in places]
+    write_changes(changes)
     Phone.objects.filter(number="").delete()
     Phone.history.filter(number="").update(history_type="-")
     _replace_slugs(eraser, places, all_places)
-    _record_changes(set(places) - {ELSEWHERE}, by)
-    transaction.on_commit(lambda: clean_up_after_commit(set()))
-    transaction.on_commit(rebuild_search_index.enqueue, robust=True)
-
-
-@task(backend=BACKEND, queue_name=IMPORT_QUEUE)
-def rebuild_search_index() -> None:
-    """Search results lose an erased name at once, but the index's word lists keep it until they are rebuilt."""
-    indexing.rebuild()
+    changed = {*(version.place for version in versions), *(change.place for change in changes)}
+    listings = set(filter(all_places.is_in_directory, changed))
+    _record_changes(listings, by)
+    records = [f"listing, organisation or venue {key}" for key in sorted(listings)]
+    for model, pk in map(split_place, sorted(changed - listings)):
+        records.append(f"{get_noun(model)} {pk}" if pk else str(model._meta.verbose_name_plural).lower())
+        if model in (Page, Image, Document) and (row := model.objects.filter(pk=pk).first()):
+            log(instance=row, action=action, user=by.user)
+    # So that it can be repeated after a restore. It names no one.
+    log(instance=by, action=action, user=by.user, data={"records": records + ["an imported file"] * len(files)})
 
 
 def _get_pks(versions: Collection[ContactVersion], kind: str) -> list[int]:
@@ -138,13 +150,13 @@ def _withdraw_changes(row_ids: Collection[int]) -> None:
     rows.filter(state=RowState.DRAFT).delete()
     rows.filter(state=RowState.WAITING).update(state=RowState.WITHDRAWN, decided_at=timezone.now())
     for patch in Patch.objects.waiting().filter(rows__in=rows).exclude(rows__state=RowState.WAITING):
-        changes.withdraw(patch=patch)
+        change_requests.withdraw(patch=patch)
 
 
 def _replace_slugs(eraser: Eraser, places: Collection[str], all_places: Places) -> None:
     """Give a new URL to a listing that was named after the person. The old one stops working."""
     for row in ServiceSlug.objects.values():
-        if not eraser.is_in_url(row["slug"]) or all_places.locate(row) not in places:
+        if not eraser.is_in_url(row["slug"]) or all_places.locate(ServiceSlug, row) not in places:
             continue
         key = row["service_id"]
         name = Service.objects.filter(pk=key).values_list("name", flat=True).first()

@@ -12,9 +12,10 @@ from django.urls import URLPattern, path, reverse
 
 from cms.integrations.personal_data import actions
 from cms.integrations.personal_data.contacts import list_versions
-from cms.integrations.personal_data.eraser import get_readable_comments, is_searchable
+from cms.integrations.personal_data.eraser import is_searchable
 from cms.integrations.personal_data.forms import EraseCommentForm, EraseContactForm, EraseNameForm, NameInPlace
 from cms.integrations.personal_data.places import Places
+from cms.integrations.personal_data.rules import get_readable_comments
 from governance.admin.base import form_view, is_information_officer, render_admin, run_action
 from governance.admin.base_forms import BaseActionForm
 from governance.models import Person

@@ -76,22 +76,22 @@ def _iter_versions(places: Places) -> Iterator[ContactVersion]:
     row: Any
     for row in Contact.objects.values():
         saved_on = timezone.localdate(last_saved.get(row["id"]))
-        yield ContactVersion("contact", row["id"], places.locate(row), saved_on, row)
+        yield ContactVersion("contact", row["id"], places.locate(Contact, row), saved_on, row)
     for row in history:
         saved_on = timezone.localdate(row["history_date"])
-        yield ContactVersion("historicalcontact", row["history_id"], places.locate(row), saved_on, row)
+        yield ContactVersion("historicalcontact", row["history_id"], places.locate(Contact, row), saved_on, row)
     for row in PatchRow.objects.filter(key__startswith=KEY_PREFIX).annotate(at=F("patch__begun_at")).values():
         if row["proposed"]:
             saved_on = timezone.localdate(row["at"])
-            yield ContactVersion("patchrow", row["id"], places.locate(row), saved_on, row["proposed"])
+            yield ContactVersion("patchrow", row["id"], places.locate(PatchRow, row), saved_on, row["proposed"])
     for row in Claim.objects.values():
         for key, values in row["details"].items():
             if key.startswith(KEY_PREFIX) and values:
-                yield ContactVersion("claim", row["id"], places.locate(row), row["received_on"], values)
+                yield ContactVersion("claim", row["id"], places.locate(Claim, row), row["received_on"], values)
     for row in PlanRow.objects.filter(outcome="").values("id", "service_id", "row", "plan__made_at").iterator():
         saved_on = timezone.localdate(row["plan__made_at"])
         for position, values in enumerate(_iter_source_contacts(row["row"])):
-            yield ContactVersion("planrow", row["id"], places.locate(row), saved_on, values, position)
+            yield ContactVersion("planrow", row["id"], places.locate(PlanRow, row), saved_on, values, position)
 
 
 def _iter_source_contacts(source: Any) -> Iterator[dict[str, str]]:

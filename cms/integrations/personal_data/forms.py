@@ -1,6 +1,6 @@
 """Confirm the erasure of a name, a listing's contact or a family's comment."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection
 from difflib import get_close_matches
 from typing import Any, NamedTuple
 
@@ -8,13 +8,12 @@ from django import forms
 from django.template.loader import render_to_string
 from django.utils.text import capfirst
 
+from cms.integrations.personal_data.changes import find_changes, preview_changes
 from cms.integrations.personal_data.contacts import ContactVersion, find_own_details, list_versions
-from cms.integrations.personal_data.eraser import Eraser, find_contacts_named, find_copies
+from cms.integrations.personal_data.eraser import Eraser, find_contacts_named
+from cms.integrations.personal_data.files import IMPORTED_FILE, find_imported_files
 from cms.integrations.personal_data.matches import describe_comment
-from cms.integrations.personal_data.mentions import group_mentions
 from cms.integrations.personal_data.places import Places
-from cms.integrations.personal_data.website.changes import preview_changes
-from cms.integrations.personal_data.website.records import describe_place
 from governance.admin.base_forms import BaseActionForm
 from governance.admin.fields import set_choices
 from localoffer.models import Comment
@@ -50,27 +49,20 @@ class _ErasePersonForm(BaseActionForm):
     )
 
     def offer_places(
-        self,
-        first: str,
-        eraser: Eraser,
-        versions: Collection[ContactVersion],
-        places: Places,
-        others: Mapping[str, dict[str, Any]] | None = None,
+        self, first: str, eraser: Eraser, versions: Collection[ContactVersion], places: Places
     ) -> list[str]:
-        """Offer each place that would change, with all that it would lose. Return their keys.
-
-        `others` has the template context of places outside the directory.
-        """
-        mentions = group_mentions(find_copies(eraser, places), eraser, versions)
-        keys = dict.fromkeys([*(version.place for version in versions), *mentions])
-        contexts = dict(others or {})
-        for key in keys:
+        """Offer each place that would change, with all that it would lose. Return their keys."""
+        mentions = preview_changes(find_changes(eraser, places), eraser, versions)
+        contexts: dict[str, dict[str, Any]] = {}
+        for key in dict.fromkeys([*(version.place for version in versions), *mentions]):
             contexts[key] = {
-                "title": places.labels[key],
+                "title": places.describe(key),
                 "contacts": dict.fromkeys(str(version) for version in versions if version.place == key),
                 "mentions": mentions.get(key),
                 "sources": sorted(places.sources[key]),
             }
+        for key in find_imported_files(eraser):
+            contexts[key] = {"title": IMPORTED_FILE, "is_file": True}
         labels = {}
         for key in sorted(contexts, key=lambda key: key != first):
             labels[key] = render_to_string("wagtailadmin/erasure/place.html", contexts[key])
@@ -84,10 +76,7 @@ class EraseNameForm(_ErasePersonForm):
     def configure(self, about: NameInPlace) -> None:
         places = Places()
         versions = find_contacts_named(about.name, list_versions(places))
-        website = {}
-        for place, mentions in preview_changes(Eraser([], [about.name])).items():
-            website[place] = {"title": describe_place(place), "mentions": mentions}
-        self.offer_places(about.place, Eraser(versions, [about.name]), versions, places, website)
+        self.offer_places(about.place, Eraser(versions, [about.name]), versions, places)
         # A name alone does not show that two records mean the same person.
         self.initial["places"] = [about.place]
         self.intro = (

@@ -2,13 +2,9 @@
 
 from typing import Any
 
-from localoffer.feedback.actions.respond import erase_expired_contacts
+from cms.integrations.personal_data.rules import TIME_LIMITS
 from localoffer.imports.actions.hide import hide_expired_listings
-from localoffer.imports.actions.plan import plan_scheduled_imports, purge_old_import_data
-from localoffer.print_packs.selectors import erase_expired_addresses
-from localoffer.providers.actions.claims import erase_expired_claims, erase_former_providers
-from localoffer.providers.auth import delete_expired_links
-from localoffer.providers.photos import delete_unused_photos
+from localoffer.imports.actions.plan import plan_scheduled_imports
 from localoffer.reviews.actions.availability import record_expired_availability
 from localoffer.reviews.actions.date_conflicts import flag_date_conflicts
 from localoffer.reviews.actions.hide import hide_overdue
@@ -22,32 +18,28 @@ from signpost.cli.base import QuickStartCommand
 
 class Command(QuickStartCommand):
     help = (
-        "Ask providers to confirm their listings and hide overdue and expired ones. Erase commenters' contact details "
-        "and print request addresses after 28 days, and old import data, sign-in links, claims and former providers' "
-        "emails. Prepare scheduled imports for review, list crisis contacts that need confirming within a month, "
+        "Ask providers to confirm their listings and hide overdue and expired ones. Remove personal data and uploads "
+        "that are past their time limits. Prepare scheduled imports for review, list crisis contacts that need confirming within a month, "
         "flag imported dates that a listing's text contradicts, record expired availability, and refresh the search "
         "index. Run daily."
     )
 
     def handle(self, *args: Any, **options: Any) -> None:
         today = dates.today()
-        # First, so that no provider is asked to confirm an expired listing.
+        removed = {label: remove(today) for label, remove in TIME_LIMITS.items()}
+        # Before the requests, so that no provider is asked to confirm an expired listing.
         expired = hide_expired_listings(today=today)
         self.stdout.write(str(send_review_requests(today=today)))
         self.stdout.write(f"{hide_overdue(today=today) + expired} listings hidden")
-        erased = erase_expired_contacts(today=today) + erase_expired_addresses(today=today)
-        self.stdout.write(f"{erased} contacts erased")
-        self.stdout.write(
-            f"{delete_expired_links()} sign-in links deleted, {erase_expired_claims(today=today)} old claims erased"
-        )
-        self.stdout.write(f"{erase_former_providers(today=today)} former providers' emails erased")
-        self.stdout.write(f"{delete_unused_photos()} unapproved photos deleted")
+        self.stdout.write(f"{sum(removed.values())} records removed at their time limit")
+        for label, count in removed.items():
+            self.stdout.write(f"{count} {label} removed")
         self.stdout.write(f"{flag_date_conflicts()} listings flagged for their dates")
         self.stdout.write(f"{record_expired_availability(today=today)} listings' availability expired")
         plans = plan_scheduled_imports(today=today)
         for plan in plans:
             self.stdout.write(f"{plan.source}: {plan.get_state_display()} {plan.error}".strip())
-        self.stdout.write(f"{len(plans)} imports to review, {purge_old_import_data()} old imports erased")
+        self.stdout.write(f"{len(plans)} imports to review")
         for problem in crisis_checks.validate_contacts(
             CrisisContact.objects.all(), on=today + crisis_checks.WARNING_PERIOD
         ):

@@ -9,15 +9,12 @@ from django.conf import settings
 from django.core.management import CommandError, call_command
 
 from cms.integrations import built_in_pages
-from cms.media.documents import delete_held_uploads
 from cms.models import SiteSettings
 from cms.operations.backup import JOB_NAME
 from cms.operations.backup.scheduled import back_up_after_erasure, back_up_nightly
 from cms.operations.jobs import heartbeats, queue
 from cms.operations.jobs.timing import Daily, Every, Monthly
-from cms.site_import import stored_copies
 from search.indexing import actions as indexing_actions
-from signpost.inputs import pending_uploads
 
 NIGHTLY = "nightly"
 
@@ -76,11 +73,6 @@ def prune_tasks() -> str:
     return f"{queue.delete_finished()} old tasks deleted"
 
 
-def prune_uploads() -> str:
-    deleted = pending_uploads.delete_expired() + delete_held_uploads() + stored_copies.delete_expired()
-    return f"{deleted} uploads deleted"
-
-
 # No job is due between 01:00 and 02:00, when the clocks change.
 JOBS = (
     Job("publish_scheduled", "Publish scheduled pages", Every(1), Command("publish_scheduled")),
@@ -104,7 +96,6 @@ JOBS = (
     Job("ledger_checkpoint", "Create a checkpoint", Daily(time(2, 30)), Command("ledger", "checkpoint"), NIGHTLY),
     Job("clearsessions", "Delete expired sessions", Daily(time(3, 0)), Command("clearsessions"), NIGHTLY),
     Job("prune_tasks", "Delete old tasks", Daily(time(3, 0)), prune_tasks, NIGHTLY),
-    Job("prune_uploads", "Delete unconfirmed uploads", Daily(time(3, 0)), prune_uploads, NIGHTLY),
     Job("check_links", "Check links", Daily(time(3, 30)), check_links),
     Job("maintain_listings", "Maintain listings", Daily(time(5, 0)), Command("maintain_listings", summary=slice(3))),
     Job("remind", "Send weekly emails", Daily(time(6, 0)), Command("remind"), NIGHTLY),

@@ -39,7 +39,7 @@ def subject_access_search(request: HttpRequest) -> HttpResponse:
     search_form = SubjectAccessForm(request.GET or None)
     matches = subject_access.search_by_name(**search_form.cleaned_data) if not errors and search_form.is_valid() else []
     if matches and (file_format := request.GET.get("as")):
-        matches = [replace(match, url=request.build_absolute_uri(match.url)) for match in matches]
+        matches = [replace(match, url=match.url and request.build_absolute_uri(match.url)) for match in matches]
         return _download(file_format, matches)
     context: dict[str, Any] = {
         "blocking_errors": errors,

@@ -302,6 +302,10 @@ class EmbeddedEngine:
             errors.append(f"is corrupt: {error}")
         return errors
 
+    def truncate_log(self) -> None:
+        """Empty the write-ahead log, which still holds the pages of replaced documents."""
+        self._connection().execute("PRAGMA wal_checkpoint(TRUNCATE)")
+
     def disconnect(self) -> None:
         """Close this thread's connection. SQLite's locks go wrong in a process that inherits an open one."""
         if getattr(self._threads, "identity", None):

@@ -202,7 +202,9 @@ def test_a_name_in_imported_text_is_found_and_erased_everywhere(officer, user, c
     assert "Run by [erased] from her home. Bring a towel." in public_page
     assert "quernb" not in public_page.lower()
     assert "quernb" not in str(oruk_feed.get(client, f"/services/{listing.pk}")).lower()
-    assert ModelLogEntry.objects.get(action="cms.erase_name").user == user
+    entry = ModelLogEntry.objects.get(action="cms.erase_name")
+    assert entry.user == user
+    assert f"listing, organisation or venue {listing.pk}" in entry.message
     assert integrity.verify().is_whole
 
 
@@ -371,12 +373,13 @@ def test_a_comment_is_erased_from_its_result(officer):
 
 
 @pytest.mark.parametrize("values", [{"state": "referred"}, {"flagged_at": "2025-01-06T09:00Z"}])
-def test_a_safeguarding_comment_is_neither_shown_nor_changed(officer, values):
+def test_a_safeguarding_comment_is_reported_but_neither_shown_nor_changed(officer, values):
     comment = add_comment(service=add_contact(add_listing()).service, **values)
 
     erase(officer)
 
-    assert search_by_name(NAME) == []
+    (match,) = search_by_name(NAME)
+    assert (match.subject, match.says, match.url) == (f"comment:{comment.pk}", "This record has the name.", "")
     assert officer.post(reverse("erase-comment", args=[comment.pk])).status_code == 404
     assert NAME in Comment.objects.get().words
 

@@ -3,7 +3,7 @@
 import sqlite3
 from collections import Counter
 from contextlib import closing
-from datetime import date, timedelta
+from datetime import date
 from urllib.parse import urlencode
 
 import pytest
@@ -19,14 +19,13 @@ from wagtail.log_actions import log
 from wagtail.models import Comment, Page, PageLogEntry
 
 from cms.integrations.personal_data import actions
+from cms.integrations.personal_data.places import get_place
 from cms.models import HomePage, MissingPath, NewsPage, StandardPage
 from cms.redirects.missing.actions import _save_counts
 from governance.audit import integrity
 from governance.bodies.actions import registers
 from governance.data_protection.subject_access import search_by_name
 from governance.models import Post
-from search.indexing import outbox
-from search.models import Note
 from tests.cms.news.support import add_news
 from tests.factories import governance as making
 from tests.governance.support import approval_rounds, officers
@@ -205,9 +204,6 @@ def test_a_guide_leaves_the_search_index(erase, client, committed, tmp_path):
 
     assert not titles(page(client, q="O’Quernby"))
     assert titles(page(client, q="Swimming with erased")).count("Swimming with [erased]") == 1
-    # Each machine's index needs the old slug to find the entry to remove.
-    Note.objects.update(noted_at=timezone.now() - timedelta(days=outbox.RETENTION_DAYS + 1))
-    outbox.drain()
     assert find_traces() == set()
 
 
@@ -246,7 +242,7 @@ def test_governed_text_and_its_files_keep_the_two_officer_route(person):
     assert not [match for match in matches if "/erase/" in match.url]
     before = [row for row in dump_rows() if "quernb" in row.lower() and "_fts_" not in row]
 
-    actions.erase_name(name=NAME, places=[f"page-{draft.pk}", f"document-{document.pk}"], by=person)
+    actions.erase_name(name=NAME, places=[get_place(Page, draft.pk), get_place(Document, document.pk)], by=person)
 
     assert set(before) <= set(dump_rows())
 

@@ -22,7 +22,6 @@ from wagtail.search.backends import get_search_backend
 
 from cms.models import HomePage, OldPage, SiteImport, SiteSettings, StandardPage, User
 from cms.models.settings_form import SiteSettingsForm
-from cms.operations.jobs.schedule import prune_uploads
 from cms.site_import import actions, selectors, stored_copies
 from cms.site_import.drafts import pages
 from cms.site_import.drafts.content import is_advice, prepare_draft
@@ -352,7 +351,7 @@ def test_page_that_cannot_be_converted_does_not_stop_the_rest(editor):
 def test_copies_expire(editor):
     site_import = read(editor)
     SiteImport.objects.update(updated_at=timezone.now() - timedelta(days=stored_copies.KEEP_DAYS + 1))
-    prune_uploads()
+    call_command("maintain_listings")
     assert [page.html for page in site_import.pages.all()] == ["", ""]
     with raises_code(ValidationError, "no_copy"):
         actions.create_drafts(site_import=site_import, by=editor)

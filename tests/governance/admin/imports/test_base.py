@@ -78,7 +78,7 @@ def test_a_rejected_file_is_not_stored(clerk, folder):
 
 
 def test_an_unconfirmed_upload_is_not_backed_up_and_is_deleted_after_a_day(clerk, folder):
-    prune = next(job.run for job in JOBS if job.name == "prune_uploads")
+    prune = next(job.run for job in JOBS if job.name == "maintain_listings")
     preview(clerk)
     assert not site_files.list_files(["imports"])
 

@@ -1,1 +1,0 @@
-"""Find and erase a name in ungoverned pages, the image and document libraries, and their addresses and logs."""

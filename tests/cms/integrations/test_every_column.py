@@ -1,0 +1,192 @@
+"""A name is found in every column and file, and erasure leaves only what the rules keep."""
+
+import zipfile
+from datetime import date
+from io import BytesIO
+from itertools import product
+from string import ascii_lowercase
+
+import pytest
+from allauth.account.models import EmailAddress
+from allauth.socialaccount.models import SocialAccount
+from django.apps import apps
+from django.core.files.base import ContentFile
+from django.db import models
+from django.utils import timezone
+from django_tasks_db.models import DBTaskResult
+from taggit.models import Tag
+from wagtail.admin.models import FormState
+from wagtail.contrib.forms.models import FormSubmission
+from wagtail.documents.models import Document
+from wagtail.embeds.models import Embed
+from wagtail.fields import StreamField
+from wagtail.models import Comment, CommentReply, UploadedFile
+
+from cms.integrations.personal_data import actions, checks
+from cms.integrations.personal_data.forms import EraseNameForm, NameInPlace
+from cms.integrations.personal_data.places import Places
+from cms.integrations.personal_data.registry import OLD_PAGE_COPY, list_rules, list_text_fields
+from cms.integrations.personal_data.rules import FILES, Action
+from cms.models import FormerFilename, JobRun, NewsPage, OldPage, SiteImport, User
+from cms.site_import import stored_copies
+from governance.data_protection.subject_access import search_by_name
+from governance.models import Appointment, Post
+from localoffer.models import BankHoliday, ListingMerge, SafeguardingAlert, Service, Source, Term, TermMapping
+from search.indexing.actions import rebuild
+from search.models import CrisisInstruction
+from tests.governance.support.database_dump import dump_rows
+
+SURNAME = "Quernby"
+ERASED = (Action.REPLACE, Action.DELETE)
+REPORTED = (*ERASED, Action.KEEP, Action.RESTRICT)
+
+
+@pytest.fixture
+def site(demonstration, settings, tmp_path):
+    """The demo, with a row in each table that it leaves empty."""
+    settings.DATA_DIR = tmp_path
+    settings.MEDIA_ROOT = tmp_path / "media"
+    user = User.objects.first()
+    news = NewsPage.objects.first()
+    comment = Comment.objects.create(page=news, user=user, text="Check this.", contentpath="title")
+    CommentReply.objects.create(comment=comment, user=user, text="Done.")
+    kept, duplicate = Service.objects.all()[:2]
+    ListingMerge.objects.create(kept=kept, duplicate=duplicate, journal=[])
+    TermMapping.objects.create(source=Source.objects.first(), theirs="Swim", term=Term.objects.first())
+    BankHoliday.objects.create(day=date(2031, 1, 1), name="New Year")
+    SafeguardingAlert.objects.create(source="Form", text="Help")
+    CrisisInstruction.objects.create(theme="housing", text="Call us.")
+    FormerFilename.objects.create(document=Document.objects.first(), filename="old.pdf")
+    JobRun.objects.get_or_create(name="remind", defaults={"due_at": timezone.now()})
+    FormSubmission.objects.create(page=news, form_data={})
+    Embed.objects.create(url="https://example.org/", hash="1", type="video")
+    Tag.objects.create(name="Swimming")
+    UploadedFile.objects.create(file=ContentFile(b"Notes", "notes.txt"))
+    FormState.objects.update_or_create_by_instance(
+        news, user=user, defaults={"data": "", "last_updated_at": timezone.now()}
+    )
+    DBTaskResult.objects.create(
+        task_path="cms.tasks.example", args_kwargs={"args": [], "kwargs": {}}, run_after=timezone.now()
+    )
+    EmailAddress.objects.get_or_create(user=user, email=user.email)
+    SocialAccount.objects.create(user=user, provider="example", uid="1")
+
+
+def plant_names(wanted):
+    """Write a different name in each column whose rule is one of `wanted`. Return the columns by first name."""
+    first_names = ("Q" + "".join(letters) for letters in product(ascii_lowercase, repeat=3))
+    places = Places()
+    planted = {}
+    for model in apps.get_models():
+        fields = [field for field in list_text_fields(model) if list_rules(model, field.name)[-1].action in wanted]
+        for field in fields:
+            if (field.max_length or 99) < len(f"Qaaa {SURNAME}"):
+                continue
+            row = choose_row(model, field, places)
+            first_name = next(first_names)
+            value = build_value(field, getattr(row, field.attname), first_name)
+            model._base_manager.filter(pk=row.pk).update(**{field.attname: value})
+            planted[first_name] = (f"{model._meta.label}.{field.name}", list_rules(model, field.name)[-1].action)
+    return planted
+
+
+def choose_row(model, field, places):
+    conditions = [rule.when for rule in list_rules(model, field.name) if rule.when]
+    for row in model._base_manager.order_by("-pk"):
+        if not any(when(row) for when in conditions) and places.locate(model, vars(row)) not in places.governed:
+            return row
+    pytest.fail(f"Add a row of {model._meta.label} to the `site` fixture.")
+
+
+def build_value(field, value, first_name):
+    name = f"{first_name} {SURNAME}"
+    slug = name.replace(" ", "-").lower()
+    if field.name == OLD_PAGE_COPY:
+        return OldPage(html=f"<p>{name}</p>").compressed_html
+    if isinstance(field, StreamField):
+        blocks = value.get_prep_value()
+        assert add_to_first_text(blocks, name), f"{field} needs some text"
+        return field.to_python(blocks)
+    if isinstance(field, models.JSONField):
+        if add_to_first_text(value, name):
+            return value
+        return {**value, "note": name} if isinstance(value, dict) else [*(value or ()), name]
+    if isinstance(field, models.EmailField):
+        return f"{slug}@example.org"
+    if isinstance(field, models.URLField):
+        return f"https://example.org/{slug}"
+    return slug if isinstance(field, models.SlugField | models.FileField) else name
+
+
+def add_to_first_text(value, name):
+    """Add the name to the first sentence in a JSON value, and return whether there was one."""
+    items = value.items() if isinstance(value, dict) else enumerate(value) if isinstance(value, list) else ()
+    for key, item in items:
+        if isinstance(item, str) and " " in item and not item.startswith("["):
+            value[key] = f"{item} {name}"
+            return True
+        if add_to_first_text(item, name):
+            return True
+    return False
+
+
+def list_files_with_the_name(folder):
+    found = []
+    for path in filter(lambda path: path.is_file(), folder.rglob("*")):
+        contents = [path.name.encode(), path.read_bytes()]
+        if zipfile.is_zipfile(path):
+            with zipfile.ZipFile(path) as archive:
+                contents += map(archive.read, archive.namelist())
+        if any(SURNAME.lower().encode() in content.lower() for content in contents):
+            found.append(path.name)
+    return found
+
+
+def erase_everywhere(name):
+    officer = Appointment.objects.filter(post=Post.DATA_PROTECTION_OFFICER).latest("pk").person
+    form = EraseNameForm(about=NameInPlace(name, ""))
+    actions.erase_name(name=name, places=[place for place, _ in form.fields["places"].choices], by=officer)
+
+
+def test_a_name_is_found_in_every_column(site):
+    planted = plant_names(REPORTED)
+
+    matches = search_by_name(SURNAME)
+
+    shown = " ".join(match.says for match in matches).lower()
+    missed = {column for name, (column, action) in planted.items() if name.lower() not in shown}
+    assert missed == {column for column, action in planted.values() if action is Action.RESTRICT}
+    assert "safeguarding alert" in [match.kind for match in matches]
+
+
+def test_an_erased_name_is_in_no_table_or_file(site, tmp_path):
+    plant_names(ERASED)
+    archive = BytesIO()
+    with zipfile.ZipFile(archive, "w", zipfile.ZIP_DEFLATED) as pages:
+        pages.writestr("index.html", f"<p>Well done, Robin {SURNAME}.</p>")
+    stored_copies.save_upload(SiteImport.objects.get(), ContentFile(archive.getvalue()))
+    rebuild()
+    assert {"search.sqlite3", "search.sqlite3-wal"} & {*list_files_with_the_name(tmp_path)}
+
+    erase_everywhere(SURNAME)
+
+    assert {row.partition(":")[0] for row in dump_rows() if SURNAME.lower() in row.lower()} == set()
+    assert not [page for page in OldPage.objects.all() if SURNAME in page.html]
+    assert list_files_with_the_name(tmp_path) == []
+    assert search_by_name(SURNAME) == []
+    assert not SiteImport.objects.get().has_copy
+
+
+def test_a_new_file_field_fails_the_system_check(monkeypatch):
+    assert checks.check_file_fields() == []
+    monkeypatch.delitem(FILES, "wagtaildocs.Document.file")
+
+    assert [error.id for error in checks.check_file_fields()] == ["cms.E001"]
+
+
+def test_a_new_folder_fails_the_deployment_check(settings, tmp_path):
+    settings.DATA_DIR = tmp_path
+    for name in ("media", "exports"):
+        (tmp_path / name).mkdir()
+
+    assert [error.msg for error in checks.check_folders()] == ["Subject access and erasure do not cover exports."]
