@@ -102,7 +102,9 @@ def draft(cast: Boards, words: str = "Every child is heard.", slug: str = "2026"
 
 
 def submit(cast: Boards, edition: Edition) -> Submission:
-    submission = submit_actions.submit_edition(edition=edition, route=cast.route, by=cast.lead)
+    submission = submit_actions.submit_edition(
+        edition=edition, route=cast.route, by=cast.lead, engagement_reason="They meet next term."
+    )
     edition.refresh_from_db()
     return submission
 

@@ -1,5 +1,6 @@
 """A visit adds to the daily totals, and stores nothing else."""
 
+import csv
 import logging
 from datetime import timedelta
 
@@ -15,9 +16,9 @@ from cms.bootstrap.site import create_home_page
 from cms.models import HomePage, PrivacySettings, StandardPage
 from localoffer.models import DailyTotal, GuidePage, Location, Measure, Service
 from localoffer.usage import searches
-from search.parser.activities import load_activities
 from search.pipeline.parameters import read_parameters
 from signpost.background.counts import flush_all
+from signpost.resources import package_path
 from tests.localoffer.support.council import SEARCH, TODAY
 from tests.localoffer.support.editors import form_of, signed_in
 
@@ -148,7 +149,8 @@ def test_an_unlisted_club_is_not_counted_by_the_name_that_was_typed(family):
 
 @pytest.mark.slow
 def test_every_activity_is_recognised_by_its_name():
-    names = [capfirst(activity.name) for activity in load_activities()]
+    lines = package_path("localoffer", "data/activities.csv").read_text("utf-8").splitlines()
+    names = [capfirst(row["name"]) for row in csv.DictReader(line for line in lines if not line.startswith("#"))]
 
     found = {name: searches._find_names(read_parameters(QueryDict(urlencode({"q": name})))) for name in names}
 
