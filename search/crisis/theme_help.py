@@ -7,7 +7,9 @@ from signpost.caching.lookups import cache_until_changed
 EMERGENCY_INSTRUCTION = "Call 999 if someone is hurt, very ill or in danger."
 # Each follows that, and must never seem to overrule it. Each must be safe for its whole theme, and for a child to read.
 DEFAULT_INSTRUCTIONS = {
-    CrisisTheme.MEDICAL: "An overdose or swallowing something harmful needs 999 now, even if the person seems well.",
+    CrisisTheme.MEDICAL: (
+        "A serious injury needs 999 now. So does an overdose or swallowing something harmful, even if they seem well."
+    ),
     CrisisTheme.MISSING: (
         "A missing child or vulnerable person needs 999 now. You do not have to wait 24 hours. "
         "If you are lost or have run away, you can call 999 too."

@@ -787,7 +787,7 @@ def test_results_are_folded_after_a_clear_emergency(client):
 
     folded = soup.select_one("details#other-results:not([open])")
     assert "Saturday swimming" in text(folded)
-    assert not soup.select(".filters__option, #nothing-found, a[href*='.atom']")
+    assert not soup.select(".filters__option, #nothing-found, a[href*='.atom'], script[src*=filters]")
     assert "no results" not in text(soup).lower()
 
 
