@@ -53,7 +53,7 @@ def site(demonstration, settings, tmp_path):
     kept, duplicate = Service.objects.all()[:2]
     ListingMerge.objects.create(kept=kept, duplicate=duplicate, journal=[])
     TermMapping.objects.create(source=Source.objects.first(), theirs="Swim", term=Term.objects.first())
-    BankHoliday.objects.create(day=date(2031, 1, 1), name="New Year")
+    BankHoliday.objects.create(on=date(2031, 1, 1), name="New Year")
     SafeguardingAlert.objects.create(source="Form", text="Help")
     CrisisInstruction.objects.create(theme="housing", text="Call us.")
     FormerFilename.objects.create(document=Document.objects.first(), filename="old.pdf")

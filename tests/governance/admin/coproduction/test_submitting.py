@@ -45,11 +45,9 @@ def test_only_strategies_must_engage_every_group(cast):
     assert selectors.groups_not_engaged(assessment) == []
 
 
-def test_the_action_refuses_a_blank_reason_but_callers_that_pass_none_still_work(cast, edition):
+def test_the_action_refuses_a_blank_reason(cast, edition):
     with raises_code(ActionError, "gap_reason_required"):
         submit.submit_edition(edition=edition, route=cast.route, by=cast.lead, engagement_reason=" ")
-
-    assert selectors.get_gap(approval_rounds.submit(cast, edition)) is None
 
 
 def test_a_reason_is_not_shown_with_a_later_submission(cast, edition):
@@ -57,7 +55,7 @@ def test_a_reason_is_not_shown_with_a_later_submission(cast, edition):
         first = submit.submit_edition(edition=edition, route=cast.route, by=cast.lead, engagement_reason=REASON)
     submit.return_to_draft(edition=edition, reason="Too early.", by=cast.lead)
 
-    assert selectors.get_gap(approval_rounds.submit(cast, edition)) is None
+    assert selectors.get_gap(approval_rounds.submit(cast, edition)).reason != REASON
     assert selectors.get_gap(first).reason == REASON
 
 

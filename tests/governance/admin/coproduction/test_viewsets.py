@@ -6,6 +6,7 @@ import pytest
 from django.urls import reverse
 from django.utils import timezone
 
+from governance.admin.coproduction.answer_views import get_tab_url
 from governance.coproduction import selectors
 from governance.models import StakeholderGroup
 from tests.governance.support import officers
@@ -13,7 +14,7 @@ from tests.governance.support import officers
 
 def admin_url(name, *args):
     noun, _, screen = name.rpartition("-")
-    return reverse(f"{noun}s_admin:{screen}" if noun else f"coproduction_admin:{name}", args=args)
+    return reverse(f"{noun}s_admin:{screen}", args=args)
 
 
 def test_a_group_name_cannot_be_used_twice(lead):
@@ -39,13 +40,6 @@ def test_a_bad_engagement_is_shown_again_with_its_errors(lead, edition):
     assert not edition.engagements.exists()
 
 
-def test_we_did_must_link_to_a_section_or_action(lead, theme):
-    response = lead.post(admin_url("theme-respond", theme.pk), {"response_type": "did", "response": "Changed it."})
-
-    assert response.context["form"].has_error("section", "link_required")
-    assert '<option value="What we will do">' in response.text
-
-
 @pytest.mark.slow
 def test_the_lead_officer_keeps_the_record_from_the_admin(lead, edition):
     group = StakeholderGroup.objects.get(name="Health")
@@ -53,16 +47,8 @@ def test_the_lead_officer_keeps_the_record_from_the_admin(lead, edition):
     lead.post(admin_url("engagement-add", edition.pk), engagement)
     source = edition.engagements.get()
     lead.post(admin_url("engagement-edit", source.pk), engagement | {"number_reached": 13})
-    lead.post(admin_url("theme-add", edition.pk), {"title": "Waits", "you_said": "Long.", "engagements": source.pk})
-    theme = edition.feedback_themes.get()
-    assert "This comment has no answer yet." in lead.get(admin_url("record", edition.pk), follow=True).text
+    assert "13 reached" in officers.words(lead.get(get_tab_url(edition.pk)))
 
-    answer = {"response_type": "did", "response": "Added a target.", "section": "What we will do"}
-    shown = officers.words(lead.post(admin_url("theme-respond", theme.pk), answer, follow=True))
-    assert "13 reached" in shown
-    assert "Long. Raised by Health We did Added a target. Section: What we will do" in shown
-
-    lead.post(admin_url("theme-remove", theme.pk), {"reason": "Duplicate."})
     lead.post(admin_url("engagement-remove", source.pk), {"reason": "Duplicate."})
     assert not selectors.get_record(edition)
 
@@ -71,7 +57,7 @@ def test_the_lead_officer_keeps_the_record_from_the_admin(lead, edition):
 def test_an_auditor_reads_the_record_and_changes_nothing(edition, theme):
     auditor = officers.of_role("Auditor")
 
-    shown = auditor.get(admin_url("record", edition.pk), follow=True).text
+    shown = auditor.get(get_tab_url(edition.pk)).text
 
     assert "Waiting" in shown
     assert admin_url("theme-change", theme.pk) not in shown
@@ -80,6 +66,6 @@ def test_an_auditor_reads_the_record_and_changes_nothing(edition, theme):
 
 
 def test_a_form_sent_after_the_session_ended_is_handed_back(client, theme):
-    response = client.post(admin_url("theme-respond", theme.pk), {"response": "A long answer.", "form_ticket": "1:a"})
+    response = client.post(admin_url("theme-change", theme.pk), {"response": "A long answer.", "form_ticket": "1:a"})
 
     assert "A long answer." in response.text
