@@ -9,7 +9,7 @@ from functools import partial
 from html import unescape
 from typing import Any
 
-from django.db.models import FileField
+from django.db.models import FileField, SlugField
 from wagtail.admin.models import FormState
 from wagtail.contrib.redirects.models import Redirect
 from wagtail.models import ModelLogEntry, PageLogEntry, Revision
@@ -96,7 +96,7 @@ def iter_texts(cell: Cell, place: str, contacts: Collection[ContactVersion]) -> 
 
     The fields of `contacts` are left out, because they are shown as contacts.
     """
-    shown = {str(value) for contact in contacts if contact.place == place for value in contact.values.values()}
+    shown = {text for contact in contacts if contact.place == place for text in contact.texts}
     strings = []
 
     def collect(text: str, is_address: bool) -> str:
@@ -138,9 +138,11 @@ def _map_strings(cell: Cell, value: Any, key: str, rewrite: _Rewrite) -> Any:
         case str() if (blocks := read_blocks(value)) is not None:
             rewritten = _map_strings(cell, blocks, key, rewrite)
             return value if rewritten == blocks else json.dumps(rewritten)
+        case str() if isinstance(cell.field, FileField | SlugField):
+            return rewrite(value, True)
         case str() if cell.is_in_directory:
             # A listing's link leads to someone else's site, so it is removed and not rewritten.
-            return rewrite(value, isinstance(cell.field, FileField))
+            return rewrite(value, False)
         case str() if value is cell.value or key not in _GENERATED:
             return rewrite(value, key in _ADDRESSES or bool(_URL.fullmatch(value)))
         case list():

@@ -49,9 +49,13 @@ class ContactVersion:
         """The email address and phone numbers, in a form that can be compared."""
         return {self.values["email"].lower(), *phone_keys([self.values["phone"]])} - {""}
 
-    def __str__(self) -> str:
+    @property
+    def texts(self) -> list[str]:
         parts = [self.values.get(name) for name in ("name", "title", "role", "email", "phone", "agreed_with")]
-        return ", ".join(filter(None, parts))
+        return list(filter(None, parts))
+
+    def __str__(self) -> str:
+        return ", ".join(self.texts)
 
 
 def identify(values: Mapping[str, Any]) -> str:

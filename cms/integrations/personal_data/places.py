@@ -10,7 +10,7 @@ from django.apps import apps
 from django.contrib.contenttypes.models import ContentType
 from wagtail.documents.models import Document
 from wagtail.images.models import Image
-from wagtail.models import ModelLogEntry, Page, PageLogEntry, get_page_models
+from wagtail.models import Comment, CommentReply, ModelLogEntry, Page, PageLogEntry, Revision, get_page_models
 
 from cms.integrations.personal_data.registry import Cell, get_current_model
 from cms.integrations.personal_data.rules import Action, is_governed_type
@@ -30,6 +30,8 @@ _OWNER_COLUMNS = (
 )
 # A row that has one of these belongs with the row that it refers to.
 _PARENT_FIELDS = ("page", "redirect_page", "image", "document", "comment", "revision")
+# Two officers erase these with the governed page that they belong to.
+_GOVERNED_PARTS = (Revision, PageLogEntry, ModelLogEntry, Comment, CommentReply)
 _NOUNS = {Page: "page", Image: "picture"}
 
 
@@ -108,13 +110,12 @@ class Places:
         return ""
 
     def locate_cell(self, cell: Cell) -> str:
-        """Rows that erasure deletes are grouped by model, unless they belong to a record that it can change."""
+        """A row that only refers to a governed page is its own place. Rows to delete are grouped by model."""
         place = self.locate(cell.model, vars(cell.row))
-        if cell.rule.action is Action.DELETE and (
-            place in self.governed or place == get_place(cell.model, cell.row.pk)
-        ):
-            return get_place(cell.model, 0)
-        return place
+        own_place = get_place(cell.model, getattr(cell.row, "id", 0))
+        if place in self.governed and cell.model not in _GOVERNED_PARTS:
+            place = own_place
+        return get_place(cell.model, 0) if place == own_place and cell.rule.action is Action.DELETE else place
 
     @cached_property
     def governed(self) -> set[str]:

@@ -116,8 +116,13 @@ RULES = (
     ),
     Rule(
         Action.HAND_OVER,
-        f"{_all_columns(filter(is_governed_type, get_page_models()))} wagtailcore.Page.* wagtailcore.Revision.*",
+        _all_columns(filter(is_governed_type, get_page_models())),
         "A strategy or plan changes only through its boards.",
+    ),
+    Rule(
+        Action.HAND_OVER,
+        "wagtailcore.Page.* wagtailcore.Revision.*",
+        "So do its title and its saved versions.",
         when=lambda row: is_governed_type(
             row.specific_class if isinstance(row, Page) else row.content_type.model_class()
         ),

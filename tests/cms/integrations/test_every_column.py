@@ -16,22 +16,24 @@ from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
 from taggit.models import Tag
 from wagtail.admin.models import FormState
+from wagtail.blocks import CharBlock, RichTextBlock
 from wagtail.contrib.forms.models import FormSubmission
 from wagtail.documents.models import Document
 from wagtail.embeds.models import Embed
 from wagtail.fields import StreamField
-from wagtail.models import Comment, CommentReply, UploadedFile
+from wagtail.models import APIToken, Comment, CommentReply, UploadedFile
 
 from cms.integrations.personal_data import actions, checks
 from cms.integrations.personal_data.forms import EraseNameForm, NameInPlace
 from cms.integrations.personal_data.places import Places
-from cms.integrations.personal_data.registry import OLD_PAGE_COPY, list_rules, list_text_fields
-from cms.integrations.personal_data.rules import FILES, Action
+from cms.integrations.personal_data.registry import OLD_PAGE_COPY, Cell, list_rules, list_text_fields
+from cms.integrations.personal_data.rules import DEFAULT, FILES, Action
 from cms.models import FormerFilename, JobRun, NewsPage, OldPage, SiteImport, User
 from cms.site_import import stored_copies
 from governance.data_protection.subject_access import search_by_name
 from governance.models import Appointment, Post
-from localoffer.models import BankHoliday, ListingMerge, SafeguardingAlert, Service, Source, Term, TermMapping
+from localoffer.models import BankHoliday, Claim, ListingMerge, SafeguardingAlert, Service, Source, Term, TermMapping
+from search.documents import SearchDocument
 from search.indexing.actions import rebuild
 from search.models import CrisisInstruction
 from tests.governance.support.database_dump import dump_rows
@@ -53,6 +55,7 @@ def site(demonstration, settings, tmp_path):
     kept, duplicate = Service.objects.all()[:2]
     ListingMerge.objects.create(kept=kept, duplicate=duplicate, journal=[])
     TermMapping.objects.create(source=Source.objects.first(), theirs="Swim", term=Term.objects.first())
+    Claim.objects.filter(pk=Claim.objects.first().pk).update(decided_on=date(2027, 1, 4))
     BankHoliday.objects.create(on=date(2031, 1, 1), name="New Year")
     SafeguardingAlert.objects.create(source="Form", text="Help")
     CrisisInstruction.objects.create(theme="housing", text="Call us.")
@@ -60,6 +63,7 @@ def site(demonstration, settings, tmp_path):
     JobRun.objects.get_or_create(name="remind", defaults={"due_at": timezone.now()})
     FormSubmission.objects.create(page=news, form_data={})
     Embed.objects.create(url="https://example.org/", hash="1", type="video")
+    APIToken.objects.create(user=user, name="Laptop", key_hash="1", prefix="1")
     Tag.objects.create(name="Swimming")
     UploadedFile.objects.create(file=ContentFile(b"Notes", "notes.txt"))
     FormState.objects.update_or_create_by_instance(
@@ -77,25 +81,32 @@ def plant_names(wanted):
     first_names = ("Q" + "".join(letters) for letters in product(ascii_lowercase, repeat=3))
     places = Places()
     planted = {}
+    empty = set()
     for model in apps.get_models():
         fields = [field for field in list_text_fields(model) if list_rules(model, field.name)[-1].action in wanted]
         for field in fields:
             if (field.max_length or 99) < len(f"Qaaa {SURNAME}"):
                 continue
-            row = choose_row(model, field, places)
+            if not (row := choose_row(model, field, places)):
+                empty.add(model._meta.label)
+                continue
             first_name = next(first_names)
             value = build_value(field, getattr(row, field.attname), first_name)
             model._base_manager.filter(pk=row.pk).update(**{field.attname: value})
             planted[first_name] = (f"{model._meta.label}.{field.name}", list_rules(model, field.name)[-1].action)
+    assert not empty, "Add a row of each to the `site` fixture."
     return planted
 
 
 def choose_row(model, field, places):
     conditions = [rule.when for rule in list_rules(model, field.name) if rule.when]
     for row in model._base_manager.order_by("-pk"):
-        if not any(when(row) for when in conditions) and places.locate(model, vars(row)) not in places.governed:
+        if (
+            not any(when(row) for when in conditions)
+            and places.locate_cell(Cell(row, field, "", DEFAULT)) not in places.governed
+        ):
             return row
-    pytest.fail(f"Add a row of {model._meta.label} to the `site` fixture.")
+    return None
 
 
 def build_value(field, value, first_name):
@@ -105,7 +116,10 @@ def build_value(field, value, first_name):
         return OldPage(html=f"<p>{name}</p>").compressed_html
     if isinstance(field, StreamField):
         blocks = value.get_prep_value()
-        assert add_to_first_text(blocks, name), f"{field} needs some text"
+        if not add_to_first_text(blocks, name):
+            kinds = field.stream_block.child_blocks.items()
+            kind = next(kind for kind, block in kinds if isinstance(block, RichTextBlock | CharBlock))
+            blocks.append({"type": kind, "value": name})
         return field.to_python(blocks)
     if isinstance(field, models.JSONField):
         if add_to_first_text(value, name):
@@ -142,6 +156,10 @@ def list_files_with_the_name(folder):
     return found
 
 
+def build_plain_document(service, *args):
+    return SearchDocument(str(service.pk), "service", "/", service.name)
+
+
 def erase_everywhere(name):
     officer = Appointment.objects.filter(post=Post.DATA_PROTECTION_OFFICER).latest("pk").person
     form = EraseNameForm(about=NameInPlace(name, ""))
@@ -159,13 +177,16 @@ def test_a_name_is_found_in_every_column(site):
     assert "safeguarding alert" in [match.kind for match in matches]
 
 
-def test_an_erased_name_is_in_no_table_or_file(site, tmp_path):
+def test_an_erased_name_is_in_no_table_or_file(site, tmp_path, monkeypatch):
+    Service.objects.filter(pk=Service.objects.published().first().pk).update(name=f"Music with {SURNAME}")
+    rebuild()
     plant_names(ERASED)
+    # A name in a list of dates or codes cannot be indexed, so the index is built from the listings' names alone.
+    monkeypatch.setattr("localoffer.search.documents.build_service_document", build_plain_document)
     archive = BytesIO()
     with zipfile.ZipFile(archive, "w", zipfile.ZIP_DEFLATED) as pages:
         pages.writestr("index.html", f"<p>Well done, Robin {SURNAME}.</p>")
     stored_copies.save_upload(SiteImport.objects.get(), ContentFile(archive.getvalue()))
-    rebuild()
     assert {"search.sqlite3", "search.sqlite3-wal"} & {*list_files_with_the_name(tmp_path)}
 
     erase_everywhere(SURNAME)
