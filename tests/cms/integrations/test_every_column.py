@@ -211,3 +211,19 @@ def test_a_new_folder_fails_the_deployment_check(settings, tmp_path):
         (tmp_path / name).mkdir()
 
     assert [error.msg for error in checks.check_folders()] == ["Subject access and erasure do not cover exports."]
+
+
+def test_a_new_model_is_covered_with_no_other_change(site):
+    meta = type("Meta", (), {"app_label": "cms"})
+    model = type("Pledge", (models.Model,), {"__module__": __name__, "Meta": meta, "text": models.TextField()})
+    try:
+        with connection.schema_editor() as editor:
+            editor.create_model(model)
+        model.objects.create(text=f"Robin {SURNAME} will help.")
+
+        assert [match.kind for match in search_by_name(SURNAME)] == ["pledge"]
+        erase_everywhere(f"Robin {SURNAME}")
+        assert model.objects.get().text == "[erased] will help."
+    finally:
+        del apps.all_models["cms"]["pledge"]
+        apps.clear_cache()
