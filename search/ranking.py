@@ -15,7 +15,6 @@ from search.documents import (
     PRIORITY,
     STUB,
     TOPIC,
-    TRANSLATION,
 )
 from search.exceptions import SearchError
 from search.lib.analysis import DATA
@@ -46,7 +45,6 @@ class Weights:
     theme: float
     page: float
     old_news: float
-    translation: float
     priority: float
     stub: float
     unavailable: float
@@ -62,7 +60,6 @@ class Weights:
         return (
             ("kind", (PAGE, TOPIC, NEWS), self.page),
             ("kind", (OLD_NEWS,), self.old_news),
-            ("kind", (TRANSLATION,), self.translation),
             ("kind", (PRIORITY,), self.priority),
             ("focus", (STUB,), self.stub),
             ("focus", (NO_SPACES, HAS_WAIT), self.unavailable),

@@ -54,7 +54,11 @@ def _is_new(request: HttpRequest, asked: SearchParameters) -> bool:
 def _find_names(asked: SearchParameters) -> tuple[str, ...]:
     """Return the activities and topics in a search, other than those that it rules out."""
     request = asked.request
-    names = {capfirst(match.meaning) for match in _load_activities().find(TokenStream(request.words))}
+    wanted = request.corrected_question
+    for part in asked.understood:
+        if part.preference and part.preference.refused:
+            wanted = wanted.replace(part.text, "")
+    names = {capfirst(match.meaning) for match in _load_activities().find(TokenStream(wanted))}
     # Beside an activity, a word such as "school" or "transport" is a detail.
     if not names:
         names = {match.meaning for match in _load_topics().find(TokenStream(request.words))}

@@ -39,7 +39,8 @@ def apply_translation(request: SearchRequest, translation: str) -> SearchRequest
     """Finish a request that was parsed from `translation`. Crisis detection still reads all that was typed."""
     own_words = _find_indexed_words(request.question)
     if not translation:
-        return replace(request, words=request.question, concepts=(any_of([request.question, *own_words]),))
+        typed = request.question
+        return replace(request, words=typed, corrected_question=typed, concepts=(any_of([typed, *own_words]),))
     return replace(
         request,
         hints=" ".join((*request.hints.split(), *own_words)),

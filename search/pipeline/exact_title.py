@@ -2,23 +2,28 @@
 
 from dataclasses import replace
 
-from search.backends import local_engine
-from search.documents import NAMES
+from search.backends import embedded_engine, local_engine
+from search.documents import NAMES, STUB, TRANSLATION
 from search.lib import analysis
 from search.lib.language_codes import ENGLISH
 from search.query import BACKFILL_THRESHOLD, Cutoff, Hit, SearchRequest, SearchResult
 
 
 def find_exact_titles(result: SearchResult, request: SearchRequest) -> list[Hit]:
-    """Return the open results whose title, or one of whose `NAMES`, is the query.
+    """Return the open results, apart from stubs, whose title or one of whose `NAMES` is the query.
 
     With few results, a title that contains the query also counts, unless that is one word in several titles.
+    A query in another language names the pages that it finds in that language, which have no English to score.
     """
     name = _normalise(request.corrected_question or request.question)
-    if request.sort != "best" or request.language != ENGLISH or not name.strip():
+    if request.sort != "best" or not name.strip():
         return []
     matches = [hit for hit in (*result.hits, *_find_later_pages(result, request)) if hit.fits_all and not hit.closed]
+    if request.language != ENGLISH:
+        return [hit for hit in matches if hit.kind == TRANSLATION]
     named = [hit for hit in matches if name in map(_normalise, [hit.title, *hit.card.get(NAMES, "").splitlines()])]
+    if stubs := named and embedded_engine().find_having("focus", (STUB,), [hit.id for hit in named]):
+        return [hit for hit in named if hit.id not in stubs]
     if named or result.total >= BACKFILL_THRESHOLD:
         return named
     within = [hit for hit in matches if name in _normalise(hit.title)]

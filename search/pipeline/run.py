@@ -10,6 +10,7 @@ from search.backends import engine, find_cutoff
 from search.crisis.assessment import assess
 from search.crisis.contact_choice import Contact
 from search.crisis.panel import Urgent
+from search.documents import HAPPENING
 from search.indexing import daily_refresh, outbox
 from search.pipeline.browsing import rank_for_browsing
 from search.pipeline.definitions import find_definition
@@ -75,6 +76,8 @@ def execute_search(request: SearchRequest, *, relevant_only: bool = False) -> Se
     result = recount_facets(result, replace(selected, excluded=request.excluded, cutoff=request.cutoff))
 
     pinned = add_promoted(find_support(request, assessment), selected)
+    if assessment.is_emergency:  # An editor may have promoted a club for one of the words.
+        pinned = tuple(hit for hit in pinned if hit.kind not in HAPPENING)
     titles = find_exact_titles(result, request)
     result = _put_first(pinned, titles, result)
 

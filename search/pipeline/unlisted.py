@@ -7,7 +7,7 @@ from search.crisis.classifiers import classifier
 from search.documents import ADVICE_KINDS, GUIDE_KINDS, PAGE_KINDS
 from search.lib import analysis
 from search.lib.language_codes import ENGLISH
-from search.query import MAX_NEAR_MISSES, Concept, Intent, Preference, SearchRequest, SearchResult
+from search.query import MAX_NEAR_MISSES, MAX_TOPIC_CONCEPTS, Concept, Intent, Preference, SearchRequest, SearchResult
 
 _LEADERS = 3
 _MAX_CONCEPTS = 3
@@ -20,9 +20,10 @@ def find_unlisted_word(request: SearchRequest, result: SearchResult) -> str:
     The main word is the first that is not an everyday word. A story has none, and an upset word is never repeated.
     Filters do not count.
     """
-    if request.language != ENGLISH or not 0 < len(request.concepts) <= _MAX_CONCEPTS:
-        return ""
     is_question = request.intent == Intent.ADVICE
+    most_concepts = MAX_TOPIC_CONCEPTS if is_question else _MAX_CONCEPTS
+    if request.language != ENGLISH or not 0 < len(request.concepts) <= most_concepts:
+        return ""
     leaders = result.hits[:_LEADERS] if is_question else result.hits[:1]
     if any(hit.kind in (*ADVICE_KINDS, *PAGE_KINDS) and (is_question or not hit.only_fills) for hit in leaders):
         return ""

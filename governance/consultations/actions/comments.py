@@ -28,6 +28,8 @@ from signpost.errors import ErrorDetail
 
 Status = ConsultationComment.Status
 NOT_OPEN = ErrorDetail("This consultation is not open, so we cannot accept your comment.", code="consultation_not_open")
+# The ledger never names the writer of a comment.
+WITHDRAWAL = System("withdrawal")
 UNREAD = ErrorDetail(
     "A moderator must read this comment before you can approve it, in case someone needs help.",
     code="moderator_required",
@@ -81,7 +83,7 @@ def _receive(consultation: Consultation, section: int, text: str, token: str, **
     return comment
 
 
-def withdraw_comment(*, comment: ConsultationComment) -> None:
+def withdraw_comment(*, comment: ConsultationComment, by: System = WITHDRAWAL) -> None:
     """Delete the text at the writer's request, or once any legal hold on it is lifted. Its private summary goes too.
 
     An unread safeguarding alert keeps its own copy until it is read.
@@ -94,7 +96,7 @@ def withdraw_comment(*, comment: ConsultationComment) -> None:
         comment.status = Status.WITHDRAWN
         comment.public_text = comment.rejection_reason = comment.respondent = ""
         comment.save()
-        withdraw_summaries(comment=comment)
+        withdraw_summaries(comment=comment, by=by)
 
 
 def approve_comment(*, comment: ConsultationComment, public_text: str, by: Person) -> None:

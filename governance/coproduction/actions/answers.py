@@ -121,7 +121,7 @@ def publish_answer(
         return chain.save_with_entry(row, action="feedbacktheme.published", by=by)
 
 
-def withdraw_summaries(*, comment: ConsultationComment) -> None:
+def withdraw_summaries(*, comment: ConsultationComment, by: System) -> None:
     """Unlink a withdrawn comment from its answers, inside the caller's transaction.
 
     A private summary may repeat the comment's details, so it goes. So does the answer, unless it has other comments.
@@ -133,7 +133,7 @@ def withdraw_summaries(*, comment: ConsultationComment) -> None:
         if not (theme.comments.exists() or theme.priorities or theme.engagements):
             theme.response = ""
             theme.is_removed = True
-        chain.save_with_entry(theme, action=SUMMARY_WITHDRAWN, by=System("withdrawal"))
+        chain.save_with_entry(theme, action=SUMMARY_WITHDRAWN, by=by)
 
 
 def renumber_priorities(*, workshop: Workshop, before: Sequence[str], by: Person) -> None:

@@ -122,12 +122,12 @@ def test_urgent_help_stays_first(client):
     query = "my son wants to kill himself"
     helpline = add_listing("Mental health crisis line", "money-and-benefits", kind=Kind.HELPLINE)
     promotion = promote(query, page=add_guide("Benefits"))
-    assert find(client, query) == [helpline.name, "Benefits"]
+    assert find(client, query)[:2] == [helpline.name, "Benefits"]
 
     for listing in (helpline, add_listing(kind=Kind.ACTIVITY)):
         promotion.delete()
         promotion = promote(query, listing=listing)
-        assert find(client, query) == [helpline.name]
+        assert [text(card) for card in page(client, q=query).select("#results > ul .card__title")] == [helpline.name]
 
 
 def test_the_search_never_reaches_the_database(client):

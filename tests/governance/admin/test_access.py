@@ -145,8 +145,10 @@ def _arguments(pattern: URLPattern, numbers: dict[str, int], terms: int) -> dict
         return {"pk": numbers["changes"]}
     if pattern.name in ("edition-download", "submission-cover", "submission-draft"):
         return {"pk": numbers[pattern.name.partition("-")[0]], "form": "docx"}
-    if pattern.name == "pack-file":
-        return {"pk": numbers["meeting"], "slug": "pack"}
+    others = {"edition-draft": ("edition", {"number": 1}), "pack-file": ("meeting", {"slug": "pack"})}
+    if pattern.name in others:
+        kind, arguments = others[pattern.name]
+        return {"pk": numbers[kind], **arguments}
     if pattern.name == "pack-original":
         paper = Paper.objects.get(pk=numbers["paper"])
         return {"pk": paper.meeting_id, "sha256": paper.file.sha256}
@@ -206,6 +208,8 @@ def test_the_auditor_reads_every_screen(admin_url_map):
 
     for name, url in admin_url_map.items():
         if name.endswith((*writes_only, "admin:item", "_create", "_edit")):
+            continue
+        if name.startswith("governance_admin:edition-draft"):  # Only its editors and the two officers read a draft.
             continue
         response = client.get(url, follow=name == "governance_admin:desk")
         assert response.status_code == 200, name

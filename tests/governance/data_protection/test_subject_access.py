@@ -58,7 +58,8 @@ def test_finds_reasons_but_not_codes_salts_or_digests(send_board):
 
     assert matches == {"document version": "why it was changed: Sam Jones asked for it."}
     for number_or_code in (payload["salt"], payload["row"]["name"]["salted"], Post.LEAD_OFFICER):
-        assert subject_access.search_by_name(number_or_code) == []
+        # The lead officer's email address has the name of the post.
+        assert {match.kind for match in subject_access.search_by_name(number_or_code)} <= {"user"}
 
 
 def test_body_filter_covers_snapshots_and_files(send_board, wellbeing, protection):

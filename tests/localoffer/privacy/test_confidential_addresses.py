@@ -170,7 +170,7 @@ def strip_query_echo(words: str, address: str) -> str:
     if query is None:
         return words
     pattern = r"(?:\s|\+|%20)*".join(re.escape(part) for part in query[1].split("+"))
-    return re.sub(pattern, "", words, flags=re.IGNORECASE)
+    return re.sub(rf"{pattern}|No listing mentions ‘[^’]*’", "", words, flags=re.IGNORECASE)
 
 
 def test_no_public_url_reveals_confidential_values(client: Client, harbour: Service) -> None:

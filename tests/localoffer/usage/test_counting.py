@@ -142,7 +142,7 @@ def test_only_what_was_wanted_counts_as_not_found(family, query, name):
 
 
 def test_an_unlisted_club_is_not_counted_by_the_name_that_was_typed(family):
-    assert b"We have no listing for zebedee" in family.get(SEARCH, {"q": "zebedee club"}).content
+    assert "No listing mentions ‘zebedee’" in family.get(SEARCH, {"q": "zebedee club"}).text
 
     assert not [key for _, key in get_totals() if "zebedee" in key.lower()]
 

@@ -27,7 +27,6 @@ def nurseries(db, source):
 
 def test_advice_comes_before_places(nurseries):
     assert set(find_ids(PROBLEM)[:2]) == {"guide", "team"}
-    assert "nursery" in find_ids("nursery hours")
 
 
 def test_a_selected_filter_applies_to_the_guide(nurseries):

@@ -5,6 +5,8 @@ import pytest
 from search.pipeline.exact_title import find_exact_titles
 from search.query import Hit, SearchRequest, SearchResult
 
+pytestmark = pytest.mark.usefixtures("db", "own_index")
+
 
 def pinned(question, *titles, total=2, sort="best", closed=False):
     hits = tuple(
