@@ -8,7 +8,7 @@ from django.db import models
 from wagtail.models import Page, Revision
 
 
-def decompress_html(data: bytes) -> str:
+def decompress_html(data: bytes | memoryview) -> str:
     return zlib.decompress(data).decode() if data else ""
 
 

@@ -54,7 +54,7 @@ def _iter_returned_fields(expression: Any) -> Iterator[Field]:
 
 @cache
 def _get_redactable_fields() -> frozenset[Field]:
-    fields = set()
+    fields: set[Any] = set()
     for model in apps.get_app_config("governance").get_models():
         original = getattr(model, "instance_type", model)  # a history table has the same text
         columns = redactable_columns(str(original._meta.model_name))

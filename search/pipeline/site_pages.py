@@ -8,4 +8,7 @@ from search.query import SearchRequest
 def include_pages(request: SearchRequest) -> SearchRequest:
     """Return the request with the site's other pages that are about its query. A search without words has none."""
     concepts = thesaurus.concepts(request.corrected_question) if request.corrected_question else ()
-    return replace(request, page_ids=embedded_engine().find_pages(request, concepts)) if concepts else request
+    if not concepts:
+        return request
+    page_ids = embedded_engine().find_pages(request, concepts, thesaurus.concepts(request.plan_subject))
+    return replace(request, page_ids=page_ids)

@@ -102,7 +102,7 @@ def find_cells(clues: Collection[str]) -> list[Cell]:
 
     This is a quick first pass, which also finds text that only happens to have the same letters.
     """
-    cells = []
+    cells: list[Cell] = []
     with unredacted():
         for model in sorted(apps.get_models(), key=_get_position):
             cells += _find_in_table(model, clues)

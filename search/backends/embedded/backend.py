@@ -161,12 +161,14 @@ class EmbeddedEngine:
         }
 
     @_recover_from_corruption
-    def find_pages(self, request: SearchRequest, concepts: Sequence[Concept]) -> frozenset[str]:
+    def find_pages(
+        self, request: SearchRequest, concepts: Sequence[Concept], plan_subject: Sequence[Concept]
+    ) -> frozenset[str]:
         """Return the IDs of the other pages, files and schools that the query is about, for either backend."""
         with self._snapshot() as (db, columns):
             pages = site_pages.match_pages(db, columns, request, concepts)
             pages = pages | site_pages.match_files(db, columns, request, concepts)
-            pages = pages | site_pages.match_priority(db, columns, request)
+            pages = pages | site_pages.match_priority(db, columns, request, plan_subject)
             pages = pages | site_pages.match_translations(db, columns, request)
             return _read_ids(db, rows_of(pages)) | schools.find_named(db, columns, request.corrected_question)
 

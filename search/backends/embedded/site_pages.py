@@ -25,7 +25,6 @@ from search.documents import (
     TOPIC,
     TRANSLATION,
 )
-from search.lexicon import thesaurus
 from search.lib import analysis
 from search.lib.language_codes import ENGLISH
 from search.query import Concept, Intent, SearchRequest, Variant, any_of, verbatim
@@ -99,13 +98,15 @@ def match_files(db: sqlite3.Connection, columns: Columns, request: SearchRequest
     return row_bits(rows[best], columns.size)
 
 
-def match_priority(db: sqlite3.Connection, columns: Columns, request: SearchRequest) -> Bits:
+def match_priority(
+    db: sqlite3.Connection, columns: Columns, request: SearchRequest, subject: Sequence[Concept]
+) -> Bits:
     """Return the priority that is closest to a question about the council's plans, preferring the main plan."""
     rows = rows_of(_of_kind(columns, PRIORITY) & columns.alive)
     vector = embeddings.embed_query(request.plan_subject)
     if vector is None or not len(rows):
         return columns.nobody
-    matcher = ConceptMatcher(db, columns, thesaurus.concepts(request.plan_subject))
+    matcher = ConceptMatcher(db, columns, subject)
     similarity = embeddings.cosine_similarity(vector, columns.meanings[rows])
     has_all_words = unpacked(matcher.with_all())[rows]
     has_some_words = unpacked(matcher.with_some())[rows]

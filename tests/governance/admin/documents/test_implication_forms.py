@@ -23,11 +23,11 @@ def edition(initial_data):
 
 def test_implications_appear_in_admin_public_and_printed_papers(cast, clerk, lead, edition, upcoming_meeting):
     assert "Required before the agenda can be published." in officers.text(lead.get(page(edition)))
+    prefix = f"implication-{ImplicationType.objects.get().pk}"
     sent = {
-        "kind": ImplicationType.objects.get().pk,
-        "text": "Girls wait longer.",
-        "signed_off_by_post": "Head of Equality",
-        "signed_off_on": timezone.localdate().isoformat(),
+        f"{prefix}-text": "Girls wait longer.",
+        f"{prefix}-signed_off_by_post": "Head of Equality",
+        f"{prefix}-signed_off_on": timezone.localdate().isoformat(),
     }
     lead.post(reverse("governance_admin:act", args=["edition", edition.pk, "implication"]), sent)
     papers.publish_papers(meeting=upcoming_meeting, by=cast.clerk)

@@ -28,7 +28,7 @@ def test_recommendation_is_made_and_answered_and_actions_reassigned():
     asked = MeetingAction.objects.get()
 
     assert "Record a response to scrutiny" in officers.text(answering.get(reverse("wagtailadmin_home")))
-    submit_action(answering, "action", asked, "answer", answer="From May.", answered_on=today())
+    submit_action(answering, "action", asked, "answer", answer="From May.", outcome="accepted", answered_on=today())
     asked.refresh_from_db()
     assert (asked.answer, asked.answered_on.isoformat()) == ("From May.", today())
 

@@ -74,7 +74,7 @@ def test_responder_answers_only_for_their_own_body(db):
     answers = making.person("Rhys Responder", signs_in=True)
     appointments.appoint(person=answers, body=executive.body, post=Post.RESPONDER, valid_from=today, by=making.BY)
     responder = officers.signed_in(answers, role="Responder")
-    answer = {"answer": "From May.", "answered_on": today.isoformat()}
+    answer = {"answer": "From May.", "outcome": "accepted", "answered_on": today.isoformat()}
 
     shown = officers.text(responder.get(URL))
     assert "Publish waiting times, Cabinet." in shown
