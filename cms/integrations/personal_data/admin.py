@@ -5,6 +5,7 @@ from functools import partial
 from http import HTTPStatus
 from typing import Any
 
+from django.contrib import messages
 from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
@@ -65,7 +66,11 @@ def _confirm(
     is_post = request.method == "POST"
     form = form_class(request.POST if is_post else None, about=about)
     search_url = reverse("governance_admin:disclosure")
-    if form.is_valid() and run_action(request, f"{noun.capitalize()} erased.", partial(erase, **form.cleaned_data)):
+    if "places" in form.fields and not form.fields["places"].choices:  # type: ignore[attr-defined]
+        messages.info(request, "No record has that name now.")
+        return redirect(search_url)
+    success = f"{noun.capitalize()} erased from what you selected. Search again, to check that no other record has it."
+    if form.is_valid() and run_action(request, success, partial(erase, **form.cleaned_data)):
         return redirect(search_url)
     status = HTTPStatus.UNPROCESSABLE_ENTITY if is_post else HTTPStatus.OK
     crumb = ("Subject access search", search_url)

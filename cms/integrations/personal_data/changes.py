@@ -17,7 +17,7 @@ from wagtail.models import ModelLogEntry, PageLogEntry, Revision
 from cms.integrations.personal_data.contacts import ContactVersion
 from cms.integrations.personal_data.eraser import Eraser
 from cms.integrations.personal_data.places import Places, get_noun
-from cms.integrations.personal_data.registry import Cell, find_cells, read_blocks
+from cms.integrations.personal_data.registry import OLD_PAGE_COPY, Cell, find_cells, read_blocks
 from cms.integrations.personal_data.rules import Action
 from cms.models import OldFile, OldPage
 from governance.models.redaction.matching import split_paragraphs
@@ -86,7 +86,7 @@ def preview_changes(
         mentions = by_place.setdefault(change.place, {})
         for text, is_address in iter_texts(cell, change.place, contacts):
             for before, after in _quote_changes(text, _clean(eraser, text, is_address)):
-                is_deleted = cell.rule.action is Action.DELETE
+                is_deleted = cell.rule.action is Action.DELETE or cell.field.name == OLD_PAGE_COPY
                 mentions.setdefault(before, Mention(describe_cell(cell), before, after, is_deleted))
     return {place: list(mentions.values()) for place, mentions in by_place.items()}
 
@@ -118,10 +118,12 @@ def describe_cell(cell: Cell) -> str:
     """Name the column of a record, or the kind of row that holds a copy of it."""
     if cell.is_history:
         return "earlier version"
+    if cell.field.name == OLD_PAGE_COPY:
+        return "stored copy of the whole old page"
     if cell.model in _TABLE_NAMES:
         return _TABLE_NAMES[cell.model]
     if cell.is_in_directory and cell.model not in _OWNERS:
-        return get_noun(cell.model)
+        return f"{get_noun(cell.model)}, {cell.field.verbose_name}"
     return _COLUMN_NAMES.get(cell.field.name) or str(cell.field.verbose_name)
 
 

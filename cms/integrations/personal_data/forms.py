@@ -81,8 +81,8 @@ class EraseNameForm(_ErasePersonForm):
         self.initial["places"] = [about.place]
         self.intro = (
             f"This erases “{about.name}” from the records that you tick, with their earlier versions and history. "
-            "An address that has the name will stop working. Pictures and files keep their contents. "
-            "Afterwards, search for other ways to identify the person, such as their first name or phone number."
+            "A web address that has the name will stop working. Pictures and files keep their contents. "
+            "Afterwards, search for other ways to identify the person, such as their first name, address or phone number."
         )
 
 

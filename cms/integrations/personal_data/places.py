@@ -59,8 +59,7 @@ class Places:
 
     def __init__(self) -> None:
         self._labels: dict[str, str] = {}
-        # The names of the sources that each place is imported from.
-        self.sources: dict[str, set[str]] = defaultdict(set)
+        self._imported: set[tuple[Any, str]] = set()
         additions = PlanRow.objects.filter(kind=RowKind.ADD).exclude(service_id=None)
         for pk, name, source in additions.values_list("service_id", "name", "plan__source__name"):
             self._add(pk, f"{name} (in an import)", source)
@@ -80,7 +79,15 @@ class Places:
     def _add(self, pk: Any, label: str, source: str) -> None:
         self._labels[str(pk)] = label
         if source:
-            self.sources[str(get_current_listing_id(pk))].add(source)
+            self._imported.add((pk, source))
+
+    @cached_property
+    def sources(self) -> dict[str, set[str]]:
+        """The names of the sources that each place is imported from."""
+        sources = defaultdict(set)
+        for pk, source in self._imported:
+            sources[str(get_current_listing_id(pk))].add(source)
+        return sources
 
     def is_in_directory(self, place: str) -> bool:
         return place in self._labels

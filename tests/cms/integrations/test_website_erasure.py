@@ -254,3 +254,12 @@ def test_a_first_name_leaves_ordinary_words(erase):
 
     item = NewsPage.objects.get()
     assert (item.slug, item.summary) == ("erased-wins", "[erased] will show Willow.")
+
+
+def test_the_erase_screen_says_when_nothing_is_left(erase, officer):
+    add_named_news()
+    (match,) = search_by_name(NAME)
+
+    erase()
+
+    assert "No record has that name now." in officer.get(match.url, follow=True).text
