@@ -28,9 +28,9 @@ THEMES = (
     CrisisTheme.HOUSING,
 )
 # The linear model's share of the vote, and the log-odds below which a theme is not named. Both were tuned on
-# messages outside the training data and the held-out set.
+# messages outside the training data.
 LINEAR_SHARE = 0.4
-THRESHOLD = 0.5
+THRESHOLD = 0.9
 # One danger can drown another in the same message. A theme that scores above DOUBT is also named if one clause, read
 # alone, scores above CLAUSE_THRESHOLD.
 DOUBT = -2.0

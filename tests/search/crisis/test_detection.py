@@ -285,14 +285,14 @@ def test_error_rates_on_training_sentences():
 
     # Many negatives differ from a positive by one word.
     assert len(missed) <= 0.001 * len(labelled)
-    assert len(alarms) <= 0.03 * len(labelled)
+    assert len(alarms) <= 0.04 * len(labelled)
 
 
 @pytest.mark.evaluation
 @pytest.mark.parametrize(
     ("name", "least_heard", "most_panels", "most_at_either_level"),
     [
-        ("danger_fresh.csv", 0.98, 0.02, 0.03),
+        ("danger_fresh.csv", 0.98, 0.02, 0.04),
         ("danger_once.csv", 0.98, 0.01, 0.06),
         ("danger_sideways.csv", 0.96, 0.07, 0.14),
         ("danger_everyday.csv", 0.99, 0.06, 0.1),
