@@ -3,10 +3,10 @@
 Validation functions return a list of `ErrorDetail` messages, which screens show before the user presses the button.
 """
 
-from signpost.errors import error_codes
+from signpost.errors import BaseActionError, error_codes
 
 
-class ActionError(Exception):
+class ActionError(BaseActionError):
     """An action failed validation and changed nothing. `reasons` holds the messages and `codes` their codes."""
 
     def __init__(self, reasons: list[str]) -> None:

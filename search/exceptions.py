@@ -2,13 +2,16 @@
 
 from collections.abc import Mapping
 
+from signpost.errors import BaseActionError, ErrorDetail
 
-class SearchError(ValueError):
+
+class SearchError(BaseActionError, ValueError):
     """A search action cannot be carried out. The message is for people, and the code identifies the cause."""
 
     def __init__(self, message: str, code: str = "invalid") -> None:
         super().__init__(message)
         self.code = code
+        self.reasons = [ErrorDetail(message, code)]
 
 
 class ClusterUnavailableError(SearchError):
@@ -23,9 +26,9 @@ class ClusterUnavailableError(SearchError):
 
 
 class DocumentsRejectedError(SearchError):
-    """The cluster rejected some documents and indexed the other `indexed`. `reasons` is keyed by (source, id)."""
+    """The cluster rejected some documents and indexed the other `indexed`. `rejected` has the reasons, keyed by (source, id)."""
 
-    def __init__(self, reasons: Mapping[tuple[str, str], str], indexed: int) -> None:
+    def __init__(self, rejected: Mapping[tuple[str, str], str], indexed: int) -> None:
         super().__init__("The search cluster rejected some documents.", code="documents_rejected")
-        self.reasons = reasons
+        self.rejected = rejected
         self.indexed = indexed

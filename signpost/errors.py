@@ -1,4 +1,4 @@
-"""Error messages that carry a machine-readable code."""
+"""Error messages that carry a machine-readable code, and the base of each app's action error."""
 
 from collections.abc import Iterable
 from typing import Self
@@ -18,3 +18,9 @@ class ErrorDetail(str):
 def error_codes(errors: Iterable[str]) -> list[str]:
     """Return the code of each message. A plain string has the code "invalid", as in Django's forms."""
     return [getattr(error, "code", "invalid") for error in errors]
+
+
+class BaseActionError(Exception):
+    """An action was refused and changed nothing. A form screen shows its `reasons` to the user."""
+
+    reasons: list[str]

@@ -160,7 +160,7 @@ def _rebuild(replica: Replica, progress: Progress) -> IndexingResult:
             count = replica.engine.replace_all(documents())
         except DocumentsRejectedError as error:
             count = error.indexed
-            failures += _flatten_failures(error.reasons)
+            failures += _flatten_failures(error.rejected)
         except _LockTimeoutError:
             return IndexingResult(0, tuple(failures), waiting=True)
         except ClusterUnavailableError as error:

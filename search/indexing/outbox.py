@@ -269,7 +269,7 @@ def index(copy: Replica, named: Collection[tuple[str, str]]) -> dict[tuple[str, 
             copy.engine.remove(key, gone)
             copy.engine.put(key, documents.values())
         except DocumentsRejectedError as error:
-            failed.update(error.reasons)
+            failed.update(error.rejected)
         except ClusterUnavailableError:
             failed.update({(key, doc_id): CLUSTER_WRITE_FAILED for doc_id in (*documents, *gone)})
     return failed

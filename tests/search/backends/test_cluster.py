@@ -135,7 +135,7 @@ class TestOnACluster:
         with pytest.raises(DocumentsRejectedError) as error:
             cluster.put("test", [off_the_map, guide("good")])
 
-        assert list(error.value.reasons) == [("test", "bad")]
+        assert list(error.value.rejected) == [("test", "bad")]
         assert result_ids(cluster) == ["good"]
 
     def test_oversized_query_is_not_a_cluster_failure(self, cluster):

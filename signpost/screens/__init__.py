@@ -1,0 +1,1 @@
+"""The bases of staff screens, which every app shares."""
