@@ -17,6 +17,7 @@ from django.utils.text import slugify
 from governance.consultations.permissions import NOT_CLEANED
 from governance.consultations.removed_content import find_removed_content
 from governance.data_protection import page_comments, update_versions
+from governance.data_protection.whole_words import has_words
 from governance.decisions import selectors as decision_selectors
 from governance.ledger import registry as ledger_registry
 from governance.ledger.serializers import subject_of
@@ -572,7 +573,8 @@ def entries_containing(taken: ErasureTarget, payloads: Iterable[tuple[int, str]]
     return [
         entry
         for entry, text in payloads
-        if any(words in text for words in exactly) or any(matcher.is_in(unescape_payload(text)) for matcher in copies)
+        if any(has_words(text, words) for words in exactly)
+        or any(matcher.is_in(unescape_payload(text)) for matcher in copies)
     ]
 
 

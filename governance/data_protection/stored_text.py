@@ -16,6 +16,7 @@ from governance.data_protection import (
     erasure_scope,
 )
 from governance.data_protection.erasure_scope import ErasureTarget
+from governance.data_protection.whole_words import erase_words, has_words
 from governance.files import storage
 from governance.models import (
     LedgerPayload,
@@ -30,12 +31,14 @@ from governance.models.redaction.reader import neutral_slug
 
 def overwrite(row: Model, words: str) -> None:
     model = type(row)
-    position_function = "strpos" if connection.vendor == "postgresql" else "instr"
     for table, key in _tables(model):
         for column in (field.column for field in model._meta.concrete_fields if field.name in text_columns(model)):
-            where = f'"{key}" = %s AND {position_function}("{column}", %s) > 0'
-            statement = f'UPDATE "{table}" SET "{column}" = replace("{column}", %s, %s) WHERE {where}'
-            _run(statement, words, ERASED, row.pk, words)
+            with connection.cursor() as cursor:
+                cursor.execute(f'SELECT DISTINCT "{column}" FROM "{table}" WHERE "{key}" = %s', [row.pk])
+                stored = [text for (text,) in cursor.fetchall() if text and has_words(text, words)]
+            statement = f'UPDATE "{table}" SET "{column}" = %s WHERE "{key}" = %s AND "{column}" = %s'
+            for text in stored:
+                _run(statement, erase_words(text, words), row.pk, text)
 
 
 def rotate_salt(person: Person) -> None:
@@ -70,7 +73,7 @@ def erase_from_json(value: Any, words: Iterable[str]) -> Any:
     def read(text: str) -> str:
         for phrase in words:
             for variant in (phrase, json.dumps(phrase, ensure_ascii=False)[1:-1], json.dumps(phrase)[1:-1]):
-                text = text.replace(variant, ERASED)
+                text = erase_words(text, variant)
         return text
 
     return map_strings(value, read)

@@ -89,11 +89,20 @@ class ErasableTable:
         unchanged = [
             f'NEW."{column}" IS OLD."{column}"' for column in columns if column not in (*self.columns, self.salt)
         ]
-        erased = [
-            f'(NEW."{column}" IS OLD."{column}" OR NEW."{column}" IS replace(OLD."{column}", {SQLITE_WORDS}(), \'{ERASED}\'))'
-            for column in self.columns
-        ]
+        erased = []
+        for column in self.columns:
+            old = f'OLD."{column}"'
+            new = f'NEW."{column}"'
+            erased.append(f"({new} IS {old} OR {_erased_condition(old, new, f'{SQLITE_WORDS}()')})")
         return " AND ".join([declared, *unchanged, *erased])
+
+
+def _erased_condition(old: str, new: str, words: str) -> str:
+    """Return the SQL condition that the marker has replaced all copies of `words`, or some, and nothing else."""
+    all_copies = f"{new} = replace({old}, {words}, '{ERASED}')"
+    same_with_words = f"replace({new}, '{ERASED}', {words}) = replace({old}, '{ERASED}', {words})"
+    less_text = f"length(replace({new}, '{ERASED}', '')) < length(replace({old}, '{ERASED}', ''))"
+    return f"coalesce({all_copies} OR ({same_with_words} AND {less_text}), false)"
 
 
 def sqlite_whole_row_condition(kind: str, key: str) -> str:
@@ -162,7 +171,7 @@ BEGIN
   is_now := to_jsonb(NEW) - TG_ARGV[3];
   FOREACH each IN ARRAY TG_ARGV[4:] LOOP
     IF is_now ->> each IS DISTINCT FROM was ->> each
-       AND is_now ->> each IS DISTINCT FROM replace(was ->> each, words, '{ERASED}') THEN
+       AND NOT {_erased_condition("(was ->> each)", "(is_now ->> each)", "words")} THEN
       RAISE EXCEPTION '% is append-only: % refused', TG_TABLE_NAME, TG_OP USING ERRCODE = 'integrity_constraint_violation';
     END IF;
     was := was - each;

@@ -13,6 +13,7 @@ from django.utils import timezone
 
 from governance.data_protection import erasure_plan, erasure_scope, page_comments, stored_text, wagtail_copies
 from governance.data_protection.erasure_scope import ErasureTarget
+from governance.data_protection.whole_words import has_words
 from governance.documents import attachments
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain, erasure_triggers
@@ -132,7 +133,7 @@ def _erase_from_comments(target: ErasureTarget) -> None:
 def _neutralize_slug(target: ErasureTarget, by: Person) -> None:
     """Give a row a neutral slug if its slug contains the erased text."""
     row = target.row
-    if isinstance(row, Document | Edition | Indicator) and any(words in row.slug for words in target.words):
+    if isinstance(row, Document | Edition | Indicator) and any(has_words(row.slug, words) for words in target.words):
         row.slug = neutral_slug(row)
         chain.save_with_entry(row, action=f"{row._meta.model_name}.readdressed", by=by)
 

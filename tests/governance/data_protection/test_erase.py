@@ -191,6 +191,7 @@ class TestTriggers:
             "outcome = 'rejected'",
             "decided_on = '2020-01-01'",
             "wording = replace(wording, 'be', '[erased]')",
+            f"reasons = replace(reasons, '[erased]', '{SECRET}')",
         ],
     )
     def test_erasure_allows_no_other_change(self, monitoring, protection, decision, change):

@@ -81,6 +81,21 @@ def test_only_whole_words_are_hidden_and_lifting_restores_them(send_board, monit
     assert public_recommendation(item) == item.recommendation
 
 
+def test_erasure_leaves_a_longer_word_that_holds_the_name(send_board, monitoring, protection):
+    item = making.item(send_board)
+    item.title = "Mia"
+    item.recommendation = "To move Mia to Miami House.\nMia agrees."
+    save(item)
+    withhold(item, monitoring, "title")
+
+    erase_row(item, monitoring, protection, part="title")
+
+    item.refresh_from_db()
+    assert item.recommendation == "To move [erased] to Miami House.\n[erased] agrees."
+    assert item.history.first().recommendation == item.recommendation
+    assert integrity.verify().problems == ()
+
+
 def test_two_short_words_are_hidden_in_other_items_without_asking(send_board, monitoring):
     item = decide_item(send_board, "Mia Lee")
     other = add_item(item.meeting, "To book a taxi for Mia Lee.")
