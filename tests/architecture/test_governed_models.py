@@ -119,7 +119,7 @@ def test_every_governance_table_has_triggers():
     models = apps.get_app_config("governance").get_models(include_auto_created=True)
 
     unguarded = {model.__name__ for model in models if model._meta.db_table not in guarded}
-    assert unguarded == {*UNPROTECTED, "ConsultationComment_themes"}
+    assert unguarded == {*UNPROTECTED, "ConsultationComment_themes", "ConsultationComment_former_themes"}
     assert {name for name, how in ledger_registry.POLICIES.items() if how.kept is Mutability.FREE} == UNPROTECTED
 
 

@@ -126,8 +126,9 @@ def withdraw_summaries(*, comment: ConsultationComment, by: System) -> None:
 
     A private summary may repeat the comment's details, so it goes. So does the answer, unless it has other comments.
     """
-    private = list(comment.themes.filter(is_private=True))
+    private = {*comment.themes.filter(is_private=True), *comment.former_themes.filter(is_private=True)}
     comment.themes.clear()
+    comment.former_themes.clear()
     for theme in private:
         theme.title = theme.you_said = WITHDRAWN_SUMMARY
         if not (theme.comments.exists() or theme.priorities or theme.engagements):
@@ -224,6 +225,7 @@ def _unlink(comment: Comment, answer: FeedbackTheme, by: Person) -> None:
         actions.set_sources(theme=row, engagement_ids=others, by=by)
     else:
         record.themes.remove(row)
+        record.former_themes.add(row)
         _log_comment(record, "reopened", by)
 
 

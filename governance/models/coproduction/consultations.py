@@ -191,6 +191,8 @@ class ConsultationComment(models.Model):
     themes = models.ManyToManyField(
         "governance.FeedbackTheme", blank=True, related_name="comments", verbose_name="answers"
     )
+    # The answers that it had before it was reopened. Their private summaries go too if it is withdrawn.
+    former_themes = models.ManyToManyField("governance.FeedbackTheme", blank=True, editable=False, related_name="+")
 
     objects = ConsultationCommentQuerySet.as_manager()
 

@@ -7,6 +7,7 @@ from governance.audit import integrity
 from governance.bodies.actions import appointments
 from governance.consultations.actions import comments
 from governance.coproduction.actions import answers
+from governance.coproduction.comments import list_comments
 from governance.exceptions import ActionError
 from governance.models import LedgerEntry, Post
 from tests.errors import raises_code
@@ -98,6 +99,18 @@ def test_withdrawing_a_comment_removes_its_private_answer(client, lead, monitori
     assert list_revealing(lead, theme) == set()
     assert "record" in list_revealing(monitoring, theme)
     assert integrity.verify().is_whole
+
+
+def test_a_reopened_comment_takes_its_private_summary_with_it(cast, lead, reviews, answer):
+    theme = answer(*reviews)
+    key = next(comment.key for comment in list_comments(theme.edition) if comment.record == reviews[0])
+    answers.reopen_comments(edition=theme.edition, keys=[key], by=cast.lead)
+
+    comments.withdraw_comment(comment=reviews[0])
+
+    theme.refresh_from_db()
+    assert SECRET not in theme.title + theme.you_said
+    assert list_revealing(lead, theme) == set()
 
 
 def test_a_shared_answer_stays_but_needs_a_new_summary(cast, lead, reviews, answer):
