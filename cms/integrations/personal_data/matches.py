@@ -113,7 +113,7 @@ def _build_match(
         kind = "listing text"
     else:
         model, pk = split_place(place)
-        subject = f"{model._meta.model_name}:{pk}"
+        subject = f"{model._meta.model_name}:{pk or 'all'}"
         kind = get_noun(model)
     entered = max((cell.saved_on.isoformat() for cell in texts.values() if cell.saved_on), default="")
     if rule.action is Action.RESTRICT:

@@ -38,7 +38,7 @@ class Action(Enum):
 
 @dataclass(frozen=True, slots=True)
 class Rule:
-    """What to do with the `columns`: patterns such as `app.Model.column`. A model's history follows its rule.
+    """An exception for the `columns`, which are patterns such as `app.Model.column`. A model's history follows its rule.
 
     With `when`, the rule applies only to the rows for which that is true.
     """

@@ -37,7 +37,8 @@ def write_changes(changes: Collection[Change]) -> None:
     for change in changes:
         _write(change)
     rows = [*filter(None, tagged), *(change.cell.row for change in changes)]
-    for model, pk in dict.fromkeys((Page if isinstance(row, Page) else type(row), row.pk) for row in rows):
+    keys = {(Page if isinstance(row, Page) else type(row), row.pk) for row in rows}
+    for model, pk in keys:
         if row := model._base_manager.filter(pk=pk).first():
             _reindex(row)
     _compact_admin_search()
