@@ -1,9 +1,15 @@
-"""Size and depth limits for imports and uploads.
+"""Size and depth limits for text, imports and uploads.
 
 The settings import this module, so it must not import Django.
 """
 
 MB = 1024 * 1024
+
+# Characters of text, in a form, an import or an API, where the field has no limit of its own
+MAX_SHORT_TEXT = 2_000  # one line
+MAX_LONG_TEXT = 50_000  # several lines, or one block of a page
+# For the few fields that hold a whole document or a pasted table, which must ask for it
+MAX_DOCUMENT_TEXT = 1_000_000
 
 # Uploads
 MAX_REQUEST_BYTES = 100 * MB
