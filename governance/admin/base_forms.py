@@ -33,8 +33,6 @@ class BaseActionForm(forms.Form):
     button = ""
     # Set during validation to show a valid form again, with its effects, instead of running the action.
     needs_review = False
-    # The admin template that shows the form as a page.
-    page_template = "form"
 
     def __init__(self, *args: Any, about: Any, request: Any = None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)

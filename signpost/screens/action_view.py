@@ -94,6 +94,9 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
         """Call the action with the form's cleaned data."""
         return self.action(**self.get_arguments(), **values)
 
+    def submit(self, form: forms.BaseForm) -> Any:
+        return self.run(**form.cleaned_data)
+
     def get_form_kwargs(self) -> dict[str, Any]:
         kwargs = super().get_form_kwargs()
         if issubclass(self.get_form_class(), forms.ModelForm):
@@ -109,7 +112,7 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
 
     def form_valid(self, form: forms.BaseForm) -> HttpResponse:
         try:
-            self.result = self.run(**form.cleaned_data)
+            self.result = self.submit(form)
         except BaseActionError as error:
             return self._refuse(form, error.reasons)
         if message := self.get_success_message():

@@ -1,48 +1,68 @@
-"""The definition of a governance admin action: its form, its validator and the function that runs it."""
+"""The view behind a button on a record's page."""
 
-from collections.abc import Callable
-from dataclasses import KW_ONLY, dataclass
 from typing import Any
 
-from governance.admin.base_forms import BaseActionForm
+from django.core.files import File
+from django.db import transaction
+from django.db.models import QuerySet
+from django.forms import BaseForm
+from django.http import HttpResponse
+
+from governance.admin.action_view import GovernanceActionView
+from governance.admin.record_urls import get_detail_url
 from governance.files import actions as file_actions
-from governance.models import KeptFile, Person
-from signpost.admin_actions import AdminAction
+from governance.models import Person
+from signpost.screens.action_view import Crumb
 
 
-@dataclass(frozen=True, slots=True)
-class GovernanceAction(AdminAction):
-    """An action on a governance record, which `run` and `validator` take as the argument named `subject`.
+class RecordActionView(GovernanceActionView):
+    """`page_title` is the button's label. The registry supplies the model and the URL.
 
-    `{about}` in the success message is replaced with the record's name. Leave it out if the action hides that name.
+    Leave `{object}` out of the success message if the action hides the record's name.
     """
 
-    subject: str
-    validator: Callable[..., list[str]]
-    _: KW_ONLY
-    form: type[BaseActionForm] = BaseActionForm
-    # The text of the submit button, if it differs from the label.
-    button: str = ""
-    # Whether to go to the record that `run` returns, instead of back to the subject.
-    opens_result: bool = False
-    # Converts the form's cleaned data to keyword arguments for `run`.
-    to_kwargs: Callable[[dict[str, Any], Person], dict[str, Any]] = lambda data, by: data
-    # Returns a warning to append to the success message. It must start with a space.
-    get_warning: Callable[[dict[str, Any]], str] = lambda data: ""
-    # Whether pages show the button for a record. Its URL works either way.
-    is_listed: Callable[[Any], bool] = lambda about: True
-    # The page to open afterwards, if it is not the record's own.
-    success_url_name: str = ""
+    def is_listed(self) -> bool:
+        """Return whether pages show the button. Its URL works either way.
+
+        A page calls this and `get_blocking_errors()` with `object` and `by`, but with no request.
+        """
+        return True
+
+    def get_queryset(self) -> QuerySet[Any]:
+        """Include discarded records, which can still be redacted or erased."""
+        assert self.model is not None
+        return self.model._base_manager.all()
+
+    def get_crumbs(self) -> list[Crumb]:
+        return [(str(self.object), get_detail_url(self.object))]
+
+    def get_button(self) -> str:
+        return self.button or self.form_class.button or self.page_title
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        return super().get_context_data(about=self.get_crumbs()[-1], **kwargs)
+
+    def form_valid(self, form: BaseForm) -> HttpResponse:
+        # Name the record as the user saw it, before the action changes it.
+        self.success_message = self._name_object(self.success_message)
+        return super().form_valid(form)
+
+    def submit(self, form: BaseForm) -> Any:
+        """Store uploads in the action's transaction, so that a refused exempt file leaves no name in the audit trail."""
+        if not any(isinstance(value, File) for value in form.cleaned_data.values()):
+            return super().submit(form)
+        with transaction.atomic():
+            return self.run(**store_uploads(form.cleaned_data, self.by))
+
+
+# Views, keyed by the model's slug and then by their own.
+Actions = dict[str, dict[str, type[RecordActionView]]]
 
 
 def store_uploads(data: dict[str, Any], by: Person) -> dict[str, Any]:
     """Store each uploaded file unchanged and replace it with its `KeptFile`."""
-    return {name: _store_upload(value, by) if hasattr(value, "chunks") else value for name, value in data.items()}
-
-
-def _store_upload(file: Any, by: Person) -> KeptFile:
-    return file_actions.store_file(name=file.name, data=file.read(), by=by)
-
-
-def pass_reason_as_why(data: dict[str, Any], by: Person) -> dict[str, Any]:
-    return {"why": data["reason"]}
+    values = dict(data)
+    for name, value in data.items():
+        if isinstance(value, File):
+            values[name] = file_actions.store_file(name=str(value.name), data=value.read(), by=by)
+    return values

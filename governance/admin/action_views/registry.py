@@ -5,8 +5,8 @@ from collections.abc import Collection
 from django.db.models import Model
 from django.urls import reverse
 
-from governance.admin.action_views.base import GovernanceAction
-from governance.admin.base import AvailableAction, get_blocking_errors
+from governance.admin.action_views.base import Actions
+from governance.admin.base import AvailableAction
 from governance.admin.record_urls import is_discarded
 from governance.ledger.registry import get_model
 from governance.models import Person
@@ -15,11 +15,11 @@ from governance.models.redaction.kinds import KINDS
 # The models that actions apply to, keyed by URL slug.
 MODELS = {kind.slug or name: get_model(name) for name, kind in KINDS.items() if kind.slug or kind.is_redactable}
 
-# The registered actions, keyed by the model's slug and then by their own. `wagtail_hooks.py` registers each feature's.
-ACTIONS: dict[str, dict[str, GovernanceAction]] = {}
+# `wagtail_hooks.py` registers each feature's views.
+ACTIONS: Actions = {}
 
 
-def register(actions_by_kind: dict[str, dict[str, GovernanceAction]]) -> None:
+def register(actions_by_kind: Actions) -> None:
     """Add a feature's actions. A page offers them in the order in which they were registered."""
     for kind, actions in actions_by_kind.items():
         ACTIONS.setdefault(kind, {}).update(actions)
@@ -36,19 +36,17 @@ def get_all(
     kind: str, about: Model, by: Person | None, *, names: Collection[str] | None = None, in_place: bool = False
 ) -> list[AvailableAction]:
     """Return every action for `about`, or those in `names` in that order, each with its blocking errors."""
-    actions = ACTIONS.get(kind, {}) if names is None else {name: ACTIONS[kind][name] for name in names}
-    return [
-        AvailableAction(
-            action.label,
-            get_blocking_errors(action.validator, by=by, **{action.subject: about}),
-            reverse("governance_admin:act", args=[kind, about.pk, name]),
-            # Several forms share the page, so their field IDs must be unique.
-            action.form(about=about, auto_id=f"{kind}-{about.pk}-{name}-%s") if in_place else None,
-            name=name,
-        )
-        for name, action in actions.items()
-        if action.is_listed(about) and applies_to(name, about)
-    ]
+    views = ACTIONS.get(kind, {})
+    actions = []
+    for name in views if names is None else names:
+        view = views[name](object=about, by=by)
+        if not view.is_listed() or not applies_to(name, about):
+            continue
+        url = reverse("governance_admin:act", args=[kind, about.pk, name])
+        # Several forms share the page, so their field IDs must be unique.
+        form = view.form_class(about=about, auto_id=f"{kind}-{about.pk}-{name}-%s") if in_place else None
+        actions.append(AvailableAction(view.page_title, view.blocking_errors, url, form, name=name))
+    return actions
 
 
 def applies_to(name: str, about: Model) -> bool:

@@ -5,7 +5,7 @@ from typing import Any
 from django.utils import timezone
 
 from governance import permissions
-from governance.admin.action_views.base import GovernanceAction
+from governance.admin.action_views.base import Actions, RecordActionView
 from governance.admin.approvals.forms import (
     AgreeMinorForm,
     FindMaterialForm,
@@ -17,93 +17,91 @@ from governance.admin.base_forms import ReasonForm
 from governance.approvals.actions import adopt, submit
 from governance.bodies.actions import registers
 from governance.decisions.actions import amend
-from governance.models import Edition, Person, Post
+from governance.models import Post
 from governance.rules.types import Privacy
 
 
-def _private_submission_kwargs(data: dict[str, Any], by: Person) -> dict[str, Any]:
-    privacy = Privacy(**{name: data.pop(name) for name in ("access", "exempt_paragraph", "closed_reason")})
-    return {"privacy": privacy, **data}
+class AgreeMinorView(RecordActionView):
+    page_title = "Accept as a minor change"
+    form_class = AgreeMinorForm
+    action = staticmethod(amend.agree_minor)
+    validator = staticmethod(amend.validate_change_assessment)
+    success_message = "Accepted as a minor change: {object}."
 
 
-def _validate_bring_into_force(*, edition: Edition, by: Person) -> list[str]:
-    """The daily job brings an edition into force on its date. Only the lead officer may do so ahead of that job."""
-    lead = permissions.validate_post(
-        by, post=Post.LEAD_OFFICER, body=edition.document.overseen_by, on=timezone.localdate()
-    )
-    return [*lead, *adopt.validate_bring_into_force(edition=edition)]
+class MarkAsMaterialView(RecordActionView):
+    page_title = "Treat as a material change"
+    form_class = FindMaterialForm
+    action = staticmethod(amend.mark_as_material)
+    validator = staticmethod(amend.validate_change_assessment)
+    success_message = "Recorded as a material change: {object}."
 
 
-PASSAGE = {
-    "minor": GovernanceAction(
-        "Accept as a minor change",
-        "Accepted as a minor change: {about}.",
-        amend.agree_minor,
-        "passage",
-        amend.validate_change_assessment,
-        form=AgreeMinorForm,
-    ),
-    "material": GovernanceAction(
-        "Treat as a material change",
-        "Recorded as a material change: {about}.",
-        amend.mark_as_material,
-        "passage",
-        amend.validate_change_assessment,
-        form=FindMaterialForm,
-    ),
+class ResubmitAsMinorView(RecordActionView):
+    page_title = "Resubmit with minor changes"
+    form_class = ResubmitForm
+    action = staticmethod(amend.resubmit_as_minor)
+    validator = staticmethod(amend.validate_resubmission)
+    success_message = "Resubmitted with minor changes: {object}."
+
+
+class BringIntoForceView(RecordActionView):
+    page_title = "Bring into force"
+    action = staticmethod(adopt.bring_into_force)
+    success_message = "Brought into force: {object}."
+
+    def get_blocking_errors(self) -> list[str]:
+        """The daily job brings an edition into force on its date. Only the lead officer may do so ahead of that job."""
+        body = self.object.document.overseen_by
+        lead = permissions.validate_post(self.by, post=Post.LEAD_OFFICER, body=body, on=timezone.localdate())
+        return [*lead, *adopt.validate_bring_into_force(edition=self.object)]
+
+
+class SubmitPrivatelyView(RecordActionView):
+    page_title = "Submit as exempt or confidential"
+    form_class = SubmitPrivatelyForm
+    action = staticmethod(submit.submit_edition)
+    validator = staticmethod(submit.validate_submission)
+    success_message = "Submitted in private: {object}. This version is now locked."
+
+    def run(self, **values: Any) -> Any:
+        privacy = Privacy(**{name: values.pop(name) for name in ("access", "exempt_paragraph", "closed_reason")})
+        return super().run(privacy=privacy, **values)
+
+
+class ReturnToDraftView(RecordActionView):
+    page_title = "Return to draft"
+    form_class = ReasonForm
+    action = staticmethod(submit.return_to_draft)
+    validator = staticmethod(submit.validate_return_to_draft)
+    success_message = "Returned to draft: {object}."
+
+
+class WithdrawEditionView(RecordActionView):
+    page_title = "Withdraw draft"
+    form_class = WithdrawForm
+    action = staticmethod(submit.withdraw_edition)
+    validator = staticmethod(submit.validate_withdrawal)
+    success_message = "Withdrawn: {object}."
+
+
+class RemoveStageView(RecordActionView):
+    page_title = "Remove stage"
+    form_class = ReasonForm
+    action = staticmethod(registers.remove_stage)
+    validator = staticmethod(registers.validate_stage_removal)
+    subject = "stage"
+    success_message = "Stage removed: {object}."
+
+
+ACTIONS: Actions = {
+    "passage": {"minor": AgreeMinorView, "material": MarkAsMaterialView},
+    "edition": {
+        "resubmit": ResubmitAsMinorView,
+        "into-force": BringIntoForceView,
+        "submit-privately": SubmitPrivatelyView,
+        "return-to-draft": ReturnToDraftView,
+        "withdraw": WithdrawEditionView,
+    },
+    "route-stage": {"remove": RemoveStageView},
 }
-
-EDITION = {
-    "resubmit": GovernanceAction(
-        "Resubmit with minor changes",
-        "Resubmitted with minor changes: {about}.",
-        amend.resubmit_as_minor,
-        "edition",
-        amend.validate_resubmission,
-        form=ResubmitForm,
-    ),
-    "into-force": GovernanceAction(
-        "Bring into force",
-        "Brought into force: {about}.",
-        adopt.bring_into_force,
-        "edition",
-        _validate_bring_into_force,
-    ),
-    "submit-privately": GovernanceAction(
-        "Submit as exempt or confidential",
-        "Submitted in private: {about}. This version is now locked.",
-        submit.submit_edition,
-        "edition",
-        submit.validate_submission,
-        form=SubmitPrivatelyForm,
-        to_kwargs=_private_submission_kwargs,
-    ),
-    "return-to-draft": GovernanceAction(
-        "Return to draft",
-        "Returned to draft: {about}.",
-        submit.return_to_draft,
-        "edition",
-        submit.validate_return_to_draft,
-        form=ReasonForm,
-    ),
-    "withdraw": GovernanceAction(
-        "Withdraw draft",
-        "Withdrawn: {about}.",
-        submit.withdraw_edition,
-        "edition",
-        submit.validate_withdrawal,
-        form=WithdrawForm,
-    ),
-}
-ROUTE_STAGE = {
-    "remove": GovernanceAction(
-        "Remove stage",
-        "Stage removed: {about}.",
-        registers.remove_stage,
-        "stage",
-        registers.validate_stage_removal,
-        form=ReasonForm,
-    ),
-}
-
-ACTIONS = {"passage": PASSAGE, "edition": EDITION, "route-stage": ROUTE_STAGE}

@@ -1,6 +1,6 @@
 """Admin actions for committees, boards and people."""
 
-from governance.admin.action_views.base import GovernanceAction
+from governance.admin.action_views.base import Actions, RecordActionView
 from governance.admin.bodies.forms import (
     AmendMemberForm,
     AmendTermsForm,
@@ -10,52 +10,51 @@ from governance.admin.bodies.forms import (
 )
 from governance.bodies.actions import appointments, memberships, terms
 
-CORRECT_HOLDER = {
-    "correct-person": GovernanceAction(
-        "Correct the person named",
-        "Corrected. The previous entry was: {about}.",
-        appointments.reassign,
-        "held",
-        appointments.validate_reassignment,
-        form=CorrectHolderForm,
-    ),
-}
-MEMBERSHIP = {
-    **CORRECT_HOLDER,
-    "edit": GovernanceAction(
-        "Edit public details",
-        "Updated: {about}.",
-        memberships.amend_member,
-        "membership",
-        memberships.validate_member_amendment,
-        form=AmendMemberForm,
-    ),
-    "vote": GovernanceAction(
-        "Correct voting rights",
-        "Updated: {about}.",
-        memberships.amend_vote,
-        "membership",
-        memberships.validate_vote_amendment,
-        form=AmendVoteForm,
-    ),
-}
-TERMS = {
-    "edit": GovernanceAction(
-        "Correct terms of reference",
-        "Updated: {about}.",
-        terms.amend_terms,
-        "mistaken",
-        terms.validate_terms_amendment,
-        form=AmendTermsForm,
-    ),
-    "publishing": GovernanceAction(
-        "Change when decisions become public",
-        "Updated: {about}.",
-        terms.change_publishing,
-        "terms",
-        terms.validate_publishing_change,
-        form=PublishingForm,
-    ),
-}
 
-ACTIONS = {"appointment": CORRECT_HOLDER, "membership": MEMBERSHIP, "terms": TERMS}
+class CorrectHolderView(RecordActionView):
+    page_title = "Correct the person named"
+    form_class = CorrectHolderForm
+    action = staticmethod(appointments.reassign)
+    validator = staticmethod(appointments.validate_reassignment)
+    subject = "held"
+    success_message = "Corrected. The previous entry was: {object}."
+
+
+class AmendMemberView(RecordActionView):
+    page_title = "Edit public details"
+    form_class = AmendMemberForm
+    action = staticmethod(memberships.amend_member)
+    validator = staticmethod(memberships.validate_member_amendment)
+    success_message = "Updated: {object}."
+
+
+class AmendVoteView(RecordActionView):
+    page_title = "Correct voting rights"
+    form_class = AmendVoteForm
+    action = staticmethod(memberships.amend_vote)
+    validator = staticmethod(memberships.validate_vote_amendment)
+    success_message = "Updated: {object}."
+
+
+class AmendTermsView(RecordActionView):
+    page_title = "Correct terms of reference"
+    form_class = AmendTermsForm
+    action = staticmethod(terms.amend_terms)
+    validator = staticmethod(terms.validate_terms_amendment)
+    subject = "mistaken"
+    success_message = "Updated: {object}."
+
+
+class ChangePublishingView(RecordActionView):
+    page_title = "Change when decisions become public"
+    form_class = PublishingForm
+    action = staticmethod(terms.change_publishing)
+    validator = staticmethod(terms.validate_publishing_change)
+    success_message = "Updated: {object}."
+
+
+ACTIONS: Actions = {
+    "appointment": {"correct-person": CorrectHolderView},
+    "membership": {"correct-person": CorrectHolderView, "edit": AmendMemberView, "vote": AmendVoteView},
+    "terms": {"edit": AmendTermsView, "publishing": ChangePublishingView},
+}

@@ -1,6 +1,8 @@
 """Admin actions for subject access, erasure, rectification, retention and legal holds."""
 
-from governance.admin.action_views.base import GovernanceAction, pass_reason_as_why
+from typing import Any
+
+from governance.admin.action_views.base import Actions, RecordActionView
 from governance.admin.action_views.registry import MODELS
 from governance.admin.base_forms import ReasonForm
 from governance.admin.data_protection.forms import (
@@ -14,94 +16,101 @@ from governance.admin.data_protection.forms import (
 from governance.data_protection.actions import dispose, erase, rectify
 from governance.models import ErasureRequest, LegalHold, RetentionRule, Withholding
 
+
+class RequestErasureView(RecordActionView):
+    page_title = "Request erasure"
+    form_class = EraseForm
+    action = staticmethod(erase.request_erasure)
+    validator = staticmethod(erase.validate_erasure_request)
+    subject = "subject"
+    success_message = "Erasure requested. A second officer must approve it."
+
+
+class PlaceHoldView(RecordActionView):
+    page_title = "Place legal hold"
+    form_class = HoldForm
+    action = staticmethod(dispose.place_hold)
+    validator = staticmethod(dispose.validate_hold)
+    subject = "subject"
+    success_message = "Legal hold placed."
+
+
+class AddNoteView(RecordActionView):
+    page_title = "Add rectification note"
+    form_class = NoteForm
+    action = staticmethod(rectify.add_note)
+    validator = staticmethod(rectify.validate_note)
+    subject = "about"
+    success_message = "Note added to: {object}."
+
+
+class ApproveErasureView(RecordActionView):
+    page_title = "Approve and erase permanently"
+    form_class = ApproveErasureForm
+    action = staticmethod(erase.approve_erasure)
+    validator = staticmethod(erase.validate_erasure_approval)
+    subject = "request"
+    success_message = "Erased permanently."
+
+    def run(self, **values: Any) -> Any:
+        return super().run(leave=values.get("leave", ()))
+
+
+class RefuseErasureView(RecordActionView):
+    page_title = "Refuse erasure"
+    form_class = ReasonForm
+    action = staticmethod(erase.refuse_erasure)
+    validator = staticmethod(erase.validate_erasure_refusal)
+    subject = "request"
+    success_message = "Erasure refused."
+
+    def run(self, **values: Any) -> Any:
+        return super().run(why=values["reason"])
+
+
+class ChangeRuleView(RecordActionView):
+    page_title = "Change retention period"
+    form_class = RuleForm
+    action = staticmethod(dispose.change_rule)
+    validator = staticmethod(dispose.validate_rule_change)
+    subject = "retention_rule"
+    success_message = "Retention period changed: {object}."
+
+
+class ExtendHoldView(RecordActionView):
+    page_title = "Extend legal hold"
+    form_class = ExtendHoldForm
+    action = staticmethod(dispose.extend_hold)
+    validator = staticmethod(dispose.validate_hold_change)
+    subject = "placed"
+    success_message = "Legal hold extended."
+
+    def run(self, **values: Any) -> Any:
+        return super().run(why=values["reason"], until=values["until"])
+
+
+class LiftHoldView(RecordActionView):
+    page_title = "Lift legal hold"
+    form_class = ReasonForm
+    action = staticmethod(dispose.lift_hold)
+    validator = staticmethod(dispose.validate_hold_change)
+    subject = "placed"
+    success_message = "Legal hold lifted."
+
+    def run(self, **values: Any) -> Any:
+        return super().run(why=values["reason"])
+
+
+ACTIONS: Actions = {
+    "decision": {"note": AddNoteView},
+    "meeting": {"note": AddNoteView},
+    "erasure": {"approve": ApproveErasureView, "refuse": RefuseErasureView},
+    "hold": {"extend": ExtendHoldView, "lift": LiftHoldView},
+    "retention-rule": {"change": ChangeRuleView},
+}
 # Actions for every record that has free text.
-ERASABLE = {
-    "erase": GovernanceAction(
-        "Request erasure",
-        "Erasure requested. A second officer must approve it.",
-        erase.request_erasure,
-        "subject",
-        erase.validate_erasure_request,
-        form=EraseForm,
-    ),
-    "hold": GovernanceAction(
-        "Place legal hold",
-        "Legal hold placed.",
-        dispose.place_hold,
-        "subject",
-        dispose.validate_hold,
-        form=HoldForm,
-    ),
-}
-
-# Actions for decisions and meetings.
-NOTE = {
-    "note": GovernanceAction(
-        "Add rectification note",
-        "Note added to: {about}.",
-        rectify.add_note,
-        "about",
-        rectify.validate_note,
-        form=NoteForm,
-    ),
-}
-
-ERASURE = {
-    "approve": GovernanceAction(
-        "Approve and erase permanently",
-        "Erased permanently.",
-        erase.approve_erasure,
-        "request",
-        erase.validate_erasure_approval,
-        form=ApproveErasureForm,
-        to_kwargs=lambda data, by: {"leave": data.get("leave", ())},
-    ),
-    "refuse": GovernanceAction(
-        "Refuse erasure",
-        "Erasure refused.",
-        erase.refuse_erasure,
-        "request",
-        erase.validate_erasure_refusal,
-        form=ReasonForm,
-        to_kwargs=pass_reason_as_why,
-    ),
-}
-
-RETENTION_RULE = {
-    "change": GovernanceAction(
-        "Change retention period",
-        "Retention period changed: {about}.",
-        dispose.change_rule,
-        "retention_rule",
-        dispose.validate_rule_change,
-        form=RuleForm,
-    ),
-}
-
-HOLD = {
-    "extend": GovernanceAction(
-        "Extend legal hold",
-        "Legal hold extended.",
-        dispose.extend_hold,
-        "placed",
-        dispose.validate_hold_change,
-        form=ExtendHoldForm,
-        to_kwargs=lambda data, by: {"why": data["reason"], "until": data["until"]},
-    ),
-    "lift": GovernanceAction(
-        "Lift legal hold",
-        "Legal hold lifted.",
-        dispose.lift_hold,
-        "placed",
-        dispose.validate_hold_change,
-        form=ReasonForm,
-        to_kwargs=pass_reason_as_why,
-    ),
-}
-
-ACTIONS = {"decision": NOTE, "meeting": NOTE, "erasure": ERASURE, "hold": HOLD, "retention-rule": RETENTION_RULE}
-COMMON_ACTIONS = {
-    kind: ERASABLE
+COMMON_ACTIONS: Actions = {
+    kind: {"erase": RequestErasureView, "hold": PlaceHoldView}
     for kind, model in MODELS.items()
     if not issubclass(model, ErasureRequest | LegalHold | RetentionRule | Withholding)
 }

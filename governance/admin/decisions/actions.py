@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from governance.admin.action_views.base import GovernanceAction, store_uploads
+from governance.admin.action_views.base import Actions, RecordActionView
 from governance.admin.decisions.correction_forms import CorrectDecisionForm
 from governance.admin.decisions.forms import (
     WRITTEN_VOTE_FIELDS,
@@ -21,167 +21,183 @@ from governance.admin.decisions.forms import (
 )
 from governance.admin.external.forms import PublishForm
 from governance.admin.meetings.agenda.decision_forms import FormalitiesForm
+from governance.admin.record_urls import get_detail_url
 from governance.decisions.actions import amend, confirm, correct, delegated, duty_overrides, publish, queries
 from governance.imports.actions import historic
 from governance.meetings.actions import private_session
 from governance.meetings.actions.base import run_elsewhere_error
-from governance.models import Body, Person
 from governance.rules import effective_dates
 from governance.rules.types import Formalities, Mandate, Privacy, Resolution, Votes
 from governance.states import ConditionState
 
 
-def _between_meetings_kwargs(data: dict[str, Any], by: Person) -> dict[str, Any]:
-    mandate_fields = ("basis", "decided_by", "authorised_by", "clause")
-    mandate = Mandate(**{name: data.pop(name) for name in mandate_fields})
-    privacy = Privacy(**{name: data.pop(name) for name in ("access", "exempt_paragraph", "closed_reason")})
-    about: dict[str, Any] = {name: data.pop(name) for name in ("submission", "title") if name in data}
-    formal = Formalities(**{name: data.pop(name) for name in FormalitiesForm.base_fields if name in data})
-    votes = Votes(**{name: data.pop(name) for name in WRITTEN_VOTE_FIELDS if name in data})
-    resolution = Resolution(formalities=formal, votes=votes, **data)
-    return {**about, "mandate": mandate, "privacy": privacy, "resolution": resolution}
+class ConfirmDecisionView(RecordActionView):
+    page_title = "Confirm decision"
+    form_class = ConfirmForm
+    action = staticmethod(confirm.confirm_decision)
+    validator = staticmethod(confirm.validate_confirmation)
+    success_message = "Confirmed: {object}."
 
 
-def _validate_between_meetings(*, body: Body, by: Person) -> list[str]:
-    if body.is_recorded_elsewhere:
-        return [run_elsewhere_error(body)]
-    return delegated.validate_delegated_decision(body=body, by=by)
+class CorrectDecisionView(RecordActionView):
+    page_title = "Correct"
+    form_class = CorrectDecisionForm
+    action = staticmethod(correct.correct_decision)
+    validator = staticmethod(correct.validate_correct_decision)
+    success_message = "Correction saved."
+
+    def get_success_url(self) -> str:
+        return get_detail_url(self.result)
 
 
-DECISION = {
-    "confirm": GovernanceAction(
-        "Confirm decision",
-        "Confirmed: {about}.",
-        confirm.confirm_decision,
-        "decision",
-        confirm.validate_confirmation,
-        form=ConfirmForm,
-    ),
-    "correct-record": GovernanceAction(
-        "Correct",
-        "Correction saved.",
-        correct.correct_decision,
-        "decision",
-        correct.validate_correct_decision,
-        form=CorrectDecisionForm,
-        opens_result=True,
-    ),
-    "reply": GovernanceAction(
-        "Reply to query",
-        "Reply sent.",
-        queries.reply_to_queries,
-        "decision",
-        queries.validate_reply,
-        form=ReplyForm,
-        button="Send reply",
-    ),
-    "void": GovernanceAction(
-        "Void decision",
-        "Voided as entered by mistake: {about}.",
-        delegated.void_decision,
-        "replaces",
-        delegated.validate_void,
-        form=VoidDecisionForm,
-    ),
-    "edit": GovernanceAction(
-        "Correct",
-        "Correction saved.",
-        historic.correct_imported_decision,
-        "decision",
-        historic.validate_correct_imported_decision,
-        form=CorrectImportedDecisionForm,
-        opens_result=True,
-    ),
-    "publish": GovernanceAction(
-        "Start call-in period",
-        "Call-in period started: {about}.",
-        publish.publish_notice,
-        "decision",
-        publish.validate_publication,
-        form=PublishForm,
-        is_listed=lambda decision: not effective_dates.validate_can_be_called_in(decision),
-    ),
-    "send-link": GovernanceAction(
-        "Send confirmation link to chair",
-        "Link sent to the chair.",
-        confirm.send_link,
-        "decision",
-        confirm.validate_send_link,
-        form=LinkForm,
-    ),
-    "confirm-from-sheet": GovernanceAction(
-        "Confirm from the signed sheet",
-        "Confirmed from the signed sheet: {about}.",
-        confirm.confirm_against_sheet,
-        "decision",
-        confirm.validate_sheet_confirmation,
-        form=SheetForm,
-        to_kwargs=store_uploads,
-    ),
-    "amend": GovernanceAction(
-        "Lock version amended for a condition",
-        "Version locked: {about}.",
-        amend.amend_under,
-        "decision",
-        amend.validate_amendment_under,
-        form=LockVersionForm,
-        is_listed=lambda decision: decision.conditions.filter(state=ConditionState.OPEN, changes_text=False).exists(),
-    ),
-    "re-record-correction": GovernanceAction(
-        "Correct",
-        "Correction saved.",
-        amend.rerecord_correction,
-        "replaces",
-        amend.validate_rerecord_correction,
-        form=RerecordCorrectionForm,
-    ),
-    "make-public": GovernanceAction(
-        "Make public",
-        "Made public: {about}.",
-        private_session.make_decision_public,
-        "decision",
-        private_session.validate_make_decision_public,
-        form=MakePublicForm,
-    ),
+class ReplyToQueriesView(RecordActionView):
+    page_title = "Reply to query"
+    button = "Send reply"
+    form_class = ReplyForm
+    action = staticmethod(queries.reply_to_queries)
+    validator = staticmethod(queries.validate_reply)
+    success_message = "Reply sent."
+
+
+class VoidDecisionView(RecordActionView):
+    page_title = "Void decision"
+    form_class = VoidDecisionForm
+    action = staticmethod(delegated.void_decision)
+    validator = staticmethod(delegated.validate_void)
+    subject = "replaces"
+    success_message = "Voided as entered by mistake: {object}."
+
+
+class CorrectImportedDecisionView(RecordActionView):
+    page_title = "Correct"
+    form_class = CorrectImportedDecisionForm
+    action = staticmethod(historic.correct_imported_decision)
+    validator = staticmethod(historic.validate_correct_imported_decision)
+    success_message = "Correction saved."
+
+    def get_success_url(self) -> str:
+        return get_detail_url(self.result)
+
+
+class PublishNoticeView(RecordActionView):
+    page_title = "Start call-in period"
+    form_class = PublishForm
+    action = staticmethod(publish.publish_notice)
+    validator = staticmethod(publish.validate_publication)
+    success_message = "Call-in period started: {object}."
+
+    def is_listed(self) -> bool:
+        return not effective_dates.validate_can_be_called_in(self.object)
+
+
+class SendLinkView(RecordActionView):
+    page_title = "Send confirmation link to chair"
+    form_class = LinkForm
+    action = staticmethod(confirm.send_link)
+    validator = staticmethod(confirm.validate_send_link)
+    success_message = "Link sent to the chair."
+
+
+class ConfirmAgainstSheetView(RecordActionView):
+    page_title = "Confirm from the signed sheet"
+    form_class = SheetForm
+    action = staticmethod(confirm.confirm_against_sheet)
+    validator = staticmethod(confirm.validate_sheet_confirmation)
+    success_message = "Confirmed from the signed sheet: {object}."
+
+
+class AmendForConditionView(RecordActionView):
+    page_title = "Lock version amended for a condition"
+    form_class = LockVersionForm
+    action = staticmethod(amend.amend_under)
+    validator = staticmethod(amend.validate_amendment_under)
+    success_message = "Version locked: {object}."
+
+    def is_listed(self) -> bool:
+        return self.object.conditions.filter(state=ConditionState.OPEN, changes_text=False).exists()
+
+
+class RerecordCorrectionView(RecordActionView):
+    page_title = "Correct"
+    form_class = RerecordCorrectionForm
+    action = staticmethod(amend.rerecord_correction)
+    validator = staticmethod(amend.validate_rerecord_correction)
+    subject = "replaces"
+    success_message = "Correction saved."
+
+
+class MakeDecisionPublicView(RecordActionView):
+    page_title = "Make public"
+    form_class = MakePublicForm
+    action = staticmethod(private_session.make_decision_public)
+    validator = staticmethod(private_session.validate_make_decision_public)
+    success_message = "Made public: {object}."
+
+
+class AmendInMeetingView(RecordActionView):
+    page_title = "Lock version amended at the meeting"
+    form_class = LockVersionForm
+    action = staticmethod(amend.amend_in_meeting)
+    validator = staticmethod(amend.validate_meeting_amendment)
+    subject = "agenda_item"
+    success_message = "Version locked: {object}."
+
+
+class ProposeOverrideView(RecordActionView):
+    page_title = "Request a separation of duties exception"
+    form_class = OverrideForm
+    action = staticmethod(duty_overrides.propose_override)
+    validator = staticmethod(duty_overrides.validate_proposal)
+    subject = "agenda_item"
+    success_message = "Exception requested: {object}."
+
+
+class AgreeOverrideView(RecordActionView):
+    page_title = "Approve a separation of duties exception"
+    form_class = ApproveOverrideForm
+    action = staticmethod(duty_overrides.agree_override)
+    validator = staticmethod(duty_overrides.validate_approval)
+    subject = "agenda_item"
+    success_message = "Exception approved: {object}."
+
+
+class DecideBetweenMeetingsView(RecordActionView):
+    page_title = "Record a decision between meetings"
+    form_class = BetweenMeetingsForm
+    action = staticmethod(delegated.decide_outside_a_meeting)
+    validator = staticmethod(delegated.validate_delegated_decision)
+    success_message = "Decision recorded for the {object}."
+
+    def get_blocking_errors(self) -> list[str]:
+        if self.object.is_recorded_elsewhere:
+            return [run_elsewhere_error(self.object)]
+        return super().get_blocking_errors()
+
+    def run(self, **values: Any) -> Any:
+        mandate_fields = ("basis", "decided_by", "authorised_by", "clause")
+        mandate = Mandate(**{name: values.pop(name) for name in mandate_fields})
+        privacy = Privacy(**{name: values.pop(name) for name in ("access", "exempt_paragraph", "closed_reason")})
+        about = {name: values.pop(name) for name in ("submission", "title") if name in values}
+        formalities = Formalities(**{name: values.pop(name) for name in FormalitiesForm.base_fields if name in values})
+        votes = Votes(**{name: values.pop(name) for name in WRITTEN_VOTE_FIELDS if name in values})
+        resolution = Resolution(formalities=formalities, votes=votes, **values)
+        return super().run(mandate=mandate, privacy=privacy, resolution=resolution, **about)
+
+
+ACTIONS: Actions = {
+    "decision": {
+        "confirm": ConfirmDecisionView,
+        "correct-record": CorrectDecisionView,
+        "reply": ReplyToQueriesView,
+        "void": VoidDecisionView,
+        "edit": CorrectImportedDecisionView,
+        "publish": PublishNoticeView,
+        "send-link": SendLinkView,
+        "confirm-from-sheet": ConfirmAgainstSheetView,
+        "amend": AmendForConditionView,
+        "re-record-correction": RerecordCorrectionView,
+        "make-public": MakeDecisionPublicView,
+    },
+    "item": {"amend": AmendInMeetingView, "override": ProposeOverrideView, "approve-override": AgreeOverrideView},
+    "body": {"decide": DecideBetweenMeetingsView},
 }
-
-ITEM = {
-    "amend": GovernanceAction(
-        "Lock version amended at the meeting",
-        "Version locked: {about}.",
-        amend.amend_in_meeting,
-        "agenda_item",
-        amend.validate_meeting_amendment,
-        form=LockVersionForm,
-    ),
-    "override": GovernanceAction(
-        "Request a separation of duties exception",
-        "Exception requested: {about}.",
-        duty_overrides.propose_override,
-        "agenda_item",
-        duty_overrides.validate_proposal,
-        form=OverrideForm,
-    ),
-    "approve-override": GovernanceAction(
-        "Approve a separation of duties exception",
-        "Exception approved: {about}.",
-        duty_overrides.agree_override,
-        "agenda_item",
-        duty_overrides.validate_approval,
-        form=ApproveOverrideForm,
-    ),
-}
-
-BODY = {
-    "decide": GovernanceAction(
-        "Record a decision between meetings",
-        "Decision recorded for the {about}.",
-        delegated.decide_outside_a_meeting,
-        "body",
-        _validate_between_meetings,
-        form=BetweenMeetingsForm,
-        to_kwargs=_between_meetings_kwargs,
-    ),
-}
-
-ACTIONS = {"decision": DECISION, "item": ITEM, "body": BODY}

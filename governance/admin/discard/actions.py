@@ -1,37 +1,41 @@
 """Admin actions that discard a draft, document or meeting."""
 
-from governance.admin.action_views.base import GovernanceAction
+from django.urls import reverse_lazy
+
+from governance.admin.action_views.base import Actions, RecordActionView
 from governance.admin.discard.forms import DiscardDraftForm, DiscardForm, DiscardMeetingForm
 from governance.corrections.actions import discard
 
-DRAFT = GovernanceAction(
-    "Discard draft",
-    "Draft discarded: {about}.",
-    discard.discard_draft,
-    "edition",
-    discard.validate_draft,
-    form=DiscardDraftForm,
-    success_url_name="governance_admin:editions",
-)
 
-DOCUMENT = GovernanceAction(
-    "Discard document",
-    "Document discarded: {about}.",
-    discard.discard_document,
-    "document",
-    discard.validate_document,
-    form=DiscardForm,
-    success_url_name="governance_admin:editions",
-)
+class DiscardDraftView(RecordActionView):
+    page_title = "Discard draft"
+    form_class = DiscardDraftForm
+    action = staticmethod(discard.discard_draft)
+    validator = staticmethod(discard.validate_draft)
+    success_message = "Draft discarded: {object}."
+    success_url = reverse_lazy("governance_admin:editions")
 
-MEETING = GovernanceAction(
-    "Discard meeting",
-    "Meeting discarded: {about}.",
-    discard.discard_meeting,
-    "meeting",
-    discard.validate_meeting,
-    form=DiscardMeetingForm,
-    success_url_name="governance_admin:meetings",
-)
 
-ACTIONS = {"edition": {"discard": DRAFT}, "document": {"discard": DOCUMENT}, "meeting": {"discard": MEETING}}
+class DiscardDocumentView(RecordActionView):
+    page_title = "Discard document"
+    form_class = DiscardForm
+    action = staticmethod(discard.discard_document)
+    validator = staticmethod(discard.validate_document)
+    success_message = "Document discarded: {object}."
+    success_url = reverse_lazy("governance_admin:editions")
+
+
+class DiscardMeetingView(RecordActionView):
+    page_title = "Discard meeting"
+    form_class = DiscardMeetingForm
+    action = staticmethod(discard.discard_meeting)
+    validator = staticmethod(discard.validate_meeting)
+    success_message = "Meeting discarded: {object}."
+    success_url = reverse_lazy("governance_admin:meetings")
+
+
+ACTIONS: Actions = {
+    "edition": {"discard": DiscardDraftView},
+    "document": {"discard": DiscardDocumentView},
+    "meeting": {"discard": DiscardMeetingView},
+}

@@ -1,6 +1,6 @@
 """Admin actions for documents and their editions."""
 
-from governance.admin.action_views.base import GovernanceAction
+from governance.admin.action_views.base import Actions, RecordActionView
 from governance.admin.decisions.forms import MakePublicForm
 from governance.admin.documents.forms import (
     AmendDocumentForm,
@@ -20,95 +20,106 @@ from governance.documents.actions import editions, implications, reviews
 from governance.documents.drafting import actions as drafting
 from governance.meetings.actions import private_session
 
-DOCUMENT = {
-    "edit": GovernanceAction(
-        "Edit document details",
-        "Updated: {about}.",
-        editions.amend_document,
-        "document",
-        editions.validate_amend_document,
-        form=AmendDocumentForm,
-    ),
-}
 
-EDITION = {
-    "review": GovernanceAction(
-        "Set review date",
-        "Review date set: {about}.",
-        reviews.set_review,
-        "edition",
-        reviews.validate_set_review,
-        form=ReviewForm,
-    ),
-    "begin-review": GovernanceAction(
-        "Start review",
-        "Review started: {about}.",
-        reviews.begin_review,
-        "edition",
-        reviews.validate_begin_review,
-        is_listed=lambda edition: review_dates.find_replacement(edition) is None and not edition.has_ended(),
-    ),
-    "end-review": GovernanceAction(
-        "Close review with no changes",
-        "Review closed with no changes: {about}.",
-        reviews.end_review,
-        "edition",
-        reviews.validate_end_review,
-        form=EndReviewForm,
-        is_listed=lambda edition: not edition.has_ended(),
-    ),
-    "edit": GovernanceAction(
-        "Edit details",
-        "Updated: {about}.",
-        editions.amend_edition,
-        "edition",
-        editions.validate_amend_edition,
-        form=AmendEditionForm,
-    ),
-    "return-to-editor": GovernanceAction(
-        "Return to the editor",
-        "Returned to the editor: {about}.",
-        drafting.return_to_editor,
-        "edition",
-        drafting.validate_return,
-        form=ReturnToEditorForm,
-    ),
-    "make-public": GovernanceAction(
-        "Make public",
-        "Made public: {about}.",
-        private_session.make_text_public,
-        "edition",
-        private_session.validate_make_text_public,
-        form=MakePublicForm,
-    ),
-    "implication": GovernanceAction(
-        "Add implications",
-        "Implications saved: {about}.",
-        implications.record_implications,
-        "edition",
-        implications.validate_record_implication,
-        form=ImplicationsForm,
-        is_listed=lambda edition: bool(expected_implications(edition, expected_route(edition))),
-    ),
-    "review-implications": GovernanceAction(
-        "Confirm or renew implications",
-        "Implications saved: {about}.",
-        implications.review_implications,
-        "edition",
-        implications.validate_review,
-        form=ReviewImplicationsForm,
-    ),
-}
+class AmendDocumentView(RecordActionView):
+    page_title = "Edit document details"
+    form_class = AmendDocumentForm
+    action = staticmethod(editions.amend_document)
+    validator = staticmethod(editions.validate_amend_document)
+    success_message = "Updated: {object}."
 
-BODY = {
-    "implication": GovernanceAction(
-        "Set required implications",
-        "Required implications saved for the {about}.",
-        implications.add_implication_type,
-        "body",
-        implications.validate_add_implication_type,
-        form=RequireImplicationForm,
-    ),
-}
 
-ACTIONS = {"document": DOCUMENT, "edition": EDITION, "body": BODY}
+class SetReviewView(RecordActionView):
+    page_title = "Set review date"
+    form_class = ReviewForm
+    action = staticmethod(reviews.set_review)
+    validator = staticmethod(reviews.validate_set_review)
+    success_message = "Review date set: {object}."
+
+
+class BeginReviewView(RecordActionView):
+    page_title = "Start review"
+    action = staticmethod(reviews.begin_review)
+    validator = staticmethod(reviews.validate_begin_review)
+    success_message = "Review started: {object}."
+
+    def is_listed(self) -> bool:
+        return review_dates.find_replacement(self.object) is None and not self.object.has_ended()
+
+
+class EndReviewView(RecordActionView):
+    page_title = "Close review with no changes"
+    form_class = EndReviewForm
+    action = staticmethod(reviews.end_review)
+    validator = staticmethod(reviews.validate_end_review)
+    success_message = "Review closed with no changes: {object}."
+
+    def is_listed(self) -> bool:
+        return not self.object.has_ended()
+
+
+class AmendEditionView(RecordActionView):
+    page_title = "Edit details"
+    form_class = AmendEditionForm
+    action = staticmethod(editions.amend_edition)
+    validator = staticmethod(editions.validate_amend_edition)
+    success_message = "Updated: {object}."
+
+
+class ReturnToEditorView(RecordActionView):
+    page_title = "Return to the editor"
+    form_class = ReturnToEditorForm
+    action = staticmethod(drafting.return_to_editor)
+    validator = staticmethod(drafting.validate_return)
+    success_message = "Returned to the editor: {object}."
+
+
+class MakeTextPublicView(RecordActionView):
+    page_title = "Make public"
+    form_class = MakePublicForm
+    action = staticmethod(private_session.make_text_public)
+    validator = staticmethod(private_session.validate_make_text_public)
+    success_message = "Made public: {object}."
+
+
+class RecordImplicationsView(RecordActionView):
+    page_title = "Add implications"
+    form_class = ImplicationsForm
+    action = staticmethod(implications.record_implications)
+    validator = staticmethod(implications.validate_record_implication)
+    success_message = "Implications saved: {object}."
+
+    def is_listed(self) -> bool:
+        return bool(expected_implications(self.object, expected_route(self.object)))
+
+
+class ReviewImplicationsView(RecordActionView):
+    page_title = "Confirm or renew implications"
+    form_class = ReviewImplicationsForm
+    action = staticmethod(implications.review_implications)
+    validator = staticmethod(implications.validate_review)
+    success_message = "Implications saved: {object}."
+
+
+class AddImplicationTypeView(RecordActionView):
+    page_title = "Set required implications"
+    form_class = RequireImplicationForm
+    action = staticmethod(implications.add_implication_type)
+    validator = staticmethod(implications.validate_add_implication_type)
+    success_message = "Required implications saved for the {object}."
+
+
+ACTIONS: Actions = {
+    "document": {"edit": AmendDocumentView},
+    "edition": {
+        "review": SetReviewView,
+        "begin-review": BeginReviewView,
+        "end-review": EndReviewView,
+        "edit": AmendEditionView,
+        "return-to-editor": ReturnToEditorView,
+        "make-public": MakeTextPublicView,
+        "implication": RecordImplicationsView,
+        "review-implications": ReviewImplicationsView,
+    },
+    "body": {"implication": AddImplicationTypeView},
+}

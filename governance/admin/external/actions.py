@@ -1,121 +1,108 @@
 """Admin actions for a body that keeps its own record."""
 
 from dataclasses import fields
+from functools import cached_property
 from typing import Any
 
-from governance.admin.action_views.base import GovernanceAction, store_uploads
+from django.urls import reverse_lazy
+
+from governance.admin.action_views.base import Actions, RecordActionView
 from governance.admin.external import forms
 from governance.decisions.actions import external
-from governance.exceptions import ActionError
 from governance.meetings.actions import external as external_meetings
 from governance.meetings.actions import minutes
-from governance.models import Decision, Edition, Person
 from governance.rules.types import Resolution
 
 
-def _decision_kwargs(data: dict[str, Any], by: Person) -> dict[str, Any]:
-    resolved = {field.name: data.pop(field.name) for field in fields(Resolution) if field.name in data}
-    return {"resolution": Resolution(**resolved), **store_uploads(data, by)}
+class TheirDecisionView(RecordActionView):
+    page_title = "Record their decision"
+    form_class = forms.TheirDecisionForm
+    action = staticmethod(external.record_external_decision)
+    validator = staticmethod(external.validate_external_decision)
+    success_message = "Decision recorded for the {object}."
+
+    def run(self, **values: Any) -> Any:
+        resolved = {field.name: values.pop(field.name) for field in fields(Resolution) if field.name in values}
+        return super().run(resolution=Resolution(**resolved), **values)
 
 
-def _record_on_edition(*, edition: Edition, **values: Any) -> Decision:
-    submission = external_meetings.find_waiting_submission(edition)
-    if submission is None:
-        raise ActionError([external_meetings.NOT_WAITING])
-    return external.record_external_decision(body=submission.body, submission=submission, **values)
+class SendToBoardView(RecordActionView):
+    page_title = "Enter the meeting date"
+    button = "Save date"
+    form_class = forms.SendForm
+    action = staticmethod(external_meetings.send_to_board)
+    validator = staticmethod(external_meetings.validate_send)
+    success_message = "Date saved. Now download the papers and send them to the board’s clerk."
 
 
-def _validate_on_edition(*, edition: Edition, by: Person) -> list[str]:
-    submission = external_meetings.find_waiting_submission(edition)
-    if submission is None:
-        return [external_meetings.NOT_WAITING]
-    return external.validate_external_decision(body=submission.body, submission=submission, by=by)
+class CorrectMeetingDateView(RecordActionView):
+    page_title = "Correct"
+    button = "Save correction"
+    form_class = forms.CorrectDateForm
+    action = staticmethod(external_meetings.correct_meeting_date)
+    validator = staticmethod(external_meetings.validate_date_correction)
+    success_message = "Date corrected. The cover report now has the new date."
 
 
-# These are offered as the edition's next steps, not in its list of actions.
-EDITION = {
-    "send": GovernanceAction(
-        "Enter the meeting date",
-        "Date saved. Now download the papers and send them to the board’s clerk.",
-        external_meetings.send_to_board,
-        "edition",
-        external_meetings.validate_send,
-        form=forms.SendForm,
-        button="Save date",
-    ),
-    "correct-date": GovernanceAction(
-        "Correct",
-        "Date corrected. The cover report now has the new date.",
-        external_meetings.correct_meeting_date,
-        "edition",
-        external_meetings.validate_date_correction,
-        form=forms.CorrectDateForm,
-        button="Save correction",
-    ),
-    "their-decision": GovernanceAction(
-        "Record their decision",
-        "Decision recorded: {about}.",
-        _record_on_edition,
-        "edition",
-        _validate_on_edition,
-        form=forms.TheirDecisionForm,
-        to_kwargs=_decision_kwargs,
-    ),
+class TheirDecisionOnDraftView(TheirDecisionView):
+    success_message = "Decision recorded: {object}."
+
+    @cached_property
+    def submission(self) -> Any:
+        """The submission that is waiting for the board. Without one there is a blocking error."""
+        return external_meetings.find_waiting_submission(self.object)
+
+    def get_arguments(self) -> dict[str, Any]:
+        return {"body": self.submission.body, "submission": self.submission, "by": self.by}
+
+    def get_blocking_errors(self) -> list[str]:
+        return super().get_blocking_errors() if self.submission else [external_meetings.NOT_WAITING]
+
+
+class RecordScrutinyItemView(RecordActionView):
+    page_title = "Record their meeting"
+    form_class = forms.ScrutinyItemForm
+    action = staticmethod(external_meetings.record_scrutiny_item)
+    validator = staticmethod(external_meetings.validate_scrutiny_item)
+    success_message = "Meeting recorded. Add its questions and recommendations below."
+    success_url = reverse_lazy("scrutiny_admin:index")
+
+
+class AddMinutesLinkView(RecordActionView):
+    page_title = "Add the minutes"
+    form_class = forms.MinutesLinkForm
+    action = staticmethod(minutes.file_official_record)
+    validator = staticmethod(external_meetings.validate_minutes_link)
+    success_message = "Minutes added: {object}."
+
+
+class CorrectMinutesLinkView(RecordActionView):
+    page_title = "Correct"
+    button = "Save correction"
+    form_class = forms.CorrectMinutesLinkForm
+    action = staticmethod(external_meetings.correct_minutes_link)
+    validator = staticmethod(external_meetings.validate_minutes_link)
+    success_message = "Corrected: the minutes of {object}."
+
+
+class CorrectItemTitleView(RecordActionView):
+    page_title = "Correct"
+    button = "Save correction"
+    form_class = forms.CorrectTitleForm
+    action = staticmethod(external_meetings.correct_item_title)
+    validator = staticmethod(external_meetings.validate_title_correction)
+    subject = "agenda_item"
+    success_message = "Correction saved."
+
+
+# An edition's actions are offered as its next steps, not in its list of actions.
+ACTIONS: Actions = {
+    "item": {"correct-title": CorrectItemTitleView},
+    "edition": {
+        "send": SendToBoardView,
+        "correct-date": CorrectMeetingDateView,
+        "their-decision": TheirDecisionOnDraftView,
+    },
+    "body": {"their-decision": TheirDecisionView, "their-meeting": RecordScrutinyItemView},
+    "meeting": {"add-minutes": AddMinutesLinkView, "correct-minutes": CorrectMinutesLinkView},
 }
-
-BODY = {
-    "their-decision": GovernanceAction(
-        "Record their decision",
-        "Decision recorded for the {about}.",
-        external.record_external_decision,
-        "body",
-        external.validate_external_decision,
-        form=forms.TheirDecisionForm,
-        to_kwargs=_decision_kwargs,
-    ),
-    "their-meeting": GovernanceAction(
-        "Record their meeting",
-        "Meeting recorded. Add its questions and recommendations below.",
-        external_meetings.record_scrutiny_item,
-        "body",
-        external_meetings.validate_scrutiny_item,
-        form=forms.ScrutinyItemForm,
-        success_url_name="scrutiny_admin:index",
-    ),
-}
-
-MEETING = {
-    "add-minutes": GovernanceAction(
-        "Add the minutes",
-        "Minutes added: {about}.",
-        minutes.file_official_record,
-        "meeting",
-        external_meetings.validate_minutes_link,
-        form=forms.MinutesLinkForm,
-        to_kwargs=store_uploads,
-    ),
-    "correct-minutes": GovernanceAction(
-        "Correct",
-        "Corrected: the minutes of {about}.",
-        external_meetings.correct_minutes_link,
-        "meeting",
-        external_meetings.validate_minutes_link,
-        form=forms.CorrectMinutesLinkForm,
-        to_kwargs=store_uploads,
-        button="Save correction",
-    ),
-}
-
-ITEM = {
-    "correct-title": GovernanceAction(
-        "Correct",
-        "Correction saved.",
-        external_meetings.correct_item_title,
-        "agenda_item",
-        external_meetings.validate_title_correction,
-        form=forms.CorrectTitleForm,
-        button="Save correction",
-    ),
-}
-
-ACTIONS = {"item": ITEM, "edition": EDITION, "body": BODY, "meeting": MEETING}

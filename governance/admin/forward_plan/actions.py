@@ -2,54 +2,52 @@
 
 from typing import Any
 
-from governance.admin.action_views.base import GovernanceAction
+from governance.admin.action_views.base import Actions, RecordActionView
 from governance.admin.base_forms import ReasonForm
 from governance.admin.forward_plan.forms import MoveForm, NoticeForm, PlanForm
 from governance.forward_plan import actions as forward_plan_actions
-from governance.models import Person
 
 
-def _plan_kwargs(data: dict[str, Any], by: Person) -> dict[str, Any]:
-    return {"about": data.pop("about_it"), **data}
+class PlanDecisionView(RecordActionView):
+    page_title = "Add to the forward plan"
+    form_class = PlanForm
+    action = staticmethod(forward_plan_actions.plan_decision)
+    validator = staticmethod(forward_plan_actions.validate_plan_entry)
+    success_message = "Added to the forward plan of the {object}. It is not public until you select Give notice."
+
+    def run(self, **values: Any) -> Any:
+        about = values.pop("about_it")
+        return super().run(about=about, **values)
 
 
-BODY = {
-    "plan": GovernanceAction(
-        "Add to the forward plan",
-        "Added to the forward plan of the {about}. It is not public until you select Give notice.",
-        forward_plan_actions.plan_decision,
-        "body",
-        forward_plan_actions.validate_plan_entry,
-        form=PlanForm,
-        to_kwargs=_plan_kwargs,
-    ),
+class GiveNoticeView(RecordActionView):
+    page_title = "Give notice"
+    form_class = NoticeForm
+    action = staticmethod(forward_plan_actions.give_notice)
+    validator = staticmethod(forward_plan_actions.validate_notice)
+    subject = "planned"
+    success_message = "Notice given: {object}."
+
+
+class WithdrawPlanView(RecordActionView):
+    page_title = "Withdraw entry"
+    form_class = ReasonForm
+    action = staticmethod(forward_plan_actions.withdraw_plan)
+    validator = staticmethod(forward_plan_actions.validate_withdrawal)
+    subject = "planned"
+    success_message = "Withdrawn: {object}."
+
+
+class MoveDecisionView(RecordActionView):
+    page_title = "Change decision dates"
+    form_class = MoveForm
+    action = staticmethod(forward_plan_actions.move_decision)
+    validator = staticmethod(forward_plan_actions.validate_move)
+    subject = "planned"
+    success_message = "Decision dates changed: {object}."
+
+
+ACTIONS: Actions = {
+    "body": {"plan": PlanDecisionView},
+    "plan": {"notice": GiveNoticeView, "withdraw": WithdrawPlanView, "move": MoveDecisionView},
 }
-
-PLAN = {
-    "notice": GovernanceAction(
-        "Give notice",
-        "Notice given: {about}.",
-        forward_plan_actions.give_notice,
-        "planned",
-        forward_plan_actions.validate_notice,
-        form=NoticeForm,
-    ),
-    "withdraw": GovernanceAction(
-        "Withdraw entry",
-        "Withdrawn: {about}.",
-        forward_plan_actions.withdraw_plan,
-        "planned",
-        forward_plan_actions.validate_withdrawal,
-        form=ReasonForm,
-    ),
-    "move": GovernanceAction(
-        "Change decision dates",
-        "Decision dates changed: {about}.",
-        forward_plan_actions.move_decision,
-        "planned",
-        forward_plan_actions.validate_move,
-        form=MoveForm,
-    ),
-}
-
-ACTIONS = {"body": BODY, "plan": PLAN}

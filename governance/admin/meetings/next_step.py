@@ -61,7 +61,7 @@ def build_publish_action(progress: Progress) -> AvailableAction | None:
     if not (progress.is_clerk and progress.has_papers_to_publish):
         return None
     url = reverse("governance_admin:act", args=["meeting", progress.meeting.pk, "publish"])
-    return AvailableAction(action_registry.ACTIONS["meeting"]["publish"].label, [], url)
+    return AvailableAction(action_registry.ACTIONS["meeting"]["publish"].page_title, [], url)
 
 
 def _build_hold_action(meeting: Meeting, clerk: Person) -> AvailableAction:

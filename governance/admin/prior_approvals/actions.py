@@ -1,46 +1,62 @@
 """Admin actions for a document that is already in force."""
 
-from governance.admin.action_views.base import GovernanceAction, store_uploads
+from typing import Any
+
+from governance.admin.action_views.base import Actions, RecordActionView
 from governance.admin.base_forms import ReasonForm
 from governance.admin.prior_approvals.forms import AcceptForm, CorrectForm, WithdrawForm
+from governance.admin.record_urls import get_detail_url
 from governance.prior_approvals import actions
 
-PRIOR_APPROVAL = {
-    "accept": GovernanceAction(
-        "Accept and publish",
-        "Published: {about}.",
-        actions.accept_document,
-        "approval",
-        actions.validate_accept,
-        form=AcceptForm,
-        to_kwargs=lambda data, by: {},
-    ),
-    "return": GovernanceAction(
-        "Return to the lead officer",
-        "Returned: {about}.",
-        actions.return_document,
-        "approval",
-        actions.validate_return,
-        form=ReasonForm,
-    ),
-    "correct": GovernanceAction(
-        "Correct",
-        "Correction sent for checking.",
-        actions.correct_document,
-        "approval",
-        actions.validate_correct,
-        form=CorrectForm,
-        to_kwargs=store_uploads,
-        opens_result=True,
-    ),
-    "withdraw": GovernanceAction(
-        "Withdraw",
-        "Withdrawn: {about}.",
-        actions.withdraw_document,
-        "approval",
-        actions.validate_withdraw,
-        form=WithdrawForm,
-    ),
-}
 
-ACTIONS = {"priorapproval": PRIOR_APPROVAL}
+class AcceptDocumentView(RecordActionView):
+    page_title = "Accept and publish"
+    form_class = AcceptForm
+    action = staticmethod(actions.accept_document)
+    validator = staticmethod(actions.validate_accept)
+    subject = "approval"
+    success_message = "Published: {object}."
+
+    def run(self, **values: Any) -> Any:
+        """The form has only ticks, which are not stored."""
+        return super().run()
+
+
+class ReturnDocumentView(RecordActionView):
+    page_title = "Return to the lead officer"
+    form_class = ReasonForm
+    action = staticmethod(actions.return_document)
+    validator = staticmethod(actions.validate_return)
+    subject = "approval"
+    success_message = "Returned: {object}."
+
+
+class CorrectDocumentView(RecordActionView):
+    page_title = "Correct"
+    form_class = CorrectForm
+    action = staticmethod(actions.correct_document)
+    validator = staticmethod(actions.validate_correct)
+    subject = "approval"
+    success_message = "Correction sent for checking."
+
+    def get_success_url(self) -> str:
+        return get_detail_url(self.result)
+
+
+class WithdrawDocumentView(RecordActionView):
+    page_title = "Withdraw"
+    form_class = WithdrawForm
+    action = staticmethod(actions.withdraw_document)
+    validator = staticmethod(actions.validate_withdraw)
+    subject = "approval"
+    success_message = "Withdrawn: {object}."
+
+
+ACTIONS: Actions = {
+    "priorapproval": {
+        "accept": AcceptDocumentView,
+        "return": ReturnDocumentView,
+        "correct": CorrectDocumentView,
+        "withdraw": WithdrawDocumentView,
+    }
+}

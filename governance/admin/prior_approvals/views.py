@@ -18,7 +18,7 @@ from governance.admin.base import (
     run_action,
 )
 from governance.admin.documents.views import get_crumb
-from governance.admin.prior_approvals.actions import PRIOR_APPROVAL
+from governance.admin.prior_approvals.actions import ACTIONS
 from governance.admin.prior_approvals.forms import AddForm
 from governance.imports.actions.tracker import validate_import
 from governance.models import Person, PriorApproval
@@ -61,7 +61,7 @@ def detail(request: HttpRequest, pk: int) -> HttpResponse:
         changes=_list_changes(approval),
         may_open_file=can_open_files(approval, request.user) and selectors.is_available(approval.file),
         may_import=plan and not get_blocking_errors(validate_import, by=by, year=plan),
-        actions=action_registry.get_available("priorapproval", approval, by, names=PRIOR_APPROVAL),
+        actions=action_registry.get_available("priorapproval", approval, by, names=ACTIONS["priorapproval"]),
         versions=approval.document.prior_approvals.exclude(pk=pk),
     )
 

@@ -1,37 +1,39 @@
 """Admin actions for redacting a record and lifting a redaction."""
 
-from governance.admin.action_views.base import GovernanceAction, pass_reason_as_why
+from typing import Any
+
+from governance.admin.action_views.base import Actions, RecordActionView
 from governance.admin.action_views.registry import MODELS
 from governance.admin.redaction.forms import LiftForm, WithholdForm
 from governance.models.redaction.kinds import KINDS
 from governance.redaction import actions as redaction_actions
 
-# Actions for every record that the public can read.
-REDACTABLE = {
-    "withhold": GovernanceAction(
-        "Redact from public view",
+
+class RedactView(RecordActionView):
+    page_title = "Redact from public view"
+    form_class = WithholdForm
+    action = staticmethod(redaction_actions.withhold)
+    validator = staticmethod(redaction_actions.validate_withholding)
+    subject = "subject"
+    success_message = (
         "Redacted from public view. If a board report on an agenda quotes this, it is withheld too. "
-        "Ask the clerk to replace it.",
-        redaction_actions.withhold,
-        "subject",
-        redaction_actions.validate_withholding,
-        form=WithholdForm,
-    ),
-}
+        "Ask the clerk to replace it."
+    )
 
-WITHHOLDING = {
-    "lift": GovernanceAction(
-        "Lift redaction",
-        "Redaction lifted.",
-        redaction_actions.lift,
-        "withholding",
-        redaction_actions.validate_lift,
-        form=LiftForm,
-        to_kwargs=pass_reason_as_why,
-    ),
-}
 
-ACTIONS = {"withholding": WITHHOLDING}
-COMMON_ACTIONS = {
-    kind: REDACTABLE for kind, model in MODELS.items() if KINDS[str(model._meta.model_name)].is_redactable
+class LiftRedactionView(RecordActionView):
+    page_title = "Lift redaction"
+    form_class = LiftForm
+    action = staticmethod(redaction_actions.lift)
+    validator = staticmethod(redaction_actions.validate_lift)
+    success_message = "Redaction lifted."
+
+    def run(self, **values: Any) -> Any:
+        return super().run(why=values["reason"])
+
+
+ACTIONS: Actions = {"withholding": {"lift": LiftRedactionView}}
+# Actions for every record that the public can read.
+COMMON_ACTIONS: Actions = {
+    kind: {"withhold": RedactView} for kind, model in MODELS.items() if KINDS[str(model._meta.model_name)].is_redactable
 }

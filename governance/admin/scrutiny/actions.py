@@ -1,32 +1,40 @@
 """Admin actions for scrutiny's recommendations."""
 
-from governance.admin.action_views.base import GovernanceAction
+from typing import Any
+
+from django.forms import BaseForm
+from django.urls import reverse_lazy
+
+from governance.admin.action_views.base import Actions, RecordActionView
 from governance.admin.scrutiny.forms import AnswerRecommendationForm, RecommendForm
 from governance.scrutiny.actions import recommendations
 
-ITEM = {
-    "recommend": GovernanceAction(
-        "Make scrutiny recommendation",
-        "Scrutiny recommendation recorded: {about}.",
-        recommendations.recommend,
-        "agenda_item",
-        recommendations.validate_recommendation,
-        form=RecommendForm,
-        success_url_name="scrutiny_admin:index",
-    ),
-}
 
-ACTION = {
-    "answer": GovernanceAction(
-        "Record response",
-        "Response recorded: {about}.",
-        recommendations.answer,
-        "action",
-        recommendations.validate_response,
-        form=AnswerRecommendationForm,
-        success_url_name="scrutiny_admin:index",
-        is_listed=lambda action: action.answered_on is None,
-    ),
-}
+class RecommendView(RecordActionView):
+    page_title = "Make scrutiny recommendation"
+    form_class = RecommendForm
+    action = staticmethod(recommendations.recommend)
+    validator = staticmethod(recommendations.validate_recommendation)
+    subject = "agenda_item"
+    success_message = "Scrutiny recommendation recorded: {object}."
+    success_url = reverse_lazy("scrutiny_admin:index")
 
-ACTIONS = {"item": ITEM, "action": ACTION}
+
+class AnswerRecommendationView(RecordActionView):
+    page_title = "Record response"
+    form_class = AnswerRecommendationForm
+    action = staticmethod(recommendations.answer)
+    validator = staticmethod(recommendations.validate_response)
+    subject = "action"
+    success_message = "Response recorded: {object}."
+    success_url = reverse_lazy("scrutiny_admin:index")
+
+    def is_listed(self) -> bool:
+        return self.object.answered_on is None
+
+    def submit(self, form: BaseForm) -> Any:
+        """The action checks and stores the attachment itself."""
+        return self.run(**form.cleaned_data)
+
+
+ACTIONS: Actions = {"item": {"recommend": RecommendView}, "action": {"answer": AnswerRecommendationView}}

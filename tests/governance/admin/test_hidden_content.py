@@ -103,7 +103,7 @@ def test_every_other_way_to_lock_or_release_a_version_needs_the_tick(cast, editi
         (ResubmitForm, edition),
         (MakePublicForm, edition),
         (SendChangesForm, decision),
-        (ACTIONS["decision"]["amend"].form, decision),
-        (ACTIONS["item"]["amend"].form, AgendaItem(submission=submission)),
+        (ACTIONS["decision"]["amend"].form_class, decision),
+        (ACTIONS["item"]["amend"].form_class, AgendaItem(submission=submission)),
     ]:
         assert form_class({}, about=about).has_error(TICK, "required"), form_class

@@ -3,80 +3,92 @@
 from typing import Any
 
 from django.db import transaction
+from django.urls import reverse_lazy
 
-from governance.admin.action_views.base import GovernanceAction, store_uploads
+from governance.admin.action_views.base import Actions, RecordActionView
 from governance.admin.decisions.conditions.forms import (
     DischargeForm,
     ListConditionForm,
     RerecordDischargeForm,
     ReviewChangesForm,
 )
+from governance.admin.record_urls import get_detail_url
 from governance.decisions.actions import conditions
 from governance.decisions.condition_items import actions as item_actions
 from governance.decisions.condition_items import selectors as condition_items
 from governance.decisions.delegates import actions as delegate_actions
 from governance.meetings.actions import status
-from governance.models import AgendaItem, Condition, Meeting, Person
 from governance.states import TO_COME
 
 
-def _discharge_kwargs(data: dict[str, Any], by: Person) -> dict[str, Any]:
-    return store_uploads({"outcome": data.pop("is_met"), **data}, by)
+class ListConditionView(RecordActionView):
+    page_title = "Add to agenda"
+    form_class = ListConditionForm
+    action = staticmethod(item_actions.list_condition)
+    validator = staticmethod(item_actions.validate_listing)
+    success_message = "Added to the agenda."
+
+    def is_listed(self) -> bool:
+        return condition_items.needs_meeting(self.object)
+
+    def get_success_url(self) -> str:
+        return get_detail_url(self.result)
 
 
-def _record_sign_off(
-    *, condition: Condition, by: Person, agenda_item: AgendaItem | None = None, **answers: Any
-) -> Meeting | Condition:
-    """Record the sign-off and mark its meeting as held, or do neither. Return the record to open next."""
-    with transaction.atomic():
-        if agenda_item and agenda_item.meeting.state in TO_COME:
-            status.hold_meeting(meeting=agenda_item.meeting, by=by)
-        conditions.discharge_condition(condition=condition, by=by, agenda_item=agenda_item, **answers)
-    return agenda_item.meeting if agenda_item else condition
+class ReviewChangesView(RecordActionView):
+    page_title = "Accept or return changes"
+    button = "Record decision"
+    form_class = ReviewChangesForm
+    action = staticmethod(delegate_actions.review_changes)
+    validator = staticmethod(delegate_actions.validate_review)
+    success_message = "Your decision has been recorded, and the lead officer has been told."
+    success_url = reverse_lazy("wagtailadmin_home")
+
+    def is_listed(self) -> bool:
+        return self.object.sent_version_id is not None and self.object.discharge_id is None
 
 
-CONDITION = {
-    "list": GovernanceAction(
-        "Add to agenda",
-        "Added to the agenda.",
-        item_actions.list_condition,
-        "condition",
-        item_actions.validate_listing,
-        form=ListConditionForm,
-        opens_result=True,
-        is_listed=condition_items.needs_meeting,
-    ),
-    "review": GovernanceAction(
-        "Accept or return changes",
-        "Your decision has been recorded, and the lead officer has been told.",
-        delegate_actions.review_changes,
-        "condition",
-        delegate_actions.validate_review,
-        form=ReviewChangesForm,
-        button="Record decision",
-        is_listed=lambda condition: condition.sent_version_id is not None and condition.discharge_id is None,
-        success_url_name="wagtailadmin_home",
-    ),
-    "discharge": GovernanceAction(
-        "Record whether met",
-        "Recorded: {about}.",
-        _record_sign_off,
-        "condition",
-        conditions.validate_discharge,
-        form=DischargeForm,
-        opens_result=True,
-        to_kwargs=_discharge_kwargs,
-        is_listed=condition_items.can_be_recorded,
-    ),
-    "re-record": GovernanceAction(
-        "Correct",
-        "Correction saved.",
-        conditions.rerecord_discharge,
-        "condition",
-        conditions.validate_rerecord_discharge,
-        form=RerecordDischargeForm,
-        to_kwargs=_discharge_kwargs,
-    ),
+class DischargeConditionView(RecordActionView):
+    page_title = "Record whether met"
+    form_class = DischargeForm
+    action = staticmethod(conditions.discharge_condition)
+    validator = staticmethod(conditions.validate_discharge)
+    success_message = "Recorded: {object}."
+
+    def is_listed(self) -> bool:
+        return condition_items.can_be_recorded(self.object)
+
+    def run(self, **values: Any) -> Any:
+        """Record the sign-off and mark its meeting as held, or do neither. Return the record to open next."""
+        outcome = values.pop("is_met")
+        item = values.pop("agenda_item", None)
+        with transaction.atomic():
+            if item and item.meeting.state in TO_COME:
+                status.hold_meeting(meeting=item.meeting, by=self.by)
+            super().run(outcome=outcome, agenda_item=item, **values)
+        return item.meeting if item else self.object
+
+    def get_success_url(self) -> str:
+        return get_detail_url(self.result)
+
+
+class RerecordDischargeView(RecordActionView):
+    page_title = "Correct"
+    form_class = RerecordDischargeForm
+    action = staticmethod(conditions.rerecord_discharge)
+    validator = staticmethod(conditions.validate_rerecord_discharge)
+    success_message = "Correction saved."
+
+    def run(self, **values: Any) -> Any:
+        outcome = values.pop("is_met")
+        return super().run(outcome=outcome, **values)
+
+
+ACTIONS: Actions = {
+    "condition": {
+        "list": ListConditionView,
+        "review": ReviewChangesView,
+        "discharge": DischargeConditionView,
+        "re-record": RerecordDischargeView,
+    }
 }
-
-ACTIONS = {"condition": CONDITION}

@@ -79,7 +79,7 @@ def _decisions(facts: EditionFacts) -> dict[str, Any]:
 
 def _more(facts: EditionFacts) -> dict[str, Any]:
     edition = facts.edition
-    names = [name for name in action_registry.ACTIONS["edition"] if name not in external_actions.EDITION]
+    names = [name for name in action_registry.ACTIONS["edition"] if name not in external_actions.ACTIONS["edition"]]
     actions = action_registry.get_all("edition", edition, facts.by, names=names)
     parts = []
     if facts.submission:

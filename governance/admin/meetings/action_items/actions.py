@@ -1,6 +1,6 @@
 """Admin actions for the action log."""
 
-from governance.admin.action_views.base import GovernanceAction
+from governance.admin.action_views.base import Actions, RecordActionView
 from governance.admin.meetings.action_items.forms import (
     ActionForm,
     CloseActionForm,
@@ -10,68 +10,64 @@ from governance.admin.meetings.action_items.forms import (
 )
 from governance.corrections.actions import wording
 from governance.meetings.actions import action_items
-from governance.models import AgendaItem, Person
 
 
-def _validate_assign(*, agenda_item: AgendaItem, by: Person) -> list[str]:
-    return action_items.validate_action(body=agenda_item.meeting.body, agenda_item=agenda_item, by=by)
+class ReportProgressView(RecordActionView):
+    page_title = "Update progress"
+    form_class = ProgressForm
+    action = staticmethod(action_items.report_progress)
+    validator = staticmethod(action_items.validate_progress)
+    subject = "action"
+    success_message = "Progress updated: {object}."
 
 
-ACTION = {
-    "progress": GovernanceAction(
-        "Update progress",
-        "Progress updated: {about}.",
-        action_items.report_progress,
-        "action",
-        action_items.validate_progress,
-        form=ProgressForm,
-    ),
-    "close": GovernanceAction(
-        "Close action",
-        "Closed: {about}.",
-        action_items.close_action,
-        "action",
-        action_items.validate_close,
-        form=CloseActionForm,
-    ),
-    "correct": GovernanceAction(
-        "Correct",
-        "Correction saved.",
-        wording.correct_action,
-        "action",
-        wording.validate_action_correction,
-        form=CorrectActionForm,
-    ),
+class CloseActionView(RecordActionView):
+    page_title = "Close action"
+    form_class = CloseActionForm
+    action = staticmethod(action_items.close_action)
+    validator = staticmethod(action_items.validate_close)
+    subject = "action"
+    success_message = "Closed: {object}."
+
+
+class CorrectActionView(RecordActionView):
+    page_title = "Correct"
+    form_class = CorrectActionForm
+    action = staticmethod(wording.correct_action)
+    validator = staticmethod(wording.validate_action_correction)
+    subject = "action"
+    success_message = "Correction saved."
+
+
+class AssignItemActionView(RecordActionView):
+    page_title = "Add action"
+    form_class = ActionForm
+    action = staticmethod(action_items.assign_action)
+    subject = "agenda_item"
+    success_message = "Action added: {object}."
+
+    def get_blocking_errors(self) -> list[str]:
+        return action_items.validate_action(body=self.object.meeting.body, agenda_item=self.object, by=self.by)
+
+
+class AssignActionView(RecordActionView):
+    page_title = "Add action"
+    form_class = ActionForm
+    action = staticmethod(action_items.assign_action)
+    validator = staticmethod(action_items.validate_action)
+    success_message = "Action added for the {object}."
+
+
+class ReassignActionsView(RecordActionView):
+    page_title = "Reassign actions"
+    form_class = HandOverForm
+    action = staticmethod(action_items.reassign_actions)
+    validator = staticmethod(action_items.validate_reassignment)
+    success_message = "Actions reassigned for the {object}."
+
+
+ACTIONS: Actions = {
+    "action": {"progress": ReportProgressView, "close": CloseActionView, "correct": CorrectActionView},
+    "item": {"action": AssignItemActionView},
+    "body": {"assign": AssignActionView, "reassign": ReassignActionsView},
 }
-
-ITEM = {
-    "action": GovernanceAction(
-        "Add action",
-        "Action added: {about}.",
-        action_items.assign_action,
-        "agenda_item",
-        _validate_assign,
-        form=ActionForm,
-    ),
-}
-
-BODY = {
-    "assign": GovernanceAction(
-        "Add action",
-        "Action added for the {about}.",
-        action_items.assign_action,
-        "body",
-        action_items.validate_action,
-        form=ActionForm,
-    ),
-    "reassign": GovernanceAction(
-        "Reassign actions",
-        "Actions reassigned for the {about}.",
-        action_items.reassign_actions,
-        "body",
-        action_items.validate_reassignment,
-        form=HandOverForm,
-    ),
-}
-
-ACTIONS = {"action": ACTION, "item": ITEM, "body": BODY}

@@ -1,6 +1,6 @@
 """Admin actions for agenda items."""
 
-from governance.admin.action_views.base import GovernanceAction
+from governance.admin.action_views.base import Actions, RecordActionView
 from governance.admin.base_forms import ReasonForm
 from governance.admin.decisions.forms import MakePublicForm
 from governance.admin.meetings.agenda.forms import (
@@ -15,97 +15,102 @@ from governance.decisions.actions import correct
 from governance.imports.actions import meetings
 from governance.meetings.actions import agenda as agenda_actions
 from governance.meetings.actions import base, private_session
-from governance.models import AgendaItem, Person
 from governance.rules import agenda, exempt_information
 from signpost.errors import ErrorDetail
 
 
-def _validate_make_exempt(*, agenda_item: AgendaItem, by: Person) -> list[str]:
-    clerk = base.validate_clerk(body=agenda_item.meeting.body, by=by)
-    return [
-        *agenda.validate_on_agenda(agenda_item),
-        *clerk,
-        *private_session.validate_not_already_public(agenda_item=agenda_item),
-    ]
+class CorrectRecommendationView(RecordActionView):
+    page_title = "Correct"
+    form_class = CorrectRecommendationForm
+    action = staticmethod(wording.correct_recommendation)
+    validator = staticmethod(wording.validate_recommendation_correction)
+    subject = "agenda_item"
+    success_message = "Correction saved."
 
 
-def _validate_summarise(*, agenda_item: AgendaItem, by: Person) -> list[str]:
-    errors = (
-        agenda.validate_on_agenda(agenda_item)
-        if exempt_information.is_private(agenda_item)
-        else [ErrorDetail("This item is public, so it does not need a public summary.", code="item_is_public")]
-    )
-    return [*errors, *base.validate_clerk(body=agenda_item.meeting.body, by=by)]
+class EnterOutcomeView(RecordActionView):
+    page_title = "Record outcome"
+    form_class = EnterOutcomeForm
+    action = staticmethod(meetings.enter_outcome)
+    validator = staticmethod(meetings.validate_enter_outcome)
+    subject = "agenda_item"
+    success_message = "Outcome recorded: {object}."
 
 
-ITEM = {
-    "correct-recommendation": GovernanceAction(
-        "Correct",
-        "Correction saved.",
-        wording.correct_recommendation,
-        "agenda_item",
-        wording.validate_recommendation_correction,
-        form=CorrectRecommendationForm,
-    ),
-    "outcome": GovernanceAction(
-        "Record outcome",
-        "Outcome recorded: {about}.",
-        meetings.enter_outcome,
-        "agenda_item",
-        meetings.validate_enter_outcome,
-        form=EnterOutcomeForm,
-    ),
-    "edit": GovernanceAction(
-        "Edit or reorder item",
-        "Agenda item updated.",
-        agenda_actions.amend_item,
-        "agenda_item",
-        agenda_actions.validate_item_amendment,
-        form=AmendItemForm,
-    ),
-    "remove": GovernanceAction(
-        "Remove from agenda",
-        "Removed from the agenda: {about}.",
-        agenda_actions.remove_item,
-        "agenda_item",
-        agenda_actions.validate_item_removal,
-        form=ReasonForm,
-    ),
-    "make-exempt": GovernanceAction(
-        "Make exempt (Part 2)",
-        "Moved to Part 2: {about}.",
-        private_session.make_item_private,
-        "agenda_item",
-        _validate_make_exempt,
-        form=CloseItemForm,
-    ),
-    "make-public": GovernanceAction(
-        "Make public",
-        "Made public: {about}.",
-        private_session.make_item_public,
-        "agenda_item",
-        private_session.validate_make_item_public,
-        form=MakePublicForm,
-    ),
-    "summarise": GovernanceAction(
-        "Write public summary",
-        "Public summary saved: {about}.",
-        correct.summarise_item_and_decision,
-        "agenda_item",
-        _validate_summarise,
-        form=SummaryForm,
-    ),
+class AmendItemView(RecordActionView):
+    page_title = "Edit or reorder item"
+    form_class = AmendItemForm
+    action = staticmethod(agenda_actions.amend_item)
+    validator = staticmethod(agenda_actions.validate_item_amendment)
+    subject = "agenda_item"
+    success_message = "Agenda item updated."
+
+
+class RemoveItemView(RecordActionView):
+    page_title = "Remove from agenda"
+    form_class = ReasonForm
+    action = staticmethod(agenda_actions.remove_item)
+    validator = staticmethod(agenda_actions.validate_item_removal)
+    subject = "agenda_item"
+    success_message = "Removed from the agenda: {object}."
+
+
+class MakeItemPrivateView(RecordActionView):
+    page_title = "Make exempt (Part 2)"
+    form_class = CloseItemForm
+    action = staticmethod(private_session.make_item_private)
+    subject = "agenda_item"
+    success_message = "Moved to Part 2: {object}."
+
+    def get_blocking_errors(self) -> list[str]:
+        return [
+            *agenda.validate_on_agenda(self.object),
+            *base.validate_clerk(body=self.object.meeting.body, by=self.by),
+            *private_session.validate_not_already_public(agenda_item=self.object),
+        ]
+
+
+class MakeItemPublicView(RecordActionView):
+    page_title = "Make public"
+    form_class = MakePublicForm
+    action = staticmethod(private_session.make_item_public)
+    validator = staticmethod(private_session.validate_make_item_public)
+    subject = "agenda_item"
+    success_message = "Made public: {object}."
+
+
+class SummariseItemView(RecordActionView):
+    page_title = "Write public summary"
+    form_class = SummaryForm
+    action = staticmethod(correct.summarise_item_and_decision)
+    subject = "agenda_item"
+    success_message = "Public summary saved: {object}."
+
+    def get_blocking_errors(self) -> list[str]:
+        if exempt_information.is_private(self.object):
+            errors = agenda.validate_on_agenda(self.object)
+        else:
+            errors = [ErrorDetail("This item is public, so it does not need a public summary.", code="item_is_public")]
+        return [*errors, *base.validate_clerk(body=self.object.meeting.body, by=self.by)]
+
+
+class CorrectSubmissionView(RecordActionView):
+    page_title = "Correct"
+    form_class = CorrectRecommendationForm
+    action = staticmethod(wording.correct_submission)
+    validator = staticmethod(wording.validate_submission_correction)
+    success_message = "Correction saved."
+
+
+ACTIONS: Actions = {
+    "submission": {"correct-recommendation": CorrectSubmissionView},
+    "item": {
+        "correct-recommendation": CorrectRecommendationView,
+        "outcome": EnterOutcomeView,
+        "edit": AmendItemView,
+        "remove": RemoveItemView,
+        "make-exempt": MakeItemPrivateView,
+        "make-public": MakeItemPublicView,
+        "summarise": SummariseItemView,
+    },
 }
-
-SUBMISSION = {
-    "correct-recommendation": GovernanceAction(
-        "Correct",
-        "Correction saved.",
-        wording.correct_submission,
-        "submission",
-        wording.validate_submission_correction,
-        form=CorrectRecommendationForm,
-    ),
-}
-
-ACTIONS = {"submission": SUBMISSION, "item": ITEM}

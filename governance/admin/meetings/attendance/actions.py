@@ -1,40 +1,34 @@
 """Admin actions for attendance and declared interests."""
 
-from governance.admin.action_views.base import GovernanceAction
+from typing import Any
+
+from governance.admin.action_views.base import Actions, RecordActionView
 from governance.admin.base_forms import ReasonForm
 from governance.admin.meetings.attendance.forms import ApologiesForm
 from governance.decisions.actions.recount import recount_decisions
 from governance.meetings.actions import apologies, attendance
-from governance.models import Interest, Person
 
 
-def _void_interest(*, interest: Interest, reason: str, by: Person) -> Interest:
-    voided = attendance.withdraw_interest(interest=interest, reason=reason, by=by)
-    recount_decisions(meeting=voided.agenda_item.meeting, by=by)
-    return voided
+class VoidInterestView(RecordActionView):
+    page_title = "Void declaration"
+    form_class = ReasonForm
+    action = staticmethod(attendance.withdraw_interest)
+    validator = staticmethod(attendance.validate_interest_withdrawal)
+    success_message = "Declaration voided: {object}."
+
+    def run(self, **values: Any) -> Any:
+        voided = super().run(**values)
+        recount_decisions(meeting=voided.agenda_item.meeting, by=self.by)
+        return voided
 
 
-INTEREST = {
-    "void": GovernanceAction(
-        "Void declaration",
-        "Declaration voided: {about}.",
-        _void_interest,
-        "interest",
-        attendance.validate_interest_withdrawal,
-        form=ReasonForm,
-    ),
-}
+class RecordApologiesView(RecordActionView):
+    page_title = "Record apologies"
+    button = "Save apologies"
+    form_class = ApologiesForm
+    action = staticmethod(apologies.record_apologies)
+    validator = staticmethod(apologies.validate_apologies)
+    success_message = "Apologies saved."
 
-MEETING = {
-    "apologies": GovernanceAction(
-        "Record apologies",
-        "Apologies saved.",
-        apologies.record_apologies,
-        "meeting",
-        apologies.validate_apologies,
-        form=ApologiesForm,
-        button="Save apologies",
-    ),
-}
 
-ACTIONS = {"interest": INTEREST, "meeting": MEETING}
+ACTIONS: Actions = {"interest": {"void": VoidInterestView}, "meeting": {"apologies": RecordApologiesView}}

@@ -1,10 +1,10 @@
 """Admin actions for minutes."""
 
-from collections.abc import Callable
-from functools import partial
 from typing import Any
 
-from governance.admin.action_views.base import GovernanceAction, store_uploads
+from django.http import HttpResponse
+
+from governance.admin.action_views.base import Actions, RecordActionView
 from governance.admin.meetings.minutes.forms import (
     ConfirmMinutesForm,
     CorrectMinutesForm,
@@ -13,93 +13,99 @@ from governance.admin.meetings.minutes.forms import (
     PublishMinutesForm,
     SignedForm,
 )
-from governance.admin.meetings.minutes.item_actions import ITEM
+from governance.admin.meetings.minutes.item_actions import ApproveMinutesView, ChooseMinutesView
+from governance.admin.record_urls import get_detail_url
 from governance.meetings.actions import minutes as minutes_actions
 from governance.minutes import actions as note_actions
-from governance.models import Meeting, Minutes, Person
 
 
-def _write(*, meeting: Meeting, **values: Any) -> Minutes:
-    if "text" in values:
-        return minutes_actions.write_minutes(meeting=meeting, **values)
-    return note_actions.write_notes(meeting=meeting, **values)
+class _RefreshedMinutesView(RecordActionView):
+    """Bring draft minutes up to date with the meeting's record before acting on them."""
+
+    def run(self, **values: Any) -> Any:
+        note_actions.refresh_draft(minutes=self.object, by=self.by)
+        return super().run(**values)
 
 
-def _correct(*, minutes: Minutes, **values: Any) -> Minutes:
-    if "text" in values:
-        return minutes_actions.correct_minutes(minutes=minutes, **values)
-    return note_actions.correct_notes(minutes=minutes, **values)
+class _NotesView(RecordActionView):
+    """Minutes with a note for each item have their own page. Minutes in plain text use the usual one."""
+
+    def render_to_response(self, context: dict[str, Any], **kwargs: Any) -> HttpResponse:
+        if context["form"].has_notes:
+            self.template_name = "governance/admin/meetings/minutes.html"
+        return super().render_to_response(context, **kwargs)
 
 
-def _refresh_and_run(action: Callable[..., Minutes], *, minutes: Minutes, by: Person, **values: Any) -> Minutes:
-    note_actions.refresh_draft(minutes=minutes, by=by)
-    return action(minutes=minutes, by=by, **values)
+class PublishMinutesView(_RefreshedMinutesView):
+    page_title = "Publish draft minutes"
+    form_class = PublishMinutesForm
+    action = staticmethod(minutes_actions.publish_minutes)
+    validator = staticmethod(minutes_actions.validate_publication)
+    success_message = "Draft published: {object}."
 
 
-def _file_official_record(*, meeting: Meeting, by: Person, **values: Any) -> Meeting:
-    if draft := minutes_actions.latest(meeting):
-        note_actions.refresh_draft(minutes=draft, by=by)
-    return minutes_actions.file_official_record(meeting=meeting, by=by, **values)
+class ConfirmMinutesView(_RefreshedMinutesView):
+    page_title = "Record approval of minutes"
+    form_class = ConfirmMinutesForm
+    action = staticmethod(minutes_actions.confirm_minutes)
+    validator = staticmethod(minutes_actions.validate_confirmation)
+    success_message = "Approval recorded: {object}."
 
 
-MINUTES = {
-    "publish": GovernanceAction(
-        "Publish draft minutes",
-        "Draft published: {about}.",
-        partial(_refresh_and_run, minutes_actions.publish_minutes),
-        "minutes",
-        minutes_actions.validate_publication,
-        form=PublishMinutesForm,
-    ),
-    "confirm": GovernanceAction(
-        "Record approval of minutes",
-        "Approval recorded: {about}.",
-        partial(_refresh_and_run, minutes_actions.confirm_minutes),
-        "minutes",
-        minutes_actions.validate_confirmation,
-        form=ConfirmMinutesForm,
-        to_kwargs=store_uploads,
-    ),
-    "correct": GovernanceAction(
-        "Correct minutes",
-        "Minutes corrected: {about}.",
-        _correct,
-        "minutes",
-        minutes_actions.validate_correction,
-        form=CorrectMinutesForm,
-        to_kwargs=store_uploads,
-    ),
-    "sign": GovernanceAction(
-        "Attach signed minutes",
-        "Signed minutes attached: {about}.",
-        partial(_refresh_and_run, minutes_actions.sign_minutes),
-        "minutes",
-        minutes_actions.validate_signing,
-        form=SignedForm,
-        to_kwargs=store_uploads,
-    ),
+class CorrectMinutesView(_NotesView):
+    page_title = "Correct minutes"
+    form_class = CorrectMinutesForm
+    validator = staticmethod(minutes_actions.validate_correction)
+    success_message = "Minutes corrected: {object}."
+
+    def run(self, **values: Any) -> Any:
+        correct = minutes_actions.correct_minutes if "text" in values else note_actions.correct_notes
+        return correct(minutes=self.object, by=self.by, **values)
+
+
+class SignMinutesView(_RefreshedMinutesView):
+    page_title = "Attach signed minutes"
+    form_class = SignedForm
+    action = staticmethod(minutes_actions.sign_minutes)
+    validator = staticmethod(minutes_actions.validate_signing)
+    success_message = "Signed minutes attached: {object}."
+
+
+class WriteMinutesView(_NotesView):
+    page_title = "Write minutes"
+    button = "Save minutes"
+    form_class = MinutesForm
+    validator = staticmethod(minutes_actions.validate_draft)
+    success_message = "Minutes saved: {object}."
+
+    def run(self, **values: Any) -> Any:
+        write = minutes_actions.write_minutes if "text" in values else note_actions.write_notes
+        return write(meeting=self.object, by=self.by, **values)
+
+    def get_success_url(self) -> str:
+        return get_detail_url(self.result)
+
+
+class FileOfficialRecordView(RecordActionView):
+    page_title = "Save official record"
+    form_class = OfficialRecordForm
+    action = staticmethod(minutes_actions.file_official_record)
+    validator = staticmethod(minutes_actions.validate_official_record)
+    success_message = "Official record saved: {object}."
+
+    def run(self, **values: Any) -> Any:
+        if draft := minutes_actions.latest(self.object):
+            note_actions.refresh_draft(minutes=draft, by=self.by)
+        return super().run(**values)
+
+
+ACTIONS: Actions = {
+    "minutes": {
+        "publish": PublishMinutesView,
+        "confirm": ConfirmMinutesView,
+        "correct": CorrectMinutesView,
+        "sign": SignMinutesView,
+    },
+    "meeting": {"minutes": WriteMinutesView, "record": FileOfficialRecordView},
+    "item": {"approve-minutes": ApproveMinutesView, "choose-minutes": ChooseMinutesView},
 }
-
-MEETING = {
-    "minutes": GovernanceAction(
-        "Write minutes",
-        "Minutes saved: {about}.",
-        _write,
-        "meeting",
-        minutes_actions.validate_draft,
-        form=MinutesForm,
-        button="Save minutes",
-        opens_result=True,
-    ),
-    "record": GovernanceAction(
-        "Save official record",
-        "Official record saved: {about}.",
-        _file_official_record,
-        "meeting",
-        minutes_actions.validate_official_record,
-        form=OfficialRecordForm,
-        to_kwargs=store_uploads,
-    ),
-}
-
-ACTIONS = {"minutes": MINUTES, "meeting": MEETING, "item": ITEM}

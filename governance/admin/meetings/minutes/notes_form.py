@@ -28,7 +28,6 @@ class NotesForm(OptimisticLockForm):
         if not self.has_notes:
             return
         del self.fields["text"]
-        self.page_template = "meetings/minutes"
         self.items = list(meeting.agenda.order_by("number"))
         self.has_stray_note = False
         self.notices: list[str] = []

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from governance.admin.action_views.base import GovernanceAction, store_uploads
+from governance.admin.action_views.base import Actions, RecordActionView
 from governance.admin.meetings.papers.forms import (
     CorrectPaperForm,
     PaperForm,
@@ -17,94 +17,89 @@ from governance.meetings.actions import (
     papers,
     takedowns,
 )
-from governance.models import AgendaItem, BoardReport, KeptFile, Paper
 from governance.reports.actions import attach_note
 
 
-def _describe_old_version(data: dict[str, Any]) -> str:
-    if "take_down" not in data:
-        return ""
-    if data["take_down"]:
-        return f" The old version has been taken down. {describe_oversight()}"
-    return " The old version can still be read."
+class SupplyPaperView(RecordActionView):
+    page_title = "Upload paper"
+    form_class = SupplyForm
+    action = staticmethod(papers.supply_paper)
+    validator = staticmethod(papers.validate_supply)
+    success_message = "Paper uploaded: {object}."
 
 
-def _attach(
-    *, agenda_item: AgendaItem, report: BoardReport | None = None, file: KeptFile | None = None, **values: Any
-) -> Paper:
-    if report:
-        return attach_note(agenda_item=agenda_item, report=report, **values)
-    return papers.attach_paper(agenda_item=agenda_item, file=file, **values)
+class CorrectPaperView(RecordActionView):
+    page_title = "Replace paper"
+    form_class = CorrectPaperForm
+    action = staticmethod(papers.correct_paper)
+    validator = staticmethod(papers.validate_correction)
+    success_message = "Replaced: {object}. Publish the papers to issue the new version."
+
+    def run(self, **values: Any) -> Any:
+        if values.get("take_down"):
+            self.success_message += f" The old version has been taken down. {describe_oversight()}"
+        elif "take_down" in values:
+            self.success_message += " The old version can still be read."
+        return super().run(**values)
 
 
-PAPER = {
-    "upload": GovernanceAction(
-        "Upload paper",
-        "Paper uploaded: {about}.",
-        papers.supply_paper,
-        "paper",
-        papers.validate_supply,
-        form=SupplyForm,
-        to_kwargs=store_uploads,
-    ),
-    "correct": GovernanceAction(
-        "Replace paper",
-        "Replaced: {about}. Publish the papers to issue the new version.",
-        papers.correct_paper,
-        "paper",
-        papers.validate_correction,
-        form=CorrectPaperForm,
-        to_kwargs=store_uploads,
-        get_warning=_describe_old_version,
-    ),
-    "remove": GovernanceAction(
-        "Remove paper",
-        "Removed: {about}.",
-        takedowns.remove_paper,
-        "paper",
-        takedowns.validate_removal,
-        form=RemovePaperForm,
-    ),
-    "take-down": GovernanceAction(
-        "Take down now",
-        "The paper has been taken down.",
-        takedowns.take_down_paper,
-        "paper",
-        takedowns.validate_takedown,
-        form=TakeDownForm,
-        get_warning=lambda data: f" {describe_oversight()}",
-    ),
-    "restore": GovernanceAction(
-        "Restore paper",
-        "Restored: {about}.",
-        takedowns.restore_paper,
-        "paper",
-        takedowns.validate_restoration,
-        form=RestorePaperForm,
-    ),
+class RemovePaperView(RecordActionView):
+    page_title = "Remove paper"
+    form_class = RemovePaperForm
+    action = staticmethod(takedowns.remove_paper)
+    validator = staticmethod(takedowns.validate_removal)
+    success_message = "Removed: {object}."
+
+
+class TakeDownPaperView(RecordActionView):
+    page_title = "Take down now"
+    form_class = TakeDownForm
+    action = staticmethod(takedowns.take_down_paper)
+    validator = staticmethod(takedowns.validate_takedown)
+
+    def get_success_message(self) -> str:
+        return f"The paper has been taken down. {describe_oversight()}"
+
+
+class RestorePaperView(RecordActionView):
+    page_title = "Restore paper"
+    form_class = RestorePaperForm
+    action = staticmethod(takedowns.restore_paper)
+    validator = staticmethod(takedowns.validate_restoration)
+    success_message = "Restored: {object}."
+
+
+class AttachPaperView(RecordActionView):
+    page_title = "Attach a paper"
+    form_class = PaperForm
+    action = staticmethod(papers.attach_paper)
+    validator = staticmethod(papers.validate_paper)
+    subject = "agenda_item"
+    success_message = "Paper attached: {object}."
+
+    def run(self, **values: Any) -> Any:
+        file = values.pop("file", None)
+        if report := values.pop("report", None):
+            return attach_note(agenda_item=self.object, report=report, by=self.by, **values)
+        return super().run(file=file, **values)
+
+
+class PublishPapersView(RecordActionView):
+    page_title = "Publish agenda and papers"
+    form_class = PublishForm
+    action = staticmethod(papers.publish_papers)
+    validator = staticmethod(papers.validate_publication)
+    success_message = "Papers published: {object}."
+
+
+ACTIONS: Actions = {
+    "paper": {
+        "upload": SupplyPaperView,
+        "correct": CorrectPaperView,
+        "remove": RemovePaperView,
+        "take-down": TakeDownPaperView,
+        "restore": RestorePaperView,
+    },
+    "item": {"paper": AttachPaperView},
+    "meeting": {"publish": PublishPapersView},
 }
-
-ITEM = {
-    "paper": GovernanceAction(
-        "Attach a paper",
-        "Paper attached: {about}.",
-        _attach,
-        "agenda_item",
-        papers.validate_paper,
-        form=PaperForm,
-        to_kwargs=store_uploads,
-    ),
-}
-
-MEETING = {
-    "publish": GovernanceAction(
-        "Publish agenda and papers",
-        "Papers published: {about}.",
-        papers.publish_papers,
-        "meeting",
-        papers.validate_publication,
-        form=PublishForm,
-    ),
-}
-
-ACTIONS = {"paper": PAPER, "item": ITEM, "meeting": MEETING}

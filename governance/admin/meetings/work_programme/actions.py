@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from governance.admin.action_views.base import GovernanceAction
+from governance.admin.action_views.base import Actions, RecordActionView
 from governance.admin.base_forms import ReasonForm
 from governance.admin.meetings.work_programme.forms import (
     DraftAgendaForm,
@@ -13,88 +13,80 @@ from governance.admin.meetings.work_programme.forms import (
     ReferForm,
 )
 from governance.meetings.actions import work_programme
-from governance.models import AgendaItem, Person, WorkItem
 from governance.rules import agenda
 
 
-def _validate_add_to_programme(*, agenda_item: AgendaItem, by: Person) -> list[str]:
-    return [
-        *agenda.validate_on_agenda(agenda_item),
-        *work_programme.validate_work_item(body=agenda_item.meeting.body, by=by),
-    ]
+class AddToAgendaView(RecordActionView):
+    page_title = "Add to an agenda"
+    form_class = ListPlannedForm
+    action = staticmethod(work_programme.add_to_agenda)
+    validator = staticmethod(work_programme.validate_add_to_agenda)
+    subject = "work_item"
+    success_message = "Added to the agenda: {object}."
 
 
-def _add_to_programme(*, agenda_item: AgendaItem, by: Person, **values: Any) -> WorkItem:
+class DropPlannedView(RecordActionView):
+    page_title = "Remove from the work programme"
+    form_class = ReasonForm
+    action = staticmethod(work_programme.drop_planned)
+    validator = staticmethod(work_programme.validate_drop)
+    subject = "work_item"
+    success_message = "Removed from the work programme: {object}."
+
+
+class ReferItemView(RecordActionView):
+    page_title = "Refer to another board"
+    form_class = ReferForm
+    action = staticmethod(work_programme.refer_item)
+    validator = staticmethod(work_programme.validate_referral)
+    subject = "agenda_item"
+    success_message = "Referred to another board: {object}."
+
+
+class AddArisingWorkView(RecordActionView):
     """Add work arising from an item to the work programme of the same body."""
-    return work_programme.plan_item(body=agenda_item.meeting.body, arose_from=agenda_item, by=by, **values)
+
+    page_title = "Add to work programme"
+    form_class = ProgrammeForm
+    success_message = "Added to the work programme: {object}."
+
+    def get_blocking_errors(self) -> list[str]:
+        return [
+            *agenda.validate_on_agenda(self.object),
+            *work_programme.validate_work_item(body=self.object.meeting.body, by=self.by),
+        ]
+
+    def run(self, **values: Any) -> Any:
+        return work_programme.plan_item(body=self.object.meeting.body, arose_from=self.object, by=self.by, **values)
 
 
-WORK = {
-    "list": GovernanceAction(
-        "Add to an agenda",
-        "Added to the agenda: {about}.",
-        work_programme.add_to_agenda,
-        "work_item",
-        work_programme.validate_add_to_agenda,
-        form=ListPlannedForm,
-    ),
-    "remove": GovernanceAction(
-        "Remove from the work programme",
-        "Removed from the work programme: {about}.",
-        work_programme.drop_planned,
-        "work_item",
-        work_programme.validate_drop,
-        form=ReasonForm,
-    ),
+class DraftAgendaView(RecordActionView):
+    page_title = "Add planned items"
+    form_class = DraftAgendaForm
+    action = staticmethod(work_programme.draft_agenda)
+    validator = staticmethod(work_programme.validate_draft_agenda)
+    success_message = "Planned items added to {object}."
+
+
+class CopyItemsView(RecordActionView):
+    page_title = "Add recurring items"
+    form_class = RecurringItemsForm
+    action = staticmethod(work_programme.copy_items)
+    validator = staticmethod(work_programme.validate_copy_items)
+    success_message = "Recurring items added to {object}."
+
+
+class PlanItemView(RecordActionView):
+    page_title = "Add to the work programme"
+    form_class = PlanItemForm
+    action = staticmethod(work_programme.plan_item)
+    validator = staticmethod(work_programme.validate_work_item)
+    success_message = "Added to the work programme: {object}."
+
+
+ACTIONS: Actions = {
+    "work": {"list": AddToAgendaView, "remove": DropPlannedView},
+    "item": {"refer": ReferItemView, "programme": AddArisingWorkView},
+    "meeting": {"draft-agenda": DraftAgendaView, "add-recurring": CopyItemsView},
+    "body": {"work": PlanItemView},
 }
-
-ITEM = {
-    "refer": GovernanceAction(
-        "Refer to another board",
-        "Referred to another board: {about}.",
-        work_programme.refer_item,
-        "agenda_item",
-        work_programme.validate_referral,
-        form=ReferForm,
-    ),
-    "programme": GovernanceAction(
-        "Add to work programme",
-        "Added to the work programme: {about}.",
-        _add_to_programme,
-        "agenda_item",
-        _validate_add_to_programme,
-        form=ProgrammeForm,
-    ),
-}
-
-MEETING = {
-    "draft-agenda": GovernanceAction(
-        "Add planned items",
-        "Planned items added to {about}.",
-        work_programme.draft_agenda,
-        "meeting",
-        work_programme.validate_draft_agenda,
-        form=DraftAgendaForm,
-    ),
-    "add-recurring": GovernanceAction(
-        "Add recurring items",
-        "Recurring items added to {about}.",
-        work_programme.copy_items,
-        "meeting",
-        work_programme.validate_copy_items,
-        form=RecurringItemsForm,
-    ),
-}
-
-BODY = {
-    "work": GovernanceAction(
-        "Add to the work programme",
-        "Added to the work programme: {about}.",
-        work_programme.plan_item,
-        "body",
-        work_programme.validate_work_item,
-        form=PlanItemForm,
-    ),
-}
-
-ACTIONS = {"work": WORK, "item": ITEM, "meeting": MEETING, "body": BODY}

@@ -8,6 +8,7 @@ from django.urls import reverse
 from django.utils import timezone
 
 from governance.admin.action_views import registry as action_registry
+from governance.admin.action_views.base import RecordActionView
 from governance.states import EditionState, Outcome
 from tests.factories import governance as making
 from tests.governance.admin.support.action_forms import action_url, signed_in, today
@@ -67,10 +68,26 @@ def test_input_is_preserved_on_error(send_board, clerk):
     assert "Give the authority for this decision" in officers.text(sent)
 
 
-def test_action_subject_matches_function_signatures():
-    for each in (act for kind in action_registry.ACTIONS.values() for act in kind.values()):
-        assert each.subject in inspect.signature(each.run).parameters
-        assert each.subject in inspect.signature(each.validator).parameters
+def test_each_view_names_its_record_as_its_functions_do():
+    for kind, views in action_registry.ACTIONS.items():
+        record = action_registry.MODELS[kind]()
+        for view_class in views.values():
+            if view_class.get_arguments is not RecordActionView.get_arguments:
+                continue
+            arguments = view_class(object=record, by=None).get_arguments()
+            functions = [getattr(view_class, "action", None), view_class.validator]
+            for function in filter(None, functions):
+                assert set(arguments) <= set(inspect.signature(function).parameters), view_class
+
+
+def test_a_refused_form_from_the_record_page_opens_with_its_error(send_board, wellbeing):
+    meeting = making.item(send_board).meeting
+    stranger = signed_in(wellbeing.clerk, "Governance officer")
+
+    sent = stranger.post(action_url("meeting", meeting, "add-recurring"))
+
+    assert sent.status_code == 422
+    assert sent.context["form"].non_field_errors() == ["Only the clerk of the SEND Board can do this."]
 
 
 def test_unknown_action_returns_404(clerk, send_board):
