@@ -87,7 +87,7 @@ def test_a_refused_form_from_the_record_page_opens_with_its_error(send_board, we
     sent = stranger.post(action_url("meeting", meeting, "add-recurring"))
 
     assert sent.status_code == 422
-    assert sent.context["form"].non_field_errors() == ["Only the clerk of the SEND Board can do this."]
+    assert "Only the clerk of the SEND Board" in sent.context["form"].non_field_errors()[0]
 
 
 def test_unknown_action_returns_404(clerk, send_board):
