@@ -49,6 +49,8 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
     success_message = "Saved."
     # The value that the action returned, for the message and the redirect.
     result: Any = None
+    # The valid form, for a `run()` that needs more than its cleaned data.
+    form: Any = None
 
     def user_has_permission(self, permission: str) -> bool:
         if self.permission_policy is None:
@@ -111,10 +113,14 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
         return self.form_valid(form) if form.is_valid() else self.form_invalid(form)
 
     def form_valid(self, form: forms.BaseForm) -> HttpResponse:
+        self.form = form
         try:
             self.result = self.submit(form)
         except BaseActionError as error:
             return self._refuse(form, error.reasons)
+        except forms.ValidationError as error:
+            form.add_error(None, error)
+            return self.form_invalid(form)
         if message := self.get_success_message():
             messages.success(self.request, message)
         return redirect(self.next_url or self.get_success_url())
