@@ -29,6 +29,7 @@ from cms.accounts.post_holders import selectors as post_holders
 from cms.accounts.post_holders import views as post_holder_views
 from cms.accounts.sign_in import recovery, session
 from cms.models import User
+from signpost.screens.viewsets import StaffModelViewSet
 
 
 def _send_password_link(request: Any, account: User) -> None:
@@ -204,7 +205,7 @@ class PasswordLinkView(ManageAccountView):
         return redirect("wagtailusers_users:index")
 
 
-class UserViewSet(users.UserViewSet):
+class UserViewSet(StaffModelViewSet, users.UserViewSet):
     index_view_class = UserIndexView
     add_view_class = InviteUserView
     edit_view_class = EditUserView
@@ -239,6 +240,6 @@ class DeleteGroupView(groups.DeleteView):
             super().delete_action()
 
 
-class GroupViewSet(groups.GroupViewSet):
+class GroupViewSet(StaffModelViewSet, groups.GroupViewSet):
     edit_view_class = EditGroupView
     delete_view_class = DeleteGroupView

@@ -10,12 +10,12 @@ from wagtail.admin import messages
 from wagtail.admin.auth import permission_required
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel, ObjectList
 from wagtail.admin.ui.tables import Column
-from wagtail.admin.viewsets.model import ModelViewSet
 from wagtail.log_actions import log
 
 from cms.alerts.forms import AlertBannerForm
 from cms.models import AlertBanner
 from signpost.dates import format_date_time
+from signpost.screens.viewsets import StaffModelViewSet
 
 
 @require_POST
@@ -38,7 +38,7 @@ class _StatusColumn(Column):
     cell_template_name = "wagtailadmin/alerts/status_cell.html"
 
 
-class AlertBannerViewSet(ModelViewSet):
+class AlertBannerViewSet(StaffModelViewSet):
     model = AlertBanner
     icon = "warning"
     menu_label = "Alert banners"

@@ -9,6 +9,7 @@ from django.utils import timezone
 from wagtail.documents.forms import BaseDocumentForm
 from wagtail.models import UploadedFile
 
+from signpost.forms.staff import StaffFormMixin
 from signpost.hidden_content.check import check_file
 from signpost.hidden_content.forms import TICK, HiddenContentMixin
 from signpost.inputs import limits, pending_uploads
@@ -18,7 +19,7 @@ from signpost.inputs import limits, pending_uploads
 HELD_UPLOAD_PREFIX = "uploaded-document-"
 
 
-class DocumentForm(HiddenContentMixin, BaseDocumentForm):
+class DocumentForm(StaffFormMixin, HiddenContentMixin, BaseDocumentForm):
     """The base of every form that adds a document or replaces its file."""
 
     hidden_content_advice = (

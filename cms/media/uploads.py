@@ -9,6 +9,7 @@ from wagtail.admin.views import account
 from wagtail.images.fields import WagtailImageField
 from wagtail.images.forms import BaseImageForm
 
+from signpost.forms.staff import StaffFormMixin
 from signpost.photos.decoding import make_web_copy, open_image, prepare_original
 
 AVATAR_SIDE = 400
@@ -24,7 +25,7 @@ class ImageField(WagtailImageField):
         return super().to_python(data)
 
 
-class ImageForm(BaseImageForm):
+class ImageForm(StaffFormMixin, BaseImageForm):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         if field := self.fields.get("file"):  # the second step of a multiple upload has none

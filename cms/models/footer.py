@@ -9,6 +9,8 @@ from wagtail.admin.panels import FieldPanel
 from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
 from wagtail.fields import StreamField
 
+from signpost.forms.staff import StaffModelForm
+
 
 def validate_link(url: str) -> None:
     """Accept a path on this site or an absolute URL."""
@@ -56,6 +58,8 @@ class FooterSettings(BaseGenericSetting):
     )
 
     panels = [FieldPanel("links")]
+
+    base_form_class = StaffModelForm
 
     class Meta:
         verbose_name = verbose_name_plural = "footer links"

@@ -19,6 +19,7 @@ from cms.models.settings import SiteSettings
 from signpost.blocks import LiveBlock
 from signpost.caching.lookups import cache_until_changed
 from signpost.dates import format_date
+from signpost.forms.staff import StaffModelForm
 
 BLOCK_NAME = "legal_details"
 _HELP_TEMPLATE = "wagtailadmin/legal/help.html"
@@ -34,6 +35,8 @@ class LegalSettings(BaseGenericSetting):
 
     page_slug: ClassVar[str]
     needed_for_launch: ClassVar[tuple[str, ...]]
+
+    base_form_class = StaffModelForm
 
     class Meta:
         abstract = True

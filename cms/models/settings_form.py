@@ -5,9 +5,9 @@ from typing import Any
 from django import forms
 from django.core.files.base import ContentFile
 from django.core.files.uploadedfile import UploadedFile
-from wagtail.admin.forms import WagtailAdminModelForm
 
 from cms.models import approval
+from signpost.forms.staff import StaffModelForm
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.phone import clean_phone_field
@@ -21,14 +21,17 @@ class WordTemplateInput(forms.ClearableFileInput):
     template_name = "wagtailadmin/widgets/word_template_input.html"
 
 
-class SiteSettingsForm(WagtailAdminModelForm):
+class SiteSettingsForm(StaffModelForm):
     # Not a model field, so that it cannot disagree with Wagtail's own workflow screens.
     requires_page_approval = forms.BooleanField(
         label="Another editor must approve each page",
         required=False,
-        initial=is_approval_required,
         help_text="Does not apply to listings, or to strategies and plans. If you turn it off, waiting pages become drafts.",
     )
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.initial["requires_page_approval"] = is_approval_required()
 
     def clean_requires_page_approval(self) -> bool:
         is_wanted: bool = self.cleaned_data["requires_page_approval"]

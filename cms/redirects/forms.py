@@ -14,6 +14,7 @@ from wagtail.documents.widgets import AdminDocumentChooser
 from wagtail.permissions import policy_registry
 
 from cms.redirects.matching import RedirectMap
+from signpost.forms.staff import StaffFormMixin
 
 # As in a web server's rules: /old/*, /old/(.+), /old/[0-9]+, /old/\d+, /old$, /old/:slug and /old/{id}.
 WILDCARD = re.compile(r"\*|\(\.\+|\]\+|\\[dw]\+|\$$|/:[a-z]|\{[a-z_]+\}")
@@ -76,7 +77,7 @@ class RedirectForm(wagtail_forms.RedirectForm):
             )
 
 
-class RedirectEditForm(RedirectForm):
+class RedirectEditForm(StaffFormMixin, RedirectForm):
     """Adds a document chooser. Wagtail's redirects cannot refer to a document, so its path is stored."""
 
     redirect_document = forms.ModelChoiceField(

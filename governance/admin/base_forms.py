@@ -1,6 +1,5 @@
 """Base classes for the forms that collect the input for an action."""
 
-import hashlib
 from copy import copy
 from dataclasses import dataclass
 from typing import Any
@@ -10,6 +9,7 @@ from django.db import models
 
 from governance.admin.fields import DayInput, textarea
 from governance.ledger.corrections import NOTHING_CHANGED, is_different
+from signpost.forms.staff import StaffFormMixin
 
 OLD_WORDING_STAYS = (
     "If the old wording has been published, it stays public. "
@@ -24,7 +24,21 @@ class Fold:
     is_open: bool
 
 
-class BaseActionForm(forms.Form):
+class _ConfiguredForm(forms.Form):
+    def __init__(self, *args: Any, about: Any, request: Any = None, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.about = about
+        self.request = request
+        self.configure(about)
+
+    def configure(self, about: Any) -> None:
+        """Set the choices and initial values that depend on `about`.
+
+        Put stored values in `self.initial`, and suggestions in the field's own `initial`.
+        """
+
+
+class BaseActionForm(StaffFormMixin, _ConfiguredForm):
     """The input for an action on the record `about`. With no fields, it is a plain confirmation."""
 
     # Introductory text shown above the form.
@@ -34,14 +48,10 @@ class BaseActionForm(forms.Form):
     # Set during validation to show a valid form again, with its effects, instead of running the action.
     needs_review = False
 
-    def __init__(self, *args: Any, about: Any, request: Any = None, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.about = about
-        self.request = request
-        self.configure(about)
-
-    def configure(self, about: Any) -> None:
-        """Set the choices and initial values that depend on `about`."""
+    def suggest(self, name: str, value: Any) -> None:
+        """Show `value` in place of the stored one. Unlike a stored value, it is recorded as the user saw it."""
+        self.initial.pop(name, None)
+        self.fields[name].initial = value
 
     def reject_once(self, field: str, seen: str, error: forms.ValidationError) -> None:
         """Add `error`, and put `seen` in the hidden `field`, so that submitting the form again accepts the warning."""
@@ -51,33 +61,7 @@ class BaseActionForm(forms.Form):
         self.add_error(None, error)
 
 
-class OptimisticLockForm(BaseActionForm):
-    """A form that is rejected once if the values it would overwrite have changed since the page was loaded."""
-
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.fields["seen"] = forms.CharField(required=False, widget=forms.HiddenInput())
-        self.initial["seen"] = hashlib.sha256(self.current_state().encode()).hexdigest()
-
-    def current_state(self) -> str:
-        """Return the current values as a string, to be hashed for the concurrent-edit check."""
-        return repr(sorted(self.initial.items()))
-
-    def clean(self) -> dict[str, Any]:
-        super().clean()  # a model form checks unique fields only if this is called
-        current = self.initial["seen"]
-        seen = self.cleaned_data.pop("seen", current)
-        was_posted = self.add_prefix("seen") in self.data
-        if was_posted and seen != current:
-            message = (
-                "Someone changed this after you opened the page. Check the current version, then save again to replace "
-                "it with yours."
-            )
-            self.reject_once("seen", current, forms.ValidationError(message, code="concurrent_edit"))
-        return self.cleaned_data
-
-
-class PrefilledForm(OptimisticLockForm):
+class PrefilledForm(BaseActionForm):
     """A form whose initial values are the record's attributes of the same names."""
 
     def configure(self, about: Any) -> None:
@@ -95,7 +79,7 @@ def _build_field(column: models.Field, **options: Any) -> forms.Field | None:
     return column.formfield(**options)
 
 
-class ActionModelForm(OptimisticLockForm, forms.ModelForm):
+class ActionModelForm(BaseActionForm, forms.ModelForm):
     """A model form whose cleaned data goes to an action. Its `Meta` must extend this one's.
 
     `about` is the row to edit, or a record of another model that a new row will belong to.
@@ -139,5 +123,5 @@ class BaseCorrectionForm(PrefilledForm):
         return self.cleaned_data
 
     def has_correction(self) -> bool:
-        names = set(self.changed_data) - {"reason", "seen"}
+        names = set(self.changed_data) - {"reason"}
         return any(is_different(self[name].initial, self.cleaned_data.get(name)) for name in names)

@@ -9,7 +9,6 @@ from django.shortcuts import redirect
 from django.urls import URLPattern, path
 from django.utils.text import capfirst
 from wagtail.admin.auth import permission_required
-from wagtail.admin.forms import WagtailAdminModelForm
 from wagtail_modeladmin.helpers import ButtonHelper, PermissionHelper
 from wagtail_modeladmin.options import ModelAdmin
 from wagtail_modeladmin.views import IndexView, InspectView
@@ -18,6 +17,7 @@ from governance.bodies.actions import base as base_actions
 from governance.bodies.actions import registers
 from governance.models import Body, Person, Route
 from governance.models.redaction.reader import redacted_rows_filter
+from signpost.forms.staff import StaffModelForm
 
 
 class RegisterPermissions(PermissionHelper):
@@ -132,7 +132,7 @@ class Inspect(InspectView):
         return capfirst(super().get_field_label(field_name, field))
 
 
-class RegisterForm(WagtailAdminModelForm):
+class RegisterForm(StaffModelForm):
     """Saves through an action, which writes a ledger entry in the name of the current user."""
 
     def _post_clean(self) -> None:

@@ -11,7 +11,6 @@ from django.urls import URLPattern, path, reverse
 from django.views.generic import TemplateView
 from wagtail.admin.panels import FieldPanel
 from wagtail.admin.views.generic import IndexView
-from wagtail.admin.viewsets.model import ModelViewSet
 from wagtail.log_actions import log
 
 from localoffer.admin.school_year_form import SchoolYearForm, suggest_year
@@ -19,6 +18,7 @@ from localoffer.admin_base.views import BaseAdminView
 from localoffer.models import SchoolTerm
 from search.lib import dates
 from signpost.dates import AcademicYear
+from signpost.screens.viewsets import StaffModelViewSet
 
 
 class ConfirmTermsView(BaseAdminView, TemplateView):
@@ -104,7 +104,7 @@ class _TermsIndexView(IndexView):
     add_item_label = "Enter a school year"
 
 
-class SchoolTermViewSet(ModelViewSet):
+class SchoolTermViewSet(StaffModelViewSet):
     model = SchoolTerm
     icon = "calendar"
     menu_label = "School terms"

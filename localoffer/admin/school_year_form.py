@@ -11,6 +11,7 @@ from localoffer.models import SchoolTerm
 from localoffer.providers.form_fields import DayField
 from localoffer.schedules.school_calendar import school_calendar
 from signpost.dates import AcademicYear, format_date
+from signpost.forms.staff import StaffFormMixin
 
 
 def suggest_year(today: date) -> AcademicYear:
@@ -53,7 +54,7 @@ def _list_terms(year: AcademicYear) -> list[SchoolTerm]:
     return [term for _, term in rows]
 
 
-class _TermForm(forms.ModelForm):
+class _TermForm(StaffFormMixin, forms.ModelForm):
     starts_on = DayField(label="Start date", widget=AdminDateInput)
     ends_on = DayField(label="End date", widget=AdminDateInput)
 

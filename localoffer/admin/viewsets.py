@@ -10,7 +10,6 @@ from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel, ObjectL
 from wagtail.admin.ui.tables import BooleanColumn, Column
 from wagtail.admin.ui.tables.pages import PageStatusColumn, PageTitleColumn
 from wagtail.admin.views import generic
-from wagtail.admin.viewsets.model import ModelViewSet
 from wagtail.admin.viewsets.pages import PageListingViewSet
 from wagtail.permissions import policy_registry
 
@@ -20,12 +19,11 @@ from localoffer.admin.listing_form.layout import PARTS
 from localoffer.admin.listings import TaskFilter
 from localoffer.admin.privacy_warnings import PrivacyWarningMixin
 from localoffer.admin.versions import RecordHistoryMixin
-from localoffer.admin_base.concurrent_edits import ConcurrentEditForm
-from localoffer.admin_base.forms import VenueForm
 from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.usage import DeleteView, UsageEditView, UsageView
 from localoffer.admin_base.views import ListViewSet
 from localoffer.models import BankHoliday, GuidePage, Location, Organization, ServiceAtLocation
+from signpost.screens.viewsets import StaffModelViewSet
 
 
 class ServiceAtLocationIndexView(generic.IndexView):
@@ -45,7 +43,6 @@ class ServiceAtLocationViewSet(RecordHistoryMixin, ListViewSet):
     search_backend_name = None
     edit_handler = ObjectList(
         [FieldPanel("service"), FieldPanel("location"), FieldPanel("description"), *PARTS],
-        base_form_class=ConcurrentEditForm,
     )
 
 
@@ -75,7 +72,6 @@ class OrganizationViewSet(RecordHistoryMixin, ListViewSet):
                 help_text="Ofsted, CQC, charity or company number.",
             ),
         ],
-        base_form_class=ConcurrentEditForm,
     )
 
 
@@ -111,7 +107,6 @@ class LocationViewSet(RecordHistoryMixin, ListViewSet):
             FieldPanel("organization"),
             AccessLinksPanel(heading="Accessibility"),
         ],
-        base_form_class=VenueForm,
     )
 
 
@@ -150,7 +145,7 @@ class GuideListingViewSet(PageListingViewSet):
         return super().get_index_view_kwargs(results_template_name="localoffer/admin/base/list_of_pages.html", **kwargs)
 
 
-class BankHolidayViewSet(ModelViewSet):
+class BankHolidayViewSet(StaffModelViewSet):
     model = BankHoliday
     icon = "calendar"
     menu_label = "Bank holidays"

@@ -9,7 +9,6 @@ from django.db.models import prefetch_related_objects
 from django.forms.models import ModelChoiceIterator
 from wagtail.admin.forms import WagtailAdminModelForm, WagtailAdminPageForm
 
-from localoffer.admin_base.concurrent_edits import ConcurrentEditForm
 from localoffer.models.reports import CoverageRow
 from localoffer.models.services.choices import TYPE_CHOICES
 from localoffer.models.services.place_topics import get_default_topic
@@ -123,12 +122,11 @@ def store_type(form: Any, code: str) -> None:
     form.cleaned_data["kind"] = changes.get("kind", form.instance.kind)
 
 
-class ListingForm(ConcurrentEditForm, TermsForm):
-    """The listing form. Terms that someone else added or removed concurrently are merged in."""
+class ListingForm(TermsForm):
+    """The listing form."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.initial["seen"]["terms"] = {name: self.initial[name] for name in self.vocabularies.values()}
         if "kind" in self.fields:
             self._offer_types()
         if "waiting_as_of" in self.fields and self.instance.availability.is_out_of_date:
@@ -137,42 +135,24 @@ class ListingForm(ConcurrentEditForm, TermsForm):
     def _offer_types(self) -> None:
         self.fields["kind"].choices = TYPE_CHOICES
         self.initial["kind"] = self.instance.type_code
-        self.initial["seen"]["type"] = {"code": self.instance.type_code}
         if self.instance._state.adding:
             clear_default_type(self)
 
     def save(self, commit: bool = True) -> Any:
-        has_new_availability = self._is_edited("waiting_open") or self._is_edited("waiting_weeks")
-        if has_new_availability and not self._is_edited("waiting_as_of"):
+        has_new_availability = "waiting_open" in self.changed_data or "waiting_weeks" in self.changed_data
+        if has_new_availability and "waiting_as_of" not in self.changed_data:
             self.instance.waiting_as_of = dates.today()
         if self.instance.is_place_to_go:
             self._set_term_links()
         return super().save(commit=commit)
 
-    def _is_edited(self, name: str) -> bool:
-        """Unlike `changed_data`, this ignores a concurrent edit that was merged in."""
-        return name in self.fields and getattr(self.instance, name) != self.initial.get(name)
-
     def clean(self) -> dict[str, Any]:
         cleaned = super().clean() or self.cleaned_data
-        seen = (cleaned.get("seen") or {}).get("terms", {})
-        for name in set(seen) & set(cleaned):
-            original = set(seen[name])
-            current = set(self.initial[name])
-            submitted = {term.pk for term in cleaned[name]}
-            merged = submitted - (original - current) | (current - original)
-            cleaned[name] = list(self.fields[name].queryset.filter(pk__in=merged))
         if "kind" in cleaned:
-            self._clean_type(cleaned["kind"], (cleaned.get("seen") or {}).get("type"))
+            store_type(self, cleaned["kind"])
         if self.instance.is_place_to_go and not cleaned.get("topics") and (topic := get_default_topic()):
             cleaned["topics"] = [topic]
         return cleaned
-
-    def _clean_type(self, code: str, seen: dict[str, str] | None) -> None:
-        if seen == {"code": code}:
-            store_type(self, self.instance.type_code)  # someone else may have changed it since
-        else:
-            store_type(self, code)
 
 
 class GuideForm(TermsForm, WagtailAdminPageForm):
@@ -254,7 +234,3 @@ class TermForm(WagtailAdminModelForm):
                 ),
             )
         return cleaned
-
-
-class VenueForm(ConcurrentEditForm):
-    """The venue form. Editors change its accessibility on the Check access grid."""

@@ -19,10 +19,10 @@ from wagtail.admin.ui.tables import TitleColumn
 from wagtail.admin.utils import get_valid_next_url_from_request
 from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
 from wagtail.admin.views.generic.permissions import PermissionCheckedMixin
-from wagtail.admin.viewsets.model import ModelViewSet
 
 from localoffer.models import Service
 from localoffer.models.services.merge import get_current_listing_id
+from signpost.screens.viewsets import StaffModelViewSet
 
 
 class ToDoFilter(ChoiceFilter):
@@ -71,7 +71,7 @@ class WorkTitleColumn(TitleColumn):
         return url if can_open(parent_context["request"], url) else None
 
 
-class ListViewSet(ModelViewSet):
+class ListViewSet(StaffModelViewSet):
     """A model viewset that shows saved views above its list."""
 
     index_results_template_name = "localoffer/admin/base/list.html"

@@ -8,12 +8,12 @@ from django.views.generic import TemplateView
 from wagtail.admin.forms import WagtailAdminModelForm
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, ObjectList
 from wagtail.admin.ui.tables import BooleanColumn, Column
-from wagtail.admin.viewsets.model import ModelViewSet
 from wagtail.admin.widgets.button import HeaderButton
 
 from localoffer.admin_base.views import BaseAdminView
 from localoffer.coverage.selectors import get_checklist, get_outlines
 from localoffer.models import CoverageRow
+from signpost.screens.viewsets import StaffModelViewSet
 
 
 class WriteNextView(BaseAdminView, TemplateView):
@@ -68,7 +68,7 @@ class RowForm(WagtailAdminModelForm):
         self.fields["code"].disabled = self.instance.pk is not None
 
 
-class CoverageViewSet(ModelViewSet):
+class CoverageViewSet(StaffModelViewSet):
     model = CoverageRow
     name = "coverage_rows"
     url_prefix = "coverage"

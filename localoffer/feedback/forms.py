@@ -8,12 +8,12 @@ from django.contrib.auth import get_user_model
 from django.core.validators import validate_email
 from wagtail.admin.widgets import AdminAutoHeightTextInput
 
-from localoffer.admin_base.concurrent_edits import ConcurrentEditForm
 from localoffer.lib import antispam
 from localoffer.lib.antispam import SpamProtectedForm
 from localoffer.models import Comment, CommentState, Ground, Theme
 from localoffer.permissions import users_with_permission
 from search.lib import dates
+from signpost.forms.staff import StaffModelForm
 from signpost.phones.recogniser import has_full_number
 
 MAX_LENGTH = 5_000
@@ -58,7 +58,7 @@ class CommentForm(SpamProtectedForm):
         return sent | {"token": antispam.idempotency_key(self.cleaned_data["seal"], sent["words"])}
 
 
-class AnswerForm(ConcurrentEditForm):
+class AnswerForm(StaffModelForm):
     """The public version of a comment, with the response."""
 
     class Meta:
@@ -93,7 +93,7 @@ class AnswerForm(ConcurrentEditForm):
         return day
 
 
-class DeclineForm(ConcurrentEditForm):
+class DeclineForm(StaffModelForm):
     """The ground for not publishing, and a private response."""
 
     class Meta:
@@ -111,7 +111,7 @@ class DeclineForm(ConcurrentEditForm):
             self.fields[name].required = True
 
 
-class ChangeForm(ConcurrentEditForm):
+class ChangeForm(StaffModelForm):
     """An update on what changed because of a comment."""
 
     class Meta:

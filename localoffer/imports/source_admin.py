@@ -12,7 +12,6 @@ from wagtail.admin.ui.tables import Column
 from wagtail.admin.views import generic
 from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
 from wagtail.admin.views.generic.permissions import PermissionCheckedMixin
-from wagtail.admin.viewsets.model import ModelViewSet
 from wagtail.admin.widgets.button import HeaderButton
 
 from localoffer.admin_base.forms import SourceForm
@@ -20,6 +19,7 @@ from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.views import can_open
 from localoffer.models import Service, Source, TermMapping
 from localoffer.models.imports import EDITS_SOURCE, SCHOOLS_SOURCE
+from signpost.screens.viewsets import StaffModelViewSet
 
 
 class SourceEditView(generic.EditView):
@@ -35,7 +35,7 @@ class SourceIndexView(generic.IndexView):
     queryset = Source.objects.exclude(name=EDITS_SOURCE)
 
 
-class SourceViewSet(ModelViewSet):
+class SourceViewSet(StaffModelViewSet):
     model = Source
     icon = "link"
     menu_label = "Sources"
@@ -98,7 +98,7 @@ class TermMappingCreateView(generic.CreateView):
         return TermMapping(theirs=self.request.GET.get("theirs", "")[:255])
 
 
-class TermMappingViewSet(ModelViewSet):
+class TermMappingViewSet(StaffModelViewSet):
     model = TermMapping
     name = "words"
     url_prefix = "import-mappings"

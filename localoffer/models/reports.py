@@ -21,6 +21,7 @@ from localoffer.lib.stored_reports import deserialize_report
 from localoffer.models.base import History, Tracked
 from signpost.dates import AcademicYear
 from signpost.exports.outline import Outline
+from signpost.forms.staff import StaffModelForm
 
 
 class Duty(models.TextChoices):
@@ -255,6 +256,8 @@ class ShortBreaksStatement(Tracked, BaseGenericSetting):
         FieldPanel("if_we_say_no"),
         FieldRowPanel([FieldPanel("reviewed_on"), FieldPanel("review_by")]),
     ]
+
+    base_form_class = StaffModelForm
 
     class Meta:
         verbose_name = "short breaks statement"

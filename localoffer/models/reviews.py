@@ -20,6 +20,7 @@ from localoffer.models.services.listing import Service, ServiceQuerySet
 from localoffer.models.services.parts import ServiceAtLocation
 from search.lib import dates
 from signpost.dates import format_date
+from signpost.forms.staff import StaffModelForm
 
 # A single failure may be temporary.
 FAILURES_TO_BE_BROKEN = 2
@@ -362,6 +363,8 @@ class ReviewSettings(BaseGenericSetting):
         ),
         MultiFieldPanel([FieldPanel("signed"), FieldPanel("reply_to"), FieldPanel("script")], "Wording"),
     ]
+
+    base_form_class = StaffModelForm
 
     class Meta:
         verbose_name = "review emails"

@@ -8,6 +8,8 @@ from django.db import models, transaction
 from wagtail.admin.panels import FieldPanel, MultiFieldPanel
 from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
 
+from signpost.forms.staff import StaffModelForm
+
 NO_OWNER_HELP = (
     "If nobody is chosen, or their account is inactive, everyone with permission for this task gets the emails."
 )
@@ -86,6 +88,8 @@ class OfferSettings(BaseGenericSetting):
             "Safeguarding",
         ),
     ]
+
+    base_form_class = StaffModelForm
 
     class Meta:
         verbose_name = "comments and providers"

@@ -14,7 +14,6 @@ from django.views.generic import TemplateView
 from wagtail.admin.auth import permission_required
 from wagtail.admin.views import generic
 from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
-from wagtail.admin.viewsets.model import ModelViewSet
 from wagtail.admin.widgets.button import HeaderButton
 from wagtail.log_actions import log
 
@@ -26,6 +25,7 @@ from search.crisis import admin as crisis_admin
 from search.crisis.local_contacts import build_contact
 from search.lib import dates
 from search.models import CrisisContact
+from signpost.screens.viewsets import StaffModelViewSet
 
 CHANGE_PERMISSION = "localoffer.change_sharedcontact"
 
@@ -38,11 +38,6 @@ class _Section:
     @property
     def is_entered(self) -> bool:
         return get_entered_contact(self.contact.key) is not None
-
-    @property
-    def initial_inputs(self) -> list[str]:
-        """The hidden inputs for `show_hidden_initial`, which Wagtail's field template leaves out."""
-        return [field.as_hidden(only_initial=True) for field in self.form]
 
 
 class StandardContactsView(WagtailAdminTemplateMixin, TemplateView):
@@ -75,9 +70,6 @@ class StandardContactsView(WagtailAdminTemplateMixin, TemplateView):
             empty_permitted=True,
             use_required_attribute=False,
         )
-        # Compare with the page as it was opened, so that an untouched section does not undo a colleague's change.
-        for field in form.fields.values():
-            field.show_hidden_initial = True
         return _Section(contact, form)
 
     def post(self, request: HttpRequest) -> HttpResponse:
@@ -110,7 +102,7 @@ class SharedContactIndexView(generic.IndexView):
         return buttons
 
 
-class SharedContactViewSet(ModelViewSet):
+class SharedContactViewSet(StaffModelViewSet):
     model = SharedContact
     icon = "mail"
     menu_label = "Shared contacts"

@@ -3,17 +3,17 @@
 from typing import Any
 
 from django import forms
-from wagtail.admin.forms import WagtailAdminModelForm
 
 from localoffer.models import SharedContact
 from localoffer.shared_contacts.standard import URGENT, get_standard_contacts
 from search.models import CrisisContact
+from signpost.forms.staff import StaffModelForm
 from signpost.inputs.phone import clean_phone_field
 
 WAYS_TO_REACH = ("phone", "email", "url", "address", "crisis_contact")
 
 
-class SharedContactForm(WagtailAdminModelForm):
+class SharedContactForm(StaffModelForm):
     """A standard contact may be left blank, because it has a fallback."""
 
     class Meta:
@@ -43,7 +43,7 @@ class SharedContactForm(WagtailAdminModelForm):
         return cleaned
 
 
-class CrisisNumberForm(WagtailAdminModelForm):
+class CrisisNumberForm(StaffModelForm):
     phone = forms.CharField(
         label="Phone number",
         max_length=30,

@@ -17,7 +17,6 @@ from django.views.generic.detail import SingleObjectMixin
 from wagtail.admin import messages
 from wagtail.admin.panels import FieldPanel, ObjectList
 from wagtail.admin.views import generic
-from wagtail.admin.viewsets.model import ModelViewSet
 from wagtail.admin.widgets.button import HeaderButton
 
 from localoffer.admin_base.forms import TermForm
@@ -27,6 +26,7 @@ from localoffer.exceptions import ActionError
 from localoffer.models import GuideTerm, Language, ServiceAtLocation, ServiceTerm, Term, TermMerge, Vocabulary
 from localoffer.taxonomy.actions import UNMERGEABLE_VOCABULARIES, merge, preview, undo, validate_merge
 from localoffer.taxonomy.identifiers import EXPORTED, taxonomy_id
+from signpost.screens.viewsets import StaffModelViewSet
 
 MERGE = "Merge category"
 
@@ -241,7 +241,7 @@ class TermEditView(UsageEditView):
         return [*super().header_more_buttons, *offered]
 
 
-class TermViewSet(ModelViewSet):
+class TermViewSet(StaffModelViewSet):
     model = Term
     icon = "tag"
     menu_label = "Categories"

@@ -16,13 +16,13 @@ from wagtail.admin.forms import WagtailAdminModelForm
 from wagtail.admin.panels import FieldPanel, HelpPanel, ObjectList
 from wagtail.admin.ui.tables import BooleanColumn, Column, DateColumn
 from wagtail.admin.views import generic
-from wagtail.admin.viewsets.model import ModelViewSet
 from wagtail.admin.widgets.button import HeaderButton
 
 from localoffer.admin_base.views import BaseAdminView, WorkListViewSet
 from localoffer.lib import safe_http
 from localoffer.models import MessageState, Webhook, WebhookMessage
 from localoffer.webhooks.delivery import send_test_message
+from signpost.screens.viewsets import StaffModelViewSet
 
 TEST = "Send test message"
 
@@ -94,7 +94,7 @@ class SendTestView(BaseAdminView, SingleObjectMixin, TemplateView):
         return redirect("webhooks:edit", self.object.pk)
 
 
-class WebhookViewSet(ModelViewSet):
+class WebhookViewSet(StaffModelViewSet):
     model = Webhook
     icon = "link-external"
     menu_label = "Webhooks"

@@ -15,7 +15,6 @@ from wagtail.admin.panels import FieldPanel, HelpPanel, ObjectList
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.views import generic
 from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
-from wagtail.admin.viewsets.model import ModelViewSet
 from wagtail.admin.widgets.button import HeaderButton
 from wagtail.log_actions import log
 
@@ -25,6 +24,7 @@ from search.crisis.forms import CrisisContactForm, InstructionsForm, LocalNumber
 from search.crisis.theme_help import EMERGENCY_INSTRUCTION
 from search.lib import dates
 from search.models import CrisisContact, CrisisInstruction
+from signpost.screens.viewsets import StaffModelViewSet
 
 CHANGE_PERMISSION = "search.change_crisiscontact"
 CONFIRM = "Check and confirm"
@@ -155,7 +155,7 @@ class InstructionsView(TaskView, FormView):
         return redirect("crisis_contacts:index")
 
 
-class CrisisContactViewSet(ModelViewSet):
+class CrisisContactViewSet(StaffModelViewSet):
     model = CrisisContact
     name = "crisis_contacts"
     url_prefix = "crisis-contacts"

@@ -54,9 +54,9 @@ class InstructionsForm(forms.Form):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         for theme, text in get_instructions().items():
+            self.initial[theme] = text
             self.fields[theme] = forms.CharField(
                 label=theme.label,
-                initial=text,
                 max_length=300,
                 widget=forms.Textarea({"rows": 3}),
                 validators=[reject_placeholder],

@@ -15,7 +15,6 @@ from wagtail.admin.ui.tables import Column
 from wagtail.admin.views import generic
 from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
 from wagtail.admin.viewsets.base import ViewSet, ViewSetGroup
-from wagtail.admin.viewsets.model import ModelViewSet
 from wagtail.admin.widgets.button import HeaderButton
 
 from search.exceptions import SearchError
@@ -24,6 +23,7 @@ from search.models import PracticeQuestion, SynonymGroup, SynonymVersion, lines
 from search.synonyms.actions import publish, restore_version, validate_publish
 from search.synonyms.forms import PublishForm
 from search.synonyms.preview import draft_groups, fingerprint, preview
+from signpost.screens.viewsets import StaffModelViewSet
 
 PUBLISH_PERMISSION = "search.change_synonymgroup"
 
@@ -63,7 +63,7 @@ class SynonymEditView(_DraftMessageMixin, generic.EditView):
     pass
 
 
-class SynonymGroupViewSet(ModelViewSet):
+class SynonymGroupViewSet(StaffModelViewSet):
     model = SynonymGroup
     icon = "comment"
     menu_label = "Synonyms"
@@ -82,7 +82,7 @@ class SynonymGroupViewSet(ModelViewSet):
     edit_handler = ObjectList([FieldPanel(name) for name in ("term", *SynonymGroup.LIST_FIELDS)])
 
 
-class PracticeQuestionViewSet(ModelViewSet):
+class PracticeQuestionViewSet(StaffModelViewSet):
     model = PracticeQuestion
     url_prefix = "test-queries"
     icon = "help"

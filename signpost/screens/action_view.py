@@ -17,6 +17,7 @@ from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
 from wagtail.admin.views.generic.permissions import PermissionCheckedMixin
 
 from signpost.errors import BaseActionError, error_codes
+from signpost.forms.staff import as_staff_form
 
 # A breadcrumb's label and URL.
 Crumb = tuple[str, str]
@@ -98,6 +99,9 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
 
     def submit(self, form: forms.BaseForm) -> Any:
         return self.run(**form.cleaned_data)
+
+    def get_form(self, form_class: type[Any] | None = None) -> Any:
+        return super().get_form(as_staff_form(form_class or self.get_form_class()))
 
     def get_form_kwargs(self) -> dict[str, Any]:
         kwargs = super().get_form_kwargs()

@@ -2,12 +2,12 @@
 
 from wagtail.admin.panels import FieldPanel, MultiFieldPanel, ObjectList
 from wagtail.admin.ui.tables import Column
-from wagtail.admin.viewsets.model import ModelViewSet
 
 from cms.integrations.promoted_results.forms import PromotedResultForm
 from cms.integrations.promoted_results.selectors import find_public_result
 from localoffer.models import PromotedResult
 from search.synonyms.admin import SearchWordsViewSetGroup
+from signpost.screens.viewsets import StaffModelViewSet
 
 
 def _describe_result(promotion: PromotedResult) -> str:
@@ -16,7 +16,7 @@ def _describe_result(promotion: PromotedResult) -> str:
     return f"Not shown: “{promotion.page or promotion.listing}” is closed or not public"
 
 
-class PromotedResultViewSet(ModelViewSet):
+class PromotedResultViewSet(StaffModelViewSet):
     model = PromotedResult
     icon = "pick"
     menu_label = "Promoted results"

@@ -120,8 +120,8 @@ class SubmitPrivatelyForm(DraftAttachmentsMixin, ImplicationReviewMixin, _Commen
         self.ask_if_resubmitting(about)
         self.ask_about_attachments(about)
         set_queryset(self, "route", Route.objects.order_by("name"))
-        self.initial["route"] = selectors.suggested_route(about)
-        self.initial["recommendation"] = suggest_recommendation(about)
+        self.fields["route"].initial = selectors.suggested_route(about)
+        self.fields["recommendation"].initial = suggest_recommendation(about)
 
 
 class WithdrawForm(ReasonForm):

@@ -9,7 +9,7 @@ from django.core.validators import EmailValidator
 from django.utils import timezone
 
 from governance.admin.base import get_current_person
-from governance.admin.base_forms import ActionModelForm, BaseActionForm, OptimisticLockForm, ReasonForm
+from governance.admin.base_forms import ActionModelForm, BaseActionForm, ReasonForm
 from governance.admin.consultations.cleaned_drafts import CleanedDraftMixin
 from governance.admin.consultations.forms import get_drafts_led_by
 from governance.admin.coproduction.forms import ask_who_took_part
@@ -74,10 +74,8 @@ class NewCirculationForm(CleanedDraftMixin, DraftAttachmentsMixin, CirculationFo
 
     def configure(self, about: Consultation) -> None:
         set_queryset(self, "edition", get_drafts_led_by(get_current_person(self.request)))
-        # Not in `self.initial`, where a change of date would count as someone else's edit.
         self.fields["edition"].initial = self.request.GET.get("edition")
-        self.fields["closes_on"].initial = timezone.localdate() + DEFAULT_PERIOD
-        del self.initial["closes_on"]
+        self.suggest("closes_on", timezone.localdate() + DEFAULT_PERIOD)
         self.ask_about_selected_draft()
 
 
@@ -86,7 +84,7 @@ class AddReviewersForm(BaseActionForm):
     reviewers = ReviewersField()
 
 
-class ParticipationForm(OptimisticLockForm):
+class ParticipationForm(BaseActionForm):
     intro = "Reviewers’ names and comments stay private."
 
     def configure(self, about: Consultation) -> None:

@@ -114,7 +114,7 @@ class NewAnswerForm(BaseAnswerForm):
         self.intro = PRIVATE_TEXT if is_private else PUBLIC_TEXT
         sections = {comment.section for comment in comments}
         if len(sections) == 1:
-            self.initial["section"] = sections.pop()
+            self.fields["section"].initial = sections.pop()
 
     def configure(self, about: Edition) -> None:
         offer_sections_and_actions(self, about)

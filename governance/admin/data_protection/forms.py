@@ -54,7 +54,7 @@ class EraseForm(BaseActionForm):
             if getattr(about, column) and about._meta.get_field(column).editable
         ]
         set_choices(self, "part", [("", "All text"), *((column, column_label(about, column)) for column in filled)])
-        self.initial["part"] = min(withheld_parts().get(subject_of(about), {}), default="")
+        self.fields["part"].initial = min(withheld_parts().get(subject_of(about), {}), default="")
         if ambiguous := erasure_scope.ambiguous_mentions(erasure_scope.target_for(about)):
             set_choices(self, "also_in", [(mention.subject, _record_link(mention.row)) for mention in ambiguous])
         else:
@@ -86,46 +86,48 @@ class ApproveErasureForm(BaseActionForm):
         label="Records to leave unchanged",
         help_text="These versions and copies will be erased too. Tick any that do not hold the information.",
     )
-    seen = forms.BooleanField(help_text="Erasure cannot be undone. Only the hash, date and record type are retained.")
+    checked = forms.BooleanField(
+        help_text="Erasure cannot be undone. Only the hash, date and record type are retained."
+    )
 
     def configure(self, about: ErasureRequest) -> None:
         what = f"{about.subject}, {about.part or 'all text'}"
-        seen = self.fields["seen"]
-        seen.label = f"I have checked {what}. {about.get_basis_display()}: {about.reason}"
+        checked = self.fields["checked"]
+        checked.label = f"I have checked {what}. {about.get_basis_display()}: {about.reason}"
         row = erasure_scope.row_of(about.subject)
-        seen.help_text = format_html("{}. {}", _record_link(row) if row else about.subject, seen.help_text)
+        checked.help_text = format_html("{}. {}", _record_link(row) if row else about.subject, checked.help_text)
         if row and erasure_scope.is_copy_of_current_draft(row):
-            seen.help_text = format_html(
+            checked.help_text = format_html(
                 "{} The draft’s history will lose the versions saved before this copy, and later ones with the removed text.",
-                seen.help_text,
+                checked.help_text,
             )
         if row and erasure_scope.namesakes(erasure_scope.target_for(row)):
-            seen.help_text = format_html(
+            checked.help_text = format_html(
                 "{} Someone else has the same name, so it will remain in records that are not listed here.",
-                seen.help_text,
+                checked.help_text,
             )
         targets, files = erasure_plan.preview_erasure(about, row) if row else ([], [])
         self._offer_to_leave(about, targets)
         self._describe_losses(erasure_plan.list_other_rows(row, targets, files))
 
     def _describe_losses(self, others: list[Model]) -> None:
-        seen = self.fields["seen"]
+        checked = self.fields["checked"]
         if others:
             named = "; ".join(f"{record} ({subject_of(record)})" for record in others)
-            seen.help_text = format_html("{} The same text will be erased from: {}.", seen.help_text, named)
+            checked.help_text = format_html("{} The same text will be erased from: {}.", checked.help_text, named)
         if files := [record for record in others if isinstance(record, KeptFile | PinnedFile)]:
-            seen.help_text = format_html(
-                "{} These files will be deleted: {}.", seen.help_text, "; ".join(map(str, files))
+            checked.help_text = format_html(
+                "{} These files will be deleted: {}.", checked.help_text, "; ".join(map(str, files))
             )
         if needed := [
             record
             for record in others
             if isinstance(record, Edition | Pin) and erasure_scope.still_needed_errors(record)
         ]:
-            seen.help_text = format_html(
+            checked.help_text = format_html(
                 "{} These drafts or documents are still in use and will permanently lose their title or other text: {}. To avoid "
                 "this, refuse the request and leave the text redacted, or ask for only another field to be erased.",
-                seen.help_text,
+                checked.help_text,
                 "; ".join(f"“{record}”" for record in needed),
             )
 

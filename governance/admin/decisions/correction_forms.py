@@ -45,9 +45,10 @@ class CorrectDecisionForm(QueriesMixin, BaseCorrectionForm):
         for name in _list_field_names(about):
             self.fields[name] = deepcopy(_RECORDING_FIELDS[name])
             self.initial[name] = getattr(self.source, name, None)
-        if about.agenda_item and sign_off.lacks_public_summary(about) and not self.is_bound:
+        if about.agenda_item and "public_wording" in self.fields and sign_off.lacks_public_summary(about):
             # Only for display, so that accepting the suggestion counts as a change.
-            self.initial["public_wording"] = about.agenda_item.public_summary
+            shown = self.source.public_wording if self.is_bound else about.agenda_item.public_summary
+            self.suggest("public_wording", shown)
         self.fields["reasons"].label = "Reasons for the decision"
         self.fields["reasons"].help_text = "These are part of the decision. Remove any that no longer fit the outcome."
         outcomes = correct.list_outcomes(about)
@@ -135,10 +136,6 @@ class CorrectDecisionForm(QueriesMixin, BaseCorrectionForm):
         if selectors.is_redacted(self.source):
             sentences.append("Remove any text that has been withheld from this record before you save.")
         return " ".join(sentences)
-
-    def current_state(self) -> str:
-        recorded = {**self.initial, "public_wording": self.about.public_wording}
-        return repr(sorted(recorded.items()))
 
     def has_correction(self) -> bool:
         if (

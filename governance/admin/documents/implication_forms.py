@@ -6,16 +6,17 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from governance.admin.base_forms import BaseActionForm, OptimisticLockForm
+from governance.admin.base_forms import BaseActionForm
 from governance.admin.fields import DayInput, textarea
 from governance.approvals.selectors import expected_implications, expected_route
 from governance.documents import implications
 from governance.documents.actions.implications import Review, Statement, validate_implication_values
 from governance.models import Document, Edition, Submission
 from signpost.errors import error_codes
+from signpost.forms.staff import StaffFormMixin
 
 
-class StatementForm(forms.Form):
+class StatementForm(StaffFormMixin, forms.Form):
     """One of the statements on `ImplicationsForm`. Until it has been saved, it may be left blank."""
 
     text = forms.CharField(required=False, widget=textarea(3), label="Implications")
@@ -68,7 +69,7 @@ class StatementForm(forms.Form):
         return data
 
 
-class ImplicationsForm(OptimisticLockForm):
+class ImplicationsForm(BaseActionForm):
     """All of a draft's implications. Those that were filled in or changed are saved together."""
 
     intro_template = "governance/admin/documents/_implications.html"
@@ -78,9 +79,6 @@ class ImplicationsForm(OptimisticLockForm):
         lines = expected_implications(about, expected_route(about))
         required_first = sorted(lines, key=lambda line: not line.kind.required)
         self.subforms = [StatementForm(self.data, edition=about, line=line) for line in required_first]
-
-    def current_state(self) -> str:
-        return repr([form.initial for form in self.subforms])
 
     def clean(self) -> dict[str, Any]:
         super().clean()

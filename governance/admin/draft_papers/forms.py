@@ -2,7 +2,7 @@
 
 from django import forms
 
-from governance.admin.base_forms import BaseActionForm, OptimisticLockForm
+from governance.admin.base_forms import BaseActionForm
 from governance.admin.fields import build_file_field, textarea
 from governance.files.actions import validate_file
 from governance.meetings.draft_papers import selectors
@@ -55,7 +55,7 @@ class _AppendixForm(HiddenContentMixin, BaseActionForm):
             self.ask_about_hidden_content([check_file(upload.name, data)])
 
 
-class DraftPapersForm(_AppendixForm, OptimisticLockForm):
+class DraftPapersForm(_AppendixForm):
     background = forms.CharField(
         required=False,
         max_length=10_000,

@@ -10,7 +10,7 @@ from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
 
 from governance.admin.base import get_blocking_errors
-from governance.admin.base_forms import OptimisticLockForm, correction_reason_field
+from governance.admin.base_forms import BaseActionForm, correction_reason_field
 from governance.admin.documents.views import get_edition_crumbs
 from governance.admin.fields import textarea
 from governance.admin.form_pages import post_data, process_form
@@ -33,7 +33,7 @@ class _Row:
     reasons: forms.BoundField
 
 
-class JudgementsForm(OptimisticLockForm):
+class JudgementsForm(BaseActionForm):
     """A rating and reasons for each criterion. Its cleaned data has only the answers that changed."""
 
     def configure(self, about: Edition) -> None:

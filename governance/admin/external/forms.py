@@ -144,8 +144,8 @@ class TheirDecisionForm(BaseActionForm):
 
         sent = external_meetings.find_sent_item(submission)
         if sent and sent.meeting.starts_at <= timezone.now():
-            self.initial["decided_on"] = attendance.day_of(sent.meeting)
-            self.initial["address"] = sent.meeting.official_record_url
+            self.fields["decided_on"].initial = attendance.day_of(sent.meeting)
+            self.fields["address"].initial = sent.meeting.official_record_url
 
         imported = external.get_imported_items(submission)
         if not imported or (sent and sent.modern_gov_id):
@@ -153,7 +153,7 @@ class TheirDecisionForm(BaseActionForm):
             return
         set_queryset(self, "agenda_item", imported)
         titles = {item.pk: item.title for item in imported}
-        self.initial["agenda_item"] = matches.suggest(submission.passage.edition.title, titles)
+        self.fields["agenda_item"].initial = matches.suggest(submission.passage.edition.title, titles)
 
     def clean(self) -> dict[str, Any]:
         if self.conditions.is_bound and not self.conditions.is_valid():

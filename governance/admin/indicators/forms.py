@@ -128,7 +128,9 @@ class ReadingForm(ValueForm):
             self.fields["period"] = forms.TypedChoiceField(choices=choices, coerce=by_label.get)
             del self.fields["year_type"]
         elif last := self.indicator.readings.last():
-            self.initial["year_type"] = Period(last.period_start, last.period).kind.capitalize().removesuffix("s")
+            self.fields["year_type"].initial = (
+                Period(last.period_start, last.period).kind.capitalize().removesuffix("s")
+            )
 
     def clean_area(self) -> Area:
         return self.areas[self.cleaned_data["area"]]

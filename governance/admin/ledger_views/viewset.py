@@ -12,7 +12,6 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import URLPattern, path, reverse
 from django.utils.text import capfirst, slugify
-from wagtail.admin.viewsets.model import ModelViewSet
 
 from governance.admin.base import Crumb, form_view, get_blocking_errors, read_only_view
 from governance.admin.base_forms import ActionModelForm, BaseActionForm
@@ -20,6 +19,7 @@ from governance.admin.form_pages import post_data, process_form
 from governance.admin.ledger_views.index import LedgerIndexView
 from governance.models import Person
 from governance.permissions import validate_partnership_officer
+from signpost.screens.viewsets import StaffModelViewSet
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,7 +41,7 @@ class FormScreen:
     row_argument: str = ""
 
 
-class LedgerViewSet(ModelViewSet):
+class LedgerViewSet(StaffModelViewSet):
     """List, add and edit screens for a governance model. Declare `form_fields` or `form_class`, and write `save()`.
 
     Everyone with the governance permission can read the list. `validate()` says who can change it. A name in

@@ -108,8 +108,9 @@ class MeetingDateForm(BaseActionForm):
 
     def configure(self, about: Meeting) -> None:
         _add_detail_fields(self)
-        self.initial.update(carry_details(about, {}))
-        self.initial.setdefault("begins", timezone.localtime(about.starts_at).time())
+        for name, value in carry_details(about, {}).items():
+            self.fields[name].initial = value
+        self.fields["begins"].initial = timezone.localtime(about.starts_at).time()
 
     def clean(self) -> dict[str, Any]:
         values = self.cleaned_data

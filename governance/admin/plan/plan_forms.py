@@ -48,11 +48,13 @@ class StartYearForm(BaseActionForm):
         set_choices(self, "start_year", [(str(year), PlanYear(start_year=year).label) for year in offered])
         # In August, this academic year will end before a plan can be approved.
         suggested = offered[2:] if today.month == 8 else offered[1:]
-        self.initial["start_year"] = next((year for year in suggested if not years.validate_start_year(year)), None)
+        self.fields["start_year"].initial = next(
+            (year for year in suggested if not years.validate_start_year(year)), None
+        )
         plans = years.annual_plans().exclude(edition__state__in=ABANDONED)
         if latest := plans.select_related("edition").first():
             set_queryset(self, "document", Document.objects.filter(pk__in=plans.values("edition__document")))
-            self.initial["document"] = latest.edition.document_id
+            self.fields["document"].initial = latest.edition.document_id
             return
         documents = Document.objects.filter(kind=Document.Kind.ACTION_PLAN).exclude(
             pk__in=PlanYear.objects.exclude(first_day=None).values("edition__document")

@@ -4,7 +4,7 @@ from typing import Any
 
 from django import forms
 
-from governance.admin.base_forms import OptimisticLockForm
+from governance.admin.base_forms import BaseActionForm
 from governance.admin.ledger_views import FormScreen
 from governance.models import Document, PlanYear
 from governance.plan import selectors
@@ -12,7 +12,7 @@ from governance.plan.actions.strategy import link_plan, validate_link
 from governance.plan.strategy import find_public_strategy, list_strategies
 
 
-class StrategyForm(OptimisticLockForm):
+class StrategyForm(BaseActionForm):
     intro = (
         "These links take families from the strategy to its progress. They need no approval, and carry into "
         "revised versions and next year’s plan."

@@ -114,7 +114,7 @@ class AddForm(_DetailsForm):
         bodies = permissions.get_led_bodies(about)
         set_queryset(self, "overseen_by", bodies)
         if len(bodies) == 1:
-            self.initial["overseen_by"] = bodies[0].pk
+            self.fields["overseen_by"].initial = bodies[0].pk
         documents = selectors.get_eligible_documents().filter(overseen_by__in=bodies, kind__in=dict(_KINDS))
         documents = documents.exclude(pk__in=selectors.get_open().values("document"))
         set_queryset(self, "document", documents)

@@ -74,7 +74,7 @@ class WithholdForm(BaseActionForm):
         else:
             del self.fields["keep_current"]
         if isinstance(about, Pin):  # decisions take their headings from its title
-            self.initial["part"] = "html"
+            self.fields["part"].initial = "html"
         if isinstance(about, Edition | Pin) and not current:
             self.intro = (
                 "Redacting the text hides all of it, and it cannot be erased until it is replaced or withdrawn. "

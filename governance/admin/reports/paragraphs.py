@@ -9,7 +9,7 @@ from django.urls import reverse
 
 from governance import permissions
 from governance.admin import base
-from governance.admin.base_forms import OptimisticLockForm
+from governance.admin.base_forms import BaseActionForm
 from governance.admin.fields import textarea
 from governance.admin.form_pages import post_data, process_form
 from governance.admin.reports.forms import MAX_NARRATIVE_LENGTH, PARAGRAPHS
@@ -20,7 +20,7 @@ from governance.reports.note.paragraphs import GeneratedParagraph
 TITLE = "Generated paragraphs"
 
 
-class ParagraphForm(OptimisticLockForm):
+class ParagraphForm(BaseActionForm):
     intro_template = "governance/admin/reports/_generated_wording.html"
 
     text = forms.CharField(
@@ -36,17 +36,23 @@ class ParagraphForm(OptimisticLockForm):
         ],
         error_messages={"required": "Choose which wording to use."},
     )
+    # The wording is saved as checked against the facts, so they must be the ones that the officer was shown.
+    facts = forms.CharField(required=False, widget=forms.HiddenInput)
 
     def configure(self, about: GeneratedParagraph) -> None:
-        self.initial["text"] = about.wording or about.text
+        self.fields["facts"].initial = about.fingerprint
+        if about.wording:
+            self.initial["text"] = about.wording
+        else:
+            self.fields["text"].initial = about.text
         if not about.is_stale:  # pressing Save must not confirm old wording
             self.initial["use"] = "nothing" if about.is_left_out else "own"
 
-    def current_state(self) -> str:
-        return super().current_state() + self.about.fingerprint
-
     def clean(self) -> dict[str, Any]:
         data = super().clean()
+        if data.get("facts") not in ("", self.about.fingerprint):
+            message = "The facts changed after you opened the page. Check your wording against them, then save again."
+            self.reject_once("facts", self.about.fingerprint, forms.ValidationError(message, code="facts_changed"))
         use = data.get("use")
         text = data.get("text")
         if use == "own" and text == "" and self.about.text:

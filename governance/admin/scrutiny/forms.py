@@ -88,7 +88,7 @@ class RecommendForm(BaseActionForm):
         executives = recommendations.list_executives()
         set_queryset(self, "to", executives)
         if len(executives) == 1:
-            self.initial["to"] = executives[0].pk
+            self.fields["to"].initial = executives[0].pk
         if not executives:
             self.warning = "Ask the clerk to add the Cabinet or Cabinet Member under Committees and boards first."
         elif not settings.CAN_SEND_EMAIL:
@@ -170,7 +170,7 @@ class AnswerRecommendationForm(ResponseFieldsMixin, PrefilledForm):
         if about.answered_on:
             self.warning = "A response has already been recorded. Saving this form corrects it."
         elif self._is_own_response():
-            self.initial["answered_on"] = timezone.localdate()
+            self.suggest("answered_on", timezone.localdate())
 
     def _is_own_response(self) -> bool:
         """Return False for an officer who is copying in a response, which may have an earlier date."""
@@ -178,9 +178,6 @@ class AnswerRecommendationForm(ResponseFieldsMixin, PrefilledForm):
             return False
         responders = permissions.get_responders(self.about.asked_of, timezone.localdate())
         return responders.filter(user=self.request.user).exists()
-
-    def current_state(self) -> str:
-        return f"{self.about.answer} {self.about.get_outcome_display()}".strip()
 
 
 class CorrectResponseForm(ResponseFieldsMixin, BaseCorrectionForm):

@@ -98,7 +98,6 @@ class SessionForm(WagtailAdminModelForm):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         schedule = self.instance
-        self.stored_frequency = schedule.freq
         self.initial["byday"], self.initial["weeks"] = _split_days(schedule)
         self.initial["overnight"] = is_overnight(schedule.opens_at, schedule.closes_at)
         if schedule.is_one_off:
@@ -139,12 +138,6 @@ class SessionForm(WagtailAdminModelForm):
             self._validate_times()
         if self._any_changed(*DETAIL_FIELDS):
             clean_details(self.cleaned_data)
-
-    def save(self, commit: bool = True) -> Any:
-        if self.is_valid() and (self.instance.byday, self.instance.bymonthday) != self.submitted_days:
-            # ConcurrentEditForm kept someone else's days, which need their frequency.
-            self.instance.freq = self.stored_frequency
-        return super().save(commit)
 
     def _any_changed(self, *names: str) -> bool:
         return any(name in self.changed_data for name in names)
@@ -187,7 +180,6 @@ class SessionForm(WagtailAdminModelForm):
             values["byday"] = ",".join(_day_codes(days, values["weeks"]))
         if self._any_changed("byday", "weeks", "day", "bymonthday"):
             self.instance.freq = ""  # Schedule.clean() works it out again
-        self.submitted_days = (values["byday"], values["bymonthday"])
 
     def _validate_times(self) -> None:
         values = self.cleaned_data

@@ -10,12 +10,13 @@ from localoffer.listing_fields import FIELDS
 from localoffer.models import Service
 from localoffer.providers.form_fields import DayField
 from search.lib import dates
+from signpost.forms.staff import StaffFormMixin
 
 _MAX_WEEKS = next(field.maximum for field in FIELDS if field.name == "waiting_weeks")
 _NOT_WEEKS = "Enter a whole number of weeks, such as 26. A year is 52 weeks."
 
 
-class WaitingTimeForm(forms.Form):
+class WaitingTimeForm(StaffFormMixin, forms.Form):
     waiting_weeks = forms.IntegerField(
         label="Wait in weeks",
         required=False,
@@ -48,14 +49,6 @@ class WaitingTimeForm(forms.Form):
         }
         super().__init__(data, initial=initial, prefix=str(service.pk))
         self.service = service
-        # Compare with the page as it was opened, so that an untouched field does not undo someone else's change.
-        for field in self.fields.values():
-            field.show_hidden_initial = True
-
-    @property
-    def initial_inputs(self) -> list[str]:
-        """The hidden inputs for `show_hidden_initial`, which Wagtail's field template leaves out."""
-        return [field.as_hidden(only_initial=True) for field in self]
 
     def clean_waiting_as_of(self) -> date | None:
         day: date | None = self.cleaned_data["waiting_as_of"]

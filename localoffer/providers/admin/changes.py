@@ -16,7 +16,6 @@ from django.views.generic.detail import SingleObjectMixin
 from wagtail.admin import messages
 from wagtail.admin.panels import FieldPanel, ObjectList
 from wagtail.admin.ui.tables import BooleanColumn
-from wagtail.admin.viewsets.model import ModelViewSet
 from wagtail.admin.widgets import AdminAutoHeightTextInput
 
 from localoffer.admin_base.views import BaseAdminView, WorkListViewSet
@@ -29,6 +28,7 @@ from localoffer.providers.admin.queue import QUEUE_TITLE, QueueFilterSet, QueueV
 from localoffer.providers.editable_fields import Change
 from localoffer.providers.forms.change import FieldForm
 from localoffer.providers.preview import preview_page
+from signpost.screens.viewsets import StaffModelViewSet
 from signpost.text.word_diff import Piece, diff_words
 
 ACCEPT = RowState.TAKEN.value
@@ -292,7 +292,7 @@ class ChangeViewSet(WorkListViewSet):
         ]
 
 
-class ChangeRuleViewSet(ModelViewSet):
+class ChangeRuleViewSet(StaffModelViewSet):
     model = ChangeRule
     name = "change_rules"
     icon = "tasks"

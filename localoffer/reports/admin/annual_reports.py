@@ -14,7 +14,6 @@ from django.views.generic import TemplateView
 from wagtail.admin import messages
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel, ObjectList
 from wagtail.admin.ui.tables import Column
-from wagtail.admin.viewsets.model import ModelViewSet
 
 from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.views import BaseAdminView, WorkListViewSet, can_open
@@ -35,6 +34,7 @@ from search.lib import dates
 from signpost.admin_actions import AdminAction
 from signpost.dates import AcademicYear
 from signpost.exports.outline import Outline
+from signpost.screens.viewsets import StaffModelViewSet
 
 DRAFT_NOTICE = "Draft. The figures update automatically until you publish the report."
 
@@ -282,7 +282,7 @@ class AnnualReportViewSet(WorkListViewSet):
         ]
 
 
-class OfferReviewViewSet(ModelViewSet):
+class OfferReviewViewSet(StaffModelViewSet):
     """The yearly reviews of the Local Offer."""
 
     model = OfferReview
@@ -321,7 +321,7 @@ class OfferReviewViewSet(ModelViewSet):
         return self.construct_view(_NewReviewView, **self.get_add_view_kwargs())
 
 
-class _NewReviewView(ModelViewSet.add_view_class):
+class _NewReviewView(StaffModelViewSet.add_view_class):
     """Prefill the academic year from the query string."""
 
     def get_initial(self) -> dict[str, Any]:
@@ -329,7 +329,7 @@ class _NewReviewView(ModelViewSet.add_view_class):
         return super().get_initial() | ({"begins": begins} if begins.isdecimal() else {})
 
 
-class ConsultedGroupViewSet(ModelViewSet):
+class ConsultedGroupViewSet(StaffModelViewSet):
     model = ConsultedGroup
     name = "consulted_groups"
     url_prefix = "consultees"

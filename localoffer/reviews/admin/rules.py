@@ -7,11 +7,11 @@ from wagtail.admin.forms import WagtailAdminModelForm
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, MultiFieldPanel, ObjectList
 from wagtail.admin.ui.tables import BooleanColumn, Column
 from wagtail.admin.views import generic
-from wagtail.admin.viewsets.model import ModelViewSet
 
 from localoffer.models import ReviewRule
 from localoffer.reviews.actions.hide import plan_hiding, unhide_listings
 from search.lib import dates
+from signpost.screens.viewsets import StaffModelViewSet
 
 READ_FIRST = (
     "Check the listings below that this rule would hide. Then tick “I have checked which "
@@ -50,7 +50,7 @@ class RuleEditView(generic.EditView):
         return rule
 
 
-class ReviewRuleViewSet(ModelViewSet):
+class ReviewRuleViewSet(StaffModelViewSet):
     model = ReviewRule
     name = "review_rules"
     icon = "tasks"

@@ -144,8 +144,8 @@ def test_set_up_gives_an_existing_site_a_plan_route_without_the_workshop(cast, d
     bootstrap.set_up()
 
     form = SubmitForm(edition=draft, routes=Route.objects.all())
-    assert not approval_routes.workshop_stage(form.initial["route"])
-    assert approval_routes.snapshot(form.initial["route"]) == approval_routes.snapshot(default)
+    assert not approval_routes.workshop_stage(form["route"].initial)
+    assert approval_routes.snapshot(form["route"].initial) == approval_routes.snapshot(default)
     assert Route.objects.count() == 3
 
 

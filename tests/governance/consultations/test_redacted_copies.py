@@ -78,7 +78,7 @@ def test_erasing_the_copy_leaves_the_cleaned_draft_whole(lead, cast, edition, co
     save_draft(cast, edition, KEPT)
 
     erasure = erase.request_erasure(**request)
-    assert "history will lose" in ApproveErasureForm(about=erasure).fields["seen"].help_text
+    assert "history will lose" in ApproveErasureForm(about=erasure).fields["checked"].help_text
     erase.approve_erasure(request=erasure, by=monitoring)
 
     assert subject_access.search_by_name("Quill") == []

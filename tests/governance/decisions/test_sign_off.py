@@ -16,6 +16,7 @@ from governance.meetings.actions import agenda, private_session, schedule, statu
 from governance.models import Access, Decision, DecisionQuery, LedgerPayload, Terms
 from governance.states import Outcome
 from tests.factories import governance as making
+from tests.form_values import get_shown_values
 from tests.governance.support import officers
 from tests.governance.support.rejections import assert_rejected
 
@@ -278,6 +279,6 @@ def test_the_public_summary_does_not_answer_a_query_and_is_not_typed_twice(case)
     assert "Write the public summary of item 2" in [task.title for task in todo.get_tasks(clerk)]
     decision.refresh_from_db()
     shown = CorrectDecisionForm(about=decision)
-    sent = CorrectDecisionForm({**shown.initial, "reason": "Made private."}, about=decision)
-    assert shown.initial["public_wording"] == "It was let."
+    sent = CorrectDecisionForm({**get_shown_values(shown), "reason": "Made private."}, about=decision)
+    assert shown["public_wording"].initial == "It was let."
     assert sent.errors == {}

@@ -329,7 +329,7 @@ def test_the_second_officer_can_leave_a_version_or_copy(kind, send_board, monito
     url = reverse("governance_admin:act", args=["erasure", request.pk, "approve"])
 
     assert TYPO in officer.post(url, {}).text
-    officer.post(url, {"seen": "on", "leave": f"{kind}:{rows[kind].pk}"})
+    officer.post(url, {"checked": "on", "leave": f"{kind}:{rows[kind].pk}"})
     request_missed_versions()
 
     assert rows_containing("Kit Fallow") == []

@@ -20,6 +20,7 @@ from signpost.exports.letterhead import Letterhead
 from signpost.exports.outline import as_text
 from tests.errors import raises_code
 from tests.factories.governance import BY
+from tests.form_values import get_shown_values
 from tests.governance.indicators.tables import ENGLAND, load, row
 from tests.governance.reports.conftest import past_edition, save
 from tests.governance.support import officers
@@ -134,7 +135,7 @@ def test_wording_must_be_checked_once_its_facts_change(send_board, upcoming_item
         actions.attach_report(report=note, **paper)
     page = client.get(url)
     assert "has two priorities" in officers.words(page)
-    assert client.post(url, page.context["form"].initial).context["form"].has_error("use", "required")
+    assert client.post(url, get_shown_values(page.context["form"])).context["form"].has_error("use", "required")
 
     client.post(url, {"text": WORDING, "use": "own"})
     assert briefing_note.build(note, note.as_at).standing == ""
@@ -190,8 +191,8 @@ def test_the_author_is_printed_and_offered_only_to_the_same_person(send_board):
     note = save(send_board, author_name=lead.name, **author)
     url = reverse("governance_reports:add", args=["briefing_note"])
 
-    own = officers.signed_in(lead, role="Lead officer").get(url).context["form"].initial
-    other = officers.signed_in(send_board.clerk, role="Governance officer").get(url).context["form"].initial
+    own = get_shown_values(officers.signed_in(lead, role="Lead officer").get(url).context["form"])
+    other = get_shown_values(officers.signed_in(send_board.clerk, role="Governance officer").get(url).context["form"])
 
     assert f"Author: {lead.name}, Head of SEND, The council\nContact: 0121 496 0000" in text(note)
     assert own.items() >= author.items()

@@ -6,7 +6,7 @@ from django.urls import reverse
 
 from localoffer.imports.actions.run import import_services
 from localoffer.models import Schedule, Service, Term
-from tests.localoffer.support.editors import form_of
+from tests.localoffer.support.editors import form_of, read_form
 from tests.localoffer.support.feeds import a_service
 
 
@@ -67,7 +67,7 @@ def test_conflicting_change_needs_a_second_save(editor: Client, club: Service) -
     assert club.description == "Music and play"
     assert "The saved value is now “Music and play”." in response.content.decode()
     assert "Music and dance" in response.content.decode()
-    again = form | {"description": "Music and dance", "seen": response.context["form"]["seen"].value()}
+    again = read_form(response)
     assert editor.post(edit_url(club), again).status_code == 302
     club.refresh_from_db()
     assert (club.description, club.waiting_open) == ("Music and dance", False)

@@ -22,6 +22,10 @@ def form_of(client: Client, address: str) -> dict[str, Any]:
     """Return the values that a browser would submit for the page's form."""
     response = client.get(address)
     assert response.status_code == 200
+    return read_form(response)
+
+
+def read_form(response: Any) -> dict[str, Any]:
     page = BeautifulSoup(response.content, "lxml")  # quicker than html.parser on a large form
     form = page.select_one("form[data-edit-form]") or page.select_one("main form[method=post]")
     assert form is not None

@@ -103,7 +103,7 @@ class ListConditionForm(BaseActionForm):
             meetings = meetings.filter(starts_at__date__gte=decision.decided_on)
         set_queryset(self, "meeting", meetings)
         if self.request:
-            self.initial["meeting"] = self.request.GET.get("meeting")
+            self.fields["meeting"].initial = self.request.GET.get("meeting")
         self.fields["meeting"].help_text = format_html(
             'If it is not listed, <a href="{}?body={}">schedule a meeting</a>. Its agenda will offer this condition.',
             reverse("governance_admin:meeting-new"),
@@ -178,7 +178,7 @@ class DischargeForm(BaseActionForm):
         self._configure_items(about)
         if about.discharging == Condition.Discharging.BODY:
             del self.fields["decided_by"]
-            if not self.initial.get("agenda_item"):
+            if not self.fields["agenda_item"].initial:
                 self.fields["agenda_item"].help_text = format_html(
                     'The board checks this at a meeting. If it has no item yet, <a href="{}">add it to an agenda</a>.',
                     get_listing_url(about),
@@ -200,16 +200,16 @@ class DischargeForm(BaseActionForm):
         requested_id = self.request.GET.get("item") if self.request else None
         requested = next((item for item in items if str(item.pk) == requested_id), None)
         if item := requested or condition_items.find_item(about):
-            self.initial["agenda_item"] = item.pk
-            self.initial["decided_on"] = attendance.day_of(item.meeting)
-            self.initial["shortfall_reason"] = shortfalls.suggest_reason(item, shortfalls.find_for_item(item))
+            self.fields["agenda_item"].initial = item.pk
+            self.fields["decided_on"].initial = attendance.day_of(item.meeting)
+            self.fields["shortfall_reason"].initial = shortfalls.suggest_reason(item, shortfalls.find_for_item(item))
 
     def _configure_sent_version(self, about: Condition) -> None:
         """Show the version that was sent. There is a choice only if the lead officer sent more than one."""
         self.sent = text_changes.get_sent_version(about)
         versions = Pin.objects.filter(amended_under=about.decision, amends=self.sent.amends_id if self.sent else None)
         set_queryset(self, "amended", versions)
-        self.initial["amended"] = self.sent
+        self.fields["amended"].initial = self.sent
         if versions.count() > 1:
             cast(forms.ModelChoiceField, self.fields["amended"]).empty_label = None
             self.fields["amended"].label = "Version checked"
@@ -232,8 +232,9 @@ class DischargeForm(BaseActionForm):
             del self.fields["amended"]
             return
         set_queryset(self, "amended", newest.amended_by.all())
-        self.initial["amended"] = newest.amended_by.filter(amended_under=decision, decisions=None).first()
-        self.difference = text_changes.compare(decision, self.initial["amended"])
+        undecided = newest.amended_by.filter(amended_under=decision, decisions=None).first()
+        self.fields["amended"].initial = undecided
+        self.difference = text_changes.compare(decision, undecided)
 
     def clean(self) -> dict[str, Any]:
         self.suggestions.check(self, outcome_field="is_met")

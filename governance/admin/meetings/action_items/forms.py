@@ -4,13 +4,14 @@ from typing import Any
 
 from django import forms
 
-from governance.admin.base_forms import ActionModelForm, BaseActionForm, BaseCorrectionForm, OptimisticLockForm
+from governance.admin.base_forms import ActionModelForm, BaseActionForm, BaseCorrectionForm
 from governance.admin.fields import DayInput, selectable_people, set_choices, set_queryset, textarea
 from governance.admin.meetings.forms import LaterMeetingForm
 from governance.admin.scrutiny.forms import RECEIVED_ON_HELP_TEXT, ResponseFieldsMixin
 from governance.corrections.actions import wording
 from governance.meetings.actions.action_items import CLOSED_STATES
 from governance.models import Body, MeetingAction, Person
+from governance.models.redaction.reader import stored_value
 from governance.scrutiny.actions import recommendations
 
 
@@ -46,13 +47,15 @@ class CorrectActionForm(ResponseFieldsMixin, BaseCorrectionForm):
         super().configure(about)
 
 
-class ProgressForm(OptimisticLockForm):
+class ProgressForm(BaseActionForm):
     progress = forms.CharField(
         widget=textarea(2), label="Progress", error_messages={"required": "Enter a progress update."}
     )
 
-    def current_state(self) -> str:
-        return str(self.about.progress)
+    def configure(self, about: MeetingAction) -> None:
+        # Do not prefill a redaction notice, which would be saved over the real text.
+        is_readable = stored_value(about, "progress") == about.progress
+        self.initial["progress"] = about.progress if is_readable else ""
 
 
 class CloseActionForm(LaterMeetingForm):

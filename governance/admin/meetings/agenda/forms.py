@@ -110,7 +110,7 @@ class CloseItemForm(PrivateForm):
         if about.access != Access.OPEN:
             self.initial = {**{name: getattr(about, name) for name in self.fields}, **self.initial}
         lawful = exempt_information.available_grounds(about.meeting.body, timezone.localdate(about.meeting.starts_at))
-        self.initial.setdefault("access", lawful[0])
+        self.fields["access"].initial = lawful[0]
         set_choices(self, "access", [(access.value, access.label) for access in lawful])
         if Access.EXEMPT not in lawful:
             del self.fields["exempt_paragraph"]

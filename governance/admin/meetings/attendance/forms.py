@@ -6,13 +6,14 @@ from typing import Any
 from django import forms
 from django.db.models import QuerySet
 
-from governance.admin.base_forms import OptimisticLockForm
+from governance.admin.base_forms import BaseActionForm
 from governance.admin.fields import ClockInput, set_choices, set_queryset
 from governance.models import Attendance, Meeting, Membership
 from governance.rules import attendance
+from signpost.forms.staff import StaffFormMixin
 
 
-class ApologiesForm(OptimisticLockForm):
+class ApologiesForm(BaseActionForm):
     members = forms.ModelMultipleChoiceField(
         Membership.objects.none(),
         required=False,
@@ -26,25 +27,22 @@ class ApologiesForm(OptimisticLockForm):
         self.initial["members"] = [member.pk for member in attendance.members_with_apologies(about)]
 
 
-class AttendanceForm(forms.Form):
-    """One member's row. Hidden initial values distinguish this clerk's changes from concurrent ones."""
+class AttendanceForm(StaffFormMixin, forms.Form):
+    """One member's row."""
 
     state = forms.ChoiceField(
         choices=[("", "Not recorded"), *Attendance.State.choices],
         widget=forms.RadioSelect(),
         initial="",
         required=False,
-        show_hidden_initial=True,
     )
-    in_place_of = forms.ModelChoiceField(
-        Membership.objects.none(), required=False, empty_label="No one", show_hidden_initial=True
-    )
-    mode = forms.ChoiceField(choices=Attendance.Mode, initial=Attendance.Mode.IN_ROOM, show_hidden_initial=True)
-    arrived_at = forms.TimeField(required=False, widget=ClockInput(), show_hidden_initial=True)
-    left_at = forms.TimeField(required=False, widget=ClockInput(), show_hidden_initial=True)
+    in_place_of = forms.ModelChoiceField(Membership.objects.none(), required=False, empty_label="No one")
+    mode = forms.ChoiceField(choices=Attendance.Mode, initial=Attendance.Mode.IN_ROOM)
+    arrived_at = forms.TimeField(required=False, widget=ClockInput())
+    left_at = forms.TimeField(required=False, widget=ClockInput())
     # For a member who left and returned.
-    back_at = forms.TimeField(required=False, widget=ClockInput(), show_hidden_initial=True)
-    left_again_at = forms.TimeField(required=False, widget=ClockInput(), show_hidden_initial=True)
+    back_at = forms.TimeField(required=False, widget=ClockInput())
+    left_again_at = forms.TimeField(required=False, widget=ClockInput())
 
     def __init__(
         self,
@@ -96,28 +94,6 @@ class AttendanceForm(forms.Form):
     def _since_start(self, at: time) -> timedelta:
         """Return the time since the meeting started, which orders times correctly past midnight."""
         return attendance.since_start(at, self.begins)
-
-    @property
-    def has_conflict(self) -> bool:
-        """Whether someone else has saved different values for this row since the page was loaded."""
-        if self.is_first or not self.has_changed():
-            return False
-        shown = {
-            name: self.add_initial_prefix(name) for name in self.fields if self.add_initial_prefix(name) in self.data
-        }
-        return any(
-            self._differs(name, self.data[hidden]) and self._differs(name, self.data.get(self.add_prefix(name)))
-            for name, hidden in shown.items()
-        )
-
-    def _differs(self, name: str, sent: Any) -> bool:
-        """Return whether a submitted value differs from the saved one."""
-        return self.fields[name].has_changed(self.get_initial_for_field(self.fields[name], name), sent)
-
-    def get_hidden_initial(self) -> dict[str, Any]:
-        """Return the saved values, keyed by hidden initial field name, for redisplaying the row after a conflict."""
-        values = {name: self.get_initial_for_field(field, name) for name, field in self.fields.items()}
-        return {self.add_initial_prefix(name): self.fields[name].prepare_value(value) for name, value in values.items()}
 
     @property
     def action_kwargs(self) -> dict[str, Any]:

@@ -1,6 +1,5 @@
 """Views for attendance and declared interests."""
 
-from datetime import time
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse, JsonResponse, QueryDict
@@ -20,6 +19,7 @@ from governance.models import Attendance, Meeting, Person
 from governance.rules import attendance as attendance_rules
 from governance.rules import quorum
 from signpost.errors import ErrorDetail
+from signpost.forms.concurrent_edits import CONFLICT_CODE
 
 
 @action_view
@@ -34,16 +34,15 @@ def take_attendance(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
 
 def save_attendance(request: HttpRequest, meeting: Meeting, by: Person) -> list[AttendanceForm]:
     """Save the posted attendance. Return the rows to show again if it could not be saved, otherwise an empty list."""
-    rows = attendance_forms(meeting, request.POST)
-    if not all(row.is_valid() for row in rows):
-        return rows
     try:
         _record_attendance(meeting, request.POST, by)
         update_decisions(request, meeting, by)
     except ActionError as error:
-        messages.error(request, " ".join(error.reasons))
-        conflicts = _find_conflicts(attendance_forms(meeting, request.POST))
-        return _add_conflict_errors(conflicts, meeting, request.POST) if conflicts else rows
+        rows = attendance_forms(meeting, request.POST)
+        if all(row.is_valid() for row in rows):
+            messages.error(request, " ".join(error.reasons))
+        _name_other_clerks(rows, meeting)
+        return rows
     return []
 
 
@@ -58,21 +57,12 @@ def preview_quorum(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 def _record_attendance(meeting: Meeting, data: QueryDict, by: Person) -> list[Attendance]:
-    """Save the changed rows, comparing them with the saved ones under the write lock. Raise ActionError on a
-    conflict.
-    """
+    """Save the changed rows, merging them with the saved ones under the write lock."""
 
     def get_changes() -> list[dict[str, Any]]:
         rows = attendance_forms(meeting, data)
-        if _find_conflicts(rows):
-            raise ActionError(
-                [
-                    ErrorDetail(
-                        "Someone else recorded attendance while you were editing. Compare their entries with yours below.",
-                        code="attendance_conflict",
-                    )
-                ]
-            )
+        if not all(row.is_valid() for row in rows):
+            raise ActionError([ErrorDetail("Correct the errors in the attendance.", code="invalid_attendance")])
         return [
             {"membership": row.membership} | row.action_kwargs
             for row in rows
@@ -82,36 +72,14 @@ def _record_attendance(meeting: Meeting, data: QueryDict, by: Person) -> list[At
     return attendance.record_all(meeting=meeting, said=get_changes, by=by)
 
 
-def _find_conflicts(rows: list[AttendanceForm]) -> list[AttendanceForm]:
-    return [row for row in rows if row.is_valid() and row.has_conflict]
-
-
-def _add_conflict_errors(conflicts: list[AttendanceForm], meeting: Meeting, data: QueryDict) -> list[AttendanceForm]:
-    """Return the submitted rows with an error on each conflict. Submitting them again overwrites the saved values."""
-    data = data.copy()
-    for row in conflicts:
-        for name, value in row.get_hidden_initial().items():
-            data[name] = _format_input(value)
-    rows = {row.membership.pk: row for row in attendance_forms(meeting, data)}
-    recorded = {record.membership_id: record for record in meeting.attendance.select_related("membership__person")}
-    for row in conflicts:
-        saved = recorded[row.membership.pk]
-        rows[row.membership.pk].full_clean()
-        who, at = timeline.get_last_edit(saved)
-        rows[row.membership.pk].add_error(
-            "state",
-            f"{row.membership.person}: already recorded by {who} {format_moment(at)}: {saved.get_state_display().lower()}. Your entry "
-            "has not been saved. Save again to replace theirs.",
-        )
-    return list(rows.values())
-
-
-def _format_input(value: object) -> str:
-    if value is None:
-        return ""
-    if isinstance(value, time):
-        return f"{value:%H:%M}"
-    return str(value)
+def _name_other_clerks(rows: list[AttendanceForm], meeting: Meeting) -> None:
+    """Say who recorded each row that conflicts with this clerk's."""
+    recorded = {record.membership_id: record for record in meeting.attendance.all()}
+    for row in rows:
+        saved = recorded.get(row.membership.pk)
+        if saved and any(row.has_error(name, CONFLICT_CODE) for name in row.fields):
+            who, at = timeline.get_last_edit(saved)
+            row.add_error(None, f"{row.membership.person}: already recorded by {who} {format_moment(at)}.")
 
 
 def _presence(row: AttendanceForm) -> attendance_rules.Presence:

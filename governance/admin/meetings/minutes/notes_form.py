@@ -6,7 +6,7 @@ from typing import Any
 
 from django import forms
 
-from governance.admin.base_forms import OptimisticLockForm
+from governance.admin.base_forms import BaseActionForm
 from governance.admin.meetings.minutes.note_field import build_note_field
 from governance.meetings import minutes_text
 from governance.minutes.actions import build_html
@@ -18,7 +18,7 @@ WORD_FILE = "word_file"
 _EXEMPT_HELP = "Never published. Only people who can read this item in full can see it."
 
 
-class NotesForm(OptimisticLockForm):
+class NotesForm(BaseActionForm):
     """A subclass calls `add_notes()` from `configure()`. Its `text` field stays only for minutes in plain text."""
 
     def add_notes(self, meeting: Meeting, text: str) -> None:
@@ -78,9 +78,6 @@ class NotesForm(OptimisticLockForm):
         data: Any = copy(self.data)
         data[name] = self.fields[name].widget.format_value(html)
         self.data = data
-
-    def current_state(self) -> str:
-        return self.stored_text + "".join(item.exempt_note for item in self.items)
 
     def list_rows(self) -> Iterator[dict[str, Any]]:
         """Yield the page in the order of the minutes: HTML from the record, or a field."""

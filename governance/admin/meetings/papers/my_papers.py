@@ -27,7 +27,6 @@ from governance.admin.scrutiny.forms import AnswerRecommendationForm, CorrectRes
 from governance.corrections.actions import wording
 from governance.meetings.actions import action_items
 from governance.models import CLOSED, Body, Meeting, MeetingAction, Membership, Paper, Person
-from governance.models.redaction.reader import stored_value
 from governance.scrutiny import selectors as scrutiny_selectors
 from governance.scrutiny.actions import recommendations
 
@@ -125,11 +124,10 @@ def _get_posted_form(request: HttpRequest, by: Person | None) -> BaseActionForm:
 def _form(action: MeetingAction, data: QueryDict | None = None, files: Any = None) -> BaseActionForm:
     if action.asked_of:
         form = AnswerRecommendationForm(data, files, about=action, auto_id=f"action-{action.pk}-%s")
-        form.initial["answered_on"] = timezone.localdate()
+        if not action.answered_on:
+            form.suggest("answered_on", timezone.localdate())
         return form
-    # Do not prefill a redaction notice, which would be saved over the real text.
-    progress = action.progress if stored_value(action, "progress") == action.progress else ""
-    return ProgressForm(data, about=action, auto_id=f"action-{action.pk}-%s", initial={"progress": progress})
+    return ProgressForm(data, about=action, auto_id=f"action-{action.pk}-%s")
 
 
 def _count_private_papers(meeting: Meeting) -> int:

@@ -47,7 +47,9 @@ class DraftAgendaForm(BaseActionForm):
     def configure(self, about: Meeting) -> None:
         work_items = work_programme.planned_for(about)
         set_queryset(self, "work_items", work_items)
-        self.initial["work_items"] = [work_item.pk for work_item in work_items if work_item.meeting_id == about.pk]
+        self.fields["work_items"].initial = [
+            work_item.pk for work_item in work_items if work_item.meeting_id == about.pk
+        ]
 
 
 class RecurringItemsForm(BaseActionForm):
@@ -59,7 +61,7 @@ class RecurringItemsForm(BaseActionForm):
         previous = work_programme.previous_items(about)
         chosen = AgendaItem.objects.filter(pk__in=[item.pk for item in previous.items])
         set_queryset(self, "agenda_items", chosen.order_by("number", "pk"))
-        self.initial["agenda_items"] = [item.pk for item in previous.usual]
+        self.fields["agenda_items"].initial = [item.pk for item in previous.usual]
 
 
 def _upcoming_meetings(body: Any) -> Any:
@@ -86,7 +88,7 @@ class ProgrammeForm(BaseActionForm):
     note = forms.CharField(required=False, widget=textarea(2))
 
     def configure(self, about: AgendaItem) -> None:
-        self.initial.setdefault("title", about.title)
+        self.fields["title"].initial = about.title
         set_queryset(self, "meeting", get_scheduled_meetings(about.meeting.body))
 
     def clean_purpose(self) -> AgendaItem.Purpose:

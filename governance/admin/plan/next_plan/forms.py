@@ -7,7 +7,7 @@ from typing import Any
 
 from django import forms
 
-from governance.admin.base_forms import OptimisticLockForm
+from governance.admin.base_forms import BaseActionForm
 from governance.admin.plan.plan_forms import StartPlanForm
 from governance.admin.plan.table.rows import ActionRow, load_rows
 from governance.indicators.series import Point
@@ -46,7 +46,7 @@ class PriorityFields:
     measures: list[MeasureFields] = field(default_factory=list)
 
 
-class NextPlanForm(OptimisticLockForm):
+class NextPlanForm(BaseActionForm):
     """`about` is the previous plan. `year` is the next one: a draft, or unsaved if it has not been started."""
 
     def __init__(self, *args: Any, year: PlanYear, **kwargs: Any) -> None:

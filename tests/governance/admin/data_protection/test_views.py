@@ -51,7 +51,7 @@ def test_an_erasure_is_asked_for_agreed_and_shown_with_its_receipt(protection, m
     second = client_for(monitoring)
     assert "The family asked." in officers.text(second.get(reverse("governance_admin:disposal")))
 
-    second.post(action_url("erasure", request.pk, "approve"), {"seen": "on"})
+    second.post(action_url("erasure", request.pk, "approve"), {"checked": "on"})
 
     assert SECRET not in Decision.objects.get().wording
     shown = officers.text(second.get(reverse("governance_admin:erasure-receipt", args=[request.pk])))

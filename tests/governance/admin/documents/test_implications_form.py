@@ -78,5 +78,5 @@ def test_a_stale_form_does_not_undo_a_later_change(lead, edition, kinds, url):
     stale = read_form(lead, url)
     lead.post(url, build_statement(kinds[0], "Second."))
 
-    assert lead.post(url, stale).context["form"].has_error("__all__", "concurrent_edit")
+    assert lead.post(url, stale).status_code == 302
     assert read_saved(edition) == {"Equality": "Second."}

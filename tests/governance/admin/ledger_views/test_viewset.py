@@ -53,7 +53,7 @@ def test_a_second_officer_is_warned_before_replacing_an_edit(cast, lead):
 
     form = lead.post(url, {"name": "Parent carers", "seen": seen}).context["form"]
 
-    assert form.has_error("__all__", "concurrent_edit")
+    assert form.has_error("name", "edit_conflict")
 
 
 def test_the_list_offers_only_what_the_action_would_allow(cast, lead):

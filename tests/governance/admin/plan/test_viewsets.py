@@ -7,6 +7,7 @@ from governance.admin.plan import forms, plan_forms
 from governance.bodies.actions import registers
 from governance.models import Person, PlanAction
 from governance.plan import selectors
+from tests.form_values import get_shown_values
 from tests.governance.support import approval_rounds, officers
 
 
@@ -46,7 +47,7 @@ def test_the_lead_adds_edits_and_removes_an_action(lead, plan):
 @pytest.mark.slow
 def test_the_lead_starts_a_year_and_fills_it_in(lead, plan, rate_indicator):
     form = lead.get(reverse("plan_admin:add")).context["form"]
-    year = lead.post(reverse("plan_admin:add"), form.initial, follow=True).context["year"]
+    year = lead.post(reverse("plan_admin:add"), get_shown_values(form), follow=True).context["year"]
     assert year.start_year == plan.year.start_year + 1
 
     lead.post(reverse("plan_admin:edit-year", args=[year.pk]), {"summary": "Next steps", "update_interval_days": 30})
@@ -70,7 +71,7 @@ def test_a_new_year_offers_only_the_plans_document(plan, travel_plan):
     form = plan_forms.StartYearForm(about=None)
 
     assert list(form.fields["document"].queryset) == [plan.year.edition.document]
-    assert plan_forms.StartYearForm(form.initial, about=None).is_valid()
+    assert plan_forms.StartYearForm(get_shown_values(form), about=None).is_valid()
 
 
 def test_an_owner_with_no_email_address_is_marked_and_saved_with_a_warning(lead, plan):

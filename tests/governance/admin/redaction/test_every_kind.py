@@ -73,7 +73,7 @@ def test_every_public_kind_can_be_redacted_held_and_erased(demonstration):
         assert protection.post(act_url(row, "erase"), {"basis": "court", "reason": "Ordered."}).status_code == 422
         act(protection, LegalHold.objects.get(lifted_at=None), "lift", reason="It has ended.")
         act(protection, row, "erase", basis="court", reason="Ordered.")
-        act(monitoring, ErasureRequest.objects.get(state="asked"), "approve", seen="on")
+        act(monitoring, ErasureRequest.objects.get(state="asked"), "approve", checked="on")
         assert texts(row) <= {ERASED}, subject_of(row)
 
     assert integrity.verify().problems == ()
@@ -96,7 +96,7 @@ def test_a_theme_does_not_take_the_heading_that_it_links_to_with_it(demonstratio
     assert heading in snapshot()
 
     act(protection, theme, "erase", basis="court", reason="Ordered.")
-    act(monitoring, ErasureRequest.objects.get(state="asked"), "approve", seen="on")
+    act(monitoring, ErasureRequest.objects.get(state="asked"), "approve", checked="on")
     assert texts(theme) == {ERASED}
     assert heading in snapshot()
     assert FeedbackTheme.objects.filter(section=heading).exists()

@@ -15,6 +15,7 @@ from governance.meetings.actions import agenda, schedule, unfinished_business
 from governance.models import Access, Condition, Decision
 from governance.states import ConditionState, MeetingState, Outcome
 from tests.factories import governance as making
+from tests.form_values import get_shown_values
 from tests.governance.admin.support.action_forms import action_url, signed_in, submit_action, today
 from tests.governance.support import officers
 from tests.governance.support.rejections import assert_rejected
@@ -115,7 +116,7 @@ def test_the_board_signs_off_a_condition_at_its_own_item(send_board, condition, 
     assert url in page
     assert 'id="item-form"' not in page
     answers = {"is_met": "approved", "wording": "Met.", "public_wording": "Met.", "shortfall_reason": "Sent by post."}
-    data = clerk.get(url).context["form"].initial | answers
+    data = get_shown_values(clerk.get(url).context["form"]) | answers
     assert clerk.post(url, data).status_code == 422
     next_meeting.refresh_from_db()
     assert next_meeting.state == MeetingState.SCHEDULED

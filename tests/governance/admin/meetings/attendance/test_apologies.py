@@ -1,7 +1,8 @@
 """The form for apologies."""
 
+import json
+
 import pytest
-from django.http import QueryDict
 from django.urls import reverse
 
 from governance.admin.meetings.attendance.forms import ApologiesForm, attendance_forms
@@ -37,7 +38,9 @@ def test_apologies_can_be_withdrawn_and_prefill_attendance(cast, clerk, meeting,
 
 
 def test_concurrent_apologies_keep_every_tick(meeting, members):
-    form = ApologiesForm(QueryDict(f"seen=stale&members={members[0].pk}&members={members[1].pk}"), about=meeting)
+    seen = json.dumps({"members": [str(members[2].pk)]})  # someone else has since unticked this member
 
-    assert form.has_error("__all__", "concurrent_edit")
-    assert len(form["members"].value()) == 2
+    form = ApologiesForm({"seen": seen, "members": [members[0].pk, members[2].pk]}, about=meeting)
+
+    assert form.is_valid()
+    assert list(form.cleaned_data["members"]) == [members[0]]

@@ -30,7 +30,7 @@ def test_concurrent_edit_of_minutes_is_detected(item, clerk):
 
     rejected = post_action(clerk, item.meeting, "minutes", text="What was typed here.", seen=opened)
 
-    assert "Someone changed this after you opened the page." in officers.text(rejected)
+    assert "The saved value is now “What the other clerk wrote.”" in officers.text(rejected)
     assert "What was typed here.</textarea>" in officers.text(rejected)
     assert Minutes.objects.get().text == "What the other clerk wrote."
     post_action(clerk, item.meeting, "minutes", text="Both.", seen=rejected.context["form"]["seen"].value())

@@ -124,10 +124,10 @@ def test_typed_text_survives_an_import_a_bad_file_and_another_clerks_save(cast, 
     assert upload(word_file(bold(item.title), p("From Word.")))[name].value() == f"<p>From Word.</p>\n{NOTE}"
     assert not Minutes.objects.exists()
 
-    write_notes(meeting=item.meeting, notes={}, by=cast.clerk)
+    write_notes(meeting=item.meeting, notes={name: "<p>By another clerk.</p>"}, by=cast.clerk)
     refused = upload(b"Not Word")
     assert refused.has_error("word_file")
-    assert refused.has_error("__all__", "concurrent_edit")
+    assert refused.has_error(name, "edit_conflict")
     assert refused[name].value() == NOTE
 
 

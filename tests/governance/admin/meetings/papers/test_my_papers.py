@@ -129,7 +129,7 @@ def test_concurrent_answer_is_not_overwritten(db):
 
     asked.refresh_from_db()
     assert (asked.answer, sent.status_code) == ("From May.", 422)
-    assert "Currently saved: From May." in officers.text(sent)
+    assert "The saved value is now “From May.”" in officers.text(sent)
     assert "From June.</textarea>" in officers.text(sent)
 
 

@@ -58,7 +58,7 @@ def test_new_agenda_preselects_standing_items(cast, clerk, submission):
     assert f'action="{url}"' in officers.text(shown)
     assert "Item 3: A burst pipe" in officers.text(shown)
 
-    clerk.post(url, {"agenda_items": offered.form.initial["agenda_items"]})
+    clerk.post(url, {"agenda_items": offered.form["agenda_items"].initial})
 
     listed = new.agenda.order_by("number")
     assert [(each.title, each.presented_by) for each in listed] == [(title, "Chair") for title in usual]
