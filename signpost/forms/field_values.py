@@ -11,10 +11,10 @@ from typing import Any
 from django import forms
 from django.utils.datastructures import MultiValueDict
 from django.utils.html import strip_tags
-from wagtail.admin.rich_text import DraftailRichTextArea
 from wagtail.blocks import BlockField
 
 from signpost.dates import format_date, format_date_time
+from signpost.forms.rich_text import is_rich_text
 
 # The rich text editor gives each paragraph a random key.
 _BLOCK_KEY = re.compile(r' data-block-key="[^"]*"')
@@ -81,7 +81,7 @@ def describe(bound: forms.BoundField, value: Any) -> str:
     field = bound.field
     if isinstance(field, BlockField):
         return ", ".join(_list_block_texts(field.block.get_prep_value(value)))
-    if isinstance(field.widget, DraftailRichTextArea):
+    if is_rich_text(field):
         return _to_plain_text(value or "")
     if isinstance(value, datetime):
         return format_date_time(value)

@@ -13,9 +13,9 @@ from django.core.validators import MaxLengthValidator
 from django.utils.html import strip_tags
 from django.utils.text import Truncator
 from wagtail import blocks
-from wagtail.admin.rich_text import DraftailRichTextArea
 from wagtail.contrib.typed_table_block.blocks import TypedTable, TypedTableBlock
 
+from signpost.forms.rich_text import is_rich_text
 from signpost.inputs.limits import MAX_LONG_TEXT, MAX_SHORT_TEXT
 
 QUOTED_CHARACTERS = 40
@@ -39,7 +39,7 @@ def get_default_limit(field: forms.Field) -> int | None:
         return None
     if any(isinstance(validator, MaxLengthValidator) for validator in field.validators):
         return None
-    is_long = isinstance(field.widget, forms.Textarea | DraftailRichTextArea)
+    is_long = isinstance(field.widget, forms.Textarea) or is_rich_text(field)
     return MAX_LONG_TEXT if is_long else MAX_SHORT_TEXT
 
 
@@ -103,7 +103,7 @@ def _find_in_field(field: forms.Field, value: Any) -> Iterator[_Text]:
     elif limit := get_default_limit(field):
         # `str()` would render rich text, and look up each of its links.
         source = str(getattr(value, "source", value))
-        yield _Text(source, limit, is_html=isinstance(field.widget, DraftailRichTextArea))
+        yield _Text(source, limit, is_html=is_rich_text(field))
 
 
 def _find_in_block(block: blocks.Block, value: Any) -> Iterator[_Text]:

@@ -3,6 +3,7 @@
 import pytest
 from django.urls import reverse
 
+from governance.admin.meetings.attendance.forms import attendance_forms
 from governance.admin.record_urls import get_item_url
 from governance.meetings.actions import attendance as attendance_actions
 from governance.models import Attendance, Decision, Interest
@@ -36,8 +37,12 @@ def attendance(members, **states: str) -> dict[str, str]:
             f"{prefix}-arrived_at": "",
             f"{prefix}-left_at": "",
         }
-        sent |= {f"initial-{prefix}-state": "absent", f"initial-{prefix}-mode": "in_room"}
     return sent
+
+
+def open_attendance(meeting) -> dict[str, str]:
+    """Return the hidden inputs of a page that is opened now."""
+    return {row["seen"].html_name: row["seen"].value() for row in attendance_forms(meeting)}
 
 
 def test_saving_attendance_shows_quorum(clerk, meeting, members):
@@ -57,17 +62,18 @@ def test_saving_attendance_again_writes_only_what_changed(clerk, meeting, member
     clerk.post(url, sent)
     before = officers.entries()
 
-    as_shown = sent | {f"initial-member-{each.pk}-state": sent[f"member-{each.pk}-state"] for each in members}
-    clerk.post(url, as_shown | {f"member-{members[2].pk}-state": "present"})
+    clerk.post(url, sent | {f"member-{members[2].pk}-state": "present"})
 
     assert officers.entries() == before + 1
 
 
 def test_two_clerks_do_not_undo_each_other(clerk, meeting, members):
     url = reverse("governance_admin:meeting-attendance", args=[meeting.pk])
-    clerk.post(url, attendance(members, asha="present"))
+    clerk.post(url, attendance(members))
+    opened = open_attendance(meeting)
+    clerk.post(url, attendance(members, asha="present") | opened)
 
-    clerk.post(url, attendance(members, bola="present"))  # from a page opened before
+    clerk.post(url, attendance(members, bola="present") | opened)
 
     assert Attendance.objects.filter(state="present").count() == 2
 
@@ -75,7 +81,7 @@ def test_two_clerks_do_not_undo_each_other(clerk, meeting, members):
 @pytest.mark.slow
 def test_conflicting_attendance_is_rejected_and_input_preserved(cast, clerk, meeting, members):
     url = reverse("governance_admin:meeting-attendance", args=[meeting.pk])
-    unsaid = {f"initial-member-{each.pk}-state": "" for each in members}
+    unsaid = open_attendance(meeting)
     attendance_actions.record_attendance(
         meeting=meeting, membership=members[1], state=Attendance.State.APOLOGIES, by=cast.clerk
     )
@@ -86,7 +92,7 @@ def test_conflicting_attendance_is_rejected_and_input_preserved(cast, clerk, mee
     assert response.status_code == 422
     assert f"Bola Head: already recorded by {cast.clerk} at" in officers.text(response)
     assert [each.state for each in Attendance.objects.all()] == ["apologies"]
-    told = {name: value[0] for name, value in response.context["attendance"][0].data.lists()}
+    told = {field.html_name: field.value() or "" for row in response.context["attendance"] for field in row}
     assert told[f"member-{members[1].pk}-state"] == "present"
 
     clerk.post(url, told)
