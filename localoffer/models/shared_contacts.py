@@ -1,10 +1,9 @@
 """A team's or service's contact details, which any page can show."""
 
-from itertools import count
 from typing import Any
+from uuid import uuid4
 
 from django.db import models
-from django.utils.text import slugify
 
 
 class SharedContact(models.Model):
@@ -34,14 +33,8 @@ class SharedContact(models.Model):
 
     def save(self, *args: Any, **kwargs: Any) -> None:
         if not self.key:
-            self.key = self._find_unused_key()
+            self.key = uuid4().hex  # not from the name, which may be a person's and have to be erased
         super().save(*args, **kwargs)
-
-    def _find_unused_key(self) -> str:
-        """The number keeps it apart from the standard contacts' keys, including those of later releases."""
-        stem = slugify(self.name)[:40] or "contact"
-        keys = (f"{stem}-{number}" for number in count(1))
-        return next(key for key in keys if not SharedContact.objects.filter(key=key).exists())
 
     @property
     def has_details(self) -> bool:

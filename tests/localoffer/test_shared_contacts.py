@@ -116,7 +116,7 @@ def test_an_editor_adds_a_contact_that_reuses_a_crisis_number(editor):
 
     editor.post(reverse("contacts:add"), {"name": "SEND team", "crisis_contact": "duty"})
 
-    key = SharedContactBlock().clean("send-team-1")
+    key = SharedContactBlock().clean(SharedContact.objects.get().key)
     assert PHONE in render(key)
     for view in ("edit", "history", "usage", "delete"):
         assert editor.get(reverse(f"contacts:{view}", args=[key])).status_code == 200

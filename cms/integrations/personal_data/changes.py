@@ -80,14 +80,14 @@ def preview_changes(
     changes: Iterable[Change], eraser: Eraser, contacts: Collection[ContactVersion]
 ) -> dict[str, list[Mention]]:
     """Map each place to its distinct mentions. The fields of `contacts` are left out."""
-    by_place: dict[str, dict[str, Mention]] = {}
+    by_place: dict[str, dict[tuple[str, bool], Mention]] = {}
     for change in changes:
         cell = change.cell
         mentions = by_place.setdefault(change.place, {})
         for text, is_address in iter_texts(cell, change.place, contacts):
             for before, after in _quote_changes(text, _clean(eraser, text, is_address)):
                 is_deleted = cell.rule.action is Action.DELETE or cell.field.name == OLD_PAGE_COPY
-                mentions.setdefault(before, Mention(describe_cell(cell), before, after, is_deleted))
+                mentions.setdefault((before, is_deleted), Mention(describe_cell(cell), before, after, is_deleted))
     return {place: list(mentions.values()) for place, mentions in by_place.items()}
 
 

@@ -20,7 +20,7 @@ from wagtail.fields import StreamField
 from wagtail.models import ModelLogEntry, Page, PageLogEntry, Revision
 
 from cms.integrations.personal_data.rules import DEFAULT, RULES, Action, Rule
-from cms.models.site_import import decompress_html
+from cms.models.site_import import OldPage, decompress_html
 from governance.data_protection.subject_access import iter_strings
 from governance.models.redaction.matching import searchable_text
 from governance.models.redaction.reader import unredacted
@@ -29,8 +29,8 @@ _TEXT_FIELDS = (models.CharField, models.TextField, models.JSONField, StreamFiel
 _UNREAD = (Action.SKIP, Action.REBUILD, Action.HAND_OVER)
 # The first of these that a row has is its date.
 _DATE_COLUMNS = ("timestamp", "last_published_at", "created_at", "frozen_on", "received_on", "last_updated_at")
-# Pages come first, because their saved versions take their new slugs. Other tables are at 0, and history is at 1.
-_POSITIONS = {Page: -1, Revision: 1, PageLogEntry: 2, ModelLogEntry: 3}
+# Pages come first, because their saved versions take their new slugs. Other tables are at 0, and copies are at 1.
+_POSITIONS = {Page: -1, OldPage: 1, Revision: 1, PageLogEntry: 2, ModelLogEntry: 3}
 _NOT_A_LETTER = re.compile(r"[\W_]+")
 OLD_PAGE_COPY = "compressed_html"
 

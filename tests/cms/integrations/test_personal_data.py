@@ -32,6 +32,7 @@ from localoffer.models import (
     Phone,
     Provider,
     Service,
+    SharedContact,
     Source,
 )
 from localoffer.providers.editable_fields.base import NEW
@@ -254,6 +255,15 @@ def test_a_name_is_erased_however_it_is_written(officer, name, before, after):
     erase(officer, name)
 
     assert Service.objects.get().description == after
+
+
+def test_a_shared_contact_keeps_no_trace_of_an_erased_name(officer):
+    SharedContact.objects.create(name=f"{NAME}, transport")
+
+    erase(officer)
+
+    assert SharedContact.objects.get().name == "[erased], transport"
+    assert find_traces() == set()
 
 
 def test_erasing_a_name_deletes_a_contact_who_has_it(officer):
