@@ -16,7 +16,7 @@ from governance.admin import menu
 from governance.admin import urls as admin_urls
 from governance.admin.action_views import registry as action_registry
 from governance.admin.approvals import actions as approval_actions
-from governance.admin.approvals.viewsets import RouteAdmin, RouteStageAdmin
+from governance.admin.approvals.viewsets import RouteStageViewSet, RouteViewSet
 from governance.admin.approvals.workshops import viewsets as workshops
 from governance.admin.bodies import actions as body_actions
 from governance.admin.bodies.viewsets import BodyAdmin, PersonAdmin
@@ -27,7 +27,7 @@ from governance.admin.dashboard import views as dashboard_views
 from governance.admin.data_protection import actions as data_protection_actions
 from governance.admin.decisions import actions as decision_actions
 from governance.admin.decisions.conditions import actions as condition_actions
-from governance.admin.decisions.viewsets import DecisionAdmin
+from governance.admin.decisions.viewsets import DecisionViewSet
 from governance.admin.discard import actions as discard_actions
 from governance.admin.discard.home_panel import replace_recent_edits_panel
 from governance.admin.documents import actions as document_actions
@@ -52,6 +52,7 @@ from governance.admin.plan import viewsets as plan
 from governance.admin.plan.amendments import AmendmentViewSet
 from governance.admin.prior_approvals import actions as prior_approval_actions
 from governance.admin.redaction import actions as redaction_actions
+from governance.admin.registers.views import REGISTERS
 from governance.admin.reports import viewsets as reports
 from governance.admin.scrutiny import actions as scrutiny_actions
 from governance.admin.scrutiny import viewsets as scrutiny
@@ -67,8 +68,8 @@ from signpost.home.tasks import TASKS_HOOK
 register_permission_policy(Page, permissions.PagePolicy(Page))
 register_permission_policy(get_document_model(), attachments.policy(), exact_class=True)
 
-for register in (BodyAdmin, PersonAdmin, DecisionAdmin, RouteAdmin, RouteStageAdmin):
-    modeladmin_register(register)
+modeladmin_register(BodyAdmin)
+modeladmin_register(PersonAdmin)
 
 # This is the order of the buttons on a page that several features share.
 action_registry.register(decision_actions.ACTIONS)
@@ -150,6 +151,10 @@ def governance_viewsets() -> list[ViewSet]:
         scrutiny.ScrutinyViewSet(),
         workshops.WorkshopViewSet(),
         page_editor.DraftPageViewSet(),
+        DecisionViewSet(),
+        RouteViewSet(),
+        RouteStageViewSet(),
+        *(register() for register in REGISTERS),
     ]
 
 

@@ -26,7 +26,7 @@ ROLES = (
 LISTS = (
     ("strategies", "lead", "governance_admin:editions"),
     ("meetings", "clerk", "governance_admin:meetings"),
-    ("decisions", "clerk", "governance_decisions_modeladmin_index"),
+    ("decisions", "clerk", "decisions_admin:index"),
     ("committees", "clerk", "governance_bodies_modeladmin_index"),
     ("your papers", "member", "governance_admin:own-papers"),
     ("my plan actions", "owner", "plan_admin:my-actions"),

@@ -18,13 +18,13 @@ from governance.permissions import INFORMATION_POSTS
 
 _TRACKER = "governance_admin:editions"
 _MEETINGS = "governance_admin:meetings"
-_DECISIONS = "governance_decisions_modeladmin_index"
+_DECISIONS = "decisions_admin:index"
 _SCRUTINY = "scrutiny_admin:index"
 _REGISTERS = "governance_admin:registers"
 _PLAN = "plan_admin:index"
 _BOARD_REPORTS = "governance_reports:index"
 _AUDIT_TRAIL = "governance_admin:ledger"
-_REDACTIONS = "governance_admin:register-withheld"
+_REDACTIONS = "redactions_register:index"
 _SUBJECT_ACCESS = "governance_admin:disclosure"
 _ALERT_BANNERS = "alert_banners:index"
 
@@ -59,7 +59,7 @@ _EVERYDAY: dict[str, tuple[str, ...]] = {
     "Chair": (*_APPROVALS, _PLAN),
     "Cabinet Member": (*_APPROVALS, _SCRUTINY, _PLAN),
     "Monitoring officer": (_MEETINGS, _DECISIONS, _AUDIT_TRAIL, _SUBJECT_ACCESS, _REDACTIONS),
-    "Data protection officer": (_SUBJECT_ACCESS, "governance_admin:register-erasures", "governance_admin:disposal"),
+    "Data protection officer": (_SUBJECT_ACCESS, "erasures_register:index", "governance_admin:disposal"),
     "Auditor": (*_APPROVALS, _REGISTERS, _PLAN, _AUDIT_TRAIL, _REDACTIONS),
     "Board member": (*_OWN_WORK, "rounds_admin:notes"),
     "Action owner": _OWN_WORK,

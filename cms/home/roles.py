@@ -33,7 +33,7 @@ class Shortcut:
 _MEETINGS = Shortcut("View meetings", "governance_admin:meetings")
 _TRACKER = Shortcut("Open the tracker", "governance_admin:editions")
 _LISTINGS = Shortcut("Find a listing", "service:index")
-_DECISIONS = Shortcut("View decisions", "governance_decisions_modeladmin_index")
+_DECISIONS = Shortcut("View decisions", "decisions_admin:index")
 _PLAN = Shortcut("View action plan", "plan_admin:index")
 _AUDIT_TRAIL = Shortcut("View audit trail", "governance_admin:ledger")
 _OWN_PLAN_ACTIONS = Shortcut("Update plan actions", "plan_admin:my-actions")
@@ -66,7 +66,7 @@ SHORTCUTS = {
     ),
     "Scrutiny officer": (
         Shortcut("Manage scrutiny", "scrutiny_admin:index"),
-        Shortcut("View call-ins", "governance_admin:register-call-ins"),
+        Shortcut("View call-ins", "call_ins_register:index"),
         _MEETINGS,
     ),
     "Governance officer": (
@@ -89,10 +89,10 @@ SHORTCUTS = {
     ),
     "Chair": (_MEETINGS, _TRACKER, _DECISIONS, _PLAN),
     "Cabinet Member": (_DECISIONS, Shortcut("View scrutiny", "scrutiny_admin:index"), _PLAN),
-    "Monitoring officer": (Shortcut("View redactions", "governance_admin:register-withheld"), _DECISIONS, _AUDIT_TRAIL),
+    "Monitoring officer": (Shortcut("View redactions", "redactions_register:index"), _DECISIONS, _AUDIT_TRAIL),
     "Data protection officer": (
         Shortcut("Find someone’s data", "governance_admin:disclosure"),
-        Shortcut("View erasure requests", "governance_admin:register-erasures"),
+        Shortcut("View erasure requests", "erasures_register:index"),
         Shortcut("Review retention", "governance_admin:disposal"),
     ),
     "Auditor": (_AUDIT_TRAIL, _DECISIONS, Shortcut("View registers", "governance_admin:registers")),

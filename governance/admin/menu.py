@@ -20,16 +20,16 @@ from signpost.admin_menu import RestrictedMenuItem, has_permission
 GOVERNANCE = (
     ("Strategies and plans", "governance_admin:editions", "doc-full"),
     ("Meetings", "governance_admin:meetings", "calendar-alt"),
-    ("Decisions", "governance_decisions_modeladmin_index", "clipboard-list"),
+    ("Decisions", "decisions_admin:index", "clipboard-list"),
     ("Scrutiny", "scrutiny_admin:index", "help"),
     ("Registers", "governance_admin:registers", "list-ul"),
-    ("Review dates", "governance_admin:register-reviews", "date"),
-    ("Export decisions", "governance_admin:register-decisions", "download"),
+    ("Review dates", "reviews_register:index", "date"),
+    ("Export decisions", "decisions_register:index", "download"),
 )
 SET_UP: tuple[tuple[str, str, str], ...] = (
     ("Committees and boards", "governance_bodies_modeladmin_index", "group"),
     ("People", "governance_people_modeladmin_index", "user"),
-    ("Approval routes", "governance_routes_modeladmin_index", "arrow-right-full"),
+    ("Approval routes", "routes_admin:index", "arrow-right-full"),
     ("Stakeholder groups", "groups_admin:index", "group"),
 )
 DELIVERY: tuple[tuple[str, str, str], ...] = (
@@ -43,11 +43,11 @@ COPRODUCTION: tuple[tuple[str, str, str], ...] = (("Drafts and comments", "copro
 INFORMATION_GOVERNANCE: tuple[tuple[str, str, str], ...] = (
     ("Audit trail", "governance_admin:ledger", "history"),
     ("Subject access search", "governance_admin:disclosure", "search"),
-    ("Redactions", "governance_admin:register-withheld", "no-view"),
-    ("Erasure requests", "governance_admin:register-erasures", "bin"),
-    ("Legal holds", "governance_admin:register-holds", "lock"),
+    ("Redactions", "redactions_register:index", "no-view"),
+    ("Erasure requests", "erasures_register:index", "bin"),
+    ("Legal holds", "holds_register:index", "lock"),
     ("Retention and disposal", "governance_admin:disposal", "time"),
-    ("Separation of duties exceptions", "governance_admin:register-overrides", "warning"),
+    ("Separation of duties exceptions", "overrides_register:index", "warning"),
 )
 # These need the post of monitoring officer or data protection officer, which no role gives.
 STATUTORY_OFFICER_ENTRIES = ("governance_admin:disclosure", "governance_admin:disposal")

@@ -1,4 +1,4 @@
-"""Base classes for the ModelAdmin screens. Edits are written to the ledger, and nothing can be deleted."""
+"""Base classes for the ModelAdmin screens of bodies and people. Edits are written to the ledger, and nothing can be deleted."""
 
 from typing import Any
 
@@ -15,7 +15,7 @@ from wagtail_modeladmin.views import IndexView, InspectView
 
 from governance.bodies.actions import base as base_actions
 from governance.bodies.actions import registers
-from governance.models import Body, Person, Route
+from governance.models import Body, Person
 from governance.models.redaction.reader import redacted_rows_filter
 from signpost.forms.staff import StaffModelForm
 
@@ -40,20 +40,13 @@ class RegisterPermissions(PermissionHelper):
         return False
 
 
-class ReadOnlyPermissions(RegisterPermissions):
-    """For models that are only written by actions."""
-
-    def user_can_create(self, user: Any) -> bool:
-        return False
-
-
 class RegisterButtons(ButtonHelper):
     # A secondary button is illegible on the inspect page's dark footer.
     edit_button_classnames: list[str] = []
 
     def get_primary_button(self, obj: Any) -> Any:
-        """Link a board's or route's name to its page. The edit form has none of its members, stages or actions."""
-        return self.inspect_button(obj.pk) if isinstance(obj, Body | Route) else super().get_primary_button(obj)
+        """Link a board's name to its page. The edit form has none of its members or actions."""
+        return self.inspect_button(obj.pk) if isinstance(obj, Body) else super().get_primary_button(obj)
 
 
 class RegisterIndex(IndexView):
@@ -71,7 +64,6 @@ class GovernanceModelAdmin(ModelAdmin):
     button_helper_class = RegisterButtons
     list_per_page = 50
     index_view_extra_css = ["governance/admin.css"]
-    verbs: tuple[str, ...] = ("inspect", "edit", "history")
 
     def __init__(self, parent: Any = None) -> None:
         super().__init__(parent)
@@ -89,16 +81,17 @@ class GovernanceModelAdmin(ModelAdmin):
         base = self.url_helper.base_url_path
         name = self.url_helper.get_action_url_name
         guarded = permission_required(f"governance.{self.permission_helper.get_perm_codename('view')}")
-        urls = [path(f"{base}/", guarded(self.index_view), name=name("index"))]
-        if "edit" in self.verbs:
-            urls.append(path(f"{base}/create/", guarded(self.create_view), name=name("create")))
+        urls = [
+            path(f"{base}/", guarded(self.index_view), name=name("index")),
+            path(f"{base}/create/", guarded(self.create_view), name=name("create")),
+        ]
         urls += [
             path(
                 f"{base}/{verb}/<int:instance_pk>/",
                 guarded(_with_string_pk(getattr(self, f"{verb}_view"))),
                 name=name(verb),
             )
-            for verb in self.verbs
+            for verb in ("inspect", "edit", "history")
         ]
         return tuple(urls)
 

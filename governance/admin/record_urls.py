@@ -23,6 +23,7 @@ from governance.models import (
     Pin,
     PlannedDecision,
     PriorApproval,
+    Route,
     RouteStage,
     Submission,
     TextCorrection,
@@ -36,7 +37,7 @@ def get_detail_url(about: Model) -> str:  # noqa: C901 (one case for each page)
         return get_record_url(about)
     match about:
         case Decision():
-            return reverse("governance_decisions_modeladmin_inspect", args=[about.pk])
+            return reverse("governance_admin:decision", args=[about.pk])
         case Document():
             return reverse("governance_admin:document", args=[about.pk])
         case Edition():
@@ -53,8 +54,8 @@ def get_detail_url(about: Model) -> str:  # noqa: C901 (one case for each page)
             return get_step_url(about.meeting, Step.MINUTES)
         case Body():
             return reverse("governance_bodies_modeladmin_inspect", args=[about.pk])
-        case RouteStage():
-            return reverse("governance_routes_modeladmin_inspect", args=[about.route_id])
+        case Route():
+            return reverse("governance_admin:route", args=[about.pk])
     parent = _get_parent(about)
     return get_detail_url(parent) if parent else get_record_url(about)
 
@@ -83,6 +84,8 @@ def _get_parent(about: Model) -> Model | None:
             return about.agenda_item
         case MeetingAction():
             return about.agenda_item or about.body
+        case RouteStage():
+            return about.route
         case PlannedDecision():
             return about.body
     return None

@@ -1,9 +1,10 @@
-"""URLs under /admin/governance/. The ModelAdmin URLs come from model_admin.py."""
+"""URLs under /admin/governance/. Viewsets and ModelAdmin classes register their own."""
 
 from django.urls import path, re_path
 
 from governance.admin.action_views import views as action_views
 from governance.admin.approvals import papers as submission_papers
+from governance.admin.approvals import routes as route_views
 from governance.admin.approvals import views as approval_views
 from governance.admin.audit import record_views
 from governance.admin.audit import views as audit_views
@@ -78,9 +79,11 @@ urlpatterns = [
     path("items/<int:pk>/", agenda_views.write_up, name="item"),
     path("items/<int:pk>/heading/", agenda_views.preview_heading, name="item-heading"),
     path("papers/<int:pk>/", paper_views.open_paper, name="paper"),
+    path("decisions/inspect/<int:pk>/", decision_views.detail, name="decision"),
     path("decisions/<int:pk>/confirm/", decision_views.confirm, name="decision-confirm"),
     path("decisions/<int:pk>/changes/", condition_views.changes, name="decision-changes"),
     path("decisions/<int:pk>/changes/download/", condition_views.download_changes, name="decision-changes-file"),
+    path("routes/inspect/<int:pk>/", route_views.detail, name="route"),
     path("bodies/<int:pk>/terms/", body_views.agree_terms, name="terms-new"),
     path("bodies/<int:pk>/appointments/", body_views.appoint, name="appointment-new"),
     path("bodies/<int:pk>/members/", body_views.seat_member, name="membership-new"),
@@ -100,7 +103,7 @@ urlpatterns = [
     path("disposal/approve/", data_protection_views.approve_disposal, name="disposal-approve"),
     path("erasures/<int:pk>/receipt/", data_protection_views.receipt, name="erasure-receipt"),
     path("your-papers/", my_papers.own_papers, name="own-papers"),
-    *register_views.get_urlpatterns(),
+    path("registers/", register_views.registers, name="registers"),
     path("ledger/", audit_views.ledger, name="ledger"),
     path("ledger/entries/", audit_views.entries, name="ledger-entries"),
     path("ledger/verify/", audit_views.verify, name="ledger-verify"),

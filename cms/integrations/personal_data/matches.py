@@ -126,7 +126,7 @@ def _build_match(
             match, url=row.get_absolute_url() if hasattr(row, "get_absolute_url") else "", removal=rule.reason
         )
     if place in places.governed:
-        return replace(match, url=reverse("governance_admin:register-erasures"), removal=_TWO_OFFICERS)
+        return replace(match, url=reverse("erasures_register:index"), removal=_TWO_OFFICERS)
     name = _choose_name(texts, names)
     eraser = Eraser([], [name])
     is_whole = any(eraser.is_in_url(text) or eraser.has_name(text) for text in texts)

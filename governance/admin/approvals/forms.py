@@ -7,13 +7,12 @@ from django import forms
 from django.db.models import QuerySet
 from django.http import QueryDict
 
-from governance.admin.base_forms import BaseActionForm, ReasonForm
+from governance.admin.base_forms import ActionModelForm, BaseActionForm, ReasonForm
 from governance.admin.documents import open_comments
 from governance.admin.documents.implication_forms import ImplicationReviewMixin
 from governance.admin.fields import OUTCOMES, MeetingChoiceField, set_queryset, textarea
 from governance.admin.hidden_content import DraftAttachmentsMixin
 from governance.admin.meetings.agenda.forms import PrivateForm
-from governance.admin.model_admin import RegisterForm
 from governance.approvals import selectors
 from governance.coproduction import selectors as coproduction_selectors
 from governance.documents import text_diff
@@ -157,7 +156,7 @@ class FindMaterialForm(ChangeRulingForm, ReasonForm):
     intro = "The draft restarts its approval route, and every board considers it again."
 
 
-class RouteStageForm(RegisterForm):
+class RouteStageForm(ActionModelForm):
     accepts = forms.MultipleChoiceField(
         choices=OUTCOMES,
         widget=forms.CheckboxSelectMultiple(),
@@ -166,6 +165,10 @@ class RouteStageForm(RegisterForm):
         required=False,
     )
 
+    class Meta(ActionModelForm.Meta):
+        model = RouteStage
+        fields = ["route", "number", "body", "purpose", "accepts", "notice_days", "effective_after_days", "amending"]
+
     def clean_accepts(self) -> list[str]:
         if self.cleaned_data.get("purpose") == RouteStage.Purpose.WORKSHOP:
             # The model needs a value, but nothing reads it for a workshop.
@@ -173,7 +176,3 @@ class RouteStageForm(RegisterForm):
         if not self.cleaned_data["accepts"]:
             raise forms.ValidationError("Select at least one outcome.", code="required")
         return self.cleaned_data["accepts"]
-
-    def _get_validation_exclusions(self) -> set[str]:
-        """Include `taken_off_on` in the uniqueness check, so that a removed stage's number can be reused."""
-        return super()._get_validation_exclusions() - {"taken_off_on"}

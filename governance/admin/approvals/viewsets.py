@@ -1,81 +1,68 @@
-"""ModelAdmin classes for approval routes and their stages."""
+"""The list, add and edit screens for approval routes and their stages."""
 
 from typing import Any
 
-from django.contrib.admin import display
 from django.db.models import Prefetch, QuerySet
 from django.http import HttpRequest
-from wagtail.admin.panels import FieldPanel, ObjectList
 
-from governance.admin.action_views import registry as action_registry
 from governance.admin.approvals.forms import RouteStageForm
-from governance.admin.base import get_current_person
-from governance.admin.model_admin import GovernanceModelAdmin, Inspect, RegisterForm
-from governance.models import Route, RouteStage
-from governance.states import Outcome
+from governance.admin.form_pages import apply_changes
+from governance.admin.ledger_views import LedgerViewSet
+from governance.admin.record_urls import get_detail_url, get_record_url
+from governance.bodies.actions import registers
+from governance.models import Person, Route, RouteStage
 
 
-class RouteInspect(Inspect):
-    """Show a route with its stages in order."""
+class _RoutePartViewSet(LedgerViewSet):
+    """The clerk of any board on a route can edit it and its stages."""
 
-    page_title = "Approval route"
+    icon = "arrow-right-full"
+    add_path = "create/"
+    edit_path = "edit/<int:pk>/"
 
-    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        by = get_current_person(self.request)
-        stages = []
-        for stage in self.instance.stages.current():
-            outcomes = _join_outcomes(stage.accepts)
-            actions = action_registry.get_available("route-stage", stage, by, names=("remove",))
-            stages.append((stage, outcomes, actions))
-        taken_off = self.instance.stages.exclude(taken_off_on=None).select_related("body").order_by("taken_off_on")
-        may_keep = self.permission_helper.user_can_edit_obj(self.request.user, self.instance)
-        return super().get_context_data(stages=stages, taken_off=taken_off, may_keep=may_keep, **kwargs)
+    def validate(self, row: Any, by: Person) -> list[str]:
+        return registers.validate_can_edit(row=row, by=by)
 
+    def save(self, row: Any, **values: Any) -> Any:
+        by = values.pop("by")
+        return registers.save_record(row=apply_changes(row or self.model(), values), by=by)
 
-def _join_outcomes(outcomes: list[str]) -> str:
-    return " or ".join(Outcome(outcome).label.lower() for outcome in outcomes)
+    def get_success_url(self, row: Any, result: Any) -> str:
+        return get_detail_url(result)
 
 
-class RouteAdmin(GovernanceModelAdmin):
-    """Approval routes. An approval round in progress keeps its own copy of the route."""
+class RouteViewSet(_RoutePartViewSet):
+    """An approval round in progress keeps its own copy of the route."""
 
     model = Route
-    base_url_path = "governance/routes"
-    menu_icon = "arrow-right-full"
-    list_display = ("name", "stage_names")
-    search_fields = ("name",)
-    inspect_view_class = RouteInspect
-    inspect_template_name = "governance/admin/bodies/route.html"
-    edit_handler = ObjectList([FieldPanel("name"), FieldPanel("assumption")], base_form_class=RegisterForm)
+    name = "routes_admin"
+    url_prefix = "governance/routes"
+    menu_label = "Approval routes"
+    form_fields = ["name", "assumption"]
+    list_display = ["name", "stages"]
+    search_fields = ["name"]
 
-    def get_queryset(self, request: HttpRequest) -> QuerySet[Route]:
-        return super().get_queryset(request).prefetch_related(Prefetch("stages", RouteStage.objects.current()))
+    def get_list_queryset(self, request: HttpRequest) -> QuerySet[Route]:
+        return Route.objects.prefetch_related(Prefetch("stages", RouteStage.objects.current()))
 
-    @display(description="Stages")
-    def stage_names(self, route: Route) -> str:
+    def get_row_url(self, row: Route, by: Person | None) -> str:
+        return get_detail_url(row)
+
+    def stages_column(self, route: Route) -> str:
         return ", then ".join(str(stage.body) for stage in route.stages.all())
 
 
-class RouteStageAdmin(GovernanceModelAdmin):
+class RouteStageViewSet(_RoutePartViewSet):
     model = RouteStage
-    base_url_path = "governance/route-stages"
-    menu_icon = "arrow-right-full"
-    list_display = ("route", "number", "body", "purpose", "taken_off_on")
-    list_filter = ("route",)
-    ordering = ("route", "number")
-    inspect_view_fields = [
-        "route", "number", "body", "purpose", "accepts", "notice_days", "effective_after_days", "amending",
-    ]  # fmt: skip
-    edit_handler = ObjectList(
-        [
-            FieldPanel("route"),
-            FieldPanel("number"),
-            FieldPanel("body"),
-            FieldPanel("purpose"),
-            FieldPanel("accepts"),
-            FieldPanel("notice_days"),
-            FieldPanel("effective_after_days"),
-            FieldPanel("amending"),
-        ],
-        base_form_class=RouteStageForm,
-    )
+    name = "route_stages_admin"
+    url_prefix = "governance/route-stages"
+    menu_label = "Route stages"
+    form_class = RouteStageForm
+    list_display = ["route", "number", "body", "purpose", "taken_off_on"]
+    list_filter = ["route"]
+
+    def get_list_queryset(self, request: HttpRequest) -> QuerySet[RouteStage]:
+        return RouteStage.objects.select_related("route", "body")
+
+    def get_row_url(self, row: RouteStage, by: Person | None) -> str:
+        return get_record_url(row)

@@ -134,7 +134,7 @@ def approve_disposal(request: HttpRequest, by: Person | None) -> HttpResponse:
 def receipt(request: HttpRequest, pk: int) -> HttpResponse:
     """Show the receipt for the requester: what was erased, when, on what basis and by whom."""
     erasure = get_object_or_404(ErasureRequest.objects.select_related("asked_by", "answered_by"), pk=pk)
-    crumb = ("Erasure requests", reverse("governance_admin:register-erasures"))
+    crumb = ("Erasure requests", reverse("erasures_register:index"))
     return render_admin(
         request,
         "data_protection/erasure_receipt",

@@ -1,21 +1,56 @@
-"""The page on which the chair confirms a meeting's decisions, and the clerk reads what is wrong with them."""
+"""A decision's page, and the page on which the chair confirms a meeting's decisions or queries them."""
 
 from http import HTTPStatus
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
 from wagtail.admin import messages
 
 from governance.admin.action_views import registry
-from governance.admin.base import AvailableAction, form_view, render_admin
+from governance.admin.base import (
+    AvailableAction,
+    form_view,
+    get_blocking_errors,
+    get_current_person,
+    read_only_view,
+    render_admin,
+)
 from governance.admin.decisions.correction_urls import offer_correction
 from governance.admin.record_urls import get_detail_url
-from governance.decisions import sign_off
+from governance.decisions import follow_up, sign_off
+from governance.decisions.actions import correct
 from governance.decisions.forms import Entry, SignOffForm
 from governance.documents import approval_status
 from governance.ledger.serializers import subject_of
-from governance.models import Decision, Person
+from governance.meetings.actions.base import validate_clerk
+from governance.models import Condition, Decision, Person
 from governance.redaction.permissions import redactor_for
+
+
+@read_only_view
+def detail(request: HttpRequest, pk: int) -> HttpResponse:
+    """Show a decision with its later status and available actions."""
+    decision = get_object_or_404(Decision, pk=pk)
+    by = get_current_person(request)
+    status = follow_up.for_decision(decision)
+    conditions = [*decision.conditions.all(), *Condition.objects.filter(discharge=decision)]
+    available_actions = []
+    for part in (decision, *conditions, *status.call_ins):
+        if actions := registry.get_available(registry.get_kind(part), part, by):
+            available_actions.append((part, actions))
+    return render_admin(
+        request,
+        "decisions/decision",
+        str(decision),
+        ("Decisions", reverse("decisions_admin:index")),
+        decision=decision,
+        found=status,
+        is_clerk=not get_blocking_errors(validate_clerk, body=decision.body, by=by),
+        unconfirmed_correction=correct.find_unconfirmed_correction(decision),
+        since=follow_up.describe(status),
+        available_actions=available_actions,
+    )
 
 
 @form_view

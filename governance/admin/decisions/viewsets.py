@@ -1,85 +1,53 @@
-"""ModelAdmin classes for decisions."""
+"""The list of decisions."""
 
-from typing import Any
+from datetime import date
 
-from django.contrib import admin
 from django.db.models import QuerySet
 from django.http import HttpRequest
+from django.utils.text import capfirst
+from django_filters import DateFromToRangeFilter
+from wagtail.admin.filters import DateRangePickerWidget, WagtailFilterSet
 
-from governance.admin.action_views import registry as action_registry
-from governance.admin.base import get_blocking_errors
-from governance.admin.model_admin import GovernanceModelAdmin, Inspect, ReadOnlyPermissions
-from governance.decisions import follow_up
-from governance.decisions.actions import correct
-from governance.meetings.actions.base import validate_clerk
-from governance.models import Basis, Condition, Decision, Person
-from signpost.dates import format_date
+from governance.admin.ledger_views import LedgerViewSet
+from governance.admin.record_urls import get_detail_url
+from governance.models import Basis, Decision, Person
 
 
-class DecisionInspect(Inspect):
-    """Show a decision with its later status and available actions."""
+class DecisionFilters(WagtailFilterSet):
+    decided_on = DateFromToRangeFilter(label="Decided", widget=DateRangePickerWidget)
 
-    page_title = "Decision"
-
-    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        decision = self.instance
-        by = Person.objects.filter(user=self.request.user).first()
-        parts = [("decision", decision)]
-        conditions = [*decision.conditions.all(), *_conditions_discharged_by(decision)]
-        parts += [("condition", condition) for condition in conditions]
-        status = follow_up.for_decision(decision)
-        parts += [("call-in", call_in) for call_in in status.call_ins]
-        return super().get_context_data(
-            found=status,
-            is_clerk=not get_blocking_errors(validate_clerk, body=decision.body, by=by),
-            unconfirmed_correction=correct.find_unconfirmed_correction(decision),
-            since=follow_up.describe(status),
-            available_actions=[
-                (part, possible) for kind, part in parts if (possible := action_registry.get_available(kind, part, by))
-            ],
-            **kwargs,
-        )
+    class Meta:
+        model = Decision
+        fields = ["body", "outcome", "decided_on"]
 
 
-def _conditions_discharged_by(decision: Decision) -> QuerySet[Condition]:
-    return Condition.objects.filter(discharge=decision)
-
-
-class DecisionAdmin(GovernanceModelAdmin):
+class DecisionViewSet(LedgerViewSet):
     model = Decision
-    base_url_path = "governance/decisions"
-    menu_icon = "clipboard-list"
-    permission_helper_class = ReadOnlyPermissions
-    history_view_enabled = False
-    verbs = ("inspect",)
-    list_display = ("title", "board", "result", "decided", "status")
-    ordering = ("-decided_on", "-pk")
-    list_filter = ("body", "outcome", "decided_on")
-    list_select_related = ("body", "confirmation", "replaced_by")
-    search_fields = ("title", "wording", "minute_number")
-    inspect_view_class = DecisionInspect
-    inspect_template_name = "governance/admin/decisions/decision.html"
+    name = "decisions_admin"
+    url_prefix = "governance/decisions"
+    menu_label = "Decisions"
+    add_path = None
+    edit_path = None
+    list_display = ["title", "body_name", "outcome", "decided_on", "status"]
+    export_headings = {"body_name": "Committee or board", "decided_on": "Decided"}
+    filterset_class = DecisionFilters
+    search_fields = ["title", "wording", "minute_number"]
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Decision]:
-        return super().get_queryset(request).exclude_text_corrections().with_later_status()
+        decisions = Decision.objects.exclude_text_corrections().with_later_status()
+        return decisions.select_related("body", "confirmation", "replaced_by").order_by("-decided_on", "-pk")
 
-    @admin.display(description="Committee or board")
-    def board(self, decision: Decision) -> str:
-        return decision.body_name
+    def get_row_url(self, row: Decision, by: Person | None) -> str:
+        return get_detail_url(row)
 
-    @admin.display(description="Outcome", ordering="outcome")
-    def result(self, decision: Decision) -> str:
-        return decision.get_outcome_display()
+    def decided_on_column(self, decision: Decision) -> date | str:
+        return decision.decided_on or decision.date_stated or "not stated"
 
-    @admin.display(ordering="decided_on")
-    def decided(self, decision: Decision) -> str:
-        return format_date(decision.decided_on) if decision.decided_on else decision.date_stated or "not stated"
-
-    def status(self, decision: Decision) -> str:
+    def status_column(self, decision: Decision) -> str:
         if hasattr(decision, "replaced_by"):
             return "Replaced"
         if decision.taken_back:
-            return f"{decision.taken_back[0].upper()}{decision.taken_back[1:]}"
+            return capfirst(decision.taken_back)
         if decision.is_external:
             return "From their record"
         if decision.basis == Basis.IMPORTED:

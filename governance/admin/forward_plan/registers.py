@@ -1,25 +1,34 @@
 """The register for the forward plan."""
 
-from governance.admin.registers.base import Register
-from governance.models import PlannedDecision
+from django.db.models import QuerySet
+from django.http import HttpRequest
 
-FORWARD_PLAN = Register(
-    "forward-plan",
-    "Forward plan",
-    "Upcoming executive decisions and notices of key decisions.",
-    PlannedDecision,
-    {
+from governance.admin.base import Crumb
+from governance.admin.registers.base import RegisterViewSet, get_body_buttons
+from governance.models import Person, PlannedDecision
+
+
+class ForwardPlanRegisterViewSet(RegisterViewSet):
+    model = PlannedDecision
+    name = "forward_plan_register"
+    url_prefix = "governance/registers/forward-plan"
+    menu_label = "Forward plan"
+    intro = "Upcoming executive decisions and notices of key decisions."
+    export_headings = {
         "title": "Decision",
         "body_name": "Committee or board",
         "is_key": "Key decision",
         "decide_from": "From",
         "decide_to": "To",
         "noticed_at": "Notice given",
-        "get_urgency_display": "Urgency",
+        "urgency": "Urgency",
         "in_private": "In private",
-        "get_state_display": "Status",
-    },
-    ("body", "state", "is_key"),
-    lambda: PlannedDecision.objects.select_related("body", "decision__body"),
-    "plan",
-)
+        "state": "Status",
+    }
+    list_filter = ["body", "state", "is_key"]
+
+    def get_queryset(self, request: HttpRequest) -> QuerySet[PlannedDecision]:
+        return PlannedDecision.objects.select_related("body", "decision__body")
+
+    def get_list_buttons(self, by: Person) -> list[Crumb]:
+        return get_body_buttons("plan", by)

@@ -87,4 +87,4 @@ class DecisionsImportView(GovernanceImportView):
     def run(self, file: IO[bytes], options: forms.Form, *, dry_run: bool) -> ImportResult:
         table = decisions_table.read(file, warn=self.warnings.append)
         result = decisions_csv.import_decisions(table=table, by=self.by, dry_run=dry_run, say=self.warnings.append)
-        return ImportResult(str(result), reverse("governance_decisions_modeladmin_index"), result.new)
+        return ImportResult(str(result), reverse("decisions_admin:index"), result.new)

@@ -1,6 +1,6 @@
 """The list view of a `LedgerViewSet`. Its search and exports show only what the user may read."""
 
-from datetime import date
+from datetime import date, datetime
 from functools import cached_property, partial
 from typing import Any
 
@@ -12,12 +12,13 @@ from django.utils.http import content_disposition_header
 from django.utils.text import Truncator, capfirst
 from wagtail.admin.ui.tables import Column, TitleColumn
 from wagtail.admin.views.generic import IndexView
+from wagtail.admin.widgets.button import Button
 from wagtail.coreutils import multigetattr
 
 from governance.admin.base import build_breadcrumbs, get_current_person
 from governance.lib.csv_export import to_csv
 from governance.models.redaction.reader import redacted_rows_filter
-from signpost.dates import format_date
+from signpost.dates import format_date, format_date_time
 
 
 class LedgerIndexView(IndexView):
@@ -47,6 +48,12 @@ class LedgerIndexView(IndexView):
         return True
 
     @cached_property
+    def header_more_buttons(self) -> list[Button]:
+        by = get_current_person(self.request)
+        links = self.viewset.get_list_buttons(by) if by else []
+        return [*(Button(label, url=url, icon_name="plus") for label, url in links), *super().header_more_buttons]
+
+    @cached_property
     def columns(self) -> list[Column]:
         first, *rest = self.list_display
         get_url = partial(self.viewset.get_row_url, by=get_current_person(self.request))
@@ -59,9 +66,12 @@ class LedgerIndexView(IndexView):
     def _build_column(self, column_class: type[Column], name: str, **options: Any) -> Column:
         def get_text(row: Model) -> Any:
             value = self._get_value(row, name)
+            if isinstance(value, datetime):
+                return format_date_time(value)
             return format_date(value) if isinstance(value, date) else value
 
-        is_sortable = any(field.name == name and not field.is_relation for field in self.model._meta.fields)
+        is_field = any(field.name == name and not field.is_relation for field in self.model._meta.fields)
+        is_sortable = is_field and self.viewset.is_sortable
         label = self.get_heading(self.model.objects.none(), name)
         return column_class(name, label=label, accessor=get_text, sort_key=name if is_sortable else None, **options)
 
@@ -83,6 +93,9 @@ class LedgerIndexView(IndexView):
     def get_heading(self, queryset: QuerySet[Any], field: str) -> str:
         heading = super().get_heading(queryset, field)
         return capfirst(heading.replace("_", " "))
+
+    def get_filename(self) -> str:
+        return self.viewset.get_export_filename()
 
     def to_row_dict(self, item: Model) -> dict[str, Any]:
         return {name: self._get_value(item, name) for name in self.list_export}

@@ -55,6 +55,7 @@ class LedgerViewSet(StaffModelViewSet):
 
     # Text shown above the list.
     intro = ""
+    is_sortable = True
     # URL patterns below `url_prefix`. None leaves the screen out.
     index_path: str | None = ""
     add_path: str | None = "new/"
@@ -80,8 +81,7 @@ class LedgerViewSet(StaffModelViewSet):
     def add_title(self) -> str:
         return f"Add {self.noun}"
 
-    @cached_property
-    def export_filename(self) -> str:
+    def get_export_filename(self) -> str:
         return slugify(self.menu_label)
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Any]:
@@ -138,6 +138,10 @@ class LedgerViewSet(StaffModelViewSet):
     def get_index_context(self, request: HttpRequest, context: dict[str, Any]) -> dict[str, Any]:
         """Return extra template context for the list."""
         return {}
+
+    def get_list_buttons(self, by: Person) -> list[Crumb]:
+        """Return the labels and URLs of further buttons for the list's header."""
+        return []
 
     def can_add(self, by: Person | None) -> bool:
         is_offered = self.add_path is not None and not self.parent_field

@@ -1,21 +1,35 @@
 """The register of redactions."""
 
-from governance.admin.registers.base import Register
-from governance.models import Withholding
+from django.db.models import QuerySet
+from django.http import HttpRequest
+from django.urls import reverse
 
-REDACTIONS = Register(
-    "withheld",
-    "Redactions",
-    "Content removed from public view, with the grounds.",
-    Withholding,
-    {
+from governance.admin.base import Crumb
+from governance.admin.registers.base import RegisterViewSet
+from governance.models import Person, Withholding
+from governance.redaction.actions import validate_monitoring_officer
+
+
+class RedactionRegisterViewSet(RegisterViewSet):
+    model = Withholding
+    name = "redactions_register"
+    url_prefix = "governance/registers/withheld"
+    menu_label = "Redactions"
+    intro = "Content removed from public view, with the grounds."
+    export_headings = {
         "subject": "Record",
         "part": "Field",
-        "get_ground_display": "Ground",
+        "ground": "Ground",
         "withheld_at": "Date redacted",
         "withheld_by": "Redacted by",
         "lifted_at": "Date lifted",
-    },
-    ("ground",),
-    lambda: Withholding.objects.select_related("withheld_by"),
-)
+    }
+    list_filter = ["ground"]
+
+    def get_queryset(self, request: HttpRequest) -> QuerySet[Withholding]:
+        return Withholding.objects.select_related("withheld_by")
+
+    def get_list_buttons(self, by: Person) -> list[Crumb]:
+        if validate_monitoring_officer(by):
+            return []
+        return [("Redact a record", reverse("governance_admin:withhold"))]

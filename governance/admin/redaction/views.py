@@ -17,5 +17,5 @@ def withhold(request: HttpRequest) -> HttpResponse:
     if reference_form.is_valid():
         row = references.row_of(reference_form.cleaned_data["reference"])
         return redirect(reverse("governance_admin:act", args=[action_registry.get_kind(row), row.pk, "withhold"]))
-    crumb = ("Redactions", reverse("governance_admin:register-withheld"))
+    crumb = ("Redactions", reverse("redactions_register:index"))
     return render_admin(request, "data_protection/withhold", "Redact a record", crumb, form=reference_form)

@@ -1,21 +1,46 @@
-"""The definition of a read-only register."""
+"""The base of a register: a list viewset with no add or edit."""
 
-from collections.abc import Callable
-from dataclasses import dataclass
+from functools import cached_property
+from typing import Any
 
-from django.db.models import Model, QuerySet
+from django.utils import timezone
+
+from governance.admin.action_views import registry as action_registry
+from governance.admin.base import Crumb
+from governance.admin.ledger_views import LedgerViewSet
+from governance.admin.record_urls import get_record_url
+from governance.models import Body, Person
 
 
-@dataclass(frozen=True, slots=True)
-class Register:
-    """A register's configuration. `word` is its URL slug, and `columns` maps accessors to headings."""
+class RegisterViewSet(LedgerViewSet):
+    """`export_headings` names the columns of both the list and its exports."""
 
-    word: str
-    title: str
-    about: str
-    model: type[Model]
-    columns: dict[str, str]
-    filters: tuple[str, ...]
-    rows: Callable[[], QuerySet]
-    # The name of the body action that adds an entry.
-    adds: str = ""
+    add_path = None
+    edit_path = None
+    # Sorting by a redacted column would hint at its text.
+    is_sortable = False
+    index_template_name = "governance/admin/registers/register.html"
+
+    @cached_property
+    def list_display(self) -> list[str]:
+        return list(self.export_headings)
+
+    @cached_property
+    def list_export(self) -> list[str]:
+        return list(self.export_headings)
+
+    def get_export_filename(self) -> str:
+        slug = self.url_prefix.rpartition("/")[2]
+        return f"{slug}-{timezone.localdate()}"
+
+    def get_row_url(self, row: Any, by: Person | None) -> str:
+        return get_record_url(row)
+
+
+def get_body_buttons(name: str, by: Person) -> list[Crumb]:
+    """Return a button for the action `name` at each body where `by` can run it."""
+    buttons = []
+    for body in Body.objects.all():
+        for action in action_registry.get_available("body", body, by, names=[name]):
+            buttons.append((f"{action.label}: {body}", action.url))
+    return buttons

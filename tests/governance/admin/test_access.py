@@ -7,9 +7,7 @@ from django.urls import URLPattern, reverse
 
 from governance.admin import urls as admin_urls
 from governance.admin.action_views import registry as action_registry
-from governance.admin.approvals.viewsets import RouteAdmin, RouteStageAdmin
 from governance.admin.bodies.viewsets import BodyAdmin, PersonAdmin
-from governance.admin.decisions.viewsets import DecisionAdmin
 from governance.data_protection.actions import erase
 from governance.decisions.actions import send_changes
 from governance.documents.actions.editions import create_document
@@ -27,6 +25,7 @@ from governance.models import (
     Paper,
     Person,
     PriorApproval,
+    Route,
     TextCorrection,
     Withholding,
 )
@@ -39,6 +38,7 @@ from tests.cms.support.rendering import discard_messages
 from tests.factories import governance as making
 from tests.factories.files import pdf
 from tests.governance.support import approval_rounds, officers
+from tests.governance.support.url_walk import VIEWSETS
 
 pytestmark = pytest.mark.django_db
 
@@ -81,16 +81,21 @@ def _build_urls() -> dict[str, str]:
         "changes": _send_changes(cast).pk,
         "paper": _upload_paper(cast).pk,
         "prior": _send_document_in_force(cast).pk,
+        "route": Route.objects.first().pk,
         "handover": cast.chair.pk,
     }
     urls = {}
     for pattern in admin_urls.urlpatterns:
         name = f"governance_admin:{pattern.name}"
         urls[name] = reverse(name, kwargs=_arguments(pattern, ids, cast.board.terms.get().pk))
-    for register in (BodyAdmin(), PersonAdmin(), DecisionAdmin(), RouteAdmin(), RouteStageAdmin()):
+    for register in (BodyAdmin(), PersonAdmin()):
         row = register.model.objects.first()
         for pattern in register.get_admin_urls_for_registration():
             urls[pattern.name] = reverse(pattern.name, kwargs=dict.fromkeys(pattern.pattern.converters, row.pk))
+    for viewset in (viewset_class() for viewset_class in VIEWSETS):
+        for pattern in viewset.get_urlpatterns():
+            arguments = [viewset.model.objects.first().pk] if pattern.pattern.converters else []
+            urls[viewset.get_url_name(pattern.name)] = viewset.get_url(pattern.name, *arguments)
     return urls
 
 
@@ -207,7 +212,7 @@ def test_the_auditor_reads_every_screen(admin_url_map):
     )
 
     for name, url in admin_url_map.items():
-        if name.endswith((*writes_only, "admin:item", "_create", "_edit")):
+        if name.endswith((*writes_only, "admin:item", "_create", "_edit", ":add", ":edit")):
             continue
         if name.startswith("governance_admin:edition-draft"):  # Only its editors and the two officers read a draft.
             continue
@@ -253,9 +258,8 @@ def test_superuser_without_person_cannot_write(admin_url_map, client):
 
 def test_registers_have_no_delete_view_and_decisions_no_form(admin_url_map):
     assert not [name for name in admin_url_map if "delete" in name]
-    assert not [
-        name for name in admin_url_map if name.startswith("governance_decisions") and name.endswith(("edit", "create"))
-    ]
+    editable = {name.partition(":")[0] for name in admin_url_map if name.endswith((":add", ":edit"))}
+    assert editable == {"routes_admin", "route_stages_admin"}
 
 
 @pytest.mark.slow
@@ -292,14 +296,14 @@ def own_body_ids(model) -> list[int]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "query", ["body__id__exact=x", "outcome__exact=x", "nobody=1", "decided_on__gte=x", "p=999", "o=9", "q=%00"]
+    "query", ["body=x", "outcome=x", "nobody=1", "decided_on_from=x", "p=999", "ordering=9", "q=%00"]
 )
 def test_register_handles_bad_query_strings(query):
     client = officers.of_role("Auditor")
 
-    response = client.get(f"{reverse('governance_decisions_modeladmin_index')}?{query}")
+    response = client.get(f"{reverse('decisions_admin:index')}?{query}")
 
-    assert response.status_code in (200, 302)
+    assert response.status_code == 200
 
 
 @pytest.mark.slow

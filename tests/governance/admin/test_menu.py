@@ -16,7 +16,7 @@ def test_each_register_is_in_either_the_index_or_a_menu(clerk):
     in_menu = {reverse(name) for _, name, _ in (*menu.GOVERNANCE, *menu.INFORMATION_GOVERNANCE)}
 
     assert in_index.isdisjoint(in_menu)
-    assert in_index | in_menu >= {reverse(f"governance_admin:register-{each.word}") for each in REGISTERS}
+    assert in_index | in_menu >= {register().get_url("index") for register in REGISTERS}
 
 
 def test_the_information_governance_menu_is_hidden_from_editors(clerk):

@@ -503,7 +503,7 @@ class TestInPrivate:
         assert "not_clerk_or_monitoring_officer" in error_codes(errors)
         clerk = officers.signed_in(send_board.clerk, role="Governance officer")
         url = reverse("governance_admin:act", args=["decision", decision.pk, "make-public"])
-        inspected = clerk.get(reverse("governance_decisions_modeladmin_inspect", args=[decision.pk]))
+        inspected = clerk.get(reverse("governance_admin:decision", args=[decision.pk]))
         assert url in officers.text(inspected)
 
         clerk.post(url, {"reason": " "})

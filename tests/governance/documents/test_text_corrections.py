@@ -202,9 +202,7 @@ def test_correction_stored_as_a_decision_is_not_shown_as_one(
     assert stored.get_absolute_url() not in client.get(approved.get_absolute_url()).text
     assert "Correction 2:" in client.get(edition.get_absolute_url()).text
     assert "not a decision" in client.get(stored.get_absolute_url()).text
-    assert (
-        "not a decision" in clerk_client.get(reverse("governance_decisions_modeladmin_inspect", args=[stored.pk])).text
-    )
+    assert "not a decision" in clerk_client.get(reverse("governance_admin:decision", args=[stored.pk])).text
     record = client.get(f"/decisions/{stored.pk}.json").json()
     assert verify.compare_with_entry(record, record["entry"]) + verify.check_text(record) == []
     for officer in (send_board.lead, wellbeing.clerk):

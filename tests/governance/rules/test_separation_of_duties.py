@@ -96,7 +96,7 @@ def test_override_is_shown_on_decision_and_in_register(send_board, written_by_th
     assert "two officers gave permission" in text
     assert "Clerk" not in text, "names are inside only"
     auditor = officers.of_role("Auditor")
-    assert list(auditor.get(reverse("governance_admin:register-overrides")).context["object_list"]) == [override]
+    assert list(auditor.get(reverse("overrides_register:index")).context["object_list"]) == [override]
 
 
 def test_interest_cannot_be_overridden(send_board):

@@ -8,15 +8,18 @@ from django.urls import reverse
 
 from governance.admin import urls as admin_urls
 from governance.admin.action_views import registry as action_registry
-from governance.admin.approvals.viewsets import RouteAdmin, RouteStageAdmin
+from governance.admin.approvals.viewsets import RouteStageViewSet, RouteViewSet
 from governance.admin.audit import record_views
 from governance.admin.bodies.viewsets import BodyAdmin, PersonAdmin
-from governance.admin.decisions.viewsets import DecisionAdmin
+from governance.admin.decisions.viewsets import DecisionViewSet
 from governance.admin.meetings.steps import Step, get_step_url
-from governance.admin.record_urls import get_item_url
+from governance.admin.record_urls import get_detail_url, get_item_url
+from governance.admin.registers.views import REGISTERS
 from governance.exports import registry as export_registry
-from governance.models import AgendaItem, LedgerEntry, LedgerPayload
+from governance.models import AgendaItem, Decision, LedgerEntry, LedgerPayload, Route
 from signpost.exports.formats import FORMATS
+
+VIEWSETS = (DecisionViewSet, RouteViewSet, RouteStageViewSet, *REGISTERS)
 
 
 def admin_urls_for(item: AgendaItem, *, words: str) -> list[str]:
@@ -26,6 +29,7 @@ def admin_urls_for(item: AgendaItem, *, words: str) -> list[str]:
         *_meeting_urls(item),
         *_record_urls(),
         *_register_urls(words),
+        *_viewset_urls(words),
         *_draft_urls(item, words),
     ]
 
@@ -41,8 +45,6 @@ def _section_urls(item: AgendaItem) -> Iterator[str]:
             yield reverse(name, args=[numbers.get(pattern.name.partition("-")[0], 1)])
         elif not wanted and pattern.name != "end":
             yield reverse(name)
-        if pattern.name.startswith("register-"):
-            yield from (f"{reverse(name)}?export={form}" for form in ("csv", "xlsx"))
 
 
 def _meeting_urls(item: AgendaItem) -> Iterator[str]:
@@ -74,12 +76,27 @@ def _sample_pks(model: type[Model]) -> Iterable[int]:
 
 
 def _register_urls(words: str) -> Iterator[str]:
-    for register in (BodyAdmin(), PersonAdmin(), DecisionAdmin(), RouteAdmin(), RouteStageAdmin()):
+    for register in (BodyAdmin(), PersonAdmin()):
         for pattern in register.get_admin_urls_for_registration():
             wanted = pattern.pattern.converters
             for row in register.model.objects.all() if wanted else [None]:
                 yield reverse(pattern.name, kwargs=dict.fromkeys(wanted, row.pk) if row else {})
         yield f"{reverse(register.url_helper.get_action_url_name('index'))}?q={quote_plus(words)}"
+
+
+def _viewset_urls(words: str) -> Iterator[str]:
+    for viewset in (viewset_class() for viewset_class in VIEWSETS):
+        for pattern in viewset.get_urlpatterns():
+            if pattern.pattern.converters:
+                yield from (viewset.get_url(pattern.name, row.pk) for row in viewset.model.objects.all())
+            else:
+                yield viewset.get_url(pattern.name)
+        if viewset.search_fields:
+            yield f"{viewset.get_url('index')}?q={quote_plus(words)}"
+    for register in REGISTERS:
+        yield from (f"{register().get_url('index')}?export={form}" for form in ("csv", "xlsx"))
+    for row in (*Decision.objects.all(), *Route.objects.all()):
+        yield get_detail_url(row)
 
 
 def _draft_urls(item: AgendaItem, words: str) -> Iterator[str]:

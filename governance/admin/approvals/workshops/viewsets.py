@@ -122,5 +122,5 @@ def create_default_route(request: HttpRequest, by: Person) -> HttpResponse:
         blocking_errors=get_blocking_errors(default_route.validate_default_route, by=by),
         button="Create route",
         success="Default strategy route created.",
-        next_url=lambda route: reverse("governance_routes_modeladmin_inspect", args=[route.pk]),
+        next_url=lambda route: reverse("governance_admin:route", args=[route.pk]),
     )

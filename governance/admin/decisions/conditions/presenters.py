@@ -70,7 +70,7 @@ def _get_confirmation_step(condition: Condition, discharge: Decision, by: Person
         url = reverse("governance_admin:act", args=["condition", condition.pk, "re-record"])
     else:
         label = "View decision"
-        url = reverse("governance_decisions_modeladmin_inspect", args=[discharge.pk])
+        url = reverse("governance_admin:decision", args=[discharge.pk])
     return NextStep(condition, status, label, url)
 
 

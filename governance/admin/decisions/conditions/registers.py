@@ -1,16 +1,19 @@
 """The register for the conditions of a decision."""
 
-from django.db.models import F
+from django.db.models import F, QuerySet
+from django.http import HttpRequest
 
-from governance.admin.registers.base import Register
+from governance.admin.registers.base import RegisterViewSet
 from governance.models import Condition
 
-CONDITIONS = Register(
-    "conditions",
-    "Conditions",
-    "Conditions attached to approvals.",
-    Condition,
-    {
+
+class ConditionRegisterViewSet(RegisterViewSet):
+    model = Condition
+    name = "conditions_register"
+    url_prefix = "governance/registers/conditions"
+    menu_label = "Conditions"
+    intro = "Conditions attached to approvals."
+    export_headings = {
         "text": "Condition",
         "decision.title": "Decision",
         "decision.body_name": "Committee or board",
@@ -19,9 +22,10 @@ CONDITIONS = Register(
         "due_on": "Due",
         "standing": "Status",
         "suspensive": "Must be met first",
-    },
-    ("decision__body", "state", "suspensive"),
-    lambda: Condition.objects.select_related("decision__body", "owner").order_by(
-        "state", F("due_on").asc(nulls_last=True), "pk"
-    ),
-)
+    }
+    list_filter = ["decision__body", "state", "suspensive"]
+
+    def get_queryset(self, request: HttpRequest) -> QuerySet[Condition]:
+        return Condition.objects.select_related("decision__body", "owner").order_by(
+            "state", F("due_on").asc(nulls_last=True), "pk"
+        )

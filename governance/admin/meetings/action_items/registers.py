@@ -1,33 +1,40 @@
 """The register for the action log."""
 
-from django.db.models import F
+from django.db.models import F, QuerySet
+from django.http import HttpRequest
 
-from governance.admin.registers.base import Register
-from governance.models import MeetingAction
+from governance.admin.base import Crumb
+from governance.admin.registers.base import RegisterViewSet, get_body_buttons
+from governance.models import MeetingAction, Person
 
-ACTION_LOG = Register(
-    "actions",
-    "Action log",
-    "Actions and recommendations arising from meetings.",
-    MeetingAction,
-    {
+
+class ActionRegisterViewSet(RegisterViewSet):
+    model = MeetingAction
+    name = "actions_register"
+    url_prefix = "governance/registers/actions"
+    menu_label = "Action log"
+    intro = "Actions and recommendations arising from meetings."
+    export_headings = {
         "text": "Action",
         "body.name": "Committee or board",
         "owner_title": "Owner’s job title",
         "owner": "Owner",
         "due_on": "Due",
-        "get_state_display": "Status",
+        "state": "Status",
         "progress": "Progress",
         "chased_on": "Last reminder",
         "asked_of": "Recommended to",
         "received_on": "Received on",
         "answered_on": "Response date",
         "answer": "Response",
-        "get_outcome_display": "Outcome",
-    },
-    ("body", "state", "owner"),
-    lambda: MeetingAction.objects.select_related("body", "owner", "asked_of").order_by(
-        "-state", F("due_on").asc(nulls_last=True), "pk"
-    ),
-    "assign",
-)
+        "outcome": "Outcome",
+    }
+    list_filter = ["body", "state", "owner"]
+
+    def get_queryset(self, request: HttpRequest) -> QuerySet[MeetingAction]:
+        return MeetingAction.objects.select_related("body", "owner", "asked_of").order_by(
+            "-state", F("due_on").asc(nulls_last=True), "pk"
+        )
+
+    def get_list_buttons(self, by: Person) -> list[Crumb]:
+        return get_body_buttons("assign", by)

@@ -1,22 +1,28 @@
 """The register for call-ins."""
 
-from governance.admin.registers.base import Register
+from django.db.models import QuerySet
+from django.http import HttpRequest
+
+from governance.admin.registers.base import RegisterViewSet
 from governance.models import CallIn
 
-CALL_INS = Register(
-    "call-ins",
-    "Call-ins",
-    "Executive decisions called in for scrutiny. To record a call-in, open the decision.",
-    CallIn,
-    {
+
+class CallInRegisterViewSet(RegisterViewSet):
+    model = CallIn
+    name = "call_ins_register"
+    url_prefix = "governance/registers/call-ins"
+    menu_label = "Call-ins"
+    intro = "Executive decisions called in for scrutiny. To record a call-in, open the decision."
+    export_headings = {
         "decision.title": "Decision",
         "decision.body_name": "Committee or board",
         "received_at": "Received",
-        "get_state_display": "Status",
+        "state": "Status",
         "heard_at": "Heard at",
         "grounds": "Grounds",
         "answer": "Outcome",
-    },
-    ("decision__body", "state"),
-    lambda: CallIn.objects.select_related("decision__body", "heard_at__body").order_by("-received_at"),
-)
+    }
+    list_filter = ["decision__body", "state"]
+
+    def get_queryset(self, request: HttpRequest) -> QuerySet[CallIn]:
+        return CallIn.objects.select_related("decision__body", "heard_at__body").order_by("-received_at")

@@ -62,13 +62,13 @@ def test_a_minor_change_is_found_material(send_board, wellbeing, edition, submis
 
 def test_remove_stage_from_route(send_board, wellbeing, route, clerk):
     stage = route.stages.get(body=wellbeing.body)
-    on_the_route = officers.text(clerk.get(reverse("governance_routes_modeladmin_inspect", args=[route.pk])))
+    on_the_route = officers.text(clerk.get(reverse("governance_admin:route", args=[route.pk])))
     assert action_url("route-stage", stage, "remove") in on_the_route
 
     submit_action(clerk, "route-stage", stage, "remove", reason="It only hears of it.")
 
     stage.refresh_from_db()
     assert stage.taken_off_on == timezone.localdate()
-    shown = officers.text(clerk.get(reverse("governance_routes_modeladmin_inspect", args=[route.pk])))
+    shown = officers.text(clerk.get(reverse("governance_admin:route", args=[route.pk])))
     assert "Removed stages" in shown
     assert action_url("route-stage", stage, "remove") not in shown

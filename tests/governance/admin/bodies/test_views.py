@@ -188,7 +188,7 @@ def test_clerk_cannot_edit_another_board(cast, clerk):
         {"name": "Mine", "organisation": "", "user": newcomer.pk},
     )
     clerk.post(
-        reverse("governance_route-stages_modeladmin_edit", args=[stage.pk]),
+        reverse("route_stages_admin:edit", args=[stage.pk]),
         {
             "route": route.pk,
             "number": 1,

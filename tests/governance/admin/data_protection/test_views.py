@@ -57,7 +57,7 @@ def test_an_erasure_is_asked_for_agreed_and_shown_with_its_receipt(protection, m
     shown = officers.text(second.get(reverse("governance_admin:erasure-receipt", args=[request.pk])))
     assert f"decision:{decision.pk}" in shown
     assert "Request by the data subject (UK GDPR, article 17)" in shown
-    register = officers.text(second.get(reverse("governance_admin:register-erasures")))
+    register = officers.text(second.get(reverse("erasures_register:index")))
     assert reverse("governance_admin:erasure-receipt", args=[request.pk]) in register
     assert second.get(reverse("governance_admin:record", args=["decision", decision.pk])).status_code == 200
     assert SECRET not in officers.text(second.get(reverse("governance_admin:record", args=["decision", decision.pk])))

@@ -211,7 +211,7 @@ def test_individual_executive_decision_is_recorded_corrected_and_confirmed():
     assert (named_first.state, named_first.decision) == (PlannedDecision.State.PLANNED, None)
 
     browser = signed_in(councillor, "Chair")
-    url = reverse("governance_decisions_modeladmin_inspect", args=[decision.pk])
+    url = reverse("governance_admin:decision", args=[decision.pk])
     assert reverse("governance_admin:decision-confirm", args=[decision.pk]) in officers.text(
         browser.get(reverse("wagtailadmin_home"))
     )

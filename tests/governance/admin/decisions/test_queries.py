@@ -29,7 +29,7 @@ def test_list_queries_do_not_grow_with_decisions(send_board):
         historic.record_imported_decision(
             body=send_board.body, title=title, outcome=Outcome.NOTED, source="A paper", by=making.BY
         )
-        counts.append(len(list_queries(clerk, reverse("governance_decisions_modeladmin_index"))))
+        counts.append(len(list_queries(clerk, reverse("decisions_admin:index"))))
 
     assert counts[0] == counts[1]
 

@@ -1,5 +1,7 @@
 """The list of decisions."""
 
+from datetime import timedelta
+
 import pytest
 from django.urls import reverse
 
@@ -14,8 +16,20 @@ def test_a_decision_is_found_and_leads_to_its_public_page(cast):
     )
     auditor = officers.of_role("Auditor")
 
-    listed = officers.text(auditor.get(reverse("governance_decisions_modeladmin_index") + "?outcome__exact=approved"))
-    shown = officers.text(auditor.get(reverse("governance_decisions_modeladmin_inspect", args=[decision.pk])))
+    listed = officers.text(auditor.get(reverse("decisions_admin:index") + "?outcome=approved"))
+    shown = officers.text(auditor.get(reverse("governance_admin:decision", args=[decision.pk])))
 
     assert "Confirmed" in listed
     assert decision.get_absolute_url() in shown
+
+
+def test_decisions_are_filtered_by_date(cast):
+    approval_rounds.submit(cast, edition := approval_rounds.draft(cast))
+    decision = approval_rounds.decide(cast, edition)
+    auditor = officers.of_role("Auditor")
+
+    def find_since(day):
+        return list(auditor.get(reverse("decisions_admin:index"), {"decided_on_from": day}).context["object_list"])
+
+    assert find_since(decision.decided_on) == [decision]
+    assert find_since(decision.decided_on + timedelta(days=1)) == []

@@ -19,7 +19,7 @@ def test_void_in_admin(send_board):
     decision = record_chairs_action(send_board)
     clerk = officers.signed_in(send_board.clerk, role="Governance officer")
     url = reverse("governance_admin:act", args=["decision", decision.pk, "void"])
-    inspect_url = reverse("governance_decisions_modeladmin_inspect", args=[decision.pk])
+    inspect_url = reverse("governance_admin:decision", args=[decision.pk])
     assert url in officers.text(clerk.get(inspect_url))
 
     assert "This field is required" in officers.text(clerk.post(url, {"reason": " "}))

@@ -45,7 +45,7 @@ def test_the_previewed_file_is_imported_once_and_deleted(clerk, folder):
     confirmed, repeated = officers.confirm_import(clerk, first), officers.confirm_import(clerk, first)
 
     assert Decision.objects.get().title == "First tab"
-    assert (confirmed.url, repeated.url) == (reverse("governance_decisions_modeladmin_index"), URL)
+    assert (confirmed.url, repeated.url) == (reverse("decisions_admin:index"), URL)
     assert len(list(folder.iterdir())) == 1
 
 

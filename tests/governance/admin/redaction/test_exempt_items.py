@@ -120,9 +120,7 @@ def test_outsider_sees_public_title_and_notice(item):
     client = outsider_client("Governance officer")
 
     page = officers.text(client.get(get_item_url(item)))
-    decision = officers.text(
-        client.get(reverse("governance_decisions_modeladmin_inspect", args=[item.decisions.get().pk]))
-    )
+    decision = officers.text(client.get(reverse("governance_admin:decision", args=[item.decisions.get().pk])))
 
     assert "A contract" in page
     assert MORE in page

@@ -25,22 +25,24 @@ pytestmark = pytest.mark.django_db
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("register", REGISTERS, ids=lambda each: each.word)
+@pytest.mark.parametrize("register", [register() for register in REGISTERS], ids=lambda register: register.name)
 def test_every_register_lists_filters_and_exports(cast, decision, register):
     auditor = officers.of_role("Auditor")
+    url = register.get_url("index")
+    headings = list(register.export_headings.values())
 
-    listed = auditor.get(register_url(register.word))
-    filtered = auditor.get(register_url(register.word), dict.fromkeys(register.filters, "x"))
-    table = b"".join(auditor.get(register_url(register.word), {"export": "csv"}).streaming_content).decode()
-    sheet = load_workbook(
-        BytesIO(b"".join(auditor.get(register_url(register.word), {"export": "xlsx"}).streaming_content))
-    )
+    listed = auditor.get(url)
+    filtered = auditor.get(url, dict.fromkeys(register.list_filter or [], "x"))
+    table = auditor.get(url, {"export": "csv"}).content.decode("utf-8-sig")
+    sheet = load_workbook(BytesIO(b"".join(auditor.get(url, {"export": "xlsx"}).streaming_content)))
 
     assert listed.status_code == filtered.status_code == 200
-    assert next(csv.reader(StringIO(table))) == list(register.columns.values())
-    assert [cell.value for cell in next(sheet.active.iter_rows())] == list(register.columns.values())
+    assert f"{url}?export=csv" in listed.text
+    assert "ordering=" not in listed.text
+    assert next(csv.reader(StringIO(table))) == headings
+    assert [cell.value for cell in next(sheet.active.iter_rows())] == headings
     indexes = [auditor.get(reverse(name)) for name in ("governance_admin:registers", "more-index")]
-    assert any(register_url(register.word) in index.text for index in indexes)
+    assert any(url in index.text for index in indexes)
 
 
 def test_excel_export_strips_control_characters(cast):
@@ -100,8 +102,6 @@ def test_a_register_is_filtered_by_its_body(cast):
 def test_csv_export_escapes_formulas(cast):
     action_items.assign_action(body=cast.board, text="=HYPERLINK(0)", owner=cast.lead, by=cast.clerk)
 
-    table = b"".join(
-        officers.of_role("Auditor").get(register_url("actions"), {"export": "csv"}).streaming_content
-    ).decode()
+    table = officers.of_role("Auditor").get(register_url("actions"), {"export": "csv"}).text
 
     assert list(csv.reader(StringIO(table)))[1][0] == "'=HYPERLINK(0)"

@@ -2,7 +2,6 @@
 
 import pytest
 from django.contrib.auth.models import Group
-from django.urls import reverse
 
 from governance.bodies.actions import appointments
 from governance.models import Post
@@ -29,4 +28,4 @@ def monitoring(cast):
 
 
 def register_url(word: str) -> str:
-    return reverse(f"governance_admin:register-{word}")
+    return f"/admin/governance/registers/{word}/"

@@ -41,7 +41,7 @@ def test_a_condition_is_discharged(send_board, wellbeing, edition, submission, c
         conditions=[making.condition(discharging=Condition.Discharging.CHAIR)],
     )
     owed = decision.conditions.get()
-    page = officers.text(clerk.get(reverse("governance_decisions_modeladmin_inspect", args=[decision.pk])))
+    page = officers.text(clerk.get(reverse("governance_admin:decision", args=[decision.pk])))
     assert action_url("condition", owed, "discharge") in page
     asked = officers.text(clerk.get(action_url("condition", owed, "discharge")))
     assert f">{send_board.chair}</option>" in asked
