@@ -316,8 +316,7 @@ if not CAN_SEND_EMAIL:
     _email["EMAIL_BACKEND"] = "signpost.mail.DiscardingBackend"
 EMAIL_DELIVERY_BACKEND = _email.pop("EMAIL_BACKEND")
 globals().update(_email)
-_email_wrapper = "QueuedEmailBackend" if _tasks == "database" else "DirectEmailBackend"
-EMAIL_BACKEND = f"signpost.background.mail.{_email_wrapper}" if CAN_SEND_EMAIL else EMAIL_DELIVERY_BACKEND
+EMAIL_BACKEND = "signpost.background.mail.QueuedEmailBackend"  # for the emails of Wagtail and allauth
 EMAIL_TIMEOUT = 30  # seconds; a stalled mail server would otherwise stop all email
 MAIL_FROM = env("MAIL_FROM", default="")
 DEFAULT_FROM_EMAIL = SERVER_EMAIL = MAIL_FROM or "signpost@localhost"

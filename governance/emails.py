@@ -224,7 +224,7 @@ def get_account_email(person: Person) -> str:
 
 
 def notify(people: Iterable[Person], subject: str, message: str) -> None:
-    """Send a separate email, on commit, to each person who has an active account with an email address."""
+    """Send a separate email to each person who has an active account with an email address."""
     for person in people:
         if address := get_account_email(person):
             send_notification(address, subject, f"{message}\n")

@@ -10,11 +10,14 @@ class LocalOfferConfig(AppConfig):
         from localoffer.admin.date_fields import register_date_field
         from localoffer.admin_base.forms import GuideForm
         from localoffer.models import GuidePage
+        from localoffer.reviews.actions.bounces import undo_abandoned_email
         from localoffer.search import documents, towns
         from search.areas.towns import register_venues
+        from signpost.background.mail import email_abandoned
 
         register_date_field()
         GuidePage.base_form_class = GuideForm
         documents.register()
         register_venues(towns.load_venues)
         signal_handlers.connect()
+        email_abandoned.connect(undo_abandoned_email)

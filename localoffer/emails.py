@@ -1,4 +1,4 @@
-"""Notification emails, sent on commit. They link to the item and never include what a family wrote."""
+"""Notification emails. They link to the item and never include what a family wrote."""
 
 from django.conf import settings
 from django.contrib.auth.base_user import AbstractBaseUser
@@ -8,7 +8,7 @@ from signpost.mail import send_notification
 
 
 def notify(address: str, subject: str, message: str, path: str) -> None:
-    """Email `message` and a link to `path` on commit. Does nothing if `address` is empty."""
+    """Email `message` and a link to `path`. Does nothing if `address` is empty."""
     if address:
         send_notification(address, subject, f"{message}\n\n{settings.WAGTAILADMIN_BASE_URL}{path}\n")
 

@@ -1,20 +1,19 @@
-"""Build the site's emails. Send notifications after the transaction commits, unless they are muted."""
+"""The one way to send an email: `send_notification()`, called inside the transaction that saves its cause."""
 
 import logging
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
-from functools import partial
 from typing import Any
 
-from django.core.mail import EmailMessage, EmailMultiAlternatives
+from django.core.mail import EmailMessage, EmailMultiAlternatives, get_connection
 from django.core.mail.backends.base import BaseEmailBackend
 from django.db import transaction
 
-from signpost.background import mail_errors
-
 # Tells a mail server not to send an out-of-office reply (RFC 3834).
 AUTO_SUBMITTED = {"Auto-Submitted": "auto-generated"}
+# Named by its path, because logging imports this module before the models are loaded.
+_BACKEND = "signpost.background.mail.QueuedEmailBackend"
 _MORE = ", and more"
 
 logger = logging.getLogger(__name__)
@@ -42,15 +41,16 @@ def mute_notifications() -> Iterator[None]:
 
 @contextmanager
 def combine_notifications() -> Iterator[None]:
-    """Send each address one email for the event in this block, or none if it fails. Attachments are sent apart."""
+    """Run the block in a transaction, and send each address one email for it. Attachments are sent apart."""
     held: dict[str, list[tuple[str, str]]] = {}
-    token = _held.set(held)
-    try:
-        yield
-    finally:
-        _held.reset(token)
-    for address, messages in held.items():
-        send_notification(address, *_combine(messages))
+    with transaction.atomic():
+        token = _held.set(held)
+        try:
+            yield
+        finally:
+            _held.reset(token)
+        for address, messages in held.items():
+            send_notification(address, *_combine(messages))
 
 
 def _combine(messages: list[tuple[str, str]]) -> tuple[str, str]:
@@ -67,31 +67,15 @@ def _combine(messages: list[tuple[str, str]]) -> tuple[str, str]:
     return subject, "\n---\n\n".join(bodies)
 
 
-def send_notification(
-    address: str,
-    subject: str,
-    body: str,
-    *,
-    attachments: Sequence[tuple[str, str | bytes, str]] = (),
-    alternatives: Sequence[tuple[str, str]] = (),
-) -> None:
-    """Send one email on commit. A delivery failure is logged, not raised, because the change is already saved."""
+def send_notification(address: str, subject: str, body: str, **options: Any) -> None:
+    """Queue one email in the current transaction. `options` are Django's, and an attachment must be text."""
     if _muted.get():
         return
     held = _held.get()
-    if held is not None and not attachments and not alternatives:
+    if held is not None and not any(options.values()):
         held.setdefault(address, []).append((subject, body))
     else:
-        message = build_email(subject, body, to=[address], attachments=attachments, alternatives=list(alternatives))
-        transaction.on_commit(partial(_send, message))
-
-
-def _send(message: EmailMessage) -> None:
-    try:
-        message.send()
-    except OSError as error:  # includes SMTPException
-        mail_errors.record_failure(error)
-        logger.warning("A notification email could not be sent (%s).", mail_errors.describe(error))
+        get_connection(_BACKEND).send_messages([build_email(subject, body, to=[address], **options)])
 
 
 class DiscardingBackend(BaseEmailBackend):

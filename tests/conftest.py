@@ -213,6 +213,11 @@ def queued(settings) -> None:
 
 
 @pytest.fixture
+def send_email_without_a_commit(db, monkeypatch) -> None:
+    monkeypatch.setattr("django.db.transaction.on_commit", lambda callback, *args, **kwargs: callback())
+
+
+@pytest.fixture
 def every_day_is_a_working_day(monkeypatch) -> None:
     """Send the weekly email whichever day the test runs on."""
     monkeypatch.setattr("cms.weekly_email.actions._is_working_day", lambda day: True)

@@ -7,6 +7,7 @@ from allauth.socialaccount.models import SocialAccount
 from django.conf import settings
 from django.contrib.auth.models import Group
 from django.core.exceptions import PermissionDenied
+from django.db import transaction
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
@@ -32,14 +33,14 @@ from cms.models import User
 from signpost.screens.viewsets import StaffModelViewSet
 
 
+@transaction.atomic
 def _send_password_link(request: Any, account: User) -> None:
-    if emails.send_password_link(account):
-        log_event(account, "account.password_link", f"Password link sent to {account.email}", by=request.user)
-        messages.success(request, f"We have emailed a password link to {account.email}.")
-    elif not settings.CAN_SEND_EMAIL:
+    if not settings.CAN_SEND_EMAIL:
         messages.error(request, emails.NOT_SET_UP)
-    else:
-        messages.error(request, f"The email to {account.email} could not be sent. Try sending a password link later.")
+        return
+    emails.send_password_link(account)
+    log_event(account, "account.password_link", f"Password link sent to {account.email}", by=request.user)
+    messages.success(request, f"We have emailed a password link to {account.email}.")
 
 
 class UserIndexView(users.IndexView):
@@ -95,6 +96,12 @@ class InviteUserView(users.CreateView):
                     "groups": list(Group.objects.filter(name__in=holder.roles)),
                 }
         return {}
+
+    @transaction.atomic
+    def form_valid(self, form: Any) -> HttpResponse:
+        """Wagtail's own transaction ends before `save_action()`, which sends the emails."""
+        response: HttpResponse = super().form_valid(form)
+        return response
 
     def save_instance(self) -> User:
         account: User = super().save_instance()

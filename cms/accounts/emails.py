@@ -1,23 +1,15 @@
 """Emails to the owner of an account."""
 
-import logging
-from functools import partial
 from typing import Any
 
 from allauth.account.forms import default_token_generator
 from allauth.account.utils import user_pk_to_url_str
 from django.conf import settings
-from django.core.mail.backends.base import BaseEmailBackend
-from django.db import transaction
 from django.template.loader import render_to_string
 from django.urls import reverse
 
 from cms.models import SiteSettings, User
-from signpost.background import mail_errors
-from signpost.background.mail import get_delivery_connection
-from signpost.mail import build_email
-
-logger = logging.getLogger(__name__)
+from signpost.mail import send_notification
 
 NOT_SET_UP = (
     "Email is not set up, so no link was sent. "
@@ -36,37 +28,25 @@ def get_password_link_days() -> int:
     return settings.PASSWORD_RESET_TIMEOUT // (24 * 60 * 60)
 
 
-def send_password_link(user: User) -> bool:
-    """Email a single-use link for choosing a password. Return whether the mail server accepted it.
-
-    The email is an invitation if the user has no password yet.
-    """
+def send_password_link(user: User) -> None:
+    """Email a single-use link for choosing a password. It is an invitation if the user has no password yet."""
     if not settings.CAN_SEND_EMAIL:
-        return False
+        return
     context = {"link": make_password_link(user), "days": get_password_link_days()}
-    connection = get_delivery_connection()
     if user.has_usable_password():
-        return _send(user.email, "Reset your Signpost password", "password_link", context, connection)
+        _send(user.email, "Reset your Signpost password", "password_link", context)
+        return
     site = SiteSettings.objects.filter(site__is_default_site=True).first() or SiteSettings()
     context |= {"name": user.get_full_name(), "council": site.council_name}
     context["single_sign_on"] = settings.OIDC_NAME if settings.OIDC_ISSUER else ""
-    return _send(user.email, "Set up your Signpost account", "invitation", context, connection)
+    _send(user.email, "Set up your Signpost account", "invitation", context)
 
 
 def send_change_notice(address: str, changes: list[str], *, by: User | None) -> None:
-    """Email a list of account changes once they are committed."""
     context = {"changes": changes, "by": str(by or "the site's operator")}
-    transaction.on_commit(partial(_send, address, "Your Signpost account has changed", "change_notice", context))
+    _send(address, "Your Signpost account has changed", "change_notice", context)
 
 
-def _send(
-    address: str, subject: str, template: str, context: dict[str, Any], connection: BaseEmailBackend | None = None
-) -> bool:
+def _send(address: str, subject: str, template: str, context: dict[str, Any]) -> None:
     body = render_to_string(f"account/email/{template}.txt", {"site_url": settings.SITE_URL, **context}, using="django")
-    try:
-        build_email(subject, body, to=[address], connection=connection).send()
-    except OSError as error:  # includes SMTPException
-        mail_errors.record_failure(error)
-        logger.warning("An account email could not be sent (%s): %s", mail_errors.describe(error), subject)
-        return False
-    return True
+    send_notification(address, subject, body)

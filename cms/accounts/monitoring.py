@@ -51,7 +51,7 @@ def _select_monitoring_officers(on: date) -> QuerySet[User]:
 
 @contextmanager
 def combine_emails() -> Iterator[_Notice]:
-    """Send one email for all the changes in the block, or none if it raises.
+    """Run the block in a transaction, and send one email for all its changes.
 
     The officers from before the block get it too, so that changing their address or role cannot hide it from them.
     With no officer, it goes to OPERATOR_EMAIL.
@@ -60,18 +60,23 @@ def combine_emails() -> Iterator[_Notice]:
         yield notice
         return
     notice = _Notice()
-    before = [officer.email for officer in get_monitoring_officers()]
-    token = _notice.set(notice)
-    try:
-        yield notice
-    finally:
-        _notice.reset(token)
-    if notice.changes:
-        after = [officer.email for officer in get_monitoring_officers()]
-        context = {"notice": notice, "site_url": settings.SITE_URL, "path": reverse("governance_admin:ledger")}
-        body = render_to_string("account/email/monitoring_notice.txt", context, using="django")
-        for address in dict.fromkeys([*(before or settings.OPERATOR_EMAIL), *after]):
-            send_notification(address, "Access to private content on Signpost has changed", body)
+    with transaction.atomic():
+        before = [officer.email for officer in get_monitoring_officers()]
+        token = _notice.set(notice)
+        try:
+            yield notice
+        finally:
+            _notice.reset(token)
+        if notice.changes:
+            _send(notice, before)
+
+
+def _send(notice: _Notice, before: list[str]) -> None:
+    after = [officer.email for officer in get_monitoring_officers()]
+    context = {"notice": notice, "site_url": settings.SITE_URL, "path": reverse("governance_admin:ledger")}
+    body = render_to_string("account/email/monitoring_notice.txt", context, using="django")
+    for address in dict.fromkeys([*(before or settings.OPERATOR_EMAIL), *after]):
+        send_notification(address, "Access to private content on Signpost has changed", body)
 
 
 def notify(user: User, message: str, *, by: object) -> None:
@@ -86,6 +91,7 @@ def _describe(actor: object) -> str:
     return f"{actor} ({actor.email})" if isinstance(actor, User) and actor.get_full_name() else str(actor)
 
 
+@transaction.atomic
 def _report(user: User, action: str, message: str, *, by: User | Command, detail: str = "") -> None:
     """Write a ledger entry and email `message`. The ledger stores only `detail`, which must hold no personal data."""
     record_account_change(user=user, action=action, detail=detail, by=by)

@@ -16,6 +16,7 @@ from cms.models.approval import NO_APPROVER, PageApprovalTask
 from signpost.dates import format_date_time
 from signpost.pages.approval import PageApprovalMixin, is_approval_required
 from signpost.pages.comparison import CompareView, compare_pages
+from signpost.pages.edit_view import PageEditView
 
 
 def warn_if_no_approver(request: HttpRequest, page: Page) -> None:
@@ -71,6 +72,7 @@ def _describe_approval(page: Page) -> str:
 
 class OrdinaryPageViewSet(PageViewSet):
     name = "ordinary_pages"
+    edit_view_class = PageEditView
     revisions_compare_view_class = CompareView
     workflow_action_view_class = _ReviewActionView
 

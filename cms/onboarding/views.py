@@ -5,6 +5,7 @@ from http import HTTPStatus
 from typing import Any
 
 from django.conf import settings
+from django.db import transaction
 from django.forms import Form
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
@@ -159,22 +160,19 @@ def _submit(request: HttpRequest, form: Form, save: Callable[[], list[User]], su
     if not form.is_valid():
         return False
     try:
-        accounts = save()
+        with transaction.atomic():
+            accounts = save()
+            for account in accounts:
+                emails.send_password_link(account)
     except ActionError as error:
         for reason in error.reasons:
             form.add_error(None, reason)
         return False
-    failed = [account.email for account in accounts if not emails.send_password_link(account)]
-    invited = [account.email for account in accounts if account.email not in failed]
-    messages.success(
-        request, f"{success} We have emailed an invitation to {', '.join(invited)}." if invited else success
-    )
-    if failed and not settings.CAN_SEND_EMAIL:
+    if accounts and settings.CAN_SEND_EMAIL:
+        success += f" We have emailed an invitation to {', '.join(account.email for account in accounts)}."
+    messages.success(request, success)
+    if accounts and not settings.CAN_SEND_EMAIL:
         messages.error(request, emails.NOT_SET_UP)
-    elif failed:
-        messages.error(
-            request, f"We could not email {', '.join(failed)}. Send them a password link from Settings > Users."
-        )
     return True
 
 

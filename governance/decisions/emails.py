@@ -1,7 +1,11 @@
 """Emails between the clerk and whoever confirms a decision. A query and its reply may be personal, so are left out."""
 
+import re
 from collections.abc import Sequence
+from email.utils import make_msgid
+from urllib.parse import urlsplit
 
+from django.conf import settings
 from django.template.loader import render_to_string
 from django.urls import reverse
 from django.utils import timezone
@@ -10,8 +14,7 @@ from governance import permissions
 from governance.decisions import sign_off
 from governance.emails import absolute_url, get_safe_name, notify
 from governance.models import ConfirmationLink, Decision, Person, Post
-from signpost.background.mail import get_delivery_connection
-from signpost.mail import build_email
+from signpost.mail import send_notification
 
 CORRECTED = "The clerk has corrected the record that you queried."
 REPLIED = "The clerk has replied to your query."
@@ -25,18 +28,24 @@ def notify_confirmer(person: Person, decisions: Sequence[Decision], news: str = 
 
 
 def send_link(link: ConfirmationLink, code: str, news: str = "") -> None:
-    """Send the link and its code at once. Raise OSError if the mail server refuses it."""
     decisions = sign_off.list_waiting_for(link.person, link.decision) or [link.decision]
     url = absolute_url(reverse("governance:decision-confirm", args=[link.pk]))
     context = {"link": link, "code": code, "request_text": _build_request(link.person, decisions, news, url)}
-    email = build_email(
+    assert link.person.user is not None  # see validate_link_recipient()
+    # The Message-ID identifies the link if the email cannot be delivered.
+    message_id = make_msgid(f"confirmation-link-{link.pk}", domain=urlsplit(settings.SITE_URL).hostname)
+    send_notification(
+        link.person.user.email,
         _build_subject(decisions, news),
         render_to_string("governance/mail/confirmation_link.txt", context),
-        to=[link.person.user.email] if link.person.user else [],
-        # The queue would store the code, and the clerk is told that the link was sent.
-        connection=get_delivery_connection(),
+        headers={"Message-ID": message_id},
     )
-    email.send()
+
+
+def find_link(message_id: str) -> ConfirmationLink | None:
+    """Return the link that an email carried, if any."""
+    match = re.search(r"\.confirmation-link-(\d+)@", message_id)
+    return ConfirmationLink.objects.filter(pk=match[1]).first() if match else None
 
 
 def notify_queried(decisions: Sequence[Decision], by: Person) -> None:

@@ -1,4 +1,4 @@
-"""End a closed account's sign-off links, so that reactivating the account does not bring them back."""
+"""End sign-off links that cannot be emailed, and a closed account's, which reactivating it must not bring back."""
 
 from typing import Any
 
@@ -7,11 +7,13 @@ from django.db.models.signals import post_save, pre_delete
 
 from governance.decisions.actions import ask_chair
 from governance.ledger.actors import System
+from signpost.background.mail import email_abandoned
 
 
 def connect() -> None:
     post_save.connect(_check_account, sender=settings.AUTH_USER_MODEL)
     pre_delete.connect(_end_links, sender=settings.AUTH_USER_MODEL)
+    email_abandoned.connect(ask_chair.end_undelivered_link)
 
 
 def _check_account(instance: Any, raw: bool, **kwargs: Any) -> None:

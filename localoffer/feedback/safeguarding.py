@@ -29,6 +29,7 @@ alert_referred = Signal()
 referral_undone = Signal()
 
 
+@transaction.atomic
 def raise_alert(*, text: str, source: str, contact: str, flag_reason: str = "") -> None:
     """Save an alert and email staff. While it is unread, the same text raises no second one but can make it urgent."""
     fields = {"text": text, "source": Truncator(source).chars(SafeguardingAlert.SOURCE_LENGTH), "contact": contact}

@@ -20,6 +20,7 @@ def invitation_to(address):
     return next(email.body for email in mail.outbox if email.to == [address])
 
 
+@pytest.mark.usefixtures("send_email_without_a_commit")
 def test_one_command_fourteen_forms_and_three_passwords_lead_to_an_approved_strategy(no_area, client):
     """The administrator is the lead officer, and one person chairs both boards: the fewest people allowed."""
     forms, output, today = [], io.StringIO(), timezone.localdate().isoformat()

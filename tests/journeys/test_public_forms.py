@@ -305,9 +305,10 @@ def test_managing_a_listing(browser, send, club):
 
 
 @sends("localoffer:send-answer")
-def test_confirming_a_listing_from_an_email(browser, send, club):
+def test_confirming_a_listing_from_an_email(browser, send, club, django_capture_on_commit_callbacks):
     party = review_requests.Recipient(club.organization, [club])
-    review_requests.send(review_requests.open_request(party=party, today=TODAY), today=TODAY)
+    with django_capture_on_commit_callbacks(execute=True):
+        review_requests.send(review_requests.open_request(party=party, today=TODAY), today=TODAY)
     browser.open(find_in_last_email(r"/local-offer/confirm-listings/\S+"))
 
     send("Still correct", {"role": get_first_choice(browser, "role")})

@@ -7,13 +7,15 @@ import logging
 from datetime import timedelta
 from typing import Any, TypeAlias
 
-from django.db.models import Q
+from django.db import transaction
+from django.db.models import Q, QuerySet
 from django.utils import timezone
 from django_tasks import TaskResultStatus
 from django_tasks_db.models import DBTaskResult
 
 from cms.operations.jobs import heartbeats
 from signpost.background import mail_errors
+from signpost.background.mail import report_abandoned, send_email
 from signpost.background.tasks import EMAIL_QUEUE, PermanentTaskError
 from signpost.transactions import delete_in_batches
 
@@ -76,13 +78,22 @@ def finish(task: StoredTask, error: Exception | None) -> None:
         run_after = timezone.now() + timedelta(minutes=delays[attempts - 1])
         if row.update(status=TaskResultStatus.READY, run_after=run_after, exception_class_path=kind):
             logger.warning("The task %s failed (%s). It will be tried again.", task.task_path, cause, exc_info=details)
-    elif row.update(
+    elif _give_up(task, row, error):
+        logger.error("The task %s failed (%s) and will not be tried again.", task.task_path, cause, exc_info=details)
+
+
+@transaction.atomic
+def _give_up(task: StoredTask, row: QuerySet[Any], error: Exception) -> bool:
+    """Mark the task as failed. Return False if another worker has dealt with it."""
+    updated = row.update(
         status=TaskResultStatus.FAILED,
         finished_at=timezone.now(),
-        exception_class_path=kind,
+        exception_class_path=type(error).__name__,
         args_kwargs={"args": [], "kwargs": {}},
-    ):
-        logger.error("The task %s failed (%s) and will not be tried again.", task.task_path, cause, exc_info=details)
+    )
+    if updated and task.task_path == send_email.module_path:
+        report_abandoned(task.args_kwargs["kwargs"], error)
+    return bool(updated)
 
 
 def recover_abandoned() -> None:

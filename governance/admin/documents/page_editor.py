@@ -4,13 +4,13 @@ from typing import Any
 
 from django.http import HttpRequest
 from wagtail.admin.mail import send_notification
-from wagtail.admin.views.pages.edit import EditView
 from wagtail.admin.viewsets.pages import PageViewSet, page_viewset_registry
 from wagtail.models import Page
 
 from governance.documents.drafting import comments
 from governance.documents.pages import GovernedPage
 from signpost.pages.comparison import CompareView
+from signpost.pages.edit_view import PageEditView
 
 _NOTIFIED_CHANGES = ("new_comments", "new_replies", "resolved_comments", "deleted_comments")
 
@@ -21,7 +21,7 @@ def subscribe_editor(request: HttpRequest, page: Page) -> None:
         comments.subscribe(page, request.user)
 
 
-class DraftEditView(EditView):
+class DraftEditView(PageEditView):
     def send_commenting_notifications(self, changes: dict[str, list[Any]]) -> None:
         """Email only the subscribers who can open the draft. Wagtail would not check."""
         if not any(changes[name] for name in _NOTIFIED_CHANGES):

@@ -14,7 +14,7 @@ from governance import permissions
 from governance.consultations import emails
 from governance.consultations.actions.consultations import PRIVATE
 from governance.consultations.permissions import can_review
-from governance.consultations.screening import get_screening
+from governance.consultations.screening import ScreenedText, get_screening
 from governance.coproduction.actions.answers import withdraw_summaries
 from governance.coproduction.sections import section_headings
 from governance.exceptions import raise_if_errors
@@ -45,7 +45,8 @@ def submit_comment(
 
     It raises an alert if it suggests danger or is not in English. Only an emergency is held back from officers."""
     raise_if_errors(validate_open(consultation=consultation))
-    return _receive(consultation, section, text, token, respondent=respondent)
+    screened = get_screening().screen(text)
+    return _receive(consultation, section, text, screened, token, respondent=respondent)
 
 
 def submit_review(*, reviewer: Reviewer, texts: Mapping[int, str], form_id: str) -> list[ConsultationComment]:
@@ -57,29 +58,32 @@ def submit_review(*, reviewer: Reviewer, texts: Mapping[int, str], form_id: str)
     if reviewer.comments.count() + len(texts) > MAX_COMMENTS_PER_LINK:
         message = f"You can send up to {MAX_COMMENTS_PER_LINK} comments with one link. Ask for another link."
         raise_if_errors([ErrorDetail(message, code="too_many_comments")])
+    screened = {section: get_screening().screen(text) for section, text in texts.items()}
     sent_today = reviewer.comments.for_officers().filter(received_on=timezone.localdate())
-    is_first_today = not sent_today.exists()
     saved = []
-    for section, text in texts.items():
-        token = salted_hmac(reviewer.token, f"{form_id}\n{section}\n{text}", algorithm="sha256").hexdigest()
-        saved.append(_receive(reviewer.consultation, section, text, token, reviewer=reviewer))
-    if is_first_today and sent_today.exists():
-        emails.notify_comments(reviewer.consultation)
+    with transaction.atomic():
+        is_first_today = not sent_today.exists()
+        for section, text in texts.items():
+            token = salted_hmac(reviewer.token, f"{form_id}\n{section}\n{text}", algorithm="sha256").hexdigest()
+            saved.append(_receive(reviewer.consultation, section, text, screened[section], token, reviewer=reviewer))
+        if is_first_today and sent_today.exists():
+            emails.notify_comments(reviewer.consultation)
     return saved
 
 
-def _receive(consultation: Consultation, section: int, text: str, token: str, **writer: Any) -> ConsultationComment:
+def _receive(
+    consultation: Consultation, section: int, text: str, screened: ScreenedText, token: str, **writer: Any
+) -> ConsultationComment:
+    """Save one comment. The caller screens it first, so that the classifiers do not hold the write lock."""
     if section not in section_headings(consultation.pin, at_subheadings=consultation.is_private):
         raise_if_errors(
             [ErrorDetail("Select the part of the draft that your comment is about.", code="invalid_section")]
         )
-    screening = get_screening()
-    screened = screening.screen(text)  # before the transaction, so classifiers do not hold the write lock
     values = {"section": section, "text": text, "status": Status.HELD if screened.is_emergency else Status.PENDING}
     with transaction.atomic():
         comment, is_new = consultation.comments.get_or_create(token=token, defaults=values | writer)
         if is_new and screened.flag_reason:
-            screening.raise_alert(text=text, source=str(comment), screened=screened)
+            get_screening().raise_alert(text=text, source=str(comment), screened=screened)
     return comment
 
 

@@ -1,32 +1,25 @@
 """Ask the chair to confirm a meeting's decisions, in one email."""
 
 import hashlib
-import logging
 import secrets
-from contextlib import suppress
 from datetime import timedelta
-from functools import partial
 from typing import Any
 
 from django.conf import settings
-from django.db import transaction
 from django.utils import timezone
 
 from governance.decisions import emails, sign_off
 from governance.emails import get_account_email
-from governance.exceptions import ActionError, raise_if_errors
+from governance.exceptions import raise_if_errors
 from governance.ledger import chain
-from governance.ledger.actors import Actor
+from governance.ledger.actors import Actor, System
 from governance.meetings.actions.base import validate_clerk
 from governance.models import ConfirmationLink, ConfirmationRequest, Decision, Meeting, Person, Terms
-from signpost.background import mail_errors
 from signpost.errors import ErrorDetail
 
 LINK_LIFETIME = timedelta(days=7)
 # 32 characters (five bits each), omitting those that are easily confused.
 _CODE_ALPHABET = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ"
-
-logger = logging.getLogger(__name__)
 
 
 def request_confirmation(decision: Decision) -> None:
@@ -130,8 +123,7 @@ def _ask(person: Person, decisions: list[Decision], by: Actor, news: str = "") -
         emails.notify_confirmer(person, decisions, news)
         _note_asked(person, decisions)
     elif method == Terms.Confirming.LINK and not validate_link_recipient(person):
-        link, code = _save_link(first, person, by)
-        transaction.on_commit(partial(_try_to_deliver_link, link, code, by, news))
+        _send_link(first, person, by, news)
         _note_asked(person, decisions)
 
 
@@ -141,9 +133,8 @@ def _note_asked(person: Person, decisions: list[Decision]) -> None:
 
 
 def issue_link(*, decision: Decision, person: Person, by: Person) -> ConfirmationLink:
-    """Save a validated link, and email it on commit."""
-    link, code = _save_link(decision, person, by)
-    transaction.on_commit(partial(_deliver_link, link, code, by))
+    """Save a validated link, and email it. Call inside a transaction."""
+    link = _send_link(decision, person, by)
     _note_asked(person, sign_off.list_waiting_for(person, decision))
     return link
 
@@ -155,6 +146,16 @@ def end_account_links(*, user: Any, by: Actor) -> None:
         for link in ConfirmationLink.objects.filter(person__user=user, used_at=None, expires_at__gt=now):
             link.expires_at = now
             chain.save_with_entry(link, action="link.ended", by=by)
+
+
+def end_undelivered_link(*, message_id: str, **kwargs: Any) -> None:
+    """End the link in an email that was abandoned, so that the clerk is asked to send another."""
+    with chain.write_transaction():
+        link = emails.find_link(message_id)
+        now = timezone.now()
+        if link and link.used_at is None and link.expires_at > now:
+            link.expires_at = now
+            chain.save_with_entry(link, action="link.ended", by=System("email"))
 
 
 def validate_link_recipient(person: Person) -> list[str]:
@@ -173,13 +174,15 @@ def validate_link_recipient(person: Person) -> list[str]:
     return errors
 
 
-def _save_link(decision: Decision, person: Person, by: Actor) -> tuple[ConfirmationLink, str]:
+def _send_link(decision: Decision, person: Person, by: Actor, news: str = "") -> ConfirmationLink:
     code = _new_code()
     now = timezone.now()
     link = ConfirmationLink(
         decision=decision, person=person, secret_sha256=hash_code(code), sent_at=now, expires_at=now + LINK_LIFETIME
     )
-    return chain.save_with_entry(link, action="link.sent", by=by), code
+    chain.save_with_entry(link, action="link.sent", by=by)
+    emails.send_link(link, code, news)
+    return link
 
 
 def _new_code() -> str:
@@ -192,25 +195,3 @@ def hash_code(code: str) -> str:
     """Hash the code, ignoring case, spaces and punctuation."""
     normalised = "".join(char for char in code.upper() if char.isalnum())
     return hashlib.sha256(normalised.encode()).hexdigest()
-
-
-def _deliver_link(link: ConfirmationLink, code: str, by: Actor, news: str = "") -> None:
-    """Email the link. If that fails, end the link and raise ActionError."""
-    try:
-        emails.send_link(link, code, news)
-    except OSError as error:  # includes SMTPException
-        mail_errors.record_failure(error)
-        status = mail_errors.describe(error)
-        logger.warning("A confirmation link could not be sent (%s).", status)
-        with chain.write_transaction():
-            link.expires_at = timezone.now()
-            chain.save_with_entry(link, action="link.ended", by=by)
-        advice = "Check the chair’s email address." if mail_errors.is_bad_address(error) else "Try again later."
-        message = f"The link was not sent, because the mail server did not accept it ({status}). {advice}"
-        raise ActionError([ErrorDetail(message, code="email_not_sent")]) from None
-
-
-def _try_to_deliver_link(link: ConfirmationLink, code: str, by: Actor, news: str) -> None:
-    # The clerk's record is already saved, so an error would wrongly tell them that it failed.
-    with suppress(ActionError):
-        _deliver_link(link, code, by, news)

@@ -14,7 +14,7 @@ from tqdm import tqdm
 from governance import verify
 from governance.audit import integrity, last_check
 from governance.ledger import chain, checkpoints, signing_keys, triggers
-from signpost.background.mail import get_delivery_connection
+from signpost.background.mail import DirectEmailBackend
 from signpost.inputs import bounded_readers, limits
 from signpost.inputs.limits import LimitError
 from signpost.mail import build_email
@@ -108,7 +108,8 @@ class Command(BaseCommand):
             subject=f"Checkpoint of the decision ledger: {checkpoint.size} entries",
             body=EMAIL_BODY.format(checkpoint),
             to=[address],
-            connection=get_delivery_connection(),
+            # Only a checkpoint that the server took is recorded as sent, and a failure sets the exit status.
+            connection=DirectEmailBackend(),
         )
         message.attach(checkpoint.file.name, checkpoint.text, "text/plain")
         for name, text in checkpoints.consistency_proofs(checkpoint, to=address):

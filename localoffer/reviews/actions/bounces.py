@@ -1,9 +1,12 @@
-"""Match delivery status notifications to review requests."""
+"""Match delivery status notifications, and emails that could not be sent, to review requests."""
 
 import logging
 import re
+from typing import Any
 
-from localoffer.models import CallReason, ReviewRequest
+from django.db import transaction
+
+from localoffer.models import CallReason, ReviewLink, ReviewRequest
 from localoffer.reviews.actions.call import record_bounce
 from signpost.background import mail_errors
 from signpost.inputs.delivery_reports import read_report
@@ -34,3 +37,19 @@ def process_bounce(report: bytes) -> int:
     for request in requests:
         record_bounce(request=request)
     return len(requests)
+
+
+@transaction.atomic
+def undo_abandoned_email(*, message_id: str, is_bad_address: bool, **kwargs: Any) -> None:
+    """Stop counting a review email that was never sent. A later run tries again, unless the address is bad."""
+    link = ReviewLink.objects.filter(pk__in=_MESSAGE_ID.findall(message_id)).first()
+    if link is None:
+        return
+    request = ReviewRequest.objects.select_for_update(of=("self",)).get(pk=link.request_id)
+    link.delete()
+    request.mails_sent = max(0, request.mails_sent - 1)
+    previous = request.links.last() if request.mails_sent else None
+    request.last_sent_on = previous.sent_on if previous else None
+    request.save(update_fields=["mails_sent", "last_sent_on"])
+    if is_bad_address:
+        record_bounce(request=request)

@@ -9,12 +9,10 @@ from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
 from datetime import date, timedelta
 from math import ceil
-from smtplib import SMTPException
 from time import sleep
 from urllib.parse import urlsplit
 
 from django.conf import settings
-from django.core.mail import EmailMessage
 from django.db.models import F, Q
 from django.template.loader import render_to_string
 from django.urls import reverse
@@ -25,9 +23,8 @@ from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.reviews.tokens import make_token, new_link
 from localoffer.schedules.school_calendar import load_bank_holidays, school_breaks
 from search.areas.current import area
-from signpost import mail
-from signpost.background import mail_errors
-from signpost.background.mail import describe_missing_server, get_delivery_connection
+from signpost.background.mail import describe_missing_server
+from signpost.mail import send_notification
 from signpost.transactions import batch_transaction
 
 SATURDAY = 5
@@ -220,9 +217,9 @@ def open_request(*, party: Recipient, today: date) -> ReviewRequest:
 
 
 def send(request: ReviewRequest, *, today: date) -> bool:
-    """Send the request's next email to its current address, and return whether it was sent.
+    """Queue the request's next email to its current address, and return whether it is on its way.
 
-    If there is no address or no such mailbox, the request goes to the call list. Other failures are retried.
+    If there is no address, the request goes to the call list.
     """
     with batch_transaction():
         locked = ReviewRequest.objects.select_for_update(of=("self",)).get(pk=request.pk)
@@ -235,32 +232,20 @@ def send(request: ReviewRequest, *, today: date) -> bool:
             locked.call_reason = CallReason.NO_ADDRESS
             locked.save(update_fields=["call_reason"])
             return False
+        if not settings.CAN_SEND_EMAIL:  # a discarded email must not count against the provider
+            _log.warning("A review email was not sent, because email is not set up.")
+            return False
         link = new_link(locked, today=today)
-        before = {"mails_sent": locked.mails_sent, "last_sent_on": locked.last_sent_on}
         locked.mails_sent += 1
         locked.last_sent_on = today
         locked.save(update_fields=["mails_sent", "last_sent_on"])
-        message = build_email(link, number=locked.mails_sent)
-    # Send after the commit, so that a slow mail server does not hold the write lock.
-    try:
-        if not settings.CAN_SEND_EMAIL:  # a discarded email must not count against the provider
-            raise SMTPException("Email is not set up.")
-        message.send()
-    except OSError as error:  # includes SMTPException
-        mail_errors.record_failure(error)
-        _log.warning("Could not send a review email to a provider (%s).", mail_errors.describe(error))
-        with batch_transaction():
-            link.delete()
-            stored = ReviewRequest.objects.filter(pk=request.pk)
-            stored.filter(mails_sent=locked.mails_sent).update(**before)
-            if mail_errors.is_bad_address(error):
-                stored.update(call_reason=CallReason.BOUNCED)
-        return False
-    return True
+        _send_email(link, number=locked.mails_sent)
+    # With no queue, the email has already been tried, and a failure has deleted its link.
+    return ReviewLink.objects.filter(pk=link.pk).exists()
 
 
-def build_email(link: ReviewLink, *, number: int) -> EmailMessage:
-    """Build the first email or a reminder, listing everything still unanswered."""
+def _send_email(link: ReviewLink, *, number: int) -> None:
+    """Send the first email or a reminder, listing everything still unanswered."""
     campaign = ReviewSettings.load()
     listings: Iterable[Service] = link.request.unanswered()
     context = {
@@ -274,15 +259,13 @@ def build_email(link: ReviewLink, *, number: int) -> EmailMessage:
         "signed": campaign.signed,
     }
     subject = f"{'Reminder: are' if number > 1 else 'Are'} your details still correct? {link.request.name}"
-    return mail.build_email(
+    send_notification(
+        link.request.address,
         subject,
         render_to_string("localoffer/mail/still_right.txt", context),
-        to=[link.request.address],
         reply_to=[campaign.reply_to] if campaign.reply_to else None,
         # Message-ID identifies the request in a bounce.
         headers={"Message-ID": message_id(link)},
-        # A rejected address must reach the call list, so this email is not queued.
-        connection=get_delivery_connection(),
     )
 
 

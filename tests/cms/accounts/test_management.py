@@ -7,10 +7,12 @@ from allauth.mfa.models import Authenticator
 from django.core import mail
 from django.test import Client
 from django.urls import reverse
+from django_tasks_db.models import DBTaskResult
 from wagtail.models import ModelLogEntry
 
 from cms.accounts.actions import sync_email_address
 from cms.models import User
+from tests.background import run_tasks
 from tests.cms.accounts.support import (
     PASSWORD,
     add_authenticator_app,
@@ -120,13 +122,14 @@ def test_an_invitation_offers_single_sign_on_first(admin, settings):
     assert body.index("Sign in with Microsoft") < body.index("choose your password")
 
 
-def test_an_invitation_that_cannot_be_sent_is_reported(admin, monkeypatch):
-    def refuse(*args, **kwargs):
-        raise ConnectionRefusedError
+def test_an_invitation_waits_for_a_mail_server_that_is_down(admin, queued, settings):
+    settings.EMAIL_DELIVERY_BACKEND = "tests.background.UnreachableMailServer"
 
-    monkeypatch.setattr("django.core.mail.EmailMessage.send", refuse)
+    invite(admin)
+    run_tasks()
 
-    assert "could not be sent" in invite(admin).text
+    subjects = DBTaskResult.objects.filter(status="READY").values_list("args_kwargs__kwargs__subject", flat=True)
+    assert "Set up your Signpost account" in subjects
 
 
 def test_an_address_in_use_cannot_be_invited(admin, chair):

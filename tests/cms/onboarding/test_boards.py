@@ -27,6 +27,8 @@ from tests.factories.governance import Board
 from tests.governance.indicators.tables import build_release, set_council
 from tests.governance.support.prior_approvals import publish
 
+pytestmark = pytest.mark.usefixtures("send_email_without_a_commit")
+
 URL = "/admin/set-up/boards/"
 
 

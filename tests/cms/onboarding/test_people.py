@@ -12,6 +12,8 @@ from governance.ledger.actors import Command
 from governance.models import Person
 from tests.errors import raises_code
 
+pytestmark = pytest.mark.usefixtures("send_email_without_a_commit")
+
 
 def add(client, body, **data):
     return client.post(reverse("onboarding:add-person"), {"body": body.pk, "valid_from": "2020-01-01", **data})

@@ -6,8 +6,10 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
+from django_tasks_db.models import DBTaskResult
 
 from governance.approvals.actions.submit import submit_edition
+from governance.consultations import emails
 from governance.consultations.actions import circulations, comments, consultations
 from governance.coproduction.actions import answers
 from governance.coproduction.comments import list_comments
@@ -68,6 +70,30 @@ def rewrite(cast, edition, text):
     page = approval_rounds.page_of(edition)
     page.body = approval_rounds.body_of(text)
     page.save_revision(user=cast.lead.user)
+
+
+def test_answers_are_recorded_as_sent_only_with_every_email_queued(cast, consultation, theme, queued, monkeypatch):
+    consultation.reviewers.update(email="reviewer@example.org")
+    emails_waiting = DBTaskResult.objects.filter(queue_name="email")
+    emails_waiting.delete()
+    send_link = emails.send_answers_link
+
+    def stop_after_one(reviewer):
+        if emails_waiting.exists():
+            raise SystemExit
+        send_link(reviewer)
+
+    with monkeypatch.context() as stopping, pytest.raises(SystemExit):  # noqa: PT012
+        stopping.setattr(emails, "send_answers_link", stop_after_one)
+        circulations.send_answers(consultation=consultation, by=cast.lead)
+
+    consultation.refresh_from_db()
+    assert (consultation.answers_sent_on, emails_waiting.count()) == (None, 0)
+
+    # `db` never commits, so this is what a server that stops just after the commit leaves.
+    circulations.send_answers(consultation=consultation, by=cast.lead)
+
+    assert emails_waiting.count() == consultation.reviewers.count() > 1
 
 
 def test_each_reviewer_with_an_address_gets_one_email_with_only_their_link(

@@ -13,7 +13,6 @@ from governance.bodies.actions import appointments, registers
 from governance.decisions import selectors as decision_selectors
 from governance.decisions import throttling
 from governance.decisions.actions import confirm
-from governance.exceptions import ActionError
 from governance.files import actions as file_actions
 from governance.meetings.actions import attendance, papers
 from governance.models import (
@@ -33,7 +32,7 @@ from governance.public import decision_records
 from governance.rules.types import Votes
 from governance.states import Outcome
 from signpost.dates import format_date, format_time
-from tests.errors import raises_code
+from tests.background import run_tasks
 from tests.factories.files import pdf
 from tests.factories.governance import (
     BY,
@@ -94,14 +93,14 @@ def sent(by_link, django_capture_on_commit_callbacks):
     return decision, *last_mail()
 
 
-def test_link_that_the_mail_server_refuses_is_ended(by_link, settings, django_capture_on_commit_callbacks):
-    settings.EMAIL_BACKEND = "tests.background.RelayDeniedMailServer"
+def test_link_that_the_mail_server_refuses_is_ended(by_link, settings, queued):
+    settings.EMAIL_DELIVERY_BACKEND = "tests.background.RejectingMailServer"
     decision = record(by_link, item(by_link))
+    link = confirm.send_link(decision=decision, person=by_link.chair, by=by_link.clerk)
 
-    with raises_code(ActionError, "email_not_sent"), django_capture_on_commit_callbacks(execute=True):
-        confirm.send_link(decision=decision, person=by_link.chair, by=by_link.clerk)
+    run_tasks()
 
-    assert ConfirmationLink.objects.get().expires_at <= timezone.now()
+    assert ConfirmationLink.objects.get(pk=link.pk).expires_at <= timezone.now()
 
 
 def last_mail():

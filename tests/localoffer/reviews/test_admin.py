@@ -180,6 +180,7 @@ def test_phone_confirmation_skips_listings_added_since_page_load(editor: Client,
     assert list(clubs.unanswered()) == [later]
 
 
+@pytest.mark.usefixtures("send_email_without_a_commit")
 def test_bounce_is_a_task_until_the_address_is_corrected(editor: Client, clubs: ReviewRequest) -> None:
     editor.post(reverse("reviews:act", args=[clubs.pk, "bounced"]))
     assert "1 organisation with a bounced email: find the correct address" in dashboard_links(editor)

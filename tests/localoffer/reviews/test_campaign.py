@@ -27,13 +27,17 @@ from localoffer.reviews.actions.request import (
     SendingDays,
     get_due_recipients,
     message_id,
+    send,
     send_review_requests,
     sending_days,
 )
 from localoffer.reviews.selectors import forecast, overdue_by
 from signpost.background import mail_errors
 from signpost.dates import first_of_month
+from tests.background import run_tasks
 from tests.localoffer.reviews.support import MONDAY, create_listing
+
+pytestmark = pytest.mark.usefixtures("send_email_without_a_commit")
 
 REPORT = """From: postmaster@council.example
 MIME-Version: 1.0
@@ -316,6 +320,19 @@ def test_failed_email_is_retried(monkeypatch, caplog, error, code) -> None:
     send_review_requests(today=MONDAY + timedelta(days=1))
 
     assert get_recipients() == ["hello@one.example"]
+
+
+def test_a_queued_reminder_that_is_abandoned_does_not_count(queued, settings) -> None:
+    create_listing("One")
+    send_review_requests(today=MONDAY)
+    run_tasks()
+    settings.EMAIL_DELIVERY_BACKEND = "tests.background.RejectingMailServer"
+    assert send(ReviewRequest.objects.get(), today=MONDAY + timedelta(days=14))
+
+    run_tasks()
+
+    request = ReviewRequest.objects.bounced().get()
+    assert (request.mails_sent, request.last_sent_on, request.links.count()) == (1, MONDAY, 1)
 
 
 def test_corrected_address_is_saved_and_emailed(officer: User) -> None:

@@ -26,6 +26,8 @@ from localoffer.reviews.first_checks import get_first_checks
 from tests.localoffer.reviews.support import MONDAY, create_listing
 from tests.localoffer.support.editors import signed_in
 
+pytestmark = pytest.mark.usefixtures("send_email_without_a_commit")
+
 
 @pytest.fixture(autouse=True)
 def campaign(directory, settings):

@@ -33,6 +33,8 @@ from tests.form_messages import EMERGENCY, TO_READ_TODAY
 from tests.localoffer.support.council import TODAY, access_term
 from tests.localoffer.support.editors import signed_in
 
+pytestmark = pytest.mark.usefixtures("send_email_without_a_commit")
+
 SAME_ORIGIN = {"HTTP_ORIGIN": "http://testserver"}
 
 

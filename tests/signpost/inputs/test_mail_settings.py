@@ -15,19 +15,15 @@ def load_settings(**environment):
         return runpy.run_path(str(ROOT / "cms" / "settings.py"))
 
 
-@pytest.mark.parametrize(
-    ("tasks", "wrapper"), [("database", "QueuedEmailBackend"), ("immediate", "DirectEmailBackend")]
-)
-def test_a_live_site_can_use_any_backend_with_its_own_settings(tasks, wrapper):
+def test_a_live_site_can_use_any_backend_with_its_own_settings():
     loaded = load_settings(
         SITE_URL="https://offer.example",
-        TASKS=tasks,
         EMAIL_URL="consolemail://",
         EMAIL_BACKEND="vendor.Backend",
         EMAIL_BACKEND_SETTINGS='{"VENDOR": {"key": "a=b,$c"}, "EMAIL_TIMEOUT": 5}',
     )
 
-    assert loaded["EMAIL_BACKEND"].endswith(wrapper)
+    assert loaded["EMAIL_BACKEND"].endswith("QueuedEmailBackend")
     assert (loaded["EMAIL_DELIVERY_BACKEND"], loaded["CAN_SEND_EMAIL"]) == ("vendor.Backend", True)
     assert (loaded["VENDOR"], loaded["EMAIL_TIMEOUT"]) == ({"key": "a=b,$c"}, 5)
 

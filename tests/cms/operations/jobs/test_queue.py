@@ -9,7 +9,6 @@ from django.core.management import CommandError, call_command
 from django.utils import timezone
 from django_tasks_db.models import DBTaskResult
 
-from cms.accounts.emails import send_password_link
 from cms.models import JobRun
 from cms.operations.jobs import heartbeats, queue
 from tests.background import run_tasks
@@ -50,11 +49,6 @@ def test_an_email_with_a_calendar_entry_is_queued():
     run_tasks()
 
     assert mail.outbox[0].attachments == [entry]
-
-
-def test_an_email_with_an_attachment_is_sent_at_once():
-    mail.EmailMessage("Hello", "Text", to=["a@example.org"], attachments=[("a.txt", "A", "text/plain")]).send()
-    assert len(mail.outbox[0].attachments) == 1
 
 
 def test_an_email_is_retried_after_a_wait(settings):
@@ -123,11 +117,6 @@ def test_a_running_task_is_retried_only_once_its_worker_has_died():
     skip_wait()
     run_tasks()
     assert len(mail.outbox) == 1
-
-
-def test_an_invitation_still_reports_a_failed_delivery(settings, administrator):
-    settings.EMAIL_DELIVERY_BACKEND = UNREACHABLE
-    assert not send_password_link(administrator)
 
 
 def test_a_checkpoint_still_reports_a_failed_delivery(settings, tmp_path):
