@@ -57,4 +57,42 @@
     },
     { capture: true },
   );
+
+  // A new page's form posts to the "add" URL until its first autosave returns, so publishing during one would add the
+  // page twice. Hold a submission until the autosave ends, and start no autosave after a submission.
+  let isAutosaving = false;
+  let isSubmitted = false;
+  let heldForm = null;
+
+  const holdSubmission = (event) => {
+    const { target: form, submitter } = event;
+    if (!isAutosaving || !form.matches("[data-controller~=w-autosave]")) return;
+    event.preventDefault();
+    event.stopPropagation();
+    // Wagtail disables the pressed button, which leaves it out of the form's data.
+    if (!heldForm && submitter?.name) {
+      const { name, value } = submitter;
+      form.append(Object.assign(document.createElement("input"), { type: "hidden", name, value }));
+    }
+    heldForm = form;
+  };
+
+  const endAutosave = () => {
+    isAutosaving = false;
+    heldForm?.requestSubmit();
+    heldForm = null;
+  };
+
+  window.addEventListener("submit", holdSubmission, { capture: true });
+  window.addEventListener("submit", ({ target, defaultPrevented }) => {
+    if (!defaultPrevented && target.matches("[data-controller~=w-autosave]")) isSubmitted = true;
+  });
+  window.addEventListener("w-autosave:save", (event) => {
+    if (isSubmitted) event.preventDefault();
+    isAutosaving = !event.defaultPrevented;
+  });
+  window.addEventListener("w-autosave:success", endAutosave);
+  window.addEventListener("w-autosave:error", endAutosave);
+  // The Back button can restore a submitted form.
+  window.addEventListener("pageshow", () => (isSubmitted = false));
 })();

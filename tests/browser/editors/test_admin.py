@@ -7,9 +7,9 @@ import pytest
 from django.contrib.auth import get_user_model
 from playwright.sync_api import expect
 
-from cms.models import HomePage, StandardPage, StrategyPage
+from cms.models import HomePage, NewsIndexPage, StandardPage, StrategyPage
 from localoffer.models import GuidePage, OfferReview
-from tests.browser.conftest import force_login
+from tests.browser.conftest import force_login, live_server
 from tests.browser.support import checks
 from tests.browser.support.navigation import follow
 from tests.browser.support.urls import ADMIN
@@ -42,8 +42,7 @@ def test_main_admin_pages_have_no_csp_violations(live_demonstration, admin):
         assert response.status == 200, url
 
 
-def test_an_editor_writes_and_publishes_a_page(live_demonstration, admin, settings):
-    settings.WAGTAIL_AUTOSAVE_INTERVAL = 0  # On a slow machine, an autosave can still be creating the page at Publish.
+def test_an_editor_writes_and_publishes_a_page(live_demonstration, admin):
     home = HomePage.objects.get(alias_of=None)
     admin.goto(f"{live_demonstration}/admin/pages/add/cms/standardpage/{home.pk}/")
     admin.locator("#id_title").fill("Holiday clubs")
@@ -60,6 +59,44 @@ def test_an_editor_writes_and_publishes_a_page(live_demonstration, admin, settin
     page = StandardPage.objects.get(title="Holiday clubs")
     assert page.live
     assert "Clubs for the summer." in str(page.body)
+
+
+@pytest.mark.parametrize("page_type", ["newspage", "standardpage"])
+def test_publishing_during_the_first_autosave_adds_one_page(committed, desktop, page_type):
+    parent = NewsIndexPage.objects.get() if page_type == "newspage" else HomePage.objects.get(alias_of=None)
+    editor = get_user_model().objects.create_superuser("ada@example.org", PASSWORD)
+    autosaves = []
+
+    def hold_autosave(route):
+        if route.request.is_navigation_request():
+            route.continue_()
+        else:
+            autosaves.append((route, route.fetch()))
+
+    with live_server() as site:
+        force_login(desktop, site, editor.email)
+        desktop.goto(f"{site}/admin/pages/add/cms/{page_type}/{parent.pk}/")
+        desktop.route(desktop.url, hold_autosave)
+        desktop.locator("#id_title").fill("Holiday clubs")
+        desktop.locator("#id_title").blur()
+        # Wagtail does not notice what is typed in the editor's first seconds.
+        for _ in range(30):
+            if autosaves:
+                break
+            desktop.locator("#id_title").press("!")
+            desktop.wait_for_timeout(1000)
+        if page_type == "newspage":
+            desktop.locator("#id_summary").fill("Book now.")
+        else:
+            desktop.get_by_role("button", name="More actions").click()
+
+        desktop.get_by_role("button", name="Publish", exact=True).click(no_wait_after=True)
+        route, response = autosaves[0]
+        route.fulfill(response=response)
+        desktop.wait_for_url(f"**/admin/pages/{parent.pk}/")
+
+    parent.refresh_from_db()
+    assert [page.status_string for page in parent.get_children().filter(title__contains="Holiday")] == ["live"]
 
 
 def test_checks_panel_finds_a_skipped_heading_and_measures_only_the_content(editor):
