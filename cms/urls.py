@@ -9,7 +9,7 @@ from wagtail.documents import urls as wagtaildocs_urls
 
 from cms import sitemaps, views
 from cms.accounts.views import sign_in_for_private_page
-from cms.admin import bulk_actions, site_history, workflow_reports
+from cms.admin import ageing_pages, bulk_actions, site_history, workflow_reports
 from cms.integrations.you_said_we_did import you_said_we_did
 from cms.media import views as media_views
 from cms.media.addresses import serve_document
@@ -34,6 +34,7 @@ urlpatterns = [
     re_path(r"^admin/password_reset/", RedirectView.as_view(pattern_name="account_reset_password")),
     path("admin/reports/", include(workflow_reports)),
     path("admin/reports/", include(site_history)),
+    path("admin/reports/", include(ageing_pages)),
     path("admin/redirects/", include("cms.redirects.admin")),
     path("admin/images/<int:image_id>/preview/<str:filter_spec>/", media_views.preview_image),
     path("admin/account/", never_cache(require_admin_access(AccountView.as_view())), name="wagtailadmin_account"),

@@ -9,14 +9,14 @@ from django.urls import reverse
 from django.utils import timezone
 from wagtail.admin import messages
 from wagtail.admin.views.pages.workflow import WorkflowActionView
-from wagtail.admin.viewsets.pages import PageViewSet, page_viewset_registry
+from wagtail.admin.viewsets.pages import page_viewset_registry
 from wagtail.models import Page
 
 from cms.models.approval import NO_APPROVER, PageApprovalTask
 from signpost.dates import format_date_time
 from signpost.pages.approval import PageApprovalMixin, is_approval_required
-from signpost.pages.comparison import CompareView, compare_pages
-from signpost.pages.edit_view import PageEditView
+from signpost.pages.comparison import compare_pages
+from signpost.pages.viewsets import BasePageViewSet
 
 
 def warn_if_no_approver(request: HttpRequest, page: Page) -> None:
@@ -70,11 +70,10 @@ def _describe_approval(page: Page) -> str:
     return f"“{page.title}” is approved and published."
 
 
-class OrdinaryPageViewSet(PageViewSet):
+class OrdinaryPageViewSet(BasePageViewSet):
     name = "ordinary_pages"
-    edit_view_class = PageEditView
-    revisions_compare_view_class = CompareView
     workflow_action_view_class = _ReviewActionView
 
     def on_register(self) -> None:
-        page_viewset_registry.register(PageApprovalMixin, self)
+        """Serve the ordinary page types, and the explorer under any page."""
+        page_viewset_registry.register(PageApprovalMixin, self, parent_models=[Page])

@@ -1,11 +1,13 @@
 """The footer links that editors choose."""
 
+from functools import cached_property
 from typing import Any
 
 from django.core.validators import URLValidator
 from django.urls import reverse
 from wagtail import blocks
 from wagtail.admin.panels import FieldPanel
+from wagtail.admin.widgets import AdminPageChooser
 from wagtail.contrib.settings.models import BaseGenericSetting, register_setting
 from wagtail.fields import StreamField
 
@@ -33,8 +35,19 @@ def default_links() -> list[dict[str, Any]]:
     return [{"type": "url", "value": {"text": text, "url": url}} for text, url in links.items()]
 
 
+class _PageChooserBlock(blocks.PageChooserBlock):
+    """Has no "Edit this page" link. An administrator chooses these pages, but cannot edit them."""
+
+    # The name that migrations use.
+    canonical_module_path = "wagtail.blocks.PageChooserBlock"
+
+    @cached_property
+    def widget(self) -> AdminPageChooser:
+        return AdminPageChooser(target_models=self.target_models, show_edit_link=False)
+
+
 class PageLinkBlock(blocks.StructBlock):
-    page = blocks.PageChooserBlock(
+    page = _PageChooserBlock(
         ["cms.StandardPage", "localoffer.LocalOfferPage", "localoffer.GuideIndexPage", "localoffer.GuidePage"],
         help_text="The link is hidden while the page is unpublished.",
     )

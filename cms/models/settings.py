@@ -19,6 +19,7 @@ from wagtail.models import Site
 from cms.models.settings_form import SiteSettingsForm, WordTemplateInput
 from localoffer.shared_contacts.selectors import get_entered_contact
 from localoffer.shared_contacts.standard import LOCAL_OFFER_TEAM
+from signpost.blocks.choosers import ImageChooser
 from signpost.caching.lookups import cache_until_changed
 from signpost.caching.sites import find_site
 from signpost.colours import WHITE, contrast_ratio
@@ -117,7 +118,7 @@ class SiteSettings(BaseSiteSetting):
         ),
         MultiFieldPanel(
             [
-                FieldPanel("logo"),
+                FieldPanel("logo", widget=ImageChooser(show_edit_link=False)),
                 FieldPanel("brand_colour"),
                 FieldPanel("mark_text"),
                 FieldPanel("word_template", widget=WordTemplateInput),

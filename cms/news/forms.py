@@ -21,6 +21,8 @@ class NewsForm(ReservedUrlPageForm):
         public = Consultation.objects.public().values("pk")
         self._offer("consultation", Consultation.objects.filter(Q(pk__in=public) | Q(pk=item.consultation_id)))
         self._offer("meeting", Meeting.objects.filter(MET | Q(pk=item.meeting_id)).select_related("body"))
+        # Clerks and lead officers write news, but cannot edit guides.
+        self.fields["guide"].widget.show_edit_link = False
         if not self._may_choose_images():
             del self.fields["image"]
             del self.fields["image_alt"]

@@ -1,13 +1,14 @@
-"""Admin views that replace Wagtail's for adding, editing and importing redirects."""
+"""Admin views that replace Wagtail's for listing, adding, editing and importing redirects."""
 
 from collections.abc import Iterable
 from itertools import islice
-from typing import IO
+from typing import IO, Any
 
 from django import forms
 from django.template.defaultfilters import pluralize
 from django.urls import path, reverse
 from django.views.decorators.cache import never_cache
+from wagtail.admin.admin_url_finder import AdminURLFinder
 from wagtail.admin.auth import permission_required, require_admin_access
 from wagtail.admin.utils import get_valid_next_url_from_request
 from wagtail.contrib.redirects import views
@@ -21,6 +22,22 @@ from signpost.inputs.import_view import ImportResult, ImportView
 from signpost.inputs.limits import MAX_REDIRECT_ROWS
 from signpost.tables.reader import Row, Table, describe_hidden, open_table
 from signpost.transactions import batch_transaction, batched
+
+
+class _TargetColumn(views.RedirectTargetColumn):
+    def get_cell_context_data(self, instance: Redirect, parent_context: Any) -> dict[str, Any]:
+        """Link to a page's editor only for someone who may edit it."""
+        context: dict[str, Any] = super().get_cell_context_data(instance, parent_context)
+        if instance.redirect_page:
+            context["url"] = AdminURLFinder(parent_context["request"].user).get_edit_url(instance.redirect_page)
+        return context
+
+
+class RedirectIndexView(views.IndexView):
+    columns = [
+        _TargetColumn(column.name, label=column.label, width=column.width) if column.name == "redirect_page" else column
+        for column in views.IndexView.columns
+    ]
 
 
 class RedirectCreateView(views.CreateView):
@@ -108,6 +125,8 @@ _import_view = permission_required("wagtailredirects.add_redirect")(RedirectsImp
 urlpatterns = [
     path(route, never_cache(require_admin_access(view)), name=name)
     for route, view, name in (
+        ("", RedirectIndexView.as_view(), None),
+        ("results/", RedirectIndexView.as_view(results_only=True), None),
         ("add/", RedirectCreateView.as_view(), None),
         ("<int:redirect_id>/", views.EditView.as_view(form_class=RedirectEditForm), None),
         ("import/", _import_view, "import_redirects"),

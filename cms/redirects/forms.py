@@ -84,12 +84,14 @@ class RedirectEditForm(StaffFormMixin, RedirectForm):
         label="Or redirect to a document",
         queryset=get_document_model().objects.none(),
         required=False,
-        widget=AdminDocumentChooser,
+        widget=AdminDocumentChooser(show_edit_link=False),
     )
     field_order = ("old_path", "redirect_page", "redirect_document", "redirect_link")
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        # An administrator manages redirects, but cannot edit pages or documents.
+        self.fields["redirect_page"].widget.show_edit_link = False
         policy = policy_registry.get_by_type(get_document_model())
         self.fields["redirect_document"].queryset = policy.instances_user_has_permission_for(self.for_user, "choose")
 

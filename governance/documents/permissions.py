@@ -5,15 +5,15 @@ from typing import Any
 
 from django.db.models import QuerySet
 from wagtail.models import Page
-from wagtail.models.pages import PagePermissionTester
 from wagtail.permission_policies.pages import PagePermissionPolicy
 
 from governance.documents import approval_status
 from governance.models import Edition
 from governance.redaction import permissions as redaction_permissions
+from signpost.pages.permissions import BasePagePermissions
 
 
-class GovernedPagePermissions(PagePermissionTester):
+class GovernedPagePermissions(BasePagePermissions):
     """Permissions for a governed page.
 
     Exempt or withheld text needs read access through a body. Nobody can publish or lock the page by hand, or move or
@@ -26,9 +26,6 @@ class GovernedPagePermissions(PagePermissionTester):
     def can_copy(self, recursive: bool = False) -> bool:
         # A copy has no edition, so anyone with access to the index page could read it.
         return self.page.pk not in redaction_permissions.restricted_pages() and super().can_copy(recursive)
-
-    def can_view_revisions(self) -> bool:
-        return self._can_read() and super().can_view_revisions()
 
     def can_publish(self) -> bool:
         return False
@@ -76,7 +73,7 @@ class PagePolicy(PagePermissionPolicy):
         return pages.exclude(pk__in=redaction_permissions.private_pages(user))
 
 
-class GovernedIndexPermissions(PagePermissionTester):
+class GovernedIndexPermissions(BasePagePermissions):
     """Permissions for the parent of governed pages. Children cannot be created or copied as live pages."""
 
     def can_publish_subpage(self) -> bool:

@@ -23,6 +23,7 @@ from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.usage import DeleteView, UsageEditView, UsageView
 from localoffer.admin_base.views import ListViewSet
 from localoffer.models import BankHoliday, GuidePage, Location, Organization, ServiceAtLocation
+from signpost.pages.viewsets import PageTypeIndexView
 from signpost.screens.viewsets import StaffModelViewSet
 
 
@@ -132,6 +133,7 @@ class GuideListingViewSet(PageListingViewSet):
     model = GuidePage
     icon = "help"
     menu_label = "Guides"
+    index_view_class = PageTypeIndexView
     menu_item_class = GuidesMenuItem
     add_to_admin_menu = False
     columns = [

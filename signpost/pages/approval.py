@@ -6,6 +6,7 @@ from wagtail.models import Page, Workflow
 from wagtail.models.pages import PagePermissionTester
 
 from signpost.caching.lookups import cache_until_changed
+from signpost.pages.permissions import BasePagePermissions
 
 
 @cache_until_changed
@@ -24,7 +25,7 @@ def has_publish_permission(page: Page, user: Any) -> bool:
     return bool(PagePermissionTester(user, page).can_publish())
 
 
-class _ApprovalPermissions(PagePermissionTester):
+class _ApprovalPermissions(BasePagePermissions):
     """Stop everyone, including superusers, from publishing directly. Taking a page down needs no approval."""
 
     def can_publish(self) -> bool:

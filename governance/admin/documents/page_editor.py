@@ -4,13 +4,13 @@ from typing import Any
 
 from django.http import HttpRequest
 from wagtail.admin.mail import send_notification
-from wagtail.admin.viewsets.pages import PageViewSet, page_viewset_registry
+from wagtail.admin.viewsets.pages import page_viewset_registry
 from wagtail.models import Page
 
 from governance.documents.drafting import comments
 from governance.documents.pages import GovernedPage
-from signpost.pages.comparison import CompareView
 from signpost.pages.edit_view import PageEditView
+from signpost.pages.viewsets import BasePageViewSet
 
 _NOTIFIED_CHANGES = ("new_comments", "new_replies", "resolved_comments", "deleted_comments")
 
@@ -30,10 +30,9 @@ class DraftEditView(PageEditView):
         send_notification(recipients, "updated_comments", {"page": self.page, "editor": self.request.user})
 
 
-class DraftPageViewSet(PageViewSet):
+class DraftPageViewSet(BasePageViewSet):
     name = "draft_pages"
     edit_view_class = DraftEditView
-    revisions_compare_view_class = CompareView
 
     def on_register(self) -> None:
         """Serve every governed page type. `model` stays as `Page`, because listings cannot query an abstract one."""

@@ -1,8 +1,21 @@
-"""Read the admin's menus."""
+"""Sign in with a role, and read the admin's menus."""
 
 import json
 
 from bs4 import BeautifulSoup
+from django.contrib.auth import get_user_model
+from django.contrib.auth.models import Group
+from django.test import Client
+from django.utils.text import slugify
+
+
+def sign_in(*roles):
+    email = f"{slugify(roles)}@example.org"
+    user = get_user_model().objects.create_user(email=email, is_superuser="Superuser" in roles)
+    user.groups.set(Group.objects.filter(name__in=roles))
+    client = Client()
+    client.force_login(user)
+    return client
 
 
 def walk_entries(entries, parents=()):

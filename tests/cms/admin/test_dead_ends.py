@@ -1,94 +1,89 @@
-"""No link on a role's home page or lists leads to a screen that refuses them."""
+"""Follow the admin's links as each role. None of them may refuse the person who was shown it."""
 
 import re
-from urllib.parse import urlsplit
+from collections import Counter, deque
+from urllib.parse import urldefrag, urljoin, urlsplit
 
+import lxml.html
 import pytest
-from bs4 import BeautifulSoup
-from django.utils import timezone
+from django.test import Client
+from django.urls import Resolver404, resolve
 
 from cms.accounts.groups import ROLES
-from governance.bodies.actions import appointments
-from governance.models import COUNCIL_WIDE, Post
-from localoffer.imports.actions.run import import_services
-from localoffer.models import Claim, ImportPlan, Service, Source
-from tests.cms.admin.support import read_links
-from tests.factories import governance as making
-from tests.governance.support import approval_rounds, officers
-from tests.localoffer.support.feeds import a_service
+from cms.models import User
+from tests.cms.admin.support import read_links, sign_in
 
-pytestmark = pytest.mark.django_db
-
-POSTS = {
-    "Governance officer": Post.CLERK,
-    "Lead officer": Post.LEAD_OFFICER,
-    "Chair": Post.CHAIR,
-    "Scrutiny officer": Post.SCRUTINY_OFFICER,
-    "Responder": Post.RESPONDER,
-    "Monitoring officer": Post.MONITORING_OFFICER,
-    "Data protection officer": Post.DATA_PROTECTION_OFFICER,
-}
-# Bulk actions need ticked rows, and the others are downloads or the manual.
-NOT_FOLLOWED = re.compile(r"/bulk/|export=|/help/")
-
-
-@pytest.fixture(scope="module")
-def cast(module_db):
-    """A board with one draft decided and one being written, and a row in the editors' lists."""
-    cast = approval_rounds.boards()
-    decided = approval_rounds.draft(cast)
-    approval_rounds.submit(cast, decided)
-    approval_rounds.decide(cast, decided)
-    approval_rounds.draft(cast, slug="2027")
-    import_services([a_service()], source="Directory")
-    ImportPlan.objects.create(source=Source.objects.get())
-    Claim.objects.create(
-        service=Service.objects.get(), name="Sam", email="sam@example.org", received_on=timezone.localdate()
-    )
-    return cast
-
-
-def sign_in(role, cast):
-    """Sign in with the role and its usual post."""
-    if role not in POSTS:
-        return officers.of_role(role)
-    post = POSTS[role]
-    person = making.person(f"Another {role}", signs_in=True)
-    body = None if post in COUNCIL_WIDE else cast.board
-    appointments.appoint(person=person, body=body, post=post, valid_from=making.LONG_AGO, by=making.BY)
-    return officers.signed_in(person, role=role)
-
-
-def is_refusal(response):
-    if response.status_code == 302:
-        return response.url == "/admin/"
-    if response.status_code != 200:
-        return True
-    # The first context is the page's own. Later ones belong to the other actions that it lists.
-    return isinstance(response.context, list) and bool(response.context[0].get("blocking_errors"))
-
-
-def get_screen(url):
-    """Return the same value for each row's link to one screen."""
-    return re.sub(r"\d+", "0", urlsplit(url).path)
+# How many records each screen is opened for.
+VISITS = 2
+# Bulk actions need ticked rows, and a preview's footer links to sign-in. Downloads and the manual are slow to build.
+NOT_FOLLOWED = re.compile(r"/bulk/|/account/login/|/help/|^/static/|export=|[./](pdf|docx|xlsx|zip)\b")
+# These show their content to everyone, with the reason why it cannot be changed.
+READ_ONLY_WHEN_BLOCKED = re.compile(r"/admin/(evidence/editions|consultations/comments)/\d+/$")
+ERROR_MESSAGES = "//*[@class='messages']//li[@class='error'][not(ancestor::template)]"
 
 
 @pytest.mark.parametrize("role", [role.name for role in ROLES])
-def test_no_list_offers_a_link_that_refuses(cast, role):
-    client = sign_in(role, cast)
-    lists = ["/admin/", *(url for url in read_links(client).values() if url.startswith("/admin/"))]
-    opened = set(map(get_screen, lists))
+def test_every_link_opens_on_the_demo(demonstration, role):
+    client = Client()
+    client.force_login(User.objects.filter(groups__name=role).earliest("pk"))
 
-    refused = []
-    for list_url in lists:
-        response = client.get(list_url)
-        if is_refusal(response):
-            refused.append(("the menu", list_url))
-        for link in BeautifulSoup(response.content, "lxml").select("main a[href^='/admin/']"):
-            url = link["href"]
-            if get_screen(url) not in opened and not NOT_FOLLOWED.search(url):
-                opened.add(get_screen(url))
-                if is_refusal(client.get(url)):
-                    refused.append((list_url, url))
+    assert list(find_dead_ends(client)) == []
 
-    assert refused == []
+
+@pytest.mark.django_db
+@pytest.mark.parametrize("role", ["Superuser", *(role.name for role in ROLES)])
+def test_every_menu_entry_opens_on_a_new_site_for_someone_with_no_post(role):
+    assert list(find_dead_ends(sign_in(role), follow_links=False)) == []
+
+
+def find_dead_ends(client, *, follow_links=True):
+    """Yield the page that has the link, its URL and the refusal. Links to public pages are opened, but not read."""
+    menu = ["/admin/", *read_links(client).values()]
+    queue = deque(("the menu", url) for url in menu)
+    seen = set()
+    visits = Counter()
+    while queue:
+        source, url = queue.popleft()
+        address = urlsplit(url)
+        if address.path in seen or address.scheme or NOT_FOLLOWED.search(url):
+            continue
+        seen.add(address.path)
+        screen = get_screen(address.path)
+        visits[screen] += 1
+        if visits[screen] > VISITS and url not in menu:
+            continue
+        response = client.get(url, follow=True)
+        content = response.getvalue()  # reading a download closes its file
+        is_html = response.get("Content-Type", "").startswith("text/html")
+        page = lxml.html.fromstring(content if is_html else "<html>")
+        path = response.request["PATH_INFO"]
+        if refusal := get_refusal(response, page):
+            yield source, url, refusal
+        elif follow_links and path.startswith("/admin/"):
+            queue.extend((url, urldefrag(urljoin(path, link)).url) for link in page.xpath("//a/@href"))
+
+
+def get_screen(path):
+    """Return the same value for each record's link to one screen. Some URL patterns take the name of a screen."""
+    try:
+        match = resolve(path)
+    except Resolver404:
+        return path
+    if not path.startswith("/admin/"):
+        return match.route
+    names = [value for key, value in match.kwargs.items() if key != "pk" and not re.search(r"\d", str(value))]
+    return match.route, *names
+
+
+def get_refusal(response, page):
+    if response.status_code != 200:
+        return f"returned {response.status_code}"
+    path = response.request["PATH_INFO"]
+    if response.redirect_chain and path == "/admin/":
+        return "went to the home page"
+    if response.redirect_chain and (errors := page.xpath(ERROR_MESSAGES)):
+        return errors[0].text_content().strip()
+    if isinstance(response.context, list) and not READ_ONLY_WHEN_BLOCKED.match(path):
+        # The first context is the page's own. Later ones belong to the other actions that it lists.
+        return response.context[0].get("blocking_errors")
+    return None

@@ -1,17 +1,14 @@
 """The admin sidebar stays short for every role."""
 
 import pytest
-from django.contrib.auth import get_user_model
 from django.contrib.auth.models import Group
-from django.test import Client
 from django.urls import reverse
-from django.utils.text import slugify
 from wagtail.admin.menu import SubmenuMenuItem, admin_menu
 
 from cms.accounts.groups import ROLES
 from governance.admin.menu import STATUTORY_OFFICER_ENTRIES
 from governance.models import Post
-from tests.cms.admin.support import read_links, read_sidebar
+from tests.cms.admin.support import read_links, read_sidebar, sign_in
 from tests.factories import governance as making
 from tests.governance.support import officers
 
@@ -19,15 +16,6 @@ MAX_ENTRIES = 9
 EVERY_ROLE = ["Superuser", *(role.name for role in ROLES)]
 
 pytestmark = pytest.mark.django_db
-
-
-def sign_in(*roles):
-    email = f"{slugify(roles)}@example.org"
-    user = get_user_model().objects.create_user(email=email, is_superuser="Superuser" in roles)
-    user.groups.set(Group.objects.filter(name__in=roles))
-    client = Client()
-    client.force_login(user)
-    return client
 
 
 def list_under(paths, parent):
@@ -69,14 +57,6 @@ def test_no_menu_has_more_than_nine_entries_besides_help(role):
 )
 def test_the_whole_sidebar_is_short(role, limit):
     assert len(read_sidebar(sign_in(role))) <= limit
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("role", EVERY_ROLE)
-def test_no_entry_refuses_its_user(role):
-    client = sign_in(role)
-
-    assert [path for path, url in read_links(client).items() if is_refused(client, url)] == []
 
 
 @pytest.mark.parametrize("post", [Post.MONITORING_OFFICER, Post.DATA_PROTECTION_OFFICER])
