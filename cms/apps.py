@@ -38,8 +38,10 @@ class CmsConfig(AppConfig):
         from cms.weekly_email import signal_handlers as weekly_email_signal_handlers
         from signpost.caching import table_versions
         from signpost.database import sqlite_lookups
+        from signpost.forms.checks import check_edit_forms
 
         checks.register(check_page_types, checks.Tags.models)
+        checks.register(check_edit_forms, checks.Tags.urls)
         checks.register(personal_data_checks.check_file_fields, checks.Tags.models)
         checks.register(personal_data_checks.check_folders, checks.Tags.files, deploy=True)
         NewsPage.base_form_class = NewsForm

@@ -43,6 +43,7 @@ urlpatterns = [
         never_cache(wagtailadmin_urls.display_custom_404(require_admin_access(bulk_actions.run_bulk_action))),
         name="wagtail_bulk_action",
     ),
+    path("admin/", include("cms.admin.edit_views")),
     path("admin/", include(wagtailadmin_urls)),
     path("account/", include("cms.accounts.urls")),
     re_path(r"^documents/([0-9]{1,9})/(.*)$", serve_document, name="wagtaildocs_serve"),

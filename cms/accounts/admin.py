@@ -1,14 +1,18 @@
 """Wagtail's user and group admin, changed so that nobody can take over another person's account."""
 
+import json
 from contextlib import ExitStack
+from hashlib import sha256
+from operator import attrgetter
 from typing import Any
 
 from allauth.socialaccount.models import SocialAccount
 from django.conf import settings
 from django.contrib.auth.models import Group
-from django.core.exceptions import PermissionDenied
+from django.core.exceptions import PermissionDenied, ValidationError
 from django.db import transaction
 from django.db.models import QuerySet
+from django.forms import BaseForm
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import URLPattern, path, reverse
@@ -30,6 +34,7 @@ from cms.accounts.post_holders import selectors as post_holders
 from cms.accounts.post_holders import views as post_holder_views
 from cms.accounts.sign_in import recovery, session
 from cms.models import User
+from signpost.forms.concurrent_edits import CONFLICT_CODE
 from signpost.screens.viewsets import StaffModelViewSet
 
 
@@ -232,6 +237,21 @@ class UserViewSet(StaffModelViewSet, users.UserViewSet):
 
 
 class EditGroupView(groups.EditView):
+    @cached_property
+    def panels_digest(self) -> str:
+        """A hash of the page, collection and settings permissions, which Wagtail saves outside the group's form."""
+        stored = [panel.initial for panel in self.permission_panel_forms]
+        return sha256(json.dumps(stored, default=attrgetter("pk")).encode()).hexdigest()
+
+    def is_valid(self, form: BaseForm) -> bool:
+        if self.request.POST.get("shown_panels", self.panels_digest) != self.panels_digest:
+            message = (
+                "This group’s page, collection or settings permissions were changed after you opened the page. "
+                "Open it in a new tab to compare them. Save again to replace them with yours."
+            )
+            form.add_error(None, ValidationError(message, code=CONFLICT_CODE))
+        return bool(super().is_valid(form))
+
     def save_instance(self) -> Group:
         with monitoring.watch_group(self.object, by=self.request.user):
             group: Group = super().save_instance()

@@ -52,7 +52,8 @@ class ConcurrentEditsMixin(forms.BaseForm):
     @cached_property
     def changed_data(self) -> list[str]:
         self._merge()
-        return super().changed_data
+        # Unlike other fields, a disabled StreamField compares its input.
+        return [name for name in super().changed_data if not self.fields[name].disabled]
 
     def _digest_record(self) -> str:
         digests = {

@@ -1,7 +1,5 @@
 """The form for local details."""
 
-import re
-from hashlib import sha256
 from typing import Any
 
 from django import forms
@@ -11,14 +9,15 @@ from wagtail.admin.rich_text import get_rich_text_editor_widget
 from cms.starter.local_details.answers import get_answer_id
 from cms.starter.local_details.selectors import LocalDetail
 from signpost.blocks.text import DOCUMENT_FEATURE, PARAGRAPH_FEATURES, ParagraphBlock
+from signpost.forms.field_values import digest_stored, digest_submitted
+from signpost.forms.staff import StaffFormMixin
 
 # An h2 would have to become a block of its own.
 _FEATURES = [*(name for name in PARAGRAPH_FEATURES if name != "h2"), DOCUMENT_FEATURE]
-_BLOCK_KEY = re.compile(r' data-block-key="[^"]*"')
 
 
-class LocalDetailsForm(forms.Form):
-    """Each answer has a hidden digest of the one that was shown, so that two editors can fill in different parts."""
+class LocalDetailsForm(StaffFormMixin, forms.Form):
+    """An answer for each question that the starter pages ask."""
 
     def __init__(self, data: Any = None, *, details: list[LocalDetail], user: Any) -> None:
         super().__init__(data)
@@ -32,15 +31,12 @@ class LocalDetailsForm(forms.Form):
             self.fields[name] = forms.CharField(
                 label=detail.question,
                 help_text=_describe_places(detail),
-                initial=detail.answer,
                 required=False,
                 widget=self._widget,
             )
             # The label belongs to a hidden input, so screen readers would not announce it for the editor.
             self.fields[name].widget.options = self._widget.options | {"ariaLabel": detail.question}
-            self.fields[f"{name}-shown"] = forms.CharField(
-                initial=self._digest(detail.answer), required=False, widget=forms.HiddenInput
-            )
+            self.initial[name] = detail.answer
 
     def get_groups(self) -> dict[str, list[dict[str, Any]]]:
         """Return the questions under their page's first topic, so that one team can answer each group."""
@@ -55,7 +51,6 @@ class LocalDetailsForm(forms.Form):
         return dict(sorted(groups.items()))
 
     def clean(self) -> None:
-        self.data = self.data.copy()  # type: ignore[attr-defined]  # a QueryDict
         for name, detail in self.details.items():
             if name in self.data and name in self.cleaned_data:
                 try:
@@ -65,27 +60,13 @@ class LocalDetailsForm(forms.Form):
 
     def _clean_answer(self, name: str, detail: LocalDetail) -> None:
         html = self.cleaned_data[name]
-        shown = self.cleaned_data.get(f"{name}-shown")
-        stored = self._digest(detail.answer)
-        if self._digest(html) in (shown, stored):
+        is_blank = not (_has_text(html) or _has_text(detail.answer))
+        if is_blank or digest_submitted(self[name]) == digest_stored(self[name], detail.answer):
             return
         if self._blockers[name]:
             message = f"{self._blockers[name]} Copy your answer for later, then undo your change to save the others."
             raise forms.ValidationError(message, code="locked")
-        if shown != stored:
-            self.data[f"{name}-shown"] = stored  # type: ignore[index]  # a copy, so mutable
-            theirs = strip_tags(detail.answer)
-            message = f"Someone else has changed this answer to “{theirs}”. Save again to replace it with yours."
-            raise forms.ValidationError(message, code="changed")
         self.changes.append((detail, _clean_text(html)))
-
-    def _digest(self, html: str) -> str:
-        """Ignore the differences that come from opening the text in the editor."""
-        normalised = ""
-        if _has_text(html):
-            converter = self._widget.converter
-            normalised = converter.to_database_format(converter.from_database_format(html))
-        return sha256(_BLOCK_KEY.sub("", normalised).encode()).hexdigest()
 
 
 def _has_text(html: str) -> bool:

@@ -8,10 +8,10 @@ from django.db.models import Q
 
 from localoffer.admin.check_access.joining_forms import build_joining_forms
 from localoffer.imports.access.evidence import Quote, gather_evidence, get_current_places
-from localoffer.imports.diff import field_values
 from localoffer.imports.types import digest
 from localoffer.models import AccessFact, Answer, Location, Service, Term
 from localoffer.models.services.choices import PLACE_KINDS, TYPE_CHOICES
+from signpost.forms.staff import StaffFormMixin
 
 ANSWERS = [
     *((answer.value, answer.label) for answer in (Answer.YES, Answer.PARTLY, Answer.NO)),
@@ -19,7 +19,7 @@ ANSWERS = [
 ]
 
 
-class FactTextForm(forms.ModelForm):
+class FactTextForm(StaffFormMixin, forms.ModelForm):
     """The public text of one fact. It is never filled in from a suggestion, whose sentence may be unpublished."""
 
     class Meta:
@@ -29,7 +29,9 @@ class FactTextForm(forms.ModelForm):
         widgets = dict.fromkeys(("description", "details"), forms.Textarea(attrs={"rows": 2}))
 
     def __init__(self, data: Any, fact: AccessFact) -> None:
-        super().__init__(data, instance=fact, prefix=f"fact-{fact.pk}" if fact.pk else f"new-{fact.point_id}")
+        # Someone else may have saved the fact since the page offered it as a new one.
+        is_new = fact.pk is None or f"new-{fact.point_id}-description" in (data or ())
+        super().__init__(data, instance=fact, prefix=f"new-{fact.point_id}" if is_new else f"fact-{fact.pk}")
 
     @property
     def changed_text(self) -> list[str]:
@@ -58,7 +60,7 @@ class Row:
         return "Suggested"
 
 
-class AccessForm(forms.Form):
+class AccessForm(StaffFormMixin, forms.Form):
     def __init__(self, data: Any, venue: Location, *, can_change_listings: bool) -> None:
         super().__init__(data)
         self.venue = venue
@@ -66,10 +68,10 @@ class AccessForm(forms.Form):
         self.listings = Service.objects.filter(pk__in=get_current_places().filter(location=venue).values("service"))
         self.possible_places = self._list_possible_places() if can_change_listings else []
         facts = list(AccessFact.objects.filter(location=venue))
-        types = [(listing.pk, listing.type_code) for listing in self.possible_places]
         self.joining_forms = build_joining_forms(data, self.listings) if can_change_listings else []
         joining = [form.version for form in self.joining_forms]
-        self.version = digest([[field_values(fact) for fact in facts], types, self.evidence.keys, joining])
+        # Saving marks the quoted sentences as read, so they must be the ones that the editor was shown.
+        self.version = digest([self.evidence.keys, joining])
 
         self.rows = [self._build_row(term, facts, data) for term in Term.objects.of("access")]
         self.other_texts = [FactTextForm(data, fact) for fact in facts if fact.point_id is None]
@@ -95,7 +97,8 @@ class AccessForm(forms.Form):
 
     def _add_place_field(self, listing: Service) -> forms.BoundField:
         name = f"type-{listing.pk}"
-        self.fields[name] = forms.ChoiceField(label=listing.name, choices=TYPE_CHOICES, initial=listing.type_code)
+        self.fields[name] = forms.ChoiceField(label=listing.name, choices=TYPE_CHOICES)
+        self.initial[name] = listing.type_code
         return self[name]
 
     def get_chosen_type(self, listing: Service) -> str:
@@ -103,18 +106,19 @@ class AccessForm(forms.Form):
 
     def _build_row(self, term: Term, facts: list[AccessFact], data: Any) -> Row:
         name = f"answer-{term.code}"
-        self.fields[name] = forms.ChoiceField(
-            label=term.public_name,
-            choices=ANSWERS,
-            widget=forms.RadioSelect,
-            initial=self.evidence.suggest_answer(term.code),
-        )
+        self.fields[name] = forms.ChoiceField(label=term.public_name, choices=ANSWERS, widget=forms.RadioSelect)
+        saved = self.evidence.get_saved_answer(term.code)
+        suggested = self.evidence.suggest_answer(term.code)
+        if suggested == saved:
+            self.initial[name] = saved
+        else:
+            self.fields[name].initial = suggested
         own_facts = [fact for fact in facts if fact.point_id == term.pk]
         if not own_facts:
             own_facts.append(AccessFact(location_id=self.venue.pk, point=term))
         return Row(
             field=self[name],
-            saved=self.evidence.get_saved_answer(term.code),
+            saved=saved,
             is_asked=self.evidence.is_asked(term.code),
             quotes=list({quote.key: quote for quote in self.evidence.quotes.get(term.code, ())}.values()),
             texts=[FactTextForm(data, fact) for fact in own_facts],

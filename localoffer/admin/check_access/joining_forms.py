@@ -10,6 +10,7 @@ from localoffer.imports.access.joining_evidence import JoiningQuestion, gather_j
 from localoffer.imports.types import digest
 from localoffer.models import Booking, Referral, Service
 from localoffer.models.services.listing import ServiceQuerySet
+from signpost.forms.staff import StaffFormMixin
 
 _NOT_KNOWN = "not_known"
 _NOT_KNOWN_CHOICE = (_NOT_KNOWN, "Not known")
@@ -36,17 +37,21 @@ class JoiningRow:
         return tuple(code for code in chosen if code not in ("", _NOT_KNOWN))
 
 
-class JoiningForm(forms.Form):
+class JoiningForm(StaffFormMixin, forms.Form):
     """One listing's questions. Those that its text does not mention are left to the listing's own form."""
 
     def __init__(self, data: Any, listing: Service, questions: list[JoiningQuestion]) -> None:
         super().__init__(data, prefix=f"joining-{listing.pk}")
         self.listing = listing
         self.rows = [self._add_row(question) for question in questions if question.quotes or question.is_asked]
-        self.version = digest([[row.question.saved, row.question.keys] for row in self.rows])
+        self.version = digest([row.question.keys for row in self.rows])
 
     def _add_row(self, question: JoiningQuestion) -> JoiningRow:
-        self.fields[question.code] = _build_field(question)
+        field = _build_field(question)
+        if question.suggestion == question.saved:
+            self.initial[question.code] = field.initial
+            field.initial = None
+        self.fields[question.code] = field
         return JoiningRow(self[question.code], question)
 
 

@@ -18,6 +18,8 @@ from localoffer.admin.privacy_warnings import warn_about_privacy
 from localoffer.admin.queues import ACCESS, QuestionView
 from localoffer.models import Location, Service
 
+_TEXT_CHANGED = "The quoted text changed after you opened the page. Check your answers against it, then save again."
+
 
 class AccessView(QuestionView):
     queue = ACCESS
@@ -34,8 +36,8 @@ class AccessView(QuestionView):
         venue = get_object_or_404(Location.objects.select_for_update(), pk=pk)
         form = self._build_form(request.POST, venue)
         if request.POST.get("version") != form.version:
-            messages.error(request, "This venue changed after you opened the page, so your answers were not saved.")
-            return redirect(request.get_full_path())
+            messages.error(request, _TEXT_CHANGED)
+            return self._render(form)
         if not form.is_valid():
             return self._render(form)
         # Saving can move the venue in the queue.
@@ -68,8 +70,8 @@ class _ListingView(QuestionView):
         get_object_or_404(Service.objects.select_for_update(), pk=pk)
         form = self._build_form(request.POST)
         if request.POST.get("version") != form.version:
-            messages.error(request, "This listing changed after you opened the page, so your answers were not saved.")
-            return redirect(request.get_full_path())
+            messages.error(request, _TEXT_CHANGED)
+            return self._render(form)
         if not form.is_valid():
             return self._render(form)
         save_joining(form=form, by=request.user)

@@ -144,7 +144,7 @@ def test_an_answer_waits_for_approval_and_cannot_change_meanwhile(editor):
     save(editor, {FEE: "It costs £10."})
     assert get("one").is_awaiting_approval
     assert "£10" not in read_live("one")
-    assert not editor.get(URL).context["form"].fields
+    assert not editor.get(URL).context["form"].visible_fields()
 
     form = save(editor, {TEAM: "Call Otters."}, opened=opened_earlier).context["form"]
     assert form.has_error(answers.get_answer_id(TEAM), "locked")
@@ -157,7 +157,7 @@ def test_a_form_opened_earlier_does_not_silently_replace_an_answer(editor):
 
     save(editor, {FEE: "It costs £10."}, opened=opened_earlier)
     warned = save(editor, {TEAM: "Call Seals."}, opened=opened_earlier)
-    assert warned.context["form"].has_error(answers.get_answer_id(TEAM), "changed")
+    assert warned.context["form"].has_error(answers.get_answer_id(TEAM), "edit_conflict")
     assert "Otters" in read_live("one")
     assert "£10" in read_live("one")
 

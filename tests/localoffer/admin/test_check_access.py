@@ -179,7 +179,10 @@ def test_stale_page_does_not_overwrite_a_colleague(editor, load):
     stale = form_of(editor, grid())
     answer(editor, {"answer-changing_places": "no"})
 
-    assert editor.post(grid(), stale).url == grid()
+    form = editor.post(grid(), stale).context["form"]
+
+    assert form.has_error("answer-changing_places", "edit_conflict")
+    assert form["answer-changing_places"].value() == "yes"
     assert stored() == {"changing_places": "no"}
 
 

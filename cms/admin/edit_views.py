@@ -1,0 +1,53 @@
+"""Wagtail's own edit views that have no setting for their form, with the rules of a staff form."""
+
+from typing import Any
+
+from django.urls import path
+from django.views.decorators.cache import never_cache
+from wagtail.admin.auth import require_admin_access
+from wagtail.admin.urls import display_custom_404
+from wagtail.admin.views import collections, workflows
+from wagtail.admin.views.generic import EditView
+from wagtail.locales.views import LocaleViewSet
+from wagtail.sites.views import SiteViewSet
+
+from signpost.forms.staff import as_staff_form
+from signpost.screens.viewsets import StaffModelViewSet
+
+
+class _StaffEditView(EditView):
+    def get_form_class(self) -> type[Any]:
+        return as_staff_form(super().get_form_class())
+
+
+class CollectionEditView(_StaffEditView, collections.Edit):
+    pass
+
+
+class WorkflowEditView(_StaffEditView, workflows.Edit):
+    pass
+
+
+class TaskEditView(_StaffEditView, workflows.EditTask):
+    pass
+
+
+class _SiteViewSet(StaffModelViewSet, SiteViewSet):
+    pass
+
+
+class _LocaleViewSet(StaffModelViewSet, LocaleViewSet):
+    pass
+
+
+# Included before Wagtail's patterns, to override the same URLs.
+urlpatterns = [
+    path(route, never_cache(display_custom_404(require_admin_access(view))))
+    for route, view in (
+        ("collections/<int:pk>/", CollectionEditView.as_view()),
+        ("workflows/edit/<int:pk>/", WorkflowEditView.as_view()),
+        ("workflows/tasks/edit/<int:pk>/", TaskEditView.as_view()),
+        ("sites/edit/<int:pk>/", _SiteViewSet("wagtailsites").edit_view),
+        ("locales/edit/<int:pk>/", _LocaleViewSet("wagtaillocales").edit_view),
+    )
+]
