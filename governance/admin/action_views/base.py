@@ -21,6 +21,9 @@ class RecordActionView(GovernanceActionView):
     Leave `{object}` out of the success message if the action hides the record's name.
     """
 
+    # Turn this off if the action checks and stores an upload itself.
+    stores_uploads = True
+
     def is_listed(self) -> bool:
         """Return whether pages show the button. Its URL works either way.
 
@@ -49,7 +52,8 @@ class RecordActionView(GovernanceActionView):
 
     def submit(self, form: BaseForm) -> Any:
         """Store uploads in the action's transaction, so that a refused exempt file leaves no name in the audit trail."""
-        if not any(isinstance(value, File) for value in form.cleaned_data.values()):
+        has_upload = any(isinstance(value, File) for value in form.cleaned_data.values())
+        if not (has_upload and self.stores_uploads):
             return super().submit(form)
         with transaction.atomic():
             return self.run(**store_uploads(form.cleaned_data, self.by))

@@ -17,6 +17,7 @@ class RegisterViewSet(LedgerViewSet):
 
     add_path = None
     edit_path = None
+    list_filter: list[str] = []
     # Sorting by a redacted column would hint at its text.
     is_sortable = False
     index_template_name = "governance/admin/registers/register.html"

@@ -1,8 +1,5 @@
 """Admin actions for scrutiny's recommendations."""
 
-from typing import Any
-
-from django.forms import BaseForm
 from django.urls import reverse_lazy
 
 from governance.admin.action_views.base import Actions, RecordActionView
@@ -28,13 +25,10 @@ class AnswerRecommendationView(RecordActionView):
     subject = "action"
     success_message = "Response recorded: {object}."
     success_url = reverse_lazy("scrutiny_admin:index")
+    stores_uploads = False
 
     def is_listed(self) -> bool:
         return self.object.answered_on is None
-
-    def submit(self, form: BaseForm) -> Any:
-        """The action checks and stores the attachment itself."""
-        return self.run(**form.cleaned_data)
 
 
 ACTIONS: Actions = {"item": {"recommend": RecommendView}, "action": {"answer": AnswerRecommendationView}}

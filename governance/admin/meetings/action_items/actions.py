@@ -37,6 +37,7 @@ class CorrectActionView(RecordActionView):
     validator = staticmethod(wording.validate_action_correction)
     subject = "action"
     success_message = "Correction saved."
+    stores_uploads = False
 
 
 class AssignItemActionView(RecordActionView):

@@ -4,11 +4,15 @@ import inspect
 from datetime import timedelta
 
 import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 from django.utils import timezone
 
 from governance.admin.action_views import registry as action_registry
 from governance.admin.action_views.base import RecordActionView
+from governance.admin.meetings.papers.actions import AttachPaperView
+from governance.exceptions import ActionError
+from governance.models import KeptFile
 from governance.states import EditionState, Outcome
 from tests.factories import governance as making
 from tests.governance.admin.support.action_forms import action_url, signed_in, today
@@ -92,3 +96,17 @@ def test_a_refused_form_from_the_record_page_opens_with_its_error(send_board, we
 
 def test_unknown_action_returns_404(clerk, send_board):
     assert clerk.get(reverse("governance_admin:act", args=["body", send_board.body.pk, "delete"])).status_code == 404
+
+
+def test_an_upload_is_not_kept_if_its_action_is_refused(send_board, clerk, monkeypatch):
+    def refuse(*, file, **values):
+        raise ActionError([f"Stored as {file.name}, then refused."])
+
+    monkeypatch.setattr(AttachPaperView, "action", staticmethod(refuse))
+    item = making.item(send_board, held=False)
+    upload = SimpleUploadedFile("costs.txt", b"Ten pounds.")
+
+    sent = clerk.post(action_url("item", item, "paper"), {"title": "Costs", "access": "open", "file": upload})
+
+    assert sent.context["form"].non_field_errors() == ["Stored as costs.txt, then refused."]
+    assert not KeptFile.objects.filter(name="costs.txt").exists()

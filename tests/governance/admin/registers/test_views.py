@@ -32,7 +32,7 @@ def test_every_register_lists_filters_and_exports(cast, decision, register):
     headings = list(register.export_headings.values())
 
     listed = auditor.get(url)
-    filtered = auditor.get(url, dict.fromkeys(register.list_filter or [], "x"))
+    filtered = auditor.get(url, dict.fromkeys(register.list_filter, "x"))
     table = auditor.get(url, {"export": "csv"}).content.decode("utf-8-sig")
     sheet = load_workbook(BytesIO(b"".join(auditor.get(url, {"export": "xlsx"}).streaming_content)))
 
