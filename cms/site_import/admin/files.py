@@ -23,9 +23,8 @@ class HostsView(ImportScreen):
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         return super().get_context_data(hosts=selectors.get_files_by_host(self.site_import).items(), **kwargs)
 
-    def save(self, form: Any) -> str:
-        actions.allow_host(site_import=self.site_import, host=self.request.POST.get("host", ""), by=self.request.user)
-        return self.get_url("status")
+    def submit(self, form: Any) -> None:
+        actions.allow_host(site_import=self.site_import, host=self.request.POST.get("host", ""), by=self.by)
 
 
 class _AttachForm(forms.Form):
@@ -55,21 +54,20 @@ class AttachView(ImportScreen):
     page_title = "Attach documents"
 
     def get_form(self, form_class: Any = None) -> _AttachForm:
-        return _AttachForm(site_import=self.site_import, user=self.request.user, **self.get_form_kwargs())
+        return _AttachForm(site_import=self.site_import, user=self.by, **self.get_form_kwargs())
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         return super().get_context_data(needs_approval=is_approval_required(), **kwargs)
 
-    def save(self, form: _AttachForm) -> str:
+    def submit(self, form: Any) -> None:
         for page, documents in form.iter_chosen():
             try:
-                actions.attach_documents(page=page, documents=documents, by=self.request.user)
+                actions.attach_documents(page=page, documents=documents, by=self.by)
             except ValidationError as error:
                 reason = " ".join(error.messages)
                 messages.error(self.request, f"Nothing was attached to “{page.draft_title}”. {reason}")
             else:
                 messages.success(self.request, f"Attached to “{page.draft_title}”. {_describe_change(page)}")
-        return self.get_url("status")
 
 
 def _describe_change(page: Page) -> str:

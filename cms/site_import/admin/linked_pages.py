@@ -26,6 +26,7 @@ class LinkedPagesForm(forms.Form):
 class LinkedPagesView(ImportScreen):
     template_name = "wagtailadmin/site_import/linked_pages.html"
     page_title = "Linked pages"
+    action = staticmethod(actions.add_linked_pages)
 
     @cached_property
     def linked_pages(self) -> list[LinkedPage]:
@@ -37,7 +38,3 @@ class LinkedPagesView(ImportScreen):
 
     def get_form(self, form_class: Any = None) -> LinkedPagesForm:
         return LinkedPagesForm(linked_pages=self.linked_pages, **self.get_form_kwargs())
-
-    def save(self, form: LinkedPagesForm) -> str:
-        actions.add_linked_pages(site_import=self.site_import, urls=form.cleaned_data["urls"], by=self.request.user)
-        return self.get_url("status")

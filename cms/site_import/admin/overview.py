@@ -60,11 +60,11 @@ class OverviewView(ReviewScreen):
             **kwargs,
         )
 
-    def save(self, form: _TickedPagesForm) -> str:
+    def submit(self, form: Any) -> None:
         if "create" in self.request.POST:
             actions.redirect_undecided(site_import=self.site_import)
-            actions.create_drafts(site_import=self.site_import, by=self.request.user)
-            return self.get_url("status")
+            actions.create_drafts(site_import=self.site_import, by=self.by)
+            return
 
         ticked = [old_page for old_page, _ in self.tree if old_page.pk in form.cleaned_data["pages"]]
         is_kept = "keep" in self.request.POST
@@ -73,11 +73,13 @@ class OverviewView(ReviewScreen):
         for old_page in ticked:
             target = self.nearest.find(old_page)
             try:
-                actions.validate_choice(old_page, choice, target, self.request.user)
+                actions.validate_choice(old_page, choice, target, self.by)
             except ValidationError as error:
                 raise ValidationError(f"{old_page.title}: {error.message}", code=error.code) from error
             choices[old_page.pk] = (choice, target)
-        actions.set_choices(site_import=self.site_import, choices=choices, by=self.request.user)
+        actions.set_choices(site_import=self.site_import, choices=choices, by=self.by)
         outcome = "kept" if is_kept else "redirected"
         messages.success(self.request, f"{len(ticked)} page{pluralize(len(ticked))} will be {outcome}.")
-        return self.request.get_full_path()
+
+    def get_success_url(self) -> str:
+        return self.get_url("status") if "create" in self.request.POST else self.request.get_full_path()

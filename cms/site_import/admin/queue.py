@@ -10,7 +10,6 @@ from django.db import transaction
 from django.http import HttpResponse
 from django.utils.html import strip_tags
 from django.utils.text import Truncator
-from wagtail.admin import messages
 from wagtail.admin.widgets import AdminPageChooser
 from wagtail.models import Page
 
@@ -116,26 +115,28 @@ class QueueView(PageScreen):
             return self.render_to_response(self.get_context_data(form=form))
         return super().form_valid(form)
 
-    def save(self, form: _DecisionForm) -> str:
-        self._save_decision(form)
-        messages.success(self.request, f"Saved your decision on “{self.old_page.title}”.")
+    def get_success_message(self) -> str:
+        return f"Saved your decision on “{self.old_page.title}”."
+
+    def get_success_url(self) -> str:
         if next_page := self.find_undecided(after=self.position):
             return self.get_url("preview", next_page.pk)
         return self.get_url("tree")
 
     @transaction.atomic
-    def _save_decision(self, form: _DecisionForm) -> None:
+    def submit(self, form: Any) -> None:
         answers = form.cleaned_data
         choice = answers["decision"]
-        by = self.request.user
         if choice == OldPage.Choice.ADD:
             unticked = self.preview.parts.keys() - answers["parts"]
-            actions.add_to_guide(old_page=self.old_page, guide=answers["guide"], unticked_parts=unticked, by=by)
+            actions.add_to_guide(old_page=self.old_page, guide=answers["guide"], unticked_parts=unticked, by=self.by)
         elif choice == _REDIRECT_ELSEWHERE:
             choices = {self.old_page.pk: (OldPage.Choice.REDIRECT, answers["target"])}
-            actions.set_choices(site_import=self.site_import, choices=choices, by=by)
+            actions.set_choices(site_import=self.site_import, choices=choices, by=self.by)
         else:
-            actions.set_choices(site_import=self.site_import, choices={self.old_page.pk: (choice, self.nearest)}, by=by)
+            actions.set_choices(
+                site_import=self.site_import, choices={self.old_page.pk: (choice, self.nearest)}, by=self.by
+            )
         if "topic" in form.changed_data:
             actions.set_topics(site_import=self.site_import, topics={self.old_page.pk: answers["topic"]})
 

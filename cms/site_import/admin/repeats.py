@@ -4,7 +4,6 @@ from typing import Any
 
 from django import forms
 from django.template.defaultfilters import pluralize
-from wagtail.admin import messages
 
 from cms.models import SiteImport
 from cms.site_import import actions
@@ -46,11 +45,13 @@ def _describe(repeat: Repeat) -> str:
 class RepeatsView(ReviewScreen):
     template_name = "wagtailadmin/site_import/repeats.html"
     page_title = "Check repeated text"
+    success_message = "Your answers have been saved."
 
     def get_form(self, form_class: Any = None) -> _RepeatsForm:
         return _RepeatsForm(site_import=self.site_import, **self.get_form_kwargs())
 
-    def save(self, form: _RepeatsForm) -> str:
-        actions.answer_repeats(site_import=self.site_import, answers=form.get_answers(), by=self.request.user)
-        messages.success(self.request, "Your answers have been saved.")
+    def submit(self, form: Any) -> None:
+        actions.answer_repeats(site_import=self.site_import, answers=form.get_answers(), by=self.by)
+
+    def get_success_url(self) -> str:
         return self.get_url("tree")

@@ -75,8 +75,10 @@ class AreaView(PageScreen):
         self.old_page.site_import = trial
         return self.render_to_response(self.get_context_data(form=form))
 
-    def save(self, form: AreaForm) -> str:
+    def submit(self, form: Any) -> None:
         actions.set_content_area(
-            site_import=self.site_import, area=form.get_area(), remove=form.get_remove(), by=self.request.user
+            site_import=self.site_import, area=form.get_area(), remove=form.get_remove(), by=self.by
         )
+
+    def get_success_url(self) -> str:
         return self.get_url("preview", self.old_page.pk)

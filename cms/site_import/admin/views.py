@@ -13,7 +13,7 @@ from wagtail.admin.utils import get_valid_next_url_from_request
 from cms.models import HomePage, OldFile, SiteImport
 from cms.site_import import actions, selectors
 from cms.site_import.admin import presenters
-from cms.site_import.admin.base import TITLE, ImportScreen, Screen
+from cms.site_import.admin.base import TITLE, ImportScreen, SiteImportView
 from cms.site_import.admin.forms import ParentForm, ReplacementForm, StartForm
 from cms.site_import.drafts.removal import plan_discard
 from cms.starter.permissions import needs_approval
@@ -23,10 +23,11 @@ from signpost.refresh import set_refresh
 _REFRESH_SECONDS = 3
 
 
-class StartView(Screen):
+class StartView(SiteImportView):
     template_name = "wagtailadmin/site_import/index.html"
     page_title = TITLE
     form_class = StartForm
+    action = staticmethod(actions.start_import)
 
     def get_initial(self) -> dict[str, Any]:
         return {"parent": HomePage.objects.filter(alias_of=None).first()}
@@ -35,13 +36,14 @@ class StartView(Screen):
         imports = SiteImport.objects.select_related("created_by").defer("repeated")
         return {**super().get_context_data(**kwargs), "imports": imports, "limits": limits}
 
-    def save(self, form: StartForm) -> str:
-        site_import = actions.start_import(**form.cleaned_data, by=self.request.user)
-        return reverse("site_import:status", args=[site_import.pk])
+    def get_success_url(self) -> str:
+        return reverse("site_import:status", args=[self.result.pk])
 
 
 class StatusView(ImportScreen):
     """Show the progress of a background step, then its result. Posting runs a stopped step again."""
+
+    action = staticmethod(actions.resume)
 
     def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         if not SiteImport.objects.filter(pk=kwargs["pk"]).exists():
@@ -78,10 +80,6 @@ class StatusView(ImportScreen):
             context |= presenters.build_result(self.site_import, only_noted="notes" in self.request.GET)
         return context
 
-    def save(self, form: Any) -> str:
-        actions.resume(site_import=self.site_import, by=self.request.user)
-        return self.get_url("status")
-
 
 class FileView(ImportScreen):
     template_name = "wagtailadmin/site_import/file.html"
@@ -92,17 +90,16 @@ class FileView(ImportScreen):
         return get_object_or_404(self.site_import.files, pk=self.kwargs["file_pk"], is_image=False)
 
     def get_form(self, form_class: Any = None) -> ReplacementForm:
-        return ReplacementForm(user=self.request.user, **self.get_form_kwargs())
+        return ReplacementForm(user=self.by, **self.get_form_kwargs())
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         return super().get_context_data(old_file=self.old_file, **kwargs)
 
-    def save(self, form: ReplacementForm) -> str:
+    def submit(self, form: Any) -> None:
         if "accept" in self.request.POST:
-            actions.accept_files(site_import=self.site_import, files=[self.old_file], by=self.request.user)
+            actions.accept_files(site_import=self.site_import, files=[self.old_file], by=self.by)
         else:
-            actions.replace_file(old_file=self.old_file, document=form.cleaned_data["document"], by=self.request.user)
-        return self.get_url("status")
+            actions.replace_file(old_file=self.old_file, document=form.cleaned_data["document"], by=self.by)
 
 
 class ParentView(ImportScreen):
@@ -112,19 +109,19 @@ class ParentView(ImportScreen):
     def get_form(self, form_class: Any = None) -> ParentForm:
         return ParentForm(site_import=self.site_import, **self.get_form_kwargs())
 
-    def save(self, form: ParentForm) -> str:
+    def submit(self, form: Any) -> None:
         parent = form.cleaned_data["parent"]
         count = actions.change_parent(
-            site_import=self.site_import, parent=parent, page_ids=form.cleaned_data["pages"], by=self.request.user
+            site_import=self.site_import, parent=parent, page_ids=form.cleaned_data["pages"], by=self.by
         )
         moved = f"Moved {count} page{pluralize(count)}, with any pages below." if count else "No pages were moved."
         messages.success(self.request, f"The parent is now “{parent.draft_title}”. {moved}")
-        return self.get_url("status")
 
 
 class PublishView(ImportScreen):
     template_name = "wagtailadmin/site_import/publish.html"
     page_title = "Publish the imported pages"
+    action = staticmethod(actions.publish)
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         publishable = selectors.get_publishable(self.site_import)
@@ -142,10 +139,6 @@ class PublishView(ImportScreen):
             **kwargs,
         )
 
-    def save(self, form: Any) -> str:
-        actions.publish(site_import=self.site_import, by=self.request.user)
-        return self.get_url("status")
-
 
 class DiscardView(ImportScreen):
     template_name = "wagtailadmin/site_import/discard.html"
@@ -153,15 +146,14 @@ class DiscardView(ImportScreen):
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         return super().get_context_data(
-            plan=plan_discard(self.site_import, self.request.user),
+            plan=plan_discard(self.site_import, self.by),
             related_imports=selectors.get_related_imports(self.site_import),
             **kwargs,
         )
 
-    def save(self, form: Any) -> str:
-        plan = plan_discard(self.site_import, self.request.user)
+    def submit(self, form: Any) -> None:
+        plan = plan_discard(self.site_import, self.by)
         if plan.kept:
             reasons = " ".join(f"{reason}: {count}." for reason, count in plan.kept.items())
             messages.warning(self.request, f"{plan.kept_count} page{pluralize(plan.kept_count)} will stay. {reasons}")
-        actions.discard(site_import=self.site_import, by=self.request.user)
-        return self.get_url("status")
+        actions.discard(site_import=self.site_import, by=self.by)
