@@ -8,9 +8,11 @@ from typing import IO, Any
 from django.contrib.admin.utils import quote
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404
 from django.urls import URLPattern, path, reverse
 from django.utils.functional import cached_property
 from django.utils.http import urlencode
+from django.views.generic import View
 from wagtail.admin import messages
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.ui.menus import MenuItem
@@ -32,17 +34,17 @@ from localoffer.admin.waiting_times import views as waiting_times
 from localoffer.admin_base.listing_filters import MissingFilter, SourceFilter, TermFilter, TypeFilter
 from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.views import (
-    ListingFormView,
+    BaseAdminView,
     ListViewSet,
     MergedListingRedirectMixin,
     ToDoFilter,
 )
 from localoffer.imports.edits.export import export_rows, write_workbook
-from localoffer.merging.admin import MERGE, MergeView
+from localoffer.merging.admin import MERGE, MergeView, UndoMergeView
 from localoffer.models import Service
 from localoffer.providers.preview import preview_page
-from localoffer.reviews.admin.confirm import CONFIRM, ConfirmView
-from localoffer.reviews.admin.flag import FLAG_LABEL, REVIEW_FLAGS_LABEL, FlagView
+from localoffer.reviews.admin.confirm import CONFIRM, ConfirmView, WithdrawView
+from localoffer.reviews.admin.flag import FLAG_LABEL, REVIEW_FLAGS_LABEL, FlagView, ResolveFlagsView
 from search.lib import dates
 from signpost.tables.csv_safety import escape_formula
 
@@ -115,13 +117,14 @@ class ServiceEditView(
         ]
 
 
-class ServicePreviewView(ListingFormView):
+class ServicePreviewView(MergedListingRedirectMixin, BaseAdminView, View):
     """The saved listing as its public page would look, whether or not it is published."""
 
-    http_method_names = ["get", "head"]
+    model = Service
+    permission_required = "change"
 
     def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        return preview_page(request, Service.objects.with_parts().get(pk=self.object.pk), base="editor")
+        return preview_page(request, get_object_or_404(Service.objects.with_parts(), pk=kwargs["pk"]), base="editor")
 
 
 class ServiceIndexView(generic.IndexView):
@@ -248,13 +251,9 @@ class ServiceViewSet(ListViewSet):
     list_per_page = 50
     edit_handler = LISTING_PANELS
 
-    def _construct_listing_view(self, view: type[ListingFormView]) -> Any:
-        names = {"index_url_name": self.get_url_name("index"), "edit_url_name": self.get_url_name("edit")}
-        return self.construct_view(view, **names)
-
     @property
     def history_view(self) -> Any:
-        return self._construct_listing_view(VersionsView)
+        return self.construct_view(VersionsView)
 
     history_results_view = history_view
 
@@ -270,12 +269,15 @@ class ServiceViewSet(ListViewSet):
     def get_urlpatterns(self) -> list[URLPattern]:
         return [
             *super().get_urlpatterns(),
-            path("confirm/<uuid:pk>/", self._construct_listing_view(ConfirmView), name="confirm"),
-            path("preview/<uuid:pk>/", self._construct_listing_view(ServicePreviewView), name="preview"),
+            path("confirm/<uuid:pk>/", self.construct_view(ConfirmView), name="confirm"),
+            path("confirm/<uuid:pk>/withdraw/<int:confirmation>/", self.construct_view(WithdrawView), name="withdraw"),
+            path("preview/<uuid:pk>/", self.construct_view(ServicePreviewView), name="preview"),
             path("preview-session/", preview_session, name="preview_session"),
-            path("flag/<uuid:pk>/", self._construct_listing_view(FlagView), name="flag"),
-            path("merge/<uuid:pk>/", self._construct_listing_view(MergeView), name="merge"),
+            path("flag/<uuid:pk>/", self.construct_view(FlagView), name="flag"),
+            path("flag/<uuid:pk>/resolve/", self.construct_view(ResolveFlagsView), name="resolve_flags"),
+            path("merge/<uuid:pk>/", self.construct_view(MergeView), name="merge"),
+            path("merge/<uuid:pk>/undo/<int:merge>/", self.construct_view(UndoMergeView), name="undo_merge"),
             path("versions/<uuid:pk>/", self.history_view, name="versions"),
-            path("suspend/<uuid:pk>/", self._construct_listing_view(SuspendView), name="suspend"),
+            path("suspend/<uuid:pk>/", self.construct_view(SuspendView), name="suspend"),
             path("waiting-times/", self.construct_view(waiting_times.WaitingTimesView), name="waiting_times"),
         ]

@@ -18,28 +18,27 @@ from localoffer.admin_base.views import BaseAdminView
 from localoffer.models import SchoolTerm
 from search.lib import dates
 from signpost.dates import AcademicYear
+from signpost.screens.action_view import ActionView, Crumb
 from signpost.screens.viewsets import StaffModelViewSet
 
 
-class ConfirmTermsView(BaseAdminView, TemplateView):
-    """List the unconfirmed terms, and confirm them on POST."""
+class ConfirmTermsView(ActionView):
+    """List the unconfirmed terms, and confirm them."""
 
     model = SchoolTerm
-    header_icon = "calendar"
-    permission_required = "change"
     page_title = "Confirm school terms"
+    button = "Confirm term dates"
+    success_message = "School term dates confirmed. Families are no longer asked to check them."
     template_name = "localoffer/admin/listings/school_terms.html"
 
-    def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
-        return [(reverse("schoolterm:index"), str(SchoolTermViewSet.menu_label))]
+    def get_crumbs(self) -> list[Crumb]:
+        return [(SchoolTermViewSet.menu_label, reverse("schoolterm:index"))]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         return super().get_context_data(terms=SchoolTerm.objects.to_confirm(), **kwargs)
 
-    def post(self, request: HttpRequest) -> HttpResponse:
+    def run(self, **values: Any) -> None:
         SchoolTerm.objects.confirm()
-        messages.success(request, "School term dates confirmed. Families are no longer asked to check them.")
-        return redirect("schoolterm:index")
 
 
 class SchoolYearView(BaseAdminView, TemplateView):
@@ -67,8 +66,8 @@ class SchoolYearView(BaseAdminView, TemplateView):
     def get_page_title(self) -> str:
         return f"Term dates for {self.year}"
 
-    def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
-        return [(reverse("schoolterm:index"), str(SchoolTermViewSet.menu_label))]
+    def get_crumbs(self) -> list[Crumb]:
+        return [(SchoolTermViewSet.menu_label, reverse("schoolterm:index"))]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         return super().get_context_data(

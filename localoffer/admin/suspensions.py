@@ -4,16 +4,10 @@ from typing import Any
 
 from django import forms
 from django.contrib.auth import get_user_model
-from django.core.exceptions import PermissionDenied
-from django.http import HttpResponse
-from django.shortcuts import redirect
 from django.urls import reverse
-from wagtail.admin import messages
-from wagtail.admin.utils import get_valid_next_url_from_request
 from wagtail.admin.widgets import AdminAutoHeightTextInput
 
-from localoffer.admin_base.views import ListingFormView
-from localoffer.exceptions import ActionError
+from localoffer.admin_base.views import ListingActionView
 from localoffer.listings.actions.suspend import lift, suspend
 from localoffer.models import Suspension
 
@@ -37,7 +31,7 @@ class SuspendForm(PrivateReasonForm):
     act = forms.ChoiceField(choices=[("suspend", SUSPEND), ("lift", "Lift suspension")], widget=forms.HiddenInput)
 
 
-class SuspendView(ListingFormView):
+class SuspendView(ListingActionView):
     """Suspend or reinstate one listing. Even viewing needs the suspend permission."""
 
     form_class = SuspendForm
@@ -49,7 +43,7 @@ class SuspendView(ListingFormView):
         return "Suspended" if self.object.suspended_on else SUSPEND
 
     def get_success_url(self) -> str:
-        return get_valid_next_url_from_request(self.request) or reverse(self.index_url_name)
+        return reverse("service:index")
 
     def get_initial(self) -> dict[str, Any]:
         return {"act": "lift" if self.object.suspended_on else "suspend"}
@@ -60,20 +54,15 @@ class SuspendView(ListingFormView):
             times=[(suspension, *_get_user_names(suspension)) for suspension in suspensions], **kwargs
         )
 
-    def form_valid(self, form: SuspendForm) -> HttpResponse:
-        if not self.request.user.is_authenticated:
-            raise PermissionDenied
-        action, message = {
-            "suspend": (suspend, f"“{self.object}” is suspended. Families are told that it is not available."),
-            "lift": (lift, f"“{self.object}” is no longer suspended."),
-        }[form.cleaned_data["act"]]
-        try:
-            action(service=self.object, reason=form.cleaned_data["reason"], by=self.request.user)
-        except ActionError as error:
-            form.add_error(None, forms.ValidationError(str(error), code=error.code))
-            return self.form_invalid(form)
-        messages.success(self.request, message)
-        return redirect(self.get_success_url())
+    def run(self, **values: Any) -> str:
+        if values["act"] == "suspend":
+            suspend(service=self.object, reason=values["reason"], by=self.by)
+            return f"“{self.object}” is suspended. Families are told that it is not available."
+        lift(service=self.object, reason=values["reason"], by=self.by)
+        return f"“{self.object}” is no longer suspended."
+
+    def get_success_message(self) -> str:
+        return str(self.result)
 
 
 def _get_user_names(suspension: Suspension) -> tuple[str, str]:

@@ -5,22 +5,20 @@ from typing import Any
 
 from django import forms
 from django.contrib.auth import get_user_model
-from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.dateparse import parse_datetime
 from django.utils.text import capfirst
 from django.views.generic import TemplateView
 from modelcluster.models import get_all_child_relations
-from wagtail.admin import messages
 from wagtail.admin.views.generic.base import BaseObjectMixin
 
-from localoffer.admin_base.views import BaseAdminView, ListingFormView
+from localoffer.admin_base.views import BaseAdminView, ListingActionView
 from localoffer.exceptions import ActionError
 from localoffer.listings.actions import restore
 from localoffer.providers.editable_fields import load_listing
 from localoffer.providers.preview import preview_page
+from signpost.screens.action_view import Crumb
 
 VERSIONS = "History"
 
@@ -38,10 +36,10 @@ class RecordHistoryView(BaseObjectMixin, BaseAdminView, TemplateView):
     def get_page_subtitle(self) -> str:
         return str(self.object)
 
-    def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
+    def get_crumbs(self) -> list[Crumb]:
         return [
-            (reverse(self.index_url_name), capfirst(self.model._meta.verbose_name_plural)),
-            (reverse(self.edit_url_name, args=(self.object.pk,)), str(self.object)),
+            (capfirst(self.model._meta.verbose_name_plural), reverse(self.index_url_name)),
+            (str(self.object), reverse(self.edit_url_name, args=(self.object.pk,))),
         ]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
@@ -72,13 +70,15 @@ class VersionForm(forms.Form):
         return _parse_timestamp(self.cleaned_data["at"])
 
 
-class VersionsView(ListingFormView):
+class VersionsView(ListingActionView):
     """List a listing's versions, or preview the one given by `?at=`."""
 
     form_class = VersionForm
     template_name = "localoffer/admin/listings/versions.html"
     page_title = VERSIONS
     header_icon = "history"
+    action = staticmethod(restore.restore)
+    success_message = "“{object}” has been restored. Check that the details are correct."
 
     def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
         if "at" not in request.GET:
@@ -93,16 +93,8 @@ class VersionsView(ListingFormView):
         rows = _add_users(restore.list_revisions(self.object))
         return super().get_context_data(rows=rows, **kwargs)
 
-    def form_valid(self, form: VersionForm) -> HttpResponse:
-        if not self.request.user.is_authenticated:
-            raise PermissionDenied
-        try:
-            restore.restore(service=self.object, at=form.cleaned_data["at"], by=self.request.user)
-        except ActionError as error:
-            messages.error(self.request, str(error))
-        else:
-            messages.success(self.request, f"“{self.object}” has been restored. Check that the details are correct.")
-        return redirect(reverse("service:history", args=(self.object.pk,)))
+    def get_success_url(self) -> str:
+        return reverse("service:history", args=[self.object.pk])
 
 
 def _add_users(revisions: list[restore.Revision]) -> list[tuple[restore.Revision, Any]]:

@@ -4,17 +4,15 @@ from typing import Any
 
 from django import forms
 from django.core.exceptions import PermissionDenied, ValidationError
-from django.http import Http404, HttpRequest, HttpResponse, QueryDict
-from django.shortcuts import get_object_or_404, redirect
+from django.http import Http404, HttpRequest, QueryDict
 from django.urls import NoReverseMatch, URLPattern, path, resolve, reverse
-from django.views.generic import FormView, View
-from wagtail.admin import messages
+from django.views.generic import View
 from wagtail.admin.views.generic import IndexView
 from wagtail.admin.viewsets.base import ViewSet
 
-from localoffer.admin_base.views import BaseAdminView
 from localoffer.lib.personal_data import find_personal_data
 from localoffer.models import SavedView
+from signpost.screens.action_view import ActionView, Crumb
 
 
 def get_filter_query(listing: IndexView) -> str:
@@ -74,7 +72,7 @@ class SavedViewForm(forms.Form):
         return cleaned
 
 
-class BaseSavedViewsView(BaseAdminView):
+class BaseSavedViewsView(ActionView):
     """Base view for one list's saved views. It takes the same query string and permissions as the list."""
 
     header_icon = "view"
@@ -86,23 +84,24 @@ class BaseSavedViewsView(BaseAdminView):
         # Read-only users cannot change shared views.
         self.may_share = self.listing.user_has_any_permission(["add", "change"])
 
-    def removable(self) -> Any:
+    def user_has_permission(self, permission: str) -> bool:
+        return True  # get_index_view() has checked the list's permissions
+
+    def get_queryset(self) -> Any:
+        """Return the views that the user can remove."""
         views = SavedView.objects.above(self.listing.index_url_name, user=self.request.user)
         return views if self.may_share else views.exclude(owner=None)
 
-    def get_success_url(self) -> str:
-        """Return the list's URL with its filters."""
-        return f"{self.listing.index_url}?{get_filter_query(self.listing)}"
+    def get_crumbs(self) -> list[Crumb]:
+        return [(self.listing.get_page_title(), f"{self.listing.index_url}?{get_filter_query(self.listing)}")]
 
 
-class SavedViewsView(BaseSavedViewsView, FormView):
+class SavedViewsView(BaseSavedViewsView):
     """Save the current filters under a name, and list the views that can be removed."""
 
     template_name = "localoffer/admin/base/saved_views.html"
     form_class = SavedViewForm
-
-    def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
-        return [(self.get_success_url(), self.listing.get_page_title())]
+    button = "Save this view"
 
     def get_form_kwargs(self) -> dict[str, Any]:
         return super().get_form_kwargs() | {"listing": self.listing, "may_share": self.may_share}
@@ -111,32 +110,25 @@ class SavedViewsView(BaseSavedViewsView, FormView):
         return super().get_context_data(
             query=get_filter_query(self.listing),
             url_name=self.listing.index_url_name,
-            removable=self.removable(),
-            back_url=self.get_success_url(),
+            removable=self.get_queryset(),
             **kwargs,
         )
 
-    def form_valid(self, form: SavedViewForm) -> HttpResponse:
-        SavedView.objects.keep(
-            get_filter_query(self.listing),
-            url_name=self.listing.index_url_name,
-            user=self.request.user,
-            **form.cleaned_data,
-        )
-        messages.success(self.request, f"View “{form.cleaned_data['name']}” saved. It appears above the list.")
-        return redirect(self.get_success_url())
+    def run(self, **values: Any) -> Any:
+        query = get_filter_query(self.listing)
+        SavedView.objects.keep(query, url_name=self.listing.index_url_name, user=self.by, **values)
+        return values["name"]
+
+    def get_success_message(self) -> str:
+        return f"View “{self.result}” saved. It appears above the list."
 
 
-class RemoveView(BaseSavedViewsView, View):
-    """Delete a saved view."""
-
+class RemoveView(BaseSavedViewsView):
     http_method_names = ["post"]
+    success_message = "View “{object}” removed."
 
-    def post(self, request: HttpRequest, url_name: str, pk: int) -> HttpResponse:
-        saved = get_object_or_404(self.removable(), pk=pk)
-        saved.delete()
-        messages.success(request, f"View “{saved}” removed.")
-        return redirect(self.get_success_url())
+    def run(self, **values: Any) -> None:
+        self.object.delete()
 
 
 class SavedViewViewSet(ViewSet):

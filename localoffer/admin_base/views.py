@@ -6,22 +6,19 @@ from urllib.parse import urlsplit
 from uuid import UUID
 
 from django import forms
-from django.contrib.admin.utils import quote
 from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest
 from django.shortcuts import redirect
 from django.urls import resolve, reverse
-from django.views.generic import FormView
-from django.views.generic.detail import SingleObjectMixin
 from django_filters import ChoiceFilter
 from wagtail.admin import messages
 from wagtail.admin.ui.tables import TitleColumn
-from wagtail.admin.utils import get_valid_next_url_from_request
 from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
 from wagtail.admin.views.generic.permissions import PermissionCheckedMixin
 
 from localoffer.models import Service
 from localoffer.models.services.merge import get_current_listing_id
+from signpost.screens.action_view import ActionView, Crumb
 from signpost.screens.viewsets import StaffModelViewSet
 
 
@@ -44,13 +41,13 @@ class BaseAdminView(PermissionCheckedMixin, WagtailAdminTemplateMixin):
             raise PermissionDenied
         return self.request.user
 
-    def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
-        """Return (URL, label) for each parent view."""
+    def get_crumbs(self) -> list[Crumb]:
+        """Return the breadcrumbs between the home page and this screen."""
         return []
 
     def get_breadcrumbs_items(self) -> list[dict[str, Any]]:
-        crumbs = [*self.get_parent_breadcrumbs(), ("", self.get_page_title())]
-        return [*self.breadcrumbs_items, *({"url": url, "label": label} for url, label in crumbs)]
+        crumbs = [*self.get_crumbs(), (self.get_page_title(), "")]
+        return [*self.breadcrumbs_items, *({"url": url, "label": label} for label, url in crumbs)]
 
 
 def can_open(request: HttpRequest, url: str) -> bool:
@@ -88,14 +85,6 @@ class WorkListViewSet(ListViewSet):
     """A viewset for a work queue. It has custom views, and no add, edit or delete."""
 
     list_per_page = 50
-    # URL names that are passed to each of the viewset's views.
-    linked_url_names: tuple[str, ...] = ("index", "detail", "act")
-
-    def screen(self, view: type[Any]) -> Any:
-        """Construct a view, passing `<name>_url_name` for each name in `linked_url_names`."""
-        return self.construct_view(
-            view, **{f"{name}_url_name": self.get_url_name(name) for name in self.linked_url_names}
-        )
 
     def get_index_view_kwargs(self, **kwargs: Any) -> dict[str, Any]:
         disabled_urls = dict.fromkeys(f"{action}_url_name" for action in ("add", "edit", "delete", "copy", "inspect"))
@@ -126,32 +115,18 @@ class MergedListingRedirectMixin:
         return redirect(view_name, current)
 
 
-class ListingFormView(MergedListingRedirectMixin, BaseAdminView, SingleObjectMixin, FormView):
-    """Base form view for one listing. Redirects to `next` on success."""
+class ListingActionView(MergedListingRedirectMixin, ActionView):
+    """An action on one listing."""
 
     model = Service
-    permission_required = "change"
-    index_url_name = ""
-    edit_url_name = ""
-
-    def setup(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
-        super().setup(request, *args, **kwargs)
-        self.object = self.get_object()
 
     def get_page_subtitle(self) -> str:
         return str(self.object)
 
-    def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
-        return [(reverse(self.index_url_name), "Listings"), (self.edit_url, str(self.object))]
-
-    def get_success_url(self) -> str:
-        return get_valid_next_url_from_request(self.request) or self.edit_url or reverse(self.index_url_name)
+    def get_crumbs(self) -> list[Crumb]:
+        return [("Listings", reverse("service:index")), (str(self.object), self.edit_url)]
 
     @property
     def edit_url(self) -> str:
         """The listing's edit URL, or "" if the user cannot change listings."""
-        can_change = self.permission_policy.user_has_permission(self.request.user, "change")
-        return reverse(self.edit_url_name, args=(quote(self.object.pk),)) if can_change else ""
-
-    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        return super().get_context_data(edit_url=self.edit_url, back_url=self.get_success_url(), **kwargs)
+        return reverse("service:edit", args=[self.object.pk]) if self.user_has_permission("change") else ""

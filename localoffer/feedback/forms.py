@@ -143,7 +143,3 @@ class AssignForm(forms.Form):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["owner"].queryset = users_with_permission("change_comment")  # type: ignore[attr-defined]  # a ModelChoiceField
-
-
-class ConfirmationForm(forms.Form):
-    """A form with no fields."""

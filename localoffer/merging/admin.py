@@ -1,21 +1,21 @@
-"""The admin view for choosing a duplicate, comparing it, merging it and undoing a merge."""
+"""The admin views for choosing a duplicate, comparing it, merging it and undoing a merge."""
 
+from functools import cached_property
 from typing import Any
 from uuid import UUID
 
 from django import forms
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import redirect
+from django.urls import reverse
 from wagtail.admin import messages
 from wagtail.admin.forms.models import formfield_for_dbfield
 
-from localoffer.admin_base.views import ListingFormView
-from localoffer.exceptions import ActionError
+from localoffer.admin_base.views import ListingActionView
 from localoffer.listings.facets import SESSION_KINDS
 from localoffer.merging import actions
 from localoffer.merging.plan import MergePlan
 from localoffer.merging.presenters import compare
 from localoffer.models import ListingMerge, Service
+from signpost.errors import ErrorDetail
 
 MERGE = "Merge with a duplicate"
 
@@ -29,13 +29,16 @@ class MergeForm(forms.Form):
         )
 
 
-class MergeView(ListingFormView):
+class MergeView(ListingActionView):
     """Merge the listing in `?duplicate=` into this one."""
 
     form_class = MergeForm
     template_name = "localoffer/admin/listings/merge.html"
     page_title = MERGE
     header_icon = "copy"
+    action = staticmethod(actions.merge)
+    subject = "kept"
+    success_message = ""
 
     def get_queryset(self) -> Any:
         return Service.objects.with_parts()
@@ -51,8 +54,9 @@ class MergeView(ListingFormView):
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         context = super().get_context_data(**kwargs)
         context["merges"] = [(merged, actions.validate_undo(merged=merged)) for merged in self.object.merges.all()]
-        if context["form"].is_valid():
-            duplicate = context["form"].cleaned_data["duplicate"]
+        form = context["form"]
+        if form.is_bound and "duplicate" not in form.errors:
+            duplicate = form.cleaned_data["duplicate"]
             plan = MergePlan(duplicate=duplicate, kept=self.object)
             rows = compare(plan)
             context |= {
@@ -65,24 +69,31 @@ class MergeView(ListingFormView):
             }
         return context
 
-    def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        try:
-            if "undo" in request.POST:
-                return self._undo(request.POST["undo"])
-            return super().post(request, *args, **kwargs)
-        except ActionError as error:
-            messages.error(request, str(error))
-            return redirect(request.get_full_path())
-
-    def form_valid(self, form: MergeForm) -> HttpResponse:
-        merged = actions.merge(duplicate=form.cleaned_data["duplicate"], kept=self.object, by=self.user)
+    def run(self, **values: Any) -> None:
+        merged = super().run(**values)
         messages.success(self.request, f"{merged}.", buttons=[messages.button(self.edit_url, "Edit listing")])
-        return redirect(self.request.path)
 
-    def _undo(self, key: str) -> HttpResponse:
-        merges = {str(merged.pk): merged for merged in self.object.merges.all()}
-        if key not in merges:
-            raise ActionError("This merge has already been undone.", code="already_undone")
-        actions.undo(merged=merges[key], by=self.user)
-        messages.success(self.request, f"“{merges[key].duplicate}” is a separate listing again.")
-        return redirect(self.request.path)
+    def get_success_url(self) -> str:
+        return self.request.path
+
+
+class UndoMergeView(ListingActionView):
+    page_title = "Undo merge"
+
+    @cached_property
+    def merged(self) -> Any:
+        return self.object.merges.select_related("duplicate").filter(pk=self.kwargs["merge"]).first()
+
+    def get_blocking_errors(self) -> list[str]:
+        if self.merged is None:
+            return [ErrorDetail("This merge has already been undone.", code="already_undone")]
+        return actions.validate_undo(merged=self.merged)
+
+    def run(self, **values: Any) -> None:
+        actions.undo(merged=self.merged, by=self.by)
+
+    def get_success_message(self) -> str:
+        return f"“{self.merged.duplicate}” is a separate listing again."
+
+    def get_success_url(self) -> str:
+        return reverse("service:merge", args=[self.object.pk])

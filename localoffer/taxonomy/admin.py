@@ -8,13 +8,9 @@ from uuid import UUID
 from django import forms
 from django.contrib.auth import get_user_model
 from django.db.models import Count, QuerySet
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, redirect
 from django.urls import URLPattern, path, reverse
 from django.utils.functional import cached_property
 from django.views.generic import TemplateView
-from django.views.generic.detail import SingleObjectMixin
-from wagtail.admin import messages
 from wagtail.admin.panels import FieldPanel, ObjectList
 from wagtail.admin.views import generic
 from wagtail.admin.widgets.button import HeaderButton
@@ -22,10 +18,10 @@ from wagtail.admin.widgets.button import HeaderButton
 from localoffer.admin_base.forms import TermForm
 from localoffer.admin_base.usage import DeleteView, UsageEditView, UsageView
 from localoffer.admin_base.views import BaseAdminView
-from localoffer.exceptions import ActionError
 from localoffer.models import GuideTerm, Language, ServiceAtLocation, ServiceTerm, Term, TermMerge, Vocabulary
 from localoffer.taxonomy.actions import UNMERGEABLE_VOCABULARIES, merge, preview, undo, validate_merge
 from localoffer.taxonomy.identifiers import EXPORTED, taxonomy_id
+from signpost.screens.action_view import ActionView, Crumb
 from signpost.screens.viewsets import StaffModelViewSet
 
 MERGE = "Merge category"
@@ -104,8 +100,8 @@ class BaseTermView(BaseAdminView):
     header_icon = "tag"
     permission_required = "change"
 
-    def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
-        return [(reverse("term:tree"), "Categories")]
+    def get_crumbs(self) -> list[Crumb]:
+        return [("Categories", reverse("term:tree"))]
 
 
 class TreeView(BaseTermView, TemplateView):
@@ -113,7 +109,7 @@ class TreeView(BaseTermView, TemplateView):
     permission_required = "view"
     template_name = "localoffer/admin/taxonomy/index.html"
 
-    def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
+    def get_crumbs(self) -> list[Crumb]:
         return []
 
     @property
@@ -137,44 +133,41 @@ class MergeForm(forms.Form):
 
     into = forms.ModelChoiceField(Term.objects.none(), label="Merge into", empty_label="Choose a category")
 
-    def __init__(self, term: Term, *args: Any, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, term: Term, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         others = Term.objects.filter(vocabulary=term.vocabulary_id).exclude(pk=term.pk)
         self.fields["into"].queryset = others.order_by("name", "pk")  # type: ignore[attr-defined]  # a model's choice
 
 
-class MergeView(BaseTermView, SingleObjectMixin, TemplateView):
+class MergeView(ActionView):
     """Preview a merge on GET and perform it on POST."""
 
+    model = Term
     template_name = "localoffer/admin/taxonomy/term_merge.html"
+    page_title = "Merge “{object}”"
+    form_class = MergeForm
+    action = staticmethod(merge)
 
-    def setup(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
-        super().setup(request, *args, **kwargs)
-        self.object: Term = self.get_object()
+    def get_crumbs(self) -> list[Crumb]:
+        return [("Categories", reverse("term:tree"))]
 
-    def get_page_title(self) -> str:
-        return f"Merge “{self.object}”"
+    def get_form_kwargs(self) -> dict[str, Any]:
+        kwargs = super().get_form_kwargs() | {"term": self.object}
+        if "into" in self.request.GET:
+            kwargs.setdefault("data", self.request.GET)
+        return kwargs
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        form = MergeForm(self.object, self.request.GET if "into" in self.request.GET else None)
-        into = form.cleaned_data["into"] if form.is_valid() else None
-        would = (
-            preview(term=self.object, into=into) if into and not validate_merge(term=self.object, into=into) else None
-        )
-        return super().get_context_data(form=form, into=into, would=would, **kwargs)
+        context = super().get_context_data(**kwargs)
+        if context["form"].is_valid():
+            into = context["form"].cleaned_data["into"]
+            if not validate_merge(term=self.object, into=into):
+                context |= {"into": into, "would": preview(term=self.object, into=into)}
+        return context
 
-    def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        form = MergeForm(self.object, request.POST)
-        if not form.is_valid():
-            return redirect("term:merge", self.object.pk)
-        into = form.cleaned_data["into"]
-        try:
-            merge(term=self.object, into=into, by=self.user)
-        except ActionError as error:
-            messages.error(request, str(error))
-            return redirect("term:merge", self.object.pk)
-        messages.success(request, f"“{self.object}” has been merged into “{into}”. Links that use its code still work.")
-        return redirect("term:tree")
+    def get_success_message(self) -> str:
+        into = self.result.into
+        return f"“{self.object}” has been merged into “{into}”. Links that use its code still work."
 
 
 class MergesView(BaseTermView, TemplateView):
@@ -190,31 +183,28 @@ class MergesView(BaseTermView, TemplateView):
         )
 
 
-class UndoView(BaseTermView, TemplateView):
-    """Confirm and undo a merge."""
+class UndoView(ActionView):
+    model = Term  # whose permission it needs
+    page_title = "Undo: {object}"
+    button = "Undo merge"
+    action = staticmethod(undo)
+    subject = "merged"
 
-    template_name = "localoffer/admin/taxonomy/term_undo.html"
+    def get_queryset(self) -> QuerySet[TermMerge]:
+        return TermMerge.objects.select_related("term", "into")
 
-    def setup(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
-        super().setup(request, *args, **kwargs)
-        self.merged = get_object_or_404(TermMerge.objects.select_related("term", "into"), pk=kwargs["pk"])
-
-    def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
-        return [*super().get_parent_breadcrumbs(), (reverse("term:merges"), "Merge history")]
-
-    def get_page_title(self) -> str:
-        return f"Undo: {self.merged}"
+    def get_crumbs(self) -> list[Crumb]:
+        return [("Categories", reverse("term:tree")), ("Merge history", reverse("term:merges"))]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        return super().get_context_data(merged=self.merged, **kwargs)
+        intro = (
+            f"“{self.object.term}” will be restored with its listings, guides, subcategories and import mappings. "
+            "Later edits will be kept."
+        )
+        return super().get_context_data(intro=intro, **kwargs)
 
-    def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        try:
-            undo(merged=self.merged, by=self.user)
-            messages.success(request, f"“{self.merged.term}” has been restored.")
-        except ActionError as error:
-            messages.error(request, str(error))
-        return redirect("term:merges")
+    def get_success_message(self) -> str:
+        return f"“{self.object.term}” has been restored."
 
 
 def _user_names(merged: TermMerge) -> Iterable[str]:

@@ -3,13 +3,9 @@
 from typing import Any
 from urllib.parse import urlsplit
 
-from django.core.exceptions import PermissionDenied, ValidationError
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import redirect
+from django.core.exceptions import ValidationError
 from django.urls import URLPattern, path, reverse
 from django.utils.functional import cached_property
-from django.views.generic import TemplateView
-from django.views.generic.detail import SingleObjectMixin
 from wagtail.admin import messages
 from wagtail.admin.filters import WagtailFilterSet
 from wagtail.admin.forms import WagtailAdminModelForm
@@ -18,10 +14,11 @@ from wagtail.admin.ui.tables import BooleanColumn, Column, DateColumn
 from wagtail.admin.views import generic
 from wagtail.admin.widgets.button import HeaderButton
 
-from localoffer.admin_base.views import BaseAdminView, WorkListViewSet
+from localoffer.admin_base.views import WorkListViewSet
 from localoffer.lib import safe_http
 from localoffer.models import MessageState, Webhook, WebhookMessage
 from localoffer.webhooks.delivery import send_test_message
+from signpost.screens.action_view import ActionView, Crumb
 from signpost.screens.viewsets import StaffModelViewSet
 
 TEST = "Send test message"
@@ -64,34 +61,29 @@ class WebhookEditView(generic.EditView):
         ]
 
 
-class SendTestView(BaseAdminView, SingleObjectMixin, TemplateView):
+class SendTestView(ActionView):
     """Send a test message and report the response."""
 
     model = Webhook
     page_title = TEST
-    header_icon = "mail"
-    permission_required = "change"
-    template_name = "localoffer/admin/webhooks/webhook_test.html"
+    success_message = ""
 
-    def setup(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
-        super().setup(request, *args, **kwargs)
-        self.object = self.get_object()
-
-    def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
+    def get_crumbs(self) -> list[Crumb]:
         return [
-            (reverse("webhooks:index"), "Webhooks"),
-            (reverse("webhooks:edit", args=[self.object.pk]), str(self.object)),
+            ("Webhooks", reverse("webhooks:index")),
+            (str(self.object), reverse("webhooks:edit", args=[self.object.pk])),
         ]
 
-    def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        if not request.user.is_authenticated:
-            raise PermissionDenied
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        intro = f"This sends one signed message of type “test” to {self.object.address}. It will not be retried."
+        return super().get_context_data(intro=intro, **kwargs)
+
+    def run(self, **values: Any) -> None:
         sent = send_test_message(self.object)
         if sent.state == MessageState.DELIVERED:
-            messages.success(request, f"Test message delivered. Response: {sent.answered}.")
+            messages.success(self.request, f"Test message delivered. Response: {sent.answered}.")
         else:
-            messages.error(request, f"The test message was not delivered. {sent.answered}.")
-        return redirect("webhooks:edit", self.object.pk)
+            messages.error(self.request, f"The test message was not delivered. {sent.answered}.")
 
 
 class WebhookViewSet(StaffModelViewSet):

@@ -3,18 +3,13 @@
 from typing import Any
 
 from django.contrib import messages
-from django.core.exceptions import PermissionDenied
 from django.db import transaction
-from django.http import HttpRequest, HttpResponse
-from django.http.response import HttpResponseBase
-from django.shortcuts import redirect
+from django.http import HttpRequest
 from django.urls import URLPattern, path, reverse
 from django.utils.functional import cached_property
-from django.views.generic import FormView, TemplateView
 from wagtail.admin.panels import FieldPanel, HelpPanel, ObjectList
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.views import generic
-from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
 from wagtail.admin.widgets.button import HeaderButton
 from wagtail.log_actions import log
 
@@ -24,6 +19,7 @@ from search.crisis.forms import CrisisContactForm, InstructionsForm, LocalNumber
 from search.crisis.theme_help import EMERGENCY_INSTRUCTION
 from search.lib import dates
 from search.models import CrisisContact, CrisisInstruction
+from signpost.screens.action_view import ActionView, Crumb
 from signpost.screens.viewsets import StaffModelViewSet
 
 CHANGE_PERMISSION = "search.change_crisiscontact"
@@ -75,26 +71,24 @@ class CrisisContactEditView(ConfirmOnSaveMixin, generic.EditView):
     """Edit a crisis contact."""
 
 
-class TaskView(WagtailAdminTemplateMixin, TemplateView):
+class TaskView(ActionView):
     """A page under the contact list, for users who can change contacts."""
 
+    model = CrisisContact
     header_icon = "warning"
+    button = "Save"
 
-    def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponseBase:
-        if not request.user.has_perm(CHANGE_PERMISSION):
-            raise PermissionDenied
-        return super().dispatch(request, *args, **kwargs)
-
-    def get_breadcrumbs_items(self) -> list[dict[str, str]]:
-        contacts = {"url": reverse("crisis_contacts:index"), "label": CrisisContactViewSet.menu_label}
-        return [*super().get_breadcrumbs_items(), contacts, {"url": "", "label": self.page_title}]
+    def get_crumbs(self) -> list[Crumb]:
+        return [(CrisisContactViewSet.menu_label, reverse("crisis_contacts:index"))]
 
 
 class ConfirmView(TaskView):
-    """List the contacts for checking, and confirm them all on POST."""
+    """List the contacts for checking, and confirm them all."""
 
     template_name = "search/admin/crisis/contacts.html"
     page_title = CONFIRM
+    button = "Confirm contacts"
+    success_message = "Crisis contacts confirmed."
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         contacts = CrisisContact.objects.select_related("confirmed_by")
@@ -102,57 +96,55 @@ class ConfirmView(TaskView):
             contacts=contacts, errors=list(crisis_checks.validate_contacts(contacts, on=dates.today())), **kwargs
         )
 
-    def post(self, request: HttpRequest) -> HttpResponse:
-        assert request.user.is_authenticated  # Checked in dispatch().
-        CrisisContact.objects.confirm(by=request.user, on=dates.today())
-        messages.success(request, "Crisis contacts confirmed.")
-        return redirect("crisis_contacts:index")
+    def run(self, **values: Any) -> None:
+        CrisisContact.objects.confirm(by=self.by, on=dates.today())
 
 
-class LocalNumbersView(TaskView, FormView):
-    template_name = "search/admin/crisis/form.html"
+class LocalNumbersView(TaskView):
     page_title = ADD_LOCAL_NUMBERS
     form_class = LocalNumbersForm
-    introduction = (
+    intro = (
         "Families see these numbers as soon as you save, so check each one first. "
         "Leave a number blank if you do not know it yet."
     )
+    success_message = ""
+
+    def get_blocking_errors(self) -> list[str]:
+        if local_contacts.get_missing_slugs():
+            return []
+        return ["You have added all the local numbers. You can change them under Crisis contacts."]
 
     @transaction.atomic
-    def form_valid(self, form: LocalNumbersForm) -> HttpResponse:
-        assert self.request.user.is_authenticated  # Checked in dispatch().
+    def submit(self, form: Any) -> None:
         for slug in form.slugs:
             if phone := form.cleaned_data[f"{slug}-phone"]:
                 contact = local_contacts.build_contact(slug)
                 contact.phone = phone
                 contact.hours = form.cleaned_data[f"{slug}-hours"]
                 contact.confirmed_on = dates.today()
-                contact.confirmed_by = self.request.user
+                contact.confirmed_by = self.by
                 contact.save()
                 log(contact, "wagtail.create")
                 messages.success(self.request, f"{contact.name} added.")
-        return redirect("crisis_contacts:index")
 
 
-class InstructionsView(TaskView, FormView):
-    template_name = "search/admin/crisis/form.html"
+class InstructionsView(TaskView):
     page_title = EDIT_INSTRUCTIONS
     form_class = InstructionsForm
-    introduction = (
+    intro = (
         f"Urgent help always starts with “{EMERGENCY_INSTRUCTION}” "
         "Your instruction for that kind of danger follows it, as soon as you save. "
         "Do not repeat or contradict it, and remember that a child may be reading."
     )
+    success_message = "Instructions saved."
 
     @transaction.atomic
-    def form_valid(self, form: InstructionsForm) -> HttpResponse:
+    def submit(self, form: Any) -> None:
         for theme in form.changed_data:
             row, _ = CrisisInstruction.objects.update_or_create(
                 theme=theme, defaults={"text": form.cleaned_data[theme]}
             )
             log(row, "wagtail.edit")
-        messages.success(self.request, "Instructions saved.")
-        return redirect("crisis_contacts:index")
 
 
 class CrisisContactViewSet(StaffModelViewSet):

@@ -3,29 +3,26 @@
 from functools import partial
 from typing import Any
 
-from django.contrib import messages
-from django.core.exceptions import PermissionDenied
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, redirect
-from django.urls import URLPattern, path, reverse
+from django.core.paginator import Paginator
+from django.http import HttpResponse
+from django.urls import URLPattern, path, reverse, reverse_lazy
 from django.utils.functional import cached_property
-from django.views.generic import FormView, ListView
 from wagtail.admin.panels import FieldPanel, ObjectList
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.views import generic
-from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
 from wagtail.admin.viewsets.base import ViewSet, ViewSetGroup
 from wagtail.admin.widgets.button import HeaderButton
 
-from search.exceptions import SearchError
 from search.lib.translation_lines import MACHINE_WRITTEN, parse_line
 from search.models import PracticeQuestion, SynonymGroup, SynonymVersion, lines
 from search.synonyms.actions import publish, restore_version, validate_publish
-from search.synonyms.forms import PublishForm
+from search.synonyms.forms import PublishForm, RestoreForm
 from search.synonyms.preview import draft_groups, fingerprint, preview
+from signpost.screens.action_view import ActionView, Crumb
 from signpost.screens.viewsets import StaffModelViewSet
 
 PUBLISH_PERMISSION = "search.change_synonymgroup"
+VERSIONS_PER_PAGE = 50
 
 
 RELATION_COLUMNS = (("same", "Synonyms"), ("narrower", "Narrower terms"), ("related", "Related terms"))
@@ -94,65 +91,59 @@ class PracticeQuestionViewSet(StaffModelViewSet):
     form_fields = ["text"]
 
 
-class _SynonymAdminMixin(WagtailAdminTemplateMixin):
-    """Require permission to change synonyms."""
-
+class _SynonymActionView(ActionView):
+    model = SynonymGroup
     header_icon = "comment"
+    success_url = reverse_lazy("synonym_publishing:index")
 
-    def get_breadcrumbs_items(self) -> list[dict[str, str]]:
-        synonyms = {"url": reverse("synonyms:index"), "label": "Synonyms"}
-        return [*super().get_breadcrumbs_items(), synonyms, {"url": "", "label": self.page_title}]
-
-    def dispatch(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        if not request.user.has_perm(PUBLISH_PERMISSION):
-            raise PermissionDenied
-        response: HttpResponse = super().dispatch(request, *args, **kwargs)
-        return response
+    def get_crumbs(self) -> list[Crumb]:
+        return [("Synonyms", reverse("synonyms:index"))]
 
 
-class PublishingView(_SynonymAdminMixin, FormView):
-    """Preview the draft's effects, and publish it on POST."""
+class PublishingView(_SynonymActionView):
+    """Preview the draft's effects, and publish it."""
 
     form_class = PublishForm
     template_name = "search/admin/synonyms/publishing.html"
     page_title = "Publish synonyms"
+    action = staticmethod(publish)
+
+    def get_blocking_errors(self) -> list[str]:
+        return list(validate_publish(draft_groups()))
 
     def get_initial(self) -> dict[str, Any]:
         return {"previewed": fingerprint(draft_groups())}
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        errors = validate_publish(draft_groups())
-        return super().get_context_data(
-            errors=errors, preview=None if errors else preview(), newest=SynonymVersion.objects.first(), **kwargs
-        )
+        shown = None if self.blocking_errors else preview()
+        return super().get_context_data(preview=shown, newest=SynonymVersion.objects.first(), **kwargs)
 
-    def form_valid(self, form: PublishForm) -> HttpResponse:
-        assert self.request.user.is_authenticated  # Checked in dispatch().
-        try:
-            version = publish(by=self.request.user, **form.cleaned_data)
-        except SearchError as error:
-            messages.error(self.request, str(error))
-        else:
-            messages.success(self.request, f"{version} has been published and is now used in searches.")
-        return redirect("synonym_publishing:index")
+    def form_invalid(self, form: Any) -> HttpResponse:
+        form.data = form.data.copy()
+        form.data["previewed"] = fingerprint(draft_groups())  # the page shows a new preview
+        return super().form_invalid(form)
+
+    def get_success_message(self) -> str:
+        return f"{self.result} has been published and is now used in searches."
 
 
-class VersionsView(_SynonymAdminMixin, ListView):
-    """List the published versions, newest first, and restore one as the draft on POST."""
+class VersionsView(_SynonymActionView):
+    """List the published versions, newest first, and restore one as the draft."""
 
-    model = SynonymVersion
+    form_class = RestoreForm
     template_name = "search/admin/synonyms/versions.html"
     page_title = "Synonym versions"
-    paginate_by = 50
 
-    def post(self, request: HttpRequest) -> HttpResponse:
-        chosen = request.POST.get("version", "")
-        version = get_object_or_404(SynonymVersion, pk=chosen if chosen.isdecimal() else None)
-        restore_version(version=version)
-        messages.success(
-            request, f"{version} has been restored as the draft. Search results will not change until you publish it."
-        )
-        return redirect("synonym_publishing:index")
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        versions = Paginator(SynonymVersion.objects.all(), VERSIONS_PER_PAGE).get_page(self.request.GET.get("page"))
+        return super().get_context_data(versions=versions, **kwargs)
+
+    def run(self, **values: Any) -> Any:
+        restore_version(**values)
+        return values["version"]
+
+    def get_success_message(self) -> str:
+        return f"{self.result} has been restored as the draft. Search results will not change until you publish it."
 
 
 class PublishingViewSet(ViewSet):

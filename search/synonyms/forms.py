@@ -1,6 +1,8 @@
-"""The form for publishing draft synonyms."""
+"""The forms for publishing draft synonyms and restoring a version."""
 
 from django import forms
+
+from search.models import SynonymVersion
 
 
 class PublishForm(forms.Form):
@@ -8,3 +10,7 @@ class PublishForm(forms.Form):
         label="Reason for change", max_length=200, required=False, help_text="Shown in the version history."
     )
     previewed = forms.CharField(required=False, widget=forms.HiddenInput)
+
+
+class RestoreForm(forms.Form):
+    version = forms.ModelChoiceField(SynonymVersion.objects.all())

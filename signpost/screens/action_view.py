@@ -50,8 +50,6 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
     success_message = "Saved."
     # The value that the action returned, for the message and the redirect.
     result: Any = None
-    # The valid form, for a `run()` that needs more than its cleaned data.
-    form: Any = None
 
     def user_has_permission(self, permission: str) -> bool:
         if self.permission_policy is None:
@@ -117,7 +115,6 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
         return self.form_valid(form) if form.is_valid() else self.form_invalid(form)
 
     def form_valid(self, form: forms.BaseForm) -> HttpResponse:
-        self.form = form
         try:
             self.result = self.submit(form)
         except BaseActionError as error:

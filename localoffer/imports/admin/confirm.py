@@ -6,6 +6,7 @@ from typing import Any
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.template.defaultfilters import pluralize
+from django.urls import reverse
 from wagtail.admin import messages
 
 from localoffer.imports import tasks
@@ -14,37 +15,28 @@ from localoffer.imports.actions.plan import (
     discard,
 )
 from localoffer.imports.actions.undo import reoffer_skipped_rows, undo
-from localoffer.imports.admin.base import ProgressView
+from localoffer.imports.admin.base import ImportActionView, get_plan_url
 from localoffer.imports.preview.presenters import Headline
 from localoffer.models import Choice, PlanState, RowKind
 
 
-class PlanActionView(ProgressView):
+class PlanActionView(ImportActionView):
     """Base view for an action on a plan, with a confirmation page."""
 
     template_name = "localoffer/admin/imports/action.html"
-    button = ""
+
+    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
+        if tasks.is_in_queue(self.object):
+            return redirect(get_plan_url(self.object))  # which shows the task's progress
+        return super().get(request, *args, **kwargs)
 
     def get_confirmation_text(self) -> list[str]:
         """Return the sentences for the confirmation page."""
         raise NotImplementedError
 
-    def perform_action(self) -> HttpResponse:
-        raise NotImplementedError
-
-    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        return super().get_context_data(asks=self.get_confirmation_text(), button=self.button, **kwargs)
-
-    def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        try:
-            return self.perform_action()
-        except PlanStateError as error:
-            messages.error(request, str(error))
-            return redirect("imports:plan", self.object.pk)
-
 
 class ApplyView(PlanActionView):
-    button = "Apply import"
+    page_title = "Apply import"
 
     def get_confirmation_text(self) -> list[str]:
         rows = self.object.rows
@@ -79,22 +71,18 @@ class ApplyView(PlanActionView):
             lines.append(f"{count} named contact{pluralize(count)} will {effect}.")
         return lines or ["No listings will change."]
 
-    def perform_action(self) -> HttpResponse:
+    def run(self, **values: Any) -> str:
         if tasks.should_queue_changes(self.object):
-            tasks.enqueue_apply(plan=self.object, by=self.user)
+            tasks.enqueue_apply(plan=self.object, by=self.by)
         else:
-            apply(plan=self.object, by=self.user)
+            apply(plan=self.object, by=self.by)
             messages.success(self.request, "Import applied. You can undo it from this page.")
-        return redirect("imports:plan", self.object.pk)
+        return get_plan_url(self.object)
 
 
 class UndoView(PlanActionView):
-    button = "Undo import"
-
-    def setup(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
-        super().setup(request, *args, **kwargs)
-        if self.object.is_bulk_change:
-            self.button = "Undo change"
+    def get_page_title(self) -> str:
+        return "Undo change" if self.object.is_bulk_change else "Undo import"
 
     def get_confirmation_text(self) -> list[str]:
         if self.object.is_bulk_change:
@@ -108,41 +96,41 @@ class UndoView(PlanActionView):
             "Addresses that the import made confidential will stay confidential.",
         ]
 
-    def perform_action(self) -> HttpResponse:
+    def run(self, **values: Any) -> str:
         if tasks.should_queue_changes(self.object):
-            tasks.enqueue_undo(plan=self.object, by=self.user)
+            tasks.enqueue_undo(plan=self.object, by=self.by)
         else:
-            undo(plan=self.object, by=self.user)
+            undo(plan=self.object, by=self.by)
             noun = "Change" if self.object.is_bulk_change else "Import"
             messages.success(self.request, f"{noun} undone. Any skipped listings are shown below.")
-        return redirect("imports:plan", self.object.pk)
+        return get_plan_url(self.object)
 
 
 class AskAgainView(PlanActionView):
-    button = "Include skipped changes next time"
+    page_title = "Include skipped changes next time"
 
     def get_confirmation_text(self) -> list[str]:
         return [
             "Skipped changes will be included in the next import from this source, even if the source has not changed."
         ]
 
-    def perform_action(self) -> HttpResponse:
-        reoffer_skipped_rows(plan=self.object, by=self.user)
+    def run(self, **values: Any) -> str:
+        reoffer_skipped_rows(plan=self.object, by=self.by)
         messages.success(self.request, "Skipped changes will be included in the next import from this source.")
-        return redirect("imports:plan", self.object.pk)
+        return get_plan_url(self.object)
 
 
 class DiscardView(PlanActionView):
-    button = "Discard import"
+    page_title = "Discard import"
 
     def get_confirmation_text(self) -> list[str]:
         return ["No changes will be applied. You can import from this source again later."]
 
-    def perform_action(self) -> HttpResponse:
+    def run(self, **values: Any) -> str:
         if self.object.state in (PlanState.APPLYING, PlanState.APPLIED, PlanState.UNDOING, PlanState.UNDONE):
             raise PlanStateError(
                 "This import cannot be discarded because part of it has been applied.", code="already_applied"
             )
         discard(self.object)
         messages.success(self.request, "Import discarded.")
-        return redirect("imports:index")
+        return reverse("imports:index")

@@ -2,10 +2,8 @@
 
 from typing import Any
 
-from django import forms
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import redirect
-from django.views.generic import FormView
+from django.http import HttpRequest
+from django.urls import reverse
 from wagtail.admin import messages
 
 from localoffer.imports import tasks
@@ -16,7 +14,7 @@ from localoffer.imports.actions.plan import (
     populate_plan,
     store_remote_csv,
 )
-from localoffer.imports.admin.base import BaseImportView, BasePlanView
+from localoffer.imports.admin.base import ImportActionView, get_plan_url
 from localoffer.imports.edits.actions import create_edit_plan
 from localoffer.imports.feeds.client import FeedClient
 from localoffer.imports.formats import csv_table
@@ -33,62 +31,65 @@ MAX_WARNING_MESSAGES = 5
 FEED_TIME_LIMIT_SECONDS = 25
 
 
-class NewImportView(BaseImportView, FormView):
+class NewImportView(ImportActionView):
     """Start an import from a source's feed or an uploaded file."""
 
     form_class = NewImportForm
     template_name = "localoffer/admin/imports/upload.html"
     page_title = "New import"
+    button = "Preview import"
 
     def get_initial(self) -> dict[str, Any]:
         return {"source": self.request.GET.get("source")}
 
-    def form_valid(self, form: forms.Form) -> HttpResponse:
-        source = form.cleaned_data["source"]
-        file = form.cleaned_data["file"]
+    def run(self, **values: Any) -> str:
+        source = values["source"]
+        file = values["file"]
         if file and _is_own_export(file):
             return _load_edited_spreadsheet(self, file)
         place = file.name if file else source.feed
         if source.pk is None:
             source.save()
-        suggests = form.cleaned_data["accepts_suggestions"]
-        plan = create_plan(source=source, place=place, by=self.user, file=file or "", accepts_suggestions=suggests)
-        remap = form.cleaned_data.get("asks_again", False)
+        suggests = values["accepts_suggestions"]
+        plan = create_plan(source=source, place=place, by=self.by, file=file or "", accepts_suggestions=suggests)
+        remap = values.get("asks_again", False)
         client = FeedClient(time_limit=FEED_TIME_LIMIT_SECONDS)
         if remap:
             store_remote_csv(plan, client)
         if plan.file and _needs_column_mapping(plan, remap=remap):
             plan.state = PlanState.COLUMNS
             plan.save()
-            return redirect("imports:columns", plan.pk)
+            return reverse("imports:columns", args=[plan.pk])
         return _load_plan(self.request, plan, client)
 
 
-class EditedSpreadsheetView(BaseImportView, FormView):
+class EditedSpreadsheetView(ImportActionView):
     form_class = EditedSpreadsheetForm
     template_name = "localoffer/admin/imports/edited.html"
     page_title = "Import edited spreadsheet"
+    button = "Preview import"
 
-    def form_valid(self, form: forms.Form) -> HttpResponse:
-        return _load_edited_spreadsheet(self, form.cleaned_data["file"])
+    def run(self, **values: Any) -> str:
+        return _load_edited_spreadsheet(self, values["file"])
 
 
-class SchoolImportView(BaseImportView, FormView):
+class SchoolImportView(ImportActionView):
     form_class = SchoolImportForm
     template_name = "localoffer/admin/imports/schools.html"
     page_title = "Import schools"
+    button = "Preview import"
 
-    def form_valid(self, form: forms.Form) -> HttpResponse:
-        values = form.cleaned_data
-        plan = plan_school_import(extract=values["extract"], is_complete=values["is_complete"], by=self.user)
-        return redirect("imports:plan", plan.pk)
+    def run(self, **values: Any) -> str:
+        plan = plan_school_import(extract=values["extract"], is_complete=values["is_complete"], by=self.by)
+        return get_plan_url(plan)
 
 
-class ColumnsView(BasePlanView, FormView):
+class ColumnsView(ImportActionView):
     """Map a table's columns to fields. The mapping is saved on the source."""
 
     template_name = "localoffer/admin/imports/columns.html"
     form_class = ColumnsForm
+    page_title = "Choose columns"
 
     def get_form_kwargs(self) -> dict[str, Any]:
         form_kwargs = super().get_form_kwargs() | {"remembered": self.object.source.columns, "columns": {}}
@@ -97,8 +98,7 @@ class ColumnsView(BasePlanView, FormView):
                 form_kwargs["columns"] = csv_table.sample_columns(file, self.object.source.columns)
         return form_kwargs
 
-    def form_valid(self, form: forms.BaseForm) -> HttpResponse:
-        assert isinstance(form, ColumnsForm)
+    def submit(self, form: Any) -> str:
         source = self.object.source
         source.columns |= form.columns()
         source.save(update_fields=["columns"])
@@ -117,8 +117,8 @@ def _is_own_export(upload: Any) -> bool:
         return False
 
 
-def _load_edited_spreadsheet(view: BaseImportView, upload: Any) -> HttpResponse:
-    plan = create_edit_plan(place=upload.name, by=view.user, file=upload)
+def _load_edited_spreadsheet(view: ImportActionView, upload: Any) -> str:
+    plan = create_edit_plan(place=upload.name, by=view.by, file=upload)
     return _load_plan(view.request, plan, FeedClient())
 
 
@@ -136,15 +136,15 @@ def _needs_column_mapping(plan: ImportPlan, *, remap: bool) -> bool:
     return remap or len(find_saved_mapping(headings, plan.source.columns)) < len(headings)
 
 
-def _load_plan(request: HttpRequest, plan: ImportPlan, client: FeedClient) -> HttpResponse:
-    """Load the plan now or in the background, and redirect to the next step."""
+def _load_plan(request: HttpRequest, plan: ImportPlan, client: FeedClient) -> str:
+    """Load the plan now or in the background, and return the next step's URL."""
     if tasks.should_queue_loading(plan):
         tasks.enqueue_loading(plan)
-        return redirect("imports:plan", plan.pk)
+        return get_plan_url(plan)
     populate_plan(plan, client=client)
     if plan.state == PlanState.COLUMNS:
         messages.error(request, "Choose the column that contains the listing name.")
-        return redirect("imports:columns" if plan.file else "imports:plan", plan.pk)
+        return reverse("imports:columns" if plan.file else "imports:plan", args=[plan.pk])
     # An import with no changes is kept only if it has too many warnings to show as messages.
     if plan.state == PlanState.WAITING and is_empty(plan) and len(plan.warnings) <= MAX_WARNING_MESSAGES:
         unchanged = plan.unchanged
@@ -152,5 +152,5 @@ def _load_plan(request: HttpRequest, plan: ImportPlan, client: FeedClient) -> Ht
             messages.warning(request, line)
         discard(plan)
         messages.success(request, f"No changes found. {unchanged} listings are unchanged.")
-        return redirect("imports:index")
-    return redirect("imports:plan", plan.pk)
+        return reverse("imports:index")
+    return get_plan_url(plan)

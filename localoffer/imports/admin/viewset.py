@@ -9,7 +9,6 @@ from wagtail.admin.views import generic
 from wagtail.admin.widgets.button import HeaderButton
 
 from localoffer.admin_base.views import WorkListViewSet, WorkTitleColumn, can_open
-from localoffer.imports.admin.base import BaseImportView
 from localoffer.imports.admin.confirm import ApplyView, AskAgainView, DiscardView, UndoView
 from localoffer.imports.admin.preview import PlanView
 from localoffer.imports.admin.upload import ColumnsView, EditedSpreadsheetView, NewImportView, SchoolImportView
@@ -52,7 +51,7 @@ class ImportViewSet(WorkListViewSet):
         ]
 
     def get_urlpatterns(self) -> list[URLPattern]:
-        views: tuple[tuple[str, str, type[BaseImportView]], ...] = (
+        views = (
             ("new/", "read", NewImportView),
             ("edited/", "edited", EditedSpreadsheetView),
             ("schools/", "schools", SchoolImportView),

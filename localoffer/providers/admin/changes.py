@@ -28,6 +28,7 @@ from localoffer.providers.admin.queue import QUEUE_TITLE, QueueFilterSet, QueueV
 from localoffer.providers.editable_fields import Change
 from localoffer.providers.forms.change import FieldForm
 from localoffer.providers.preview import preview_page
+from signpost.screens.action_view import ActionView, Crumb
 from signpost.screens.viewsets import StaffModelViewSet
 from signpost.text.word_diff import Piece, diff_words
 
@@ -77,10 +78,6 @@ class ChangeRequestMixin(BaseAdminView, SingleObjectMixin):
     model = Patch
     header_icon = "edit"
     permission_required = "change"
-    index_url_name = ""
-    detail_url_name = ""
-    preview_url_name = ""
-    seen_url_name = ""
 
     def get_queryset(self) -> QuerySet:
         return Patch.objects.sent().select_related("service", "provider")
@@ -91,8 +88,8 @@ class ChangeRequestMixin(BaseAdminView, SingleObjectMixin):
     def get_page_subtitle(self) -> str:
         return "Change request"
 
-    def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
-        return [(reverse(self.index_url_name), QUEUE_TITLE)]
+    def get_crumbs(self) -> list[Crumb]:
+        return [(QUEUE_TITLE, reverse("changes:index"))]
 
 
 class ChangeView(ChangeRequestMixin, TemplateView):
@@ -166,8 +163,8 @@ class ChangeView(ChangeRequestMixin, TemplateView):
             is_theirs=has_access,
             listing_url=url_for_listing(self.object.service, self.request.user),
             waits=not is_reviewed,
-            preview_url=reverse(self.preview_url_name, args=(self.object.pk,)),
-            seen_url=reverse(self.seen_url_name, args=(self.object.pk,)),
+            preview_url=reverse("changes:preview", args=(self.object.pk,)),
+            seen_url=reverse("changes:seen", args=(self.object.pk,)),
             to_look_at=Patch.objects.needing_check().filter(pk=self.object.pk).exists(),
             **kwargs,
         )
@@ -200,9 +197,7 @@ class ChangeView(ChangeRequestMixin, TemplateView):
                     text += " The provider gets them by email."
                 messages.success(request, text)
                 return redirect(
-                    reverse(self.detail_url_name, args=(self.object.pk,))
-                    if has_pending
-                    else reverse(self.index_url_name)
+                    reverse("changes:detail", args=(self.object.pk,)) if has_pending else reverse("changes:index")
                 )
         return self.render_to_response(self.get_context_data(rows=self._refresh_live_values(rows)))
 
@@ -259,15 +254,19 @@ class ChangePreviewView(ChangeRequestMixin, View):
         )
 
 
-class MarkCheckedView(ChangeRequestMixin, View):
+class MarkCheckedView(ActionView):
     """Mark automatically published changes as checked."""
 
-    def post(self, request: HttpRequest, pk: int) -> HttpResponse:
-        if not request.user.is_authenticated:
-            raise PermissionDenied
-        changes.mark_checked(patch=get_object_or_404(self.get_queryset(), pk=pk), by=request.user)
-        messages.success(request, "Marked as checked.")
-        return redirect(reverse(self.index_url_name))
+    model = Patch
+    http_method_names = ["post"]
+    action = staticmethod(changes.mark_checked)
+    success_message = "Marked as checked."
+
+    def get_queryset(self) -> QuerySet:
+        return Patch.objects.sent()
+
+    def get_success_url(self) -> str:
+        return reverse("changes:index")
 
 
 class ChangeViewSet(WorkListViewSet):
@@ -279,16 +278,15 @@ class ChangeViewSet(WorkListViewSet):
     menu_label = QUEUE_TITLE
     index_view_class = QueueView
     form_fields = ["role"]
-    linked_url_names = ("index", "detail", "preview", "seen")
     filterset_class = QueueFilterSet
 
     def get_urlpatterns(self) -> list[URLPattern]:
         return [
             path("", self.index_view, name="index"),
             path("results/", self.index_results_view, name="index_results"),
-            path("<int:pk>/", self.screen(ChangeView), name="detail"),
-            path("<int:pk>/preview/", self.screen(ChangePreviewView), name="preview"),
-            path("<int:pk>/mark-checked/", self.screen(MarkCheckedView), name="seen"),
+            path("<int:pk>/", self.construct_view(ChangeView), name="detail"),
+            path("<int:pk>/preview/", self.construct_view(ChangePreviewView), name="preview"),
+            path("<int:pk>/mark-checked/", self.construct_view(MarkCheckedView), name="seen"),
         ]
 
 

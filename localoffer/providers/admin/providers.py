@@ -3,23 +3,18 @@
 from typing import Any
 
 from django import forms
-from django.core.exceptions import PermissionDenied
 from django.db.models import QuerySet
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import redirect
 from django.urls import URLPattern, path, reverse
 from django.utils.functional import cached_property
-from django.views.generic import FormView
-from django.views.generic.detail import SingleObjectMixin
-from wagtail.admin import messages
 from wagtail.admin.ui.tables import Column
 from wagtail.admin.views import generic
 
 from localoffer.admin_base.tables import DayColumn
-from localoffer.admin_base.views import BaseAdminView, WorkListViewSet, WorkTitleColumn
+from localoffer.admin_base.views import WorkListViewSet, WorkTitleColumn
 from localoffer.models import ProviderAccess, Trust
 from localoffer.providers.actions import claims
 from localoffer.providers.actions.trust import count_consecutive_accepted, is_trusted, set_trust
+from signpost.screens.action_view import ActionView, Crumb
 
 
 class ProviderIndexView(generic.IndexView):
@@ -33,56 +28,46 @@ class TrustForm(forms.Form):
     trust = forms.ChoiceField(label="Trust this provider", choices=Trust.choices, widget=forms.RadioSelect)
 
 
-class EndAccessView(BaseAdminView, SingleObjectMixin, FormView):
-    """End a provider's access. The page also has the trust form."""
+class ProviderActionView(ActionView):
+    """A provider's page, which has the forms for both actions."""
 
     model = ProviderAccess
     template_name = "localoffer/admin/providers/end_access.html"
-    header_icon = "user"
-    permission_required = "change"
     page_title = "Provider"
-    form_class = forms.Form
-    index_url_name = ""
-    trust_url_name = ""
 
-    def setup(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
-        super().setup(request, *args, **kwargs)
-        self.object = self.get_object()
-
-    def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
-        return [(reverse(self.index_url_name), "Provider accounts")]
+    def get_crumbs(self) -> list[Crumb]:
+        return [("Provider accounts", reverse("providers:index"))]
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         provider = self.object.provider
         form = kwargs.get("form")
         return super().get_context_data(
             trust_form=form if isinstance(form, TrustForm) else TrustForm(initial={"trust": provider.trust}),
-            trust_url=reverse(self.trust_url_name, args=(self.object.pk,)),
             trusted=is_trusted(provider),
             in_a_row=count_consecutive_accepted(provider, most=100),
             **kwargs,
         )
 
-    def form_valid(self, form: forms.Form) -> HttpResponse:
-        if not self.request.user.is_authenticated:
-            raise PermissionDenied
+
+class EndAccessView(ProviderActionView):
+    def run(self, **values: Any) -> None:
         if self.object.ended_on is None:
-            claims.end_access(access=self.object, by=self.request.user)
-        messages.success(self.request, f"{self.object.provider} no longer manages {self.object.of}.")
-        return redirect(reverse(self.index_url_name))
+            claims.end_access(access=self.object, by=self.by)
+
+    def get_success_message(self) -> str:
+        return f"{self.object.provider} no longer manages {self.object.of}."
 
 
-class TrustView(EndAccessView):
+class TrustView(ProviderActionView):
     """Set whether a provider is trusted, for all their listings."""
 
     form_class = TrustForm
 
-    def form_valid(self, form: forms.Form) -> HttpResponse:
-        if not self.request.user.is_authenticated:
-            raise PermissionDenied
-        set_trust(provider=self.object.provider, trust=form.cleaned_data["trust"], by=self.request.user)
-        messages.success(self.request, f"Trust setting saved for {self.object.provider}.")
-        return redirect(reverse(self.index_url_name))
+    def run(self, **values: Any) -> None:
+        set_trust(provider=self.object.provider, trust=values["trust"], by=self.by)
+
+    def get_success_message(self) -> str:
+        return f"Trust setting saved for {self.object.provider}."
 
 
 class ProviderViewSet(WorkListViewSet):
@@ -94,7 +79,6 @@ class ProviderViewSet(WorkListViewSet):
     menu_label = "Provider accounts"
     index_view_class = ProviderIndexView
     form_fields = ["role"]
-    linked_url_names = ("index", "trust")
     search_fields = ["provider__email", "organization__name", "service__name"]
     search_backend_name = None
 
@@ -112,6 +96,6 @@ class ProviderViewSet(WorkListViewSet):
         return [
             path("", self.index_view, name="index"),
             path("results/", self.index_results_view, name="index_results"),
-            path("<int:pk>/", self.screen(EndAccessView), name="end"),
-            path("<int:pk>/trust/", self.screen(TrustView), name="trust"),
+            path("<int:pk>/", self.construct_view(EndAccessView), name="end"),
+            path("<int:pk>/trust/", self.construct_view(TrustView), name="trust"),
         ]

@@ -1,19 +1,16 @@
 """Admin views for annual reports, Local Offer reviews and consultees."""
 
-from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
-from django.contrib.auth.base_user import AbstractBaseUser
-from django.core.exceptions import PermissionDenied
+from django import forms
 from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import redirect
 from django.urls import URLPattern, path, reverse
 from django.utils.functional import cached_property
 from django.views.generic import TemplateView
-from wagtail.admin import messages
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel, ObjectList
 from wagtail.admin.ui.tables import Column
+from wagtail.admin.widgets import AdminAutoHeightTextInput
 
 from localoffer.admin_base.tables import DayColumn
 from localoffer.admin_base.views import BaseAdminView, WorkListViewSet, can_open
@@ -31,9 +28,10 @@ from localoffer.reports.annual_report import build_annual_report, find_records_s
 from localoffer.reports.exports import PDF, csv_response, pdf_response
 from localoffer.reports.selectors import get_public_report
 from search.lib import dates
-from signpost.admin_actions import AdminAction
 from signpost.dates import AcademicYear
+from signpost.errors import ErrorDetail
 from signpost.exports.outline import Outline
+from signpost.screens.action_view import ActionView, Crumb
 from signpost.screens.viewsets import StaffModelViewSet
 
 DRAFT_NOTICE = "Draft. The figures update automatically until you publish the report."
@@ -75,41 +73,44 @@ class YearsView(BaseReportView, TemplateView):
 
     page_title = "Annual reports"
     template_name = "localoffer/admin/reports/annual_reports.html"
-    year_url_name = ""
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        rows = [(line, reverse(self.year_url_name, args=[line.year.slug])) for line in get_year_rows()]
+        rows = [(line, reverse("annual_reports:year", args=[line.year.slug])) for line in get_year_rows()]
         today = dates.today()
         return super().get_context_data(lines=rows, today=today, records_start=find_records_start(today), **kwargs)
+
+
+def _parse_year(slug: str) -> AcademicYear:
+    """Return this or an earlier academic year, or raise Http404."""
+    try:
+        year = AcademicYear.from_slug(slug)
+    except ValueError as error:
+        raise Http404 from error
+    if year > AcademicYear.containing(dates.today()):
+        raise Http404
+    return year
+
+
+def _find_report(year: AcademicYear) -> AnnualReport | None:
+    return AnnualReport.objects.latest_versions().filter(begins=year.begins).select_related("page").first()
 
 
 class BaseYearView(BaseReportView):
     """Base view for one year's report, either as published or built from the current records."""
 
-    index_url_name = ""
-    year_url_name = ""
-    file_url_name = ""
-    act_url_name = ""
-
     def setup(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
         super().setup(request, *args, **kwargs)
-        try:
-            self.year = AcademicYear.from_slug(kwargs["year"])
-        except ValueError as error:
-            raise Http404 from error
-        if self.year > AcademicYear.containing(dates.today()):
-            raise Http404
+        self.year = _parse_year(kwargs["year"])
 
     def get_page_title(self) -> str:
         return f"Annual report {self.year}"
 
-    def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
-        return [(reverse(self.index_url_name), "Annual reports")]
+    def get_crumbs(self) -> list[Crumb]:
+        return [("Annual reports", reverse("annual_reports:index"))]
 
     @cached_property
     def report(self) -> AnnualReport | None:
-        reports = AnnualReport.objects.latest_versions().filter(begins=self.year.begins)
-        return reports.select_related("page").first()
+        return _find_report(self.year)
 
     @cached_property
     def shown(self) -> AnnualReport | None:
@@ -125,7 +126,7 @@ class BaseYearView(BaseReportView):
         return get_public_report(self.shown).status_note if self.shown else DRAFT_NOTICE
 
     def year_url(self, name: str, *more: str) -> str:
-        return reverse(name, args=[self.year.slug, *more])
+        return reverse(f"annual_reports:{name}", args=[self.year.slug, *more])
 
 
 class ReportView(BaseYearView, TemplateView):
@@ -136,26 +137,30 @@ class ReportView(BaseYearView, TemplateView):
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         review = OfferReview.objects.filter(begins=self.year.begins).first()
         review_url = self._review_url(review)
-        acts = [
-            (action, self.year_url(self.act_url_name, code), action.refusals(self))
-            for code, action in ACTIONS.items()
-            if action.is_offered(self)
-        ]
         return super().get_context_data(
             report=self.report,
-            here=self.year_url(self.year_url_name),
+            here=self.year_url("year"),
             paper=self.paper,
             worth=self.status_note,
-            acts=acts if self.may("add") else [],
+            acts=self._list_actions() if self.user_has_permission("add") else [],
             review_url=review_url if can_open(self.request, review_url) else "",
             review=review,
-            files=[("CSV", self.year_url(self.file_url_name, "csv"))]
-            + ([("PDF", self.year_url(self.file_url_name, "pdf"))] if PDF.is_available() else []),
+            files=[("CSV", self.year_url("file", "csv"))]
+            + ([("PDF", self.year_url("file", "pdf"))] if PDF.is_available() else []),
             **kwargs,
         )
 
-    def may(self, verb: str) -> bool:
-        return bool(self.permission_policy.user_has_permission(self.request.user, verb))
+    def _list_actions(self) -> list[dict[str, Any]]:
+        if self.report is None:
+            return [self._describe("publish", PublishView, validate_freeze(self.year))]
+        correct = self._describe("correct", CorrectView, validate_correction(self.report))
+        correct["form"] = CorrectionForm(initial={"version": self.report.version})
+        if self.report.page:
+            return [correct]
+        return [self._describe("create_draft", CreateDraftView, validate_report_draft(self.report)), correct]
+
+    def _describe(self, url_name: str, view: type[ActionView], errors: list[str]) -> dict[str, Any]:
+        return {"url": self.year_url(url_name), "label": view.page_title, "intro": view.intro, "errors": errors}
 
     def _review_url(self, review: OfferReview | None) -> str:
         if review:
@@ -176,91 +181,71 @@ class ReportFileView(BaseYearView, TemplateView):
         raise Http404
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ReportAction(AdminAction):
-    """An action on an annual report. `run` takes the view and the user."""
+class ReportActionView(ActionView):
+    """An action on a year's report. Its form is on the report's page."""
 
-    is_offered: Callable[[BaseYearView], bool]
-    refusals: Callable[[BaseYearView], list[str]]
-    # The label of the text field, if the action needs one.
-    input_label: str = ""
-
-
-def _get_report(view: BaseYearView) -> AnnualReport:
-    if view.report is None:
-        raise ActionError("Publish the report first.", code="not_published")
-    return view.report
-
-
-def _get_submitted_version(view: BaseYearView) -> AnnualReport:
-    """Return the version that the user was viewing, so that a double submission is detected."""
-    version = view.request.POST.get("version", "")
-    reports = AnnualReport.objects.filter(begins=view.year.begins, version=int(version) if version.isdecimal() else 0)
-    if (report := reports.first()) is None:
-        raise ActionError("Read the report before you correct it.", code="version_required")
-    return report
-
-
-ACTIONS = {
-    "publish": ReportAction(
-        "Publish report",
-        "The report has been published.",
-        lambda view, by: freeze_report(view.year, by=by),
-        help_text="Check the report below first. It will be public immediately and cannot be edited afterwards.",
-        is_offered=lambda view: view.report is None,
-        refusals=lambda view: validate_freeze(view.year),
-    ),
-    "create-draft": ReportAction(
-        "Create draft for approval",
-        "Draft created under Strategies. The lead officer can now submit it for approval.",
-        lambda view, by: create_report_draft(_get_report(view), by=by),
-        help_text="Copies the report to a draft under Strategies, for the lead officer to submit for approval.",
-        is_offered=lambda view: view.report is not None and view.report.page is None,
-        refusals=lambda view: validate_report_draft(_get_report(view)),
-    ),
-    "correct": ReportAction(
-        "Publish a corrected version",
-        "The corrected version has been published. The previous version links to it.",
-        lambda view, by: correct_report(
-            _get_submitted_version(view),
-            wrong=view.request.POST.get("said", ""),
-            withholds="withholds" in view.request.POST,
-            by=by,
-        ),
-        help_text=(
-            "Correct the underlying records first, such as the Local Offer review or a response to a "
-            "comment. The corrected version uses the current records. This version keeps its URL, with a "
-            "notice and a link to the correction."
-        ),
-        is_offered=lambda view: view.report is not None,
-        refusals=lambda view: validate_correction(_get_report(view)),
-        input_label="Reason for correction (this will be published)",
-    ),
-}
-
-
-class ReportActionView(ReportView):
-    """Run an action and redirect to the report. If it fails, the user's input is shown again."""
-
-    http_method_names = ["post"]
+    model = AnnualReport
     permission_required = "add"
+    http_method_names = ["post"]
 
-    def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        if kwargs["act"] not in ACTIONS:
-            raise Http404
-        if not isinstance(request.user, AbstractBaseUser):
-            raise PermissionDenied
-        action = ACTIONS[kwargs["act"]]
-        try:
-            action.run(self, request.user)
-            messages.success(request, action.success_message)
-        except ActionError as error:
-            messages.error(request, str(error))
-            if action.input_label:
-                return self.render_to_response(
-                    self.get_context_data(said=request.POST.get("said", ""), withholds="withholds" in request.POST)
-                )
-        return redirect(self.year_url(self.year_url_name))
+    @cached_property
+    def year(self) -> AcademicYear:
+        return _parse_year(self.kwargs["year"])
+
+    def get_object(self) -> AnnualReport | None:
+        return _find_report(self.year)
+
+    def get_crumbs(self) -> list[Crumb]:
+        return [
+            ("Annual reports", reverse("annual_reports:index")),
+            (f"Annual report {self.year}", reverse("annual_reports:year", args=[self.year.slug])),
+        ]
+
+
+class PublishView(ReportActionView):
+    page_title = "Publish report"
+    intro = "Check the report first. It will be public immediately and cannot be edited afterwards."
+    success_message = "The report has been published."
+
+    def run(self, **values: Any) -> None:
+        freeze_report(self.year, by=self.by)
+
+
+class CreateDraftView(ReportActionView):
+    page_title = "Create draft for approval"
+    intro = "Copies the report to a draft under Strategies, for the lead officer to submit for approval."
+    success_message = "Draft created under Strategies. The lead officer can now submit it for approval."
+
+    def get_blocking_errors(self) -> list[str]:
+        return [] if self.object else [ErrorDetail("Publish the report first.", code="not_published")]
+
+    def run(self, **values: Any) -> None:
+        create_report_draft(self.object, by=self.by)
+
+
+class CorrectionForm(forms.Form):
+    """`version` is the one that the user was viewing, so that a double submission is detected."""
+
+    version = forms.IntegerField(required=False, widget=forms.HiddenInput)
+    said = forms.CharField(label="Reason for correction (this will be published)", widget=AdminAutoHeightTextInput)
+    withholds = forms.BooleanField(label="Withhold the previous version because it identifies someone", required=False)
+
+
+class CorrectView(ReportActionView):
+    page_title = "Publish a corrected version"
+    intro = (
+        "Correct the underlying records first, such as the Local Offer review or a response to a "
+        "comment. The corrected version uses the current records. This version keeps its URL, with a "
+        "notice and a link to the correction."
+    )
+    form_class = CorrectionForm
+    success_message = "The corrected version has been published. The previous version links to it."
+
+    def run(self, **values: Any) -> None:
+        report = AnnualReport.objects.filter(begins=self.year.begins, version=values["version"]).first()
+        if report is None:
+            raise ActionError("Read the report before you correct it.", code="version_required")
+        correct_report(report, wrong=values["said"], withholds=values["withholds"], by=self.by)
 
 
 class AnnualReportViewSet(WorkListViewSet):
@@ -271,14 +256,15 @@ class AnnualReportViewSet(WorkListViewSet):
     icon = "doc-full"
     menu_label = "Annual reports"
     form_fields = ["begins"]
-    linked_url_names = ("index", "year", "file", "act")
 
     def get_urlpatterns(self) -> list[URLPattern]:
         return [
-            path("", self.construct_view(YearsView, year_url_name=self.get_url_name("year")), name="index"),
-            path("<slug:year>/", self.screen(ReportView), name="year"),
-            path("<slug:year>/file/<slug:ending>/", self.screen(ReportFileView), name="file"),
-            path("<slug:year>/<slug:act>/", self.screen(ReportActionView), name="act"),
+            path("", self.construct_view(YearsView), name="index"),
+            path("<slug:year>/", self.construct_view(ReportView), name="year"),
+            path("<slug:year>/file/<slug:ending>/", self.construct_view(ReportFileView), name="file"),
+            path("<slug:year>/publish/", self.construct_view(PublishView), name="publish"),
+            path("<slug:year>/create-draft/", self.construct_view(CreateDraftView), name="create_draft"),
+            path("<slug:year>/correct/", self.construct_view(CorrectView), name="correct"),
         ]
 
 

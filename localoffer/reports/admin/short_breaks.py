@@ -2,37 +2,26 @@
 
 from typing import Any
 
-from django.contrib.auth.base_user import AbstractBaseUser
-from django.core.exceptions import PermissionDenied
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import redirect
 from django.urls import URLPattern, path, reverse
 from django.views.generic import TemplateView
-from wagtail.admin import messages
 
 from localoffer.admin_base.views import BaseAdminView, WorkListViewSet
-from localoffer.exceptions import ActionError
 from localoffer.models import ShortBreaksStatement
 from localoffer.reports.actions import create_statement_draft, validate_statement_draft
 from localoffer.reports.governance_port import get_boards
 from localoffer.reports.short_breaks import get_short_breaks
 from search.lib import dates
+from signpost.screens.action_view import ActionView, Crumb
 
 SETTING = "localoffer", "shortbreaksstatement"
 
 
-class BaseStatementView(BaseAdminView):
-    model = ShortBreaksStatement
-    page_title = "Short breaks statement"
-    header_icon = "home"
-    permission_required = "view"
-    index_url_name = ""
-    place_url_name = ""
-
-
-class StatementView(BaseStatementView, TemplateView):
+class StatementView(BaseAdminView, TemplateView):
     """Show the statement, its gaps and the available actions."""
 
+    model = ShortBreaksStatement
+    page_title = "Short breaks statement"
+    permission_required = "view"
     template_name = "localoffer/admin/reports/short_breaks.html"
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
@@ -45,30 +34,22 @@ class StatementView(BaseStatementView, TemplateView):
             to_do=list(held.to_do(today=dates.today())),
             may_change=self.permission_policy.user_has_permission(self.request.user, "change"),
             words_url=reverse("wagtailsettings:edit", args=SETTING),
-            place_url=reverse(self.place_url_name),
+            place_url=reverse("short_breaks:place"),
             refusals=validate_statement_draft(held),
             standing=get_boards().standing(page) if page else None,
             **kwargs,
         )
 
 
-class CreateDraftView(BaseStatementView, TemplateView):
-    """Create a draft of the current statement for approval."""
-
+class CreateDraftView(ActionView):
+    model = ShortBreaksStatement
     http_method_names = ["post"]
-    permission_required = "change"
+    page_title = "Create draft for approval"
+    action = staticmethod(create_statement_draft)
+    success_message = "Draft created under Strategies. The lead officer can now submit it for approval."
 
-    def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        if not isinstance(request.user, AbstractBaseUser):
-            raise PermissionDenied
-        try:
-            create_statement_draft(by=request.user)
-            messages.success(
-                request, "Draft created under Strategies. The lead officer can now submit it for approval."
-            )
-        except ActionError as error:
-            messages.error(request, str(error))
-        return redirect(self.index_url_name)
+    def get_crumbs(self) -> list[Crumb]:
+        return [(StatementView.page_title, reverse("short_breaks:index"))]
 
 
 class ShortBreaksViewSet(WorkListViewSet):
@@ -79,10 +60,9 @@ class ShortBreaksViewSet(WorkListViewSet):
     icon = "home"
     menu_label = "Short breaks statement"
     form_fields = ["about"]
-    linked_url_names = ("index", "place")
 
     def get_urlpatterns(self) -> list[URLPattern]:
         return [
-            path("", self.screen(StatementView), name="index"),
-            path("create-draft/", self.screen(CreateDraftView), name="place"),
+            path("", self.construct_view(StatementView), name="index"),
+            path("create-draft/", self.construct_view(CreateDraftView), name="place"),
         ]

@@ -1,14 +1,13 @@
-"""The admin view for confirming a listing, a venue or its accessibility."""
+"""The admin views for confirming a listing, a venue or its accessibility, and for withdrawing a confirmation."""
 
+from functools import cached_property
 from typing import Any
 
 from django import forms
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import redirect
 from django.utils import timezone
-from wagtail.admin import messages
 
-from localoffer.admin_base.views import ListingFormView
+from localoffer.admin_base.views import ListingActionView
+from localoffer.exceptions import ActionError
 from localoffer.models import CheckedBy, Service, Way
 from localoffer.reviews.actions.confirm import (
     Confirmer,
@@ -20,6 +19,7 @@ from localoffer.reviews.actions.confirm import (
     validate_confirmation,
     withdraw_confirmation,
 )
+from signpost.errors import ErrorDetail
 
 CONFIRM = "Confirm details"
 ALL = "listing"
@@ -82,28 +82,12 @@ class ConfirmForm(ConfirmerForm):
             confirm(service=service, confirmer=confirmer)
 
 
-class ConfirmView(ListingFormView):
-    """Confirm a listing, or withdraw its latest confirmation."""
-
+class ConfirmView(ListingActionView):
     form_class = ConfirmForm
     template_name = "localoffer/admin/reviews/confirm.html"
     page_title = CONFIRM
     header_icon = "check"
-
-    def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        if "take_back" not in request.POST:
-            return super().post(request, *args, **kwargs)
-        last = {
-            str(confirmation.pk): confirmation for confirmation in get_latest_confirmations(self.object).values()
-        }.get(request.POST["take_back"])
-        if last is None:
-            messages.error(
-                request, "Nothing was changed, because someone else has since added or withdrawn a confirmation."
-            )
-        else:
-            withdraw_confirmation(said=last, by=self.user)
-            messages.success(request, f"Confirmation withdrawn for “{self.object}”.")
-        return redirect(self.get_success_url())
+    success_message = "Details confirmed for “{object}”."
 
     def get_initial(self) -> dict[str, Any]:
         return {"role": get_last_staff_role(self.request.user)}
@@ -115,10 +99,27 @@ class ConfirmView(ListingFormView):
         opened = timezone.now().isoformat()
         return super().get_context_data(last_said=get_latest_confirmations(self.object), opened=opened, **kwargs)
 
-    def form_valid(self, form: ConfirmForm) -> HttpResponse:
+    def submit(self, form: Any) -> None:
         if error := validate_confirmation([self.object], opened=self.request.POST.get("opened", "")):
-            form.add_error(None, forms.ValidationError(error, code="cannot_confirm"))
-            return self.form_invalid(form)
-        form.save(service=self.object, user=self.request.user)
-        messages.success(self.request, f"Details confirmed for “{self.object}”.")
-        return redirect(self.get_success_url())
+            raise ActionError(error, code="cannot_confirm")
+        form.save(service=self.object, user=self.by)
+
+
+class WithdrawView(ListingActionView):
+    page_title = "Withdraw confirmation"
+    success_message = "Confirmation withdrawn for “{object}”."
+
+    @cached_property
+    def confirmation(self) -> Any:
+        """The confirmation that the URL names, if it is still the latest of its kind."""
+        latest = {confirmation.pk: confirmation for confirmation in get_latest_confirmations(self.object).values()}
+        return latest.get(self.kwargs["confirmation"])
+
+    def get_blocking_errors(self) -> list[str]:
+        if self.confirmation is None:
+            message = "Nothing was changed, because someone else has since added or withdrawn a confirmation."
+            return [ErrorDetail(message, code="not_latest")]
+        return []
+
+    def run(self, **values: Any) -> None:
+        withdraw_confirmation(said=self.confirmation, by=self.by)

@@ -2,19 +2,12 @@
 
 from typing import Any
 
-from django import forms
-from django.core.exceptions import PermissionDenied
 from django.db.models import QuerySet
-from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, redirect
-from django.template.defaultfilters import pluralize
 from django.template.loader import render_to_string
 from django.urls import URLPattern, path, reverse
 from django.utils.functional import cached_property
 from django.utils.safestring import SafeString, mark_safe
-from django.views.generic import DetailView, FormView, TemplateView
-from django.views.generic.detail import SingleObjectMixin
-from wagtail.admin import messages
+from django.views.generic import DetailView, TemplateView
 from wagtail.admin.ui.tables import Column, TitleColumn
 from wagtail.admin.views import generic
 from wagtail.admin.widgets.button import HeaderButton
@@ -25,63 +18,17 @@ from localoffer.listings.freshness import load_rules
 from localoffer.listings.presenters.contacts import get_contact_methods
 from localoffer.listings.presenters.listing import present_listing
 from localoffer.models import ReviewRequest, ReviewSettings, Service
-from localoffer.reviews.actions import call
 from localoffer.reviews.actions.confirm import get_last_provider_role
 from localoffer.reviews.actions.request import MAX_NEW_CALLS, sending_days
+from localoffer.reviews.admin import call_outcomes
+from localoffer.reviews.admin.call_outcomes import AddressForm, RoleForm
 from localoffer.reviews.first_checks import get_first_checks
 from localoffer.reviews.selectors import forecast, summarise_freshness
 from localoffer.schedules.occurrences import SchoolCalendar
 from localoffer.schedules.school_calendar import school_calendar
 from search.lib import dates
 from search.lib.request_cache import request_cache_scope
-from signpost.admin_actions import AdminAction
-
-
-class RoleForm(forms.Form):
-    """A phone confirmation. It names the listings shown on the page, because more may have been added since."""
-
-    role = forms.CharField(
-        label="Role of the person you spoke to",
-        max_length=200,
-        help_text="For example, “manager”. The role is published, so do not enter a name.",
-    )
-    listings = forms.ModelMultipleChoiceField(Service.objects.all(), widget=forms.MultipleHiddenInput)
-
-
-class AddressForm(forms.Form):
-    """A corrected email address."""
-
-    address = forms.EmailField(label="Correct email address", help_text="Saved to the organisation’s record.")
-
-
-def _confirm_by_phone(request: ReviewRequest, by: Any, role: str, listings: QuerySet[Service]) -> str:
-    count = call.record_phone_confirmation(request=request, role=role, by=by, listings=listings)
-    return f"{count} listing{pluralize(count)} confirmed by phone."
-
-
-def _record_no_answer(request: ReviewRequest, by: Any) -> str:
-    call.record_unanswered_call(request=request, by=by)
-    return "Unanswered call recorded. The organisation has moved to the end of the call list."
-
-
-def _record_bounce(request: ReviewRequest, by: Any) -> str:
-    call.record_bounce(request=request, by=by)
-    return "Bounced email recorded. Find the correct address."
-
-
-def _correct_address(request: ReviewRequest, by: Any, address: str) -> str:
-    was_sent = call.correct_address(request=request, address=address, by=by)
-    return "Email address saved. " + (
-        "We have emailed the provider." if was_sent else "The email could not be sent. We will try again tomorrow."
-    )
-
-
-CALL_ACTIONS = {
-    "by-phone": AdminAction("Record phone confirmation", "", _confirm_by_phone, form=RoleForm),
-    "no-answer": AdminAction("Record unanswered call", "", _record_no_answer),
-    "bounced": AdminAction("Record bounced email", "", _record_bounce),
-    "correct-email": AdminAction("Update address and resend", "", _correct_address, form=AddressForm),
-}
+from signpost.screens.action_view import Crumb
 
 
 class BaseReviewView(BaseAdminView):
@@ -146,12 +93,10 @@ class CallListView(generic.IndexView):
         return ReviewRequest.objects.to_call().select_related("organization", "service")
 
 
-class CallMixin(BaseReviewView, SingleObjectMixin):
-    """Base for views of one review request."""
+class CallView(BaseReviewView, DetailView):
+    """Show the script, phone numbers and public details of each listing, with a button for each outcome."""
 
-    index_url_name = ""
-    detail_url_name = ""
-    act_url_name = ""
+    template_name = "localoffer/admin/reviews/call.html"
 
     def get_queryset(self) -> QuerySet:
         return ReviewRequest.objects.select_related("organization", "service")
@@ -159,14 +104,8 @@ class CallMixin(BaseReviewView, SingleObjectMixin):
     def get_page_title(self) -> str:
         return str(self.object)
 
-    def get_parent_breadcrumbs(self) -> list[tuple[str, str]]:
-        return [(reverse(self.index_url_name), "Call list")]
-
-
-class CallView(CallMixin, DetailView):
-    """Show the script, phone numbers and public details of each listing, with a button for each outcome."""
-
-    template_name = "localoffer/admin/reviews/call.html"
+    def get_crumbs(self) -> list[Crumb]:
+        return [("Call list", reverse("reviews:index"))]
 
     @request_cache_scope()
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
@@ -176,7 +115,6 @@ class CallView(CallMixin, DetailView):
         )
         role = get_last_provider_role(listings)
         calendar = school_calendar()
-        action_urls = {code: reverse(self.act_url_name, args=(self.object.pk, code)) for code in CALL_ACTIONS}
         return super().get_context_data(
             listings=listings,
             said=[(service, _render_summary(service, calendar)) for service in listings],
@@ -185,9 +123,6 @@ class CallView(CallMixin, DetailView):
             role=role,
             address_form=AddressForm(initial={"address": self.object.address}),
             script=ReviewSettings.load().script,
-            by_phone_url=action_urls["by-phone"],
-            mend_url=action_urls["correct-email"],
-            bare_acts=[(CALL_ACTIONS[code].label, action_urls[code]) for code in ("no-answer", "bounced")],
             **kwargs,
         )
 
@@ -197,37 +132,6 @@ def _render_summary(service: Service, calendar: SchoolCalendar) -> SafeString:
     listing = present_listing(service, now=dates.now(), calendar=calendar)
     html = render_to_string("localoffer/reviews/read_by_phone.html", {"listing": listing, "today": dates.today()})
     return mark_safe(html)  # noqa: S308 (rendered by a template, which has escaped what it shows)
-
-
-class CallActionView(CallMixin, FormView):
-    """Record the outcome of a call. Invalid input is redisplayed on its own page."""
-
-    template_name = "localoffer/admin/reviews/call_act.html"
-    http_method_names = ["post"]
-
-    def setup(self, request: HttpRequest, *args: Any, **kwargs: Any) -> None:
-        super().setup(request, *args, **kwargs)
-        if kwargs["act"] not in CALL_ACTIONS:
-            raise Http404
-        self.act = CALL_ACTIONS[kwargs["act"]]
-        self.object = get_object_or_404(self.get_queryset(), pk=kwargs["pk"])
-
-    def get_form_class(self) -> type[forms.BaseForm]:
-        return self.act.form
-
-    def get_success_url(self) -> str:
-        is_open = ReviewRequest.objects.open().filter(pk=self.object.pk).exclude(call_reason="").exists()
-        name, args = (self.detail_url_name, (self.object.pk,)) if is_open else (self.index_url_name, ())
-        return reverse(name, args=args)
-
-    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        return super().get_context_data(act=self.act, back_url=self.get_success_url(), **kwargs)
-
-    def form_valid(self, form: forms.BaseForm) -> HttpResponse:
-        if not self.request.user.is_authenticated:
-            raise PermissionDenied
-        messages.success(self.request, self.act.run(self.object, self.request.user, **form.cleaned_data))
-        return redirect(self.get_success_url())
 
 
 class ReviewViewSet(WorkListViewSet):
@@ -253,16 +157,19 @@ class ReviewViewSet(WorkListViewSet):
     def menu_url(self) -> str:
         return reverse(self.get_url_name("overview"))
 
-    def _construct_call_view(self, view: type[CallMixin]) -> Any:
-        names = {"index_url_name": "index", "detail_url_name": "call", "act_url_name": "act"}
-        return self.construct_view(view, **{key: self.get_url_name(name) for key, name in names.items()})
-
     def get_urlpatterns(self) -> list[URLPattern]:
         overview = self.construct_view(ReviewsView, calls_url_name=self.get_url_name("index"))
         return [
             path("", overview, name="overview"),
             path("calls/", self.index_view, name="index"),
             path("calls/results/", self.index_results_view, name="index_results"),
-            path("calls/<int:pk>/", self._construct_call_view(CallView), name="call"),
-            path("calls/<int:pk>/<slug:act>/", self._construct_call_view(CallActionView), name="act"),
+            path("calls/<int:pk>/", self.construct_view(CallView), name="call"),
+            path("calls/<int:pk>/by-phone/", self.construct_view(call_outcomes.ConfirmedView), name="by_phone"),
+            path("calls/<int:pk>/no-answer/", self.construct_view(call_outcomes.NoAnswerView), name="no_answer"),
+            path("calls/<int:pk>/bounced/", self.construct_view(call_outcomes.BouncedView), name="bounced"),
+            path(
+                "calls/<int:pk>/correct-email/",
+                self.construct_view(call_outcomes.CorrectEmailView),
+                name="correct_email",
+            ),
         ]

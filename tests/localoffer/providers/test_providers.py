@@ -1445,7 +1445,7 @@ def test_new_listing_is_public_only_after_review(client: Client, moderator: User
 
 def test_new_listing_grants_no_access_to_the_organisations_others(moderator_client: Client, swimming: Service) -> None:
     new = claims.submit_claim(email="kim@knots.example", role="Volunteer", name="Knots", kind="activity")
-    url = reverse("claims:act", args=[new.pk, "accept"])
+    url = reverse("claims:accept", args=[new.pk])
 
     moderator_client.post(url, admin_form(moderator_client, url) | {"organization": str(swimming.organization_id)})
 
@@ -1583,7 +1583,7 @@ def test_repeated_proposal_appends_its_text(council: None) -> None:
 def test_claim_page_links_to_the_listing(moderator_client: Client, swimming: Service) -> None:
     claim = claims.submit_claim(email="ann@quill.example", role="Owner", service=swimming)
 
-    for url in (reverse("claims:detail", args=[claim.pk]), reverse("claims:act", args=[claim.pk, "accept"])):
+    for url in (reverse("claims:detail", args=[claim.pk]), reverse("claims:accept", args=[claim.pk])):
         link = get_soup(moderator_client, url).find("a", string="Saturday swimming")
         assert moderator_client.get(link["href"]).status_code == 200
 
@@ -1593,7 +1593,7 @@ def test_staff_can_accept_claims_end_access_and_check_changes(
 ) -> None:
     claim = claims.submit_claim(email="ann@quill.example", role="Owner", service=swimming)
     assert "Saturday swimming" in text(get_soup(moderator_client, reverse("claims:detail", args=[claim.pk])))
-    moderator_client.post(reverse("claims:act", args=[claim.pk, "accept"]), {"only_this": "yes", "reason": "Welcome"})
+    moderator_client.post(reverse("claims:accept", args=[claim.pk]), {"only_this": "yes", "reason": "Welcome"})
     access = ProviderAccess.objects.get(provider__email="ann@quill.example")
     assert access.service == swimming
     moderator_client.post(reverse("providers:end", args=[access.pk]))
@@ -1602,7 +1602,7 @@ def test_staff_can_accept_claims_end_access_and_check_changes(
     new = claims.submit_claim(
         email="kim@knots.example", role="Owner", name="Knots", kind="activity", description="Knots."
     )
-    moderator_client.post(reverse("claims:act", args=[new.pk, "accept"]), {"organization": "", "reason": ""})
+    moderator_client.post(reverse("claims:accept", args=[new.pk]), {"organization": "", "reason": ""})
     assert Provider.objects.get(email="kim@knots.example").listings().get().name == "Knots"
 
     send(signed_in, url_for("provider-availability", swimming.slug), act="full")

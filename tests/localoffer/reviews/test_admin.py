@@ -154,7 +154,7 @@ def test_call_page_shows_times_prices_and_ages(editor: Client, clubs: ReviewRequ
 
 def test_phone_confirmation_records_the_role(editor: Client, clubs: ReviewRequest) -> None:
     knot, rope = Service.objects.filter(name__endswith="club").order_by("name")
-    address = reverse("reviews:act", args=[clubs.pk, "by-phone"])
+    address = reverse("reviews:by_phone", args=[clubs.pk])
 
     assert "This field is required" in editor.post(address, {}).content.decode()
     editor.post(address, {"role": "Leader", "listings": str(knot.pk)})
@@ -175,17 +175,17 @@ def test_phone_confirmation_skips_listings_added_since_page_load(editor: Client,
     later = Service.objects.create(name="Later club", organization=clubs.organization)
     clubs.listings.add(later)
 
-    editor.post(reverse("reviews:act", args=[clubs.pk, "by-phone"]), form)
+    editor.post(reverse("reviews:by_phone", args=[clubs.pk]), form)
 
     assert list(clubs.unanswered()) == [later]
 
 
 @pytest.mark.usefixtures("send_email_without_a_commit")
 def test_bounce_is_a_task_until_the_address_is_corrected(editor: Client, clubs: ReviewRequest) -> None:
-    editor.post(reverse("reviews:act", args=[clubs.pk, "bounced"]))
+    editor.post(reverse("reviews:bounced", args=[clubs.pk]))
     assert "1 organisation with a bounced email: find the correct address" in dashboard_links(editor)
 
-    mend = reverse("reviews:act", args=[clubs.pk, "correct-email"])
+    mend = reverse("reviews:correct_email", args=[clubs.pk])
     assert "Enter a valid email address" in editor.post(mend, {"address": "knots"}).content.decode()
     editor.post(mend, {"address": "new@knots.example"})
 
@@ -198,7 +198,7 @@ def test_review_views_require_permission(clubs: ReviewRequest) -> None:
         other = signed_in(role)
         for name, args in (("overview", ()), ("index", ()), ("call", (clubs.pk,))):
             assert other.get(reverse(f"reviews:{name}", args=args)).status_code == 302
-        assert other.post(reverse("reviews:act", args=[clubs.pk, "no-answer"])).status_code == 302
+        assert other.post(reverse("reviews:no_answer", args=[clubs.pk])).status_code == 302
     clubs.refresh_from_db()
     assert clubs.called_on is None
 
