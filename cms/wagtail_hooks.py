@@ -172,7 +172,7 @@ def officers_menu_item() -> AdminOnlyMenuItem:
 
 @hooks.register("register_admin_urls")
 def status_urls() -> list[URLPattern]:
-    return [path("status/", status_views.status, name="system-status")]
+    return [path("status/", status_views.StatusView.as_view(), name="system-status")]
 
 
 @hooks.register("register_settings_menu_item")

@@ -13,15 +13,12 @@ from django.core.exceptions import PermissionDenied, ValidationError
 from django.db import transaction
 from django.db.models import QuerySet
 from django.forms import BaseForm
-from django.http import HttpRequest, HttpResponse, HttpResponseBase
-from django.shortcuts import get_object_or_404, redirect
+from django.http import HttpResponse, HttpResponseBase
 from django.urls import URLPattern, path, reverse
 from django.utils import timezone
 from django.utils.functional import cached_property
-from django.views.generic import TemplateView
 from wagtail.admin import messages
 from wagtail.admin.ui.tables import Column
-from wagtail.admin.views.generic.base import WagtailAdminTemplateMixin
 from wagtail.admin.widgets.button import HeaderButton
 from wagtail.users.views import groups, users
 
@@ -35,6 +32,7 @@ from cms.accounts.post_holders import views as post_holder_views
 from cms.accounts.sign_in import recovery, session
 from cms.models import User
 from signpost.forms.concurrent_edits import CONFLICT_CODE
+from signpost.screens.action_view import ActionView, Crumb
 from signpost.screens.viewsets import StaffModelViewSet
 
 
@@ -154,26 +152,20 @@ class EditUserView(users.EditView):
         return account
 
 
-class ManageAccountView(WagtailAdminTemplateMixin, TemplateView):
-    """A page about one account, for those who may manage it."""
+class ManageAccountView(ActionView):
+    """An action on one account, for those who may manage it."""
 
-    def get_accounts(self) -> QuerySet[User]:
-        raise NotImplementedError
+    model = User
+    success_message = ""
 
-    def dispatch(self, request: Any, *args: Any, **kwargs: Any) -> HttpResponseBase:
-        if not request.user.has_perm("cms.change_user"):
+    def get_object(self) -> User:
+        account: User = super().get_object()
+        if not can_manage(self.by, account):
             raise PermissionDenied
-        self.account = get_object_or_404(self.get_accounts(), pk=kwargs["pk"])
-        if not can_manage(request.user, self.account):
-            raise PermissionDenied
-        return super().dispatch(request, *args, **kwargs)
+        return account
 
-    def get_breadcrumbs_items(self) -> list[dict[str, str]]:
-        index = {"url": reverse("wagtailusers_users:index"), "label": "Users"}
-        return [*self.breadcrumbs_items, index, {"url": "", "label": self.page_title}]
-
-    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
-        return {**super().get_context_data(**kwargs), "account": self.account}
+    def get_crumbs(self) -> list[Crumb]:
+        return [("Users", reverse("wagtailusers_users:index"))]
 
 
 class SignInMethodsView(ManageAccountView):
@@ -183,23 +175,26 @@ class SignInMethodsView(ManageAccountView):
     page_title = "Sign-in methods"
     header_icon = "key"
 
-    def get_accounts(self) -> QuerySet[User]:
+    def get_queryset(self) -> QuerySet[User]:
         return User.objects.exclude(pk__in=[self.request.user.pk])
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         return {
             **super().get_context_data(**kwargs),
-            "has_second_factor": session.get_authenticator_id(self.account) is not None,
-            "link": SocialAccount.objects.filter(user=self.account).first(),
+            "has_second_factor": session.get_authenticator_id(self.object) is not None,
+            "link": SocialAccount.objects.filter(user=self.object).first(),
         }
 
-    def post(self, request: Any, **kwargs: Any) -> HttpResponse:
+    def run(self, **values: Any) -> None:
+        request = self.request
         method = request.POST.get("remove")
-        if method == "second_factor" and recovery.reset_second_factor(self.account, by=request.user):
-            messages.success(request, f"Two-factor authentication has been reset for {self.account.email}.")
-        elif method == "single_sign_on" and recovery.unlink_identity(self.account, by=request.user):
-            messages.success(request, f"The single sign-on link has been removed for {self.account.email}.")
-        return redirect(request.path)
+        if method == "second_factor" and recovery.reset_second_factor(self.object, by=self.by):
+            messages.success(request, f"Two-factor authentication has been reset for {self.object.email}.")
+        elif method == "single_sign_on" and recovery.unlink_identity(self.object, by=self.by):
+            messages.success(request, f"The single sign-on link has been removed for {self.object.email}.")
+
+    def get_success_url(self) -> str:
+        return self.request.path
 
 
 class PasswordLinkView(ManageAccountView):
@@ -209,12 +204,11 @@ class PasswordLinkView(ManageAccountView):
     page_title = "Send password link"
     header_icon = "mail"
 
-    def get_accounts(self) -> QuerySet[User]:
+    def get_queryset(self) -> QuerySet[User]:
         return User.objects.filter(is_active=True)
 
-    def post(self, request: HttpRequest, **kwargs: Any) -> HttpResponse:
-        _send_password_link(request, self.account)
-        return redirect("wagtailusers_users:index")
+    def run(self, **values: Any) -> None:
+        _send_password_link(self.request, self.object)
 
 
 class UserViewSet(StaffModelViewSet, users.UserViewSet):

@@ -59,7 +59,7 @@ class OfficerForm(forms.Form):
 
 
 class EndAppointmentForm(forms.Form):
-    appointment = forms.ModelChoiceField(Appointment.objects.filter(body=None, valid_to=None))
+    appointment = forms.ModelChoiceField(Appointment.objects.filter(body=None, valid_to=None), widget=forms.HiddenInput)
 
 
 def _quorum_field() -> forms.IntegerField:

@@ -20,7 +20,7 @@ def admin_urls() -> list[URLResolver]:
         path("", views.index, name="index"),
         path("add/", views.add, name="add"),
         path("add-again/", views.add_again, name="add-again"),
-        path("local-details/", views.local_details, name="local-details"),
+        path("local-details/", views.LocalDetailsView.as_view(), name="local-details"),
         path("<int:pk>/", views.review, name="review"),
         path("<int:pk>/undo/", views.undo, name="undo"),
         path("<int:pk>/update/", views.update, name="update"),

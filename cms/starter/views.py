@@ -1,6 +1,8 @@
 """The admin screens for adding, reading and updating starter pages."""
 
 from collections import Counter
+from functools import cached_property
+from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseRedirect
@@ -19,6 +21,7 @@ from cms.starter.local_details.forms import LocalDetailsForm
 from cms.starter.local_details.selectors import get_local_details
 from cms.starter.selectors import Progress, StarterPage, get_progress
 from signpost.pages.approval import is_approval_required
+from signpost.screens.action_view import ActionView, Crumb
 
 TITLE = "Starter pages"
 SECONDS_PER_REQUEST = 10
@@ -83,16 +86,30 @@ def _describe_clash(file: StarterFile, clash: Page) -> str:
     return f"{page} already covers the same topic. Keep your page, or change its topic and try again."
 
 
-@_editors_only
-def local_details(request: HttpRequest) -> HttpResponse:
-    progress = get_progress()
-    form = LocalDetailsForm(request.POST or None, details=get_local_details(progress), user=request.user)
-    if form.is_valid():
-        _report_saved_pages(request, save_answers(form.changes, by=request.user))
-        return redirect("starter:index")
-    return _render(
-        request, "local_details", "Local details", progress, form=form, needs_approval=is_approval_required()
-    )
+class LocalDetailsView(ActionView):
+    template_name = "wagtailadmin/starter/local_details.html"
+    page_title = "Local details"
+    form_class = LocalDetailsForm
+    success_message = ""
+
+    def user_has_permission(self, permission: str) -> bool:
+        return permissions.can_manage(self.request.user)
+
+    @cached_property
+    def progress(self) -> Progress:
+        return get_progress()
+
+    def get_crumbs(self) -> list[Crumb]:
+        return [(TITLE, reverse("starter:index"))]
+
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"details": get_local_details(self.progress), "user": self.by}
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        return super().get_context_data(progress=self.progress, needs_approval=is_approval_required(), **kwargs)
+
+    def submit(self, form: Any) -> None:
+        _report_saved_pages(self.request, save_answers(form.changes, by=self.by))
 
 
 def _report_saved_pages(request: HttpRequest, page_ids: set[int]) -> None:

@@ -13,7 +13,7 @@ from wagtail.contrib.simple_translation import wagtail_hooks as wagtail_buttons
 from wagtail.contrib.simple_translation.views import SubmitPageTranslationView
 from wagtail.models import Page
 
-from cms.translations.document_versions import add_version
+from cms.translations.document_versions import AddVersionView
 from cms.translations.selectors import can_translate
 
 Buttons = Callable[..., Iterable[Any]]
@@ -56,7 +56,7 @@ def admin_urls() -> list[URLPattern]:
     """Return the URLs. The first has the same path as Wagtail's, which it must be registered before."""
     return [
         path("translation/submit/page/<int:page_id>/", TranslatePageView.as_view()),
-        path("translation/document/<int:pk>/", add_version, name="add-document-version"),
+        path("translation/document/<int:pk>/", AddVersionView.as_view(), name="add-document-version"),
     ]
 
 

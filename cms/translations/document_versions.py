@@ -1,28 +1,24 @@
 """The screen that adds an Easy Read version or a translation of a strategy or plan."""
 
 from collections.abc import Iterator
+from functools import cached_property
 from typing import Any
 
 from django import forms
 from django.conf import settings
-from django.core.exceptions import PermissionDenied
 from django.db import transaction
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, redirect
+from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils.text import slugify
-from django.views.decorators.http import require_http_methods
-from wagtail.admin import messages
-from wagtail.admin.auth import permission_required
 from wagtail.admin.widgets import Button
 from wagtail.coreutils import find_available_slug, get_content_languages
 from wagtail.models import Locale, Page, Site
 
 from cms.models import StandardPage
-from governance.admin.base import render_admin
 from governance.documents.drafting.permissions import get_readable_documents
 from governance.documents.pages import GovernedPage
 from governance.models import Document
+from signpost.screens.action_view import ActionView
 
 _TITLE = "Add Easy Read or translation"
 _PERMISSION = "simple_translation.submit_translation"
@@ -38,22 +34,34 @@ class _VersionForm(forms.Form):
     version = forms.ChoiceField(choices=_get_choices, label="Format or language")
 
 
-@permission_required(_PERMISSION)
-@require_http_methods(["GET", "HEAD", "POST"])
-def add_version(request: HttpRequest, pk: int) -> HttpResponse:
-    home = Site.objects.get(is_default_site=True).root_page.specific
-    if not home.permissions_for_user(request.user).can_add_subpage():
-        raise PermissionDenied
-    document = get_object_or_404(get_readable_documents(request.user), pk=pk)
-    form = _VersionForm(request.POST or None)
-    if form.is_valid():
-        page = _create_page(document, form.cleaned_data["version"], home, request.user)
-        messages.success(request, "Page created. Add its text, then publish it.")
-        if "from-word" in request.POST:
-            return redirect("word:revise", page.pk)
-        return redirect("wagtailadmin_pages:edit", page.pk)
-    versions = StandardPage.objects.filter(version_of=document, alias_of=None)
-    return render_admin(request, "documents/add_version", _TITLE, form=form, document=document, versions=versions)
+class AddVersionView(ActionView):
+    template_name = "wagtailadmin/translations/add_version.html"
+    page_title = _TITLE
+    header_icon = "globe"
+    form_class = _VersionForm
+    success_message = "Page created. Add its text, then publish it."
+
+    @cached_property
+    def home(self) -> Page:
+        return Site.objects.get(is_default_site=True).root_page.specific
+
+    def user_has_permission(self, permission: str) -> bool:
+        user = self.request.user
+        return user.has_perm(_PERMISSION) and self.home.permissions_for_user(user).can_add_subpage()
+
+    def get_queryset(self) -> QuerySet[Document]:
+        return get_readable_documents(self.by)
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        versions = StandardPage.objects.filter(version_of=self.object, alias_of=None)
+        return super().get_context_data(versions=versions, **kwargs)
+
+    def run(self, **values: Any) -> StandardPage:
+        return _create_page(self.object, values["version"], self.home, self.by)
+
+    def get_success_url(self) -> str:
+        url_name = "word:revise" if "from-word" in self.request.POST else "wagtailadmin_pages:edit"
+        return reverse(url_name, args=[self.result.pk])
 
 
 @transaction.atomic

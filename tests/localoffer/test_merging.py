@@ -306,7 +306,7 @@ def test_an_editor_compares_merges_and_undoes(editor, kept, duplicate) -> None:
     assert "Otter Club" not in text(page(editor, reverse("service:index")))
     for name in ("edit", "delete", "versions"):
         assert str(kept.pk) in editor.get(reverse(f"service:{name}", args=[duplicate.pk])).url
-    editor.post(url, {"undo": page(editor, url).select_one("[name=undo]")["value"]})
+    editor.post(page(editor, url).select_one("form[action*=undo]")["action"])
     assert list(provider.listings()) == [duplicate]
 
 

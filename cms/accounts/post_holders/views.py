@@ -17,8 +17,8 @@ from cms.accounts.post_holders import actions, selectors
 from cms.accounts.post_holders.selectors import Holder, Match
 from cms.models import User
 from governance.bodies.access import match_not_ended
-from governance.exceptions import ActionError
 from governance.models import Person
+from signpost.screens.action_view import ActionView
 
 
 def offer_link(request: Any, match: Match) -> HttpResponse:
@@ -81,25 +81,26 @@ class LeaversView(_UsersPage):
         return redirect(request.path)
 
 
-class LinkAccountView(WagtailAdminTemplateMixin, TemplateView):
+class LinkAccountView(ActionView):
     """Link an account to the person it matches. An administrator who cannot is told who can."""
 
     template_name = "account/admin/link_account.html"
     page_title = "Link account"
     header_icon = "link"
+    success_message = "The account has been linked."
 
     def dispatch(self, request: Any, *args: Any, **kwargs: Any) -> HttpResponseBase:
         self.match = Match(kwargs["person_id"], kwargs["account_id"])
         if self.match not in selectors.find_matches(timezone.localdate()):
             messages.info(request, "That account is not waiting to be linked.")
             return redirect("wagtailadmin_home")
-        self.errors = actions.validate_link(match=self.match, user=request.user)
-        if self.errors and not request.user.has_perm("cms.add_user"):
-            raise PermissionDenied
         return super().dispatch(request, *args, **kwargs)
 
-    def get_breadcrumbs_items(self) -> list[dict[str, str]]:
-        return [*self.breadcrumbs_items, {"url": "", "label": self.page_title}]
+    def user_has_permission(self, permission: str) -> bool:
+        return not self.blocking_errors or self.request.user.has_perm("cms.add_user")
+
+    def get_blocking_errors(self) -> list[str]:
+        return actions.validate_link(match=self.match, user=self.by)
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         person = Person.objects.get(pk=self.match.person_id)
@@ -110,18 +111,12 @@ class LinkAccountView(WagtailAdminTemplateMixin, TemplateView):
             "account": User.objects.get(pk=self.match.account_id),
             "posts": person.appointments.filter(has_not_ended).select_related("body"),
             "seats": person.memberships.filter(has_not_ended).select_related("body"),
-            "can_link": not self.errors,
+            "can_link": not self.blocking_errors,
             "clerks": actions.list_clerks_who_can_link(self.match),
         }
 
-    def post(self, request: Any, **kwargs: Any) -> HttpResponse:
-        try:
-            actions.link_account(match=self.match, user=request.user)
-        except ActionError as error:
-            messages.error(request, " ".join(error.reasons))
-            return redirect(request.path)
-        messages.success(request, "The account has been linked.")
-        return redirect("wagtailadmin_home")
+    def run(self, **values: Any) -> None:
+        actions.link_account(match=self.match, user=self.by)
 
 
 def get_urlpatterns() -> list[URLPattern]:

@@ -14,11 +14,10 @@ class SendTestEmailForm(forms.Form):
         help_text="Try an address outside the council too. A mail server may accept only your own organisation’s.",
     )
 
-    def send(self) -> bool:
-        """Send at once, without the queue. Return whether the server accepted it, and add a form error if not."""
+    def send(self) -> None:
+        """Send at once, without the queue. Raises ValidationError if the server does not accept it."""
         if reason := describe_missing_server():
-            self._add_failure(f"{reason} Set EMAIL_URL or EMAIL_BACKEND.", code="no_mail_server")
-            return False
+            raise _build_error(f"{reason} Set EMAIL_URL or EMAIL_BACKEND.", code="no_mail_server")
         body = f"An administrator sent this to check that {settings.SITE_URL} can send email.\n\nYou do not need to reply.\n"
         email = build_email(
             "Test email from Signpost", body, to=[self.cleaned_data["to"]], connection=DirectEmailBackend()
@@ -26,9 +25,8 @@ class SendTestEmailForm(forms.Form):
         try:
             email.send()
         except OSError as error:
-            self._add_failure(f"The error was: {mail_errors.describe_in_full(error)}", code="not_sent")
-            return False
-        return True
+            raise _build_error(f"The error was: {mail_errors.describe_in_full(error)}", code="not_sent") from error
 
-    def _add_failure(self, reason: str, *, code: str) -> None:
-        self.add_error(None, forms.ValidationError(f"The test email was not sent. {reason}", code=code))
+
+def _build_error(reason: str, *, code: str) -> forms.ValidationError:
+    return forms.ValidationError(f"The test email was not sent. {reason}", code=code)

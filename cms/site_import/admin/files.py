@@ -50,11 +50,12 @@ class _AttachForm(forms.Form):
 
 
 class AttachView(ImportScreen):
+    form_class = _AttachForm
     template_name = "wagtailadmin/site_import/attach.html"
     page_title = "Attach documents"
 
-    def get_form(self, form_class: Any = None) -> _AttachForm:
-        return _AttachForm(site_import=self.site_import, user=self.by, **self.get_form_kwargs())
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"site_import": self.site_import, "user": self.by}
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         return super().get_context_data(needs_approval=is_approval_required(), **kwargs)

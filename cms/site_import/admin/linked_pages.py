@@ -24,6 +24,7 @@ class LinkedPagesForm(forms.Form):
 
 
 class LinkedPagesView(ImportScreen):
+    form_class = LinkedPagesForm
     template_name = "wagtailadmin/site_import/linked_pages.html"
     page_title = "Linked pages"
     action = staticmethod(actions.add_linked_pages)
@@ -36,5 +37,5 @@ class LinkedPagesView(ImportScreen):
     def can_add(self) -> bool:
         return bool(self.linked_pages) and self.site_import.is_from_web and self.site_import.has_copy
 
-    def get_form(self, form_class: Any = None) -> LinkedPagesForm:
-        return LinkedPagesForm(linked_pages=self.linked_pages, **self.get_form_kwargs())
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"linked_pages": self.linked_pages}

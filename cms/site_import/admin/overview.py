@@ -31,6 +31,7 @@ class _TickedPagesForm(forms.Form):
 
 
 class OverviewView(ReviewScreen):
+    form_class = _TickedPagesForm
     template_name = "wagtailadmin/site_import/tree.html"
     page_title = "Old pages"
 
@@ -44,8 +45,8 @@ class OverviewView(ReviewScreen):
         by_length = sorted((old_page for old_page, _ in self.tree), key=lambda old_page: old_page.word_count)
         return by_length[len(by_length) // 2]
 
-    def get_form(self, form_class: Any = None) -> _TickedPagesForm:
-        return _TickedPagesForm(old_pages=[old_page for old_page, _ in self.tree], **self.get_form_kwargs())
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"old_pages": [old_page for old_page, _ in self.tree]}
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         shown = Paginator(self.tree, ROWS_PER_SCREEN).get_page(self.request.GET.get("p"))

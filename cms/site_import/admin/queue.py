@@ -64,6 +64,7 @@ class _DecisionForm(forms.Form):
 
 
 class QueueView(PageScreen):
+    form_class = _DecisionForm
     template_name = "wagtailadmin/site_import/queue.html"
 
     def get_page_title(self) -> str:
@@ -86,8 +87,8 @@ class QueueView(PageScreen):
             "topic": old_page.topic.current.pk if old_page.topic else None,
         }
 
-    def get_form(self, form_class: Any = None) -> _DecisionForm:
-        return _DecisionForm(old_page=self.old_page, parts=self.preview.parts, **self.get_form_kwargs())
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"old_page": self.old_page, "parts": self.preview.parts}
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         context = super().get_context_data(preview=self.preview, **kwargs)

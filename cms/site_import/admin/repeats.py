@@ -43,12 +43,13 @@ def _describe(repeat: Repeat) -> str:
 
 
 class RepeatsView(ReviewScreen):
+    form_class = _RepeatsForm
     template_name = "wagtailadmin/site_import/repeats.html"
     page_title = "Check repeated text"
     success_message = "Your answers have been saved."
 
-    def get_form(self, form_class: Any = None) -> _RepeatsForm:
-        return _RepeatsForm(site_import=self.site_import, **self.get_form_kwargs())
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"site_import": self.site_import}
 
     def submit(self, form: Any) -> None:
         actions.answer_repeats(site_import=self.site_import, answers=form.get_answers(), by=self.by)

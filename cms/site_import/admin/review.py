@@ -53,15 +53,12 @@ class PageScreen(ReviewScreen):
 
 
 class AreaView(PageScreen):
+    form_class = AreaForm
     template_name = "wagtailadmin/site_import/area.html"
     page_title = "Correct the content area"
 
-    def get_form(self, form_class: Any = None) -> AreaForm:
-        return AreaForm(
-            site_import=self.site_import,
-            areas=suggest_areas(self.old_page.html),
-            **self.get_form_kwargs(),
-        )
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"site_import": self.site_import, "areas": suggest_areas(self.old_page.html)}
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         return super().get_context_data(preview=presenters.build_preview(self.old_page), **kwargs)

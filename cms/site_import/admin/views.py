@@ -82,6 +82,7 @@ class StatusView(ImportScreen):
 
 
 class FileView(ImportScreen):
+    form_class = ReplacementForm
     template_name = "wagtailadmin/site_import/file.html"
     page_title = "Review a file"
 
@@ -89,8 +90,8 @@ class FileView(ImportScreen):
     def old_file(self) -> OldFile:
         return get_object_or_404(self.site_import.files, pk=self.kwargs["file_pk"], is_image=False)
 
-    def get_form(self, form_class: Any = None) -> ReplacementForm:
-        return ReplacementForm(user=self.by, **self.get_form_kwargs())
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"user": self.by}
 
     def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
         return super().get_context_data(old_file=self.old_file, **kwargs)
@@ -103,11 +104,12 @@ class FileView(ImportScreen):
 
 
 class ParentView(ImportScreen):
+    form_class = ParentForm
     template_name = "wagtailadmin/site_import/parent.html"
     page_title = "Change the parent page"
 
-    def get_form(self, form_class: Any = None) -> ParentForm:
-        return ParentForm(site_import=self.site_import, **self.get_form_kwargs())
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"site_import": self.site_import}
 
     def submit(self, form: Any) -> None:
         parent = form.cleaned_data["parent"]

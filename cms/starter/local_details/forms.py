@@ -19,8 +19,8 @@ _FEATURES = [*(name for name in PARAGRAPH_FEATURES if name != "h2"), DOCUMENT_FE
 class LocalDetailsForm(StaffFormMixin, forms.Form):
     """An answer for each question that the starter pages ask."""
 
-    def __init__(self, data: Any = None, *, details: list[LocalDetail], user: Any) -> None:
-        super().__init__(data)
+    def __init__(self, data: Any = None, *, details: list[LocalDetail], user: Any, **kwargs: Any) -> None:
+        super().__init__(data, **kwargs)
         self.details = {get_answer_id(detail.question): detail for detail in details}
         self.changes: list[tuple[LocalDetail, str]] = []
         self._widget = get_rich_text_editor_widget(features=_FEATURES)

@@ -161,7 +161,7 @@ def test_mapping_saved_for_another_table_does_not_suggest_the_respondent(admin_c
 
     page = admin_client.post(reverse("imports:read"), {"source": source.pk, "file": file}, follow=True)
 
-    assert [field.initial for field in page.context["form"]] == ["", "skip", "skip", "name", "email"]
+    assert [field.initial for field in page.context["form"].visible_fields()] == ["", "skip", "skip", "name", "email"]
 
 
 @pytest.mark.parametrize(

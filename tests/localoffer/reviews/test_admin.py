@@ -220,7 +220,7 @@ def test_editor_can_flag_and_resolve(editor: Client, clubs: ReviewRequest) -> No
     assert "something here may be wrong" in public
     assert "burned down" not in public
 
-    editor.post(address, {"settle": "yes"})
+    editor.post(reverse("service:resolve_flags", args=[knot.pk]))
     knot.refresh_from_db()
     assert knot.flagged_on is None
     assert knot.checked_on == TODAY - timedelta(days=400)  # resolving is not a confirmation
@@ -241,6 +241,6 @@ def test_moderator_can_read_flags_but_not_change_them(
     shown = BeautifulSoup(moderator.get(why).content, "html.parser").main
     assert "The hall has burned down." in page_text(shown)
     assert not shown.select("form[method=post]")
-    for act in ({"settle": "yes"}, {"words": "Another"}):
-        moderator.post(why, act)
+    moderator.post(reverse("service:resolve_flags", args=[knot.pk]))
+    moderator.post(why, {"words": "Another"})
     assert [item.words for item in knot.flags.open()] == ["The hall has burned down."]

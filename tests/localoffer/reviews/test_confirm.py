@@ -158,11 +158,11 @@ def test_withdrawing_a_confirmation_is_idempotent(client: Client, editor: Client
     flag(service=swimming, reason=Flag.Reason.DOUBTED, words="Nobody was there.")
     confirm(service=swimming, confirmer=POOL_MANAGER)
     url = reverse("service:confirm", args=[swimming.pk])
-    button = BeautifulSoup(editor.get(url).content, "html.parser").select_one("button[name=take_back]")
-    assert button is not None
+    form = BeautifulSoup(editor.get(url).content, "html.parser").select_one("form[action*=withdraw]")
+    assert form is not None
 
     for _ in range(2):
-        editor.post(url, {"take_back": button["value"]})
+        editor.post(form["action"])
 
     swimming.refresh_from_db()
     assert (swimming.checked_on, swimming.flagged_on) == (date(2026, 11, 3), TODAY)
@@ -179,10 +179,10 @@ def test_venue_and_accessibility_confirmations_can_be_withdrawn(editor: Client, 
     confirm_place(place=at_pool, confirmer=POOL_MANAGER)
     confirm_access(location=at_pool.location, confirmer=POOL_MANAGER)
     url = reverse("service:confirm", args=[swimming.pk])
-    _, place, access = BeautifulSoup(editor.get(url).content, "html.parser").select("button[name=take_back]")
+    _, place, access = BeautifulSoup(editor.get(url).content, "html.parser").select("form[action*=withdraw]")
 
-    for button in (place, access):
-        editor.post(url, {"take_back": button["value"]})
+    for form in (place, access):
+        editor.post(form["action"])
 
     fact.refresh_from_db()
     assert fact.checked_on is None
