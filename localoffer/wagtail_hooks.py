@@ -16,10 +16,10 @@ from localoffer.admin.choosers import (
 )
 from localoffer.admin.menu import DataSharingSettings, DirectorySettings, DirectoryViewSetGroup, ImportSettings
 from localoffer.admin_base.saved_filters import SavedViewViewSet
-from localoffer.feedback.admin.comments import ACTIONS
+from localoffer.feedback.admin.comment_actions import ACTION_VIEWS
 from localoffer.feedback.admin.safeguarding import AlertListView
 from localoffer.providers.admin.claims import ClaimViewSet
-from localoffer.reports.admin.annual_reports import ACTIONS as REPORT_ACTIONS
+from localoffer.reports.admin.annual_reports import CorrectView, CreateDraftView, PublishView
 from localoffer.shared_contacts import admin as shared_contacts_admin
 from signpost.home.tasks import TASKS_HOOK
 
@@ -44,14 +44,13 @@ def register_log_actions(actions: LogActionRegistry) -> None:
     }
     for code, label in call_outcomes.items():
         actions.register_action(f"localoffer.review.{code}", label, label)
-    for code, action in ACTIONS.items():
-        actions.register_action(f"localoffer.comment.{code}", action.label, action.label)
+    for code, view in ACTION_VIEWS.items():
+        actions.register_action(f"localoffer.comment.{code}", view.page_title, view.page_title)
     actions.register_action("localoffer.safeguarding_alert.acknowledge", "Mark alert as read", "Marked as read")
     actions.register_action("localoffer.safeguarding_alert.refer", "Refer alert", "Referred to safeguarding")
     actions.register_action("localoffer.safeguarding_alert.undo_referral", "Undo referral", "Referral undone")
-    for code, name in (("freeze", "publish"), ("place", "create-draft"), ("correct", "correct")):
-        label = REPORT_ACTIONS[name].label
-        actions.register_action(f"localoffer.report.{code}", label, label)
+    for code, report_view in (("freeze", PublishView), ("place", CreateDraftView), ("correct", CorrectView)):
+        actions.register_action(f"localoffer.report.{code}", report_view.page_title, report_view.page_title)
 
 
 @hooks.register("register_admin_urls")
