@@ -53,7 +53,7 @@ class OfficerForm(forms.Form):
     email = _email_field()
     post = forms.ChoiceField(
         choices=[(post.value, post.label) for post in COUNCIL_WIDE],
-        initial=Post.MONITORING_OFFICER,
+        error_messages={"required": "Select a post."},
         widget=forms.RadioSelect,
     )
 

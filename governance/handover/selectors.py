@@ -30,6 +30,11 @@ class Responsibility:
     errors: list[str]
     details: Sequence[str] = ()
 
+    @property
+    def gives_access(self) -> bool:
+        """A post or a seat lets its holder read a body's exempt papers."""
+        return isinstance(self.rows[0], Appointment | Membership)
+
 
 def list_responsibilities(person: Person, *, by: Person) -> list[Responsibility]:
     return [*_list_posts_and_seats(person, by), *_list_meeting_actions(person, by), *_list_delivery_work(person, by)]

@@ -7,7 +7,7 @@ from django.conf import settings
 from django.urls import reverse
 
 from localoffer.emails import notify
-from localoffer.models import Claim, Patch, PatchRow, RowState, Service, Status
+from localoffer.models import Claim, Patch, PatchRow, ProviderAccess, RowState, Service, Status
 from localoffer.privacy.masking import get_text_masker
 from localoffer.providers import editable_fields
 from signpost.dates import format_date
@@ -26,7 +26,7 @@ def send_claim_receipt(claim: Claim, due_on: date) -> None:
     notify(claim.email, "We have received your Local Offer request", message, "/contact/")
 
 
-def send_claim_accepted(claim: Claim, service: Service, edited: Sequence[str]) -> None:
+def send_claim_accepted(claim: Claim, service: Service, access: ProviderAccess, edited: Sequence[str]) -> None:
     """`edited` has the keys of the fields that the moderator changed."""
     subject = f"You can now manage {claim.name}"
     task = "To keep your listing up to date"
@@ -44,8 +44,16 @@ def send_claim_accepted(claim: Claim, service: Service, edited: Sequence[str]) -
         else f"We changed the {editable_fields.get_field(key).label.lower()}."
         for key in edited
     )
-    message = _join(news, edits, claim.reason, f"{task}, {SIGN_IN}")
+    message = _join(news, edits, _describe_access(access), claim.reason, f"{task}, {SIGN_IN}")
     notify(claim.email, subject, message, reverse("localoffer:providers"))
+
+
+def _describe_access(access: ProviderAccess) -> str:
+    if access.organization is None:
+        return f"This gives you access to one listing: “{access.service}”."
+    listings = access.provider.listings().filter(organization=access.organization).order_by("name")
+    heading = f"This gives you access to all the listings of {access.organization}, including any added later:"
+    return "\n".join([heading, *(f"- {listing.name}" for listing in listings)])
 
 
 def send_claim_rejected(claim: Claim) -> None:

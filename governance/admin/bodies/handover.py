@@ -49,7 +49,7 @@ class HandoverForm(forms.Form):
         set_queryset(self, "successor", selectable_people().exclude(pk=leaver.pk).select_related("user"))
         for responsibility in offered:
             self.fields[responsibility.key] = forms.BooleanField(
-                label=responsibility.label, required=False, initial=True
+                label=responsibility.label, required=False, initial=not responsibility.gives_access
             )
         self.checkboxes = [(self[responsibility.key], responsibility.details) for responsibility in offered]
 

@@ -68,6 +68,8 @@ class IndicatorForm(ActionModelForm):
         set_queryset(self, "owner", selectable_people())
         if about.pk:
             del self.fields["slug"]
+        else:
+            self.initial["is_public"] = False
 
     def clean_question(self) -> str:
         return self.cleaned_data["question"] or Indicator.Question.OTHER

@@ -105,14 +105,14 @@ def accept(
     *,
     claim: Claim,
     by: AbstractBaseUser,
-    only_this: bool | str = False,
+    whole_organisation: bool = False,
     organization: Organization | None = None,
     reason: str = "",
     publish: bool = False,
     edits: Mapping[str, Value] | None = None,
     version: str | None = None,
 ) -> ProviderAccess:
-    """Give the claimant access to the organisation's listings, or `only_this` one. Raises ActionError.
+    """Give the claimant access to the listing, or to those of the `whole_organisation`. Raises ActionError.
 
     For a proposal, create the listing with the moderator's `edits`, and either `publish` it or leave it as the
     provider's draft. It belongs to `organization`, or to a new organisation that the provider manages. `version` is
@@ -127,16 +127,16 @@ def accept(
         locked.organization = organization or locked.organization
         if locked.organization is None:
             locked.organization = _create_organization(locked, by)
-            only_this = False
+            whole_organisation = True
         elif locked.organization in provider.organisations():
-            only_this = False  # a second grant would outlive the end of the first
+            whole_organisation = True  # a second grant would outlive the end of the first
         locked.service = _create_listing(locked, by)
     service = locked.service
     if service is None:
         raise ActionError(
             "This listing has been deleted. Reject the claim and give that as the reason.", code="listing_deleted"
         )
-    access_organization = service.organization if not only_this else None
+    access_organization = service.organization if whole_organisation else None
     access, _ = ProviderAccess.objects.get_or_create(
         provider=provider,
         organization=access_organization,
@@ -146,7 +146,7 @@ def accept(
     )
     edited = _fill_listing(locked, service, provider, edits or {}, publish=publish, by=by) if locked.is_new else []
     _decide(locked, ClaimState.ACCEPTED, reason, by)
-    emails.send_claim_accepted(locked, Service.objects.get(pk=service.pk), edited)
+    emails.send_claim_accepted(locked, Service.objects.get(pk=service.pk), access, edited)
     return access
 
 

@@ -14,11 +14,12 @@ from localoffer.suggestions.suggester import suggest_categories
 class AcceptForm(forms.Form):
     """Choose the access to grant for an existing listing."""
 
-    only_this = forms.TypedChoiceField(
+    whole_organisation = forms.TypedChoiceField(
         label="Access",
-        choices=[("", "All the organisation’s listings"), ("yes", "This listing only")],
+        choices=[("", "This listing only"), ("yes", "All the organisation’s listings, including any added later")],
         coerce=bool,
         required=False,
+        empty_value=False,
         widget=forms.RadioSelect,
     )
     reason = forms.CharField(
@@ -27,16 +28,9 @@ class AcceptForm(forms.Form):
 
 
 class AcceptNewForm(WagtailAdminModelForm):
-    """Check and correct a new listing. By default, this grants no access to its organisation's other listings."""
+    """Check and correct a new listing."""
 
-    only_this = forms.TypedChoiceField(
-        label="Access",
-        choices=[("yes", "This listing only"), ("", "All the organisation’s listings")],
-        coerce=bool,
-        required=False,
-        initial="yes",
-        widget=forms.RadioSelect,
-    )
+    whole_organisation = AcceptForm.base_fields["whole_organisation"]
     reason = AcceptForm.base_fields["reason"]
     description = forms.CharField(required=False, widget=AdminAutoHeightTextInput)
     use_photo = forms.BooleanField(label="Use the photo", required=False, initial=True)

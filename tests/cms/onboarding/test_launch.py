@@ -89,6 +89,10 @@ def test_upgrade_adds_higher_education_but_no_deleted_requirement():
     assert [row.code for row in CoverageRow.objects.filter(code__in=["LO01", "LO54"])] == ["LO54"]
 
 
+def test_no_statutory_post_is_preselected(admin):
+    assert admin.get(reverse("onboarding:officers")).context["form"]["post"].value() is None
+
+
 def test_officer_is_appointed_ended_and_reinstated(admin, django_capture_on_commit_callbacks):
     superuser = User.objects.get()
     admin.post(reverse("onboarding:officers"), OFFICER)

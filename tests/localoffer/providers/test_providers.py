@@ -1593,7 +1593,7 @@ def test_staff_can_accept_claims_end_access_and_check_changes(
 ) -> None:
     claim = claims.submit_claim(email="ann@quill.example", role="Owner", service=swimming)
     assert "Saturday swimming" in text(get_soup(moderator_client, reverse("claims:detail", args=[claim.pk])))
-    moderator_client.post(reverse("claims:accept", args=[claim.pk]), {"only_this": "yes", "reason": "Welcome"})
+    moderator_client.post(reverse("claims:accept", args=[claim.pk]), {"reason": "Welcome"})
     access = ProviderAccess.objects.get(provider__email="ann@quill.example")
     assert access.service == swimming
     moderator_client.post(reverse("providers:end", args=[access.pk]))

@@ -97,6 +97,7 @@ def add_measure(council):
     select(page, "Add indicator")
     fill(page, {"Title": MEASURE, "Web address": "therapy-waits", "Definition": "From referral to first appointment."})
     fill(page, {"Unit": "Percentage", "Frequency": "Quarterly", "Owner": "Tomasz Wójcik"})
+    fill(page, {"Show on the public site": True})
     save(page, "Save indicator")
     select(open_plan(council), re.compile("Shorter waits"))
     select(page, "Add measure")

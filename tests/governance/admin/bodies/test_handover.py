@@ -28,8 +28,9 @@ def administrator(cast, settings):
 
 def post_handover(client, leaver, successor, **changes):
     url = reverse("governance_admin:handover", args=[leaver.pk])
-    defaults = {field.name: field.value() for field in client.get(url).context["form"]}
-    return client.post(url, defaults | {"successor": successor.pk} | changes, follow=True)
+    form = client.get(url).context["form"]
+    data = {field.name: field.value() or "" for field in form} | {field.name: "on" for field, _ in form.checkboxes}
+    return client.post(url, data | {"successor": successor.pk} | changes, follow=True)
 
 
 def filter_administrators_emails(outbox):
@@ -62,6 +63,13 @@ def test_a_new_lead_officer_can_edit_the_leavers_draft(cast, clerk, successor):
 
     lead = officers.signed_in(successor, role="Lead officer")
     assert lead.get(reverse("wagtailadmin_pages:edit", args=[draft.page_id])).status_code == 200
+
+
+def test_no_post_or_seat_is_ticked_at_first(cast, clerk):
+    form = clerk.get(reverse("governance_admin:handover", args=[cast.chair.pk])).context["form"]
+
+    assert {field.name.partition("-")[0] for field, _ in form.checkboxes} == {"post", "seat"}
+    assert not any(field.value() for field, _ in form.checkboxes)
 
 
 def test_a_slip_in_the_year_changes_nothing(cast, clerk, successor):

@@ -32,6 +32,10 @@ def test_an_officer_adds_an_indicator(lead):
     assert "slug" in lead.post("/admin/indicators/add/", data).context["form"].errors
 
 
+def test_a_new_indicator_is_not_public_until_it_is_ticked(lead):
+    assert not lead.get("/admin/indicators/add/").context["form"]["is_public"].value()
+
+
 def test_an_edit_must_suit_the_readings_and_the_comparison(lead):
     indicator, _ = load(row(2024, 140))
     data = {"title": "Plans", "unit": "percent", "projection_years": 0, "compare_with": indicator.pk}
