@@ -3,8 +3,6 @@
 from collections import Counter
 from typing import Any
 
-from django.http import HttpRequest, HttpResponse
-from django.shortcuts import redirect
 from django.template.defaultfilters import pluralize
 from django.urls import reverse
 from wagtail.admin import messages
@@ -15,20 +13,15 @@ from localoffer.imports.actions.plan import (
     discard,
 )
 from localoffer.imports.actions.undo import reoffer_skipped_rows, undo
-from localoffer.imports.admin.base import ImportActionView, get_plan_url
+from localoffer.imports.admin.base import ImportActionView, ProgressMixin, get_plan_url
 from localoffer.imports.preview.presenters import Headline
 from localoffer.models import Choice, PlanState, RowKind
 
 
-class PlanActionView(ImportActionView):
+class PlanActionView(ProgressMixin, ImportActionView):
     """Base view for an action on a plan, with a confirmation page."""
 
     template_name = "localoffer/admin/imports/action.html"
-
-    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        if tasks.is_in_queue(self.object):
-            return redirect(get_plan_url(self.object))  # which shows the task's progress
-        return super().get(request, *args, **kwargs)
 
     def get_confirmation_text(self) -> list[str]:
         """Return the sentences for the confirmation page."""

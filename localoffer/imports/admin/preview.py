@@ -21,23 +21,21 @@ from localoffer.imports.actions.plan import (
     is_empty,
 )
 from localoffer.imports.actions.refresh import refresh_plan
-from localoffer.imports.admin.base import get_plan_title
+from localoffer.imports.admin.base import ProgressMixin, get_plan_title
 from localoffer.imports.preview.forms import DecisionsForm
-from localoffer.imports.preview.presenters import FIGURES, Headline, get_progress, present_rows
+from localoffer.imports.preview.presenters import FIGURES, Headline, present_rows
 from localoffer.imports.sections import Section, describe_outcomes, get_sections, summarize_schools
 from localoffer.models import Choice, ImportPlan, Outcome, PlanRow, PlanState, RowKind
 from localoffer.models.imports import PlanRowQuerySet
-from signpost.refresh import set_refresh
 from signpost.screens.action_view import Crumb
 from signpost.transactions import batch_transaction, batched, update_in_batches
 
 PAGE_SIZE = 25
 # Any more duplicates are decided in their own section of the table.
 MAX_DUPLICATE_QUESTIONS = 20
-REFRESH_SECONDS = 3
 
 
-class PlanView(BaseAdminView, SingleObjectMixin, TemplateView):
+class PlanView(ProgressMixin, BaseAdminView, SingleObjectMixin, TemplateView):
     """Preview an import and choose its changes, or show the results once it is applied."""
 
     model = ImportPlan
@@ -57,17 +55,6 @@ class PlanView(BaseAdminView, SingleObjectMixin, TemplateView):
 
     def get_crumbs(self) -> list[Crumb]:
         return [("Imports", reverse("imports:index"))]
-
-    def get(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        """Show progress in place of the page while a task works on the plan."""
-        if not tasks.is_in_queue(self.object):
-            self.object.refresh_from_db()  # the task may have just finished
-            return super().get(request, *args, **kwargs)
-        self.template_name = "localoffer/admin/imports/progress.html"
-        context = super().get_context_data(progress=get_progress(self.object))
-        response = self.render_to_response(context)
-        set_refresh(response, url=request.get_full_path(), seconds=REFRESH_SECONDS)
-        return response
 
     @cached_property
     def sections(self) -> dict[str, Section]:

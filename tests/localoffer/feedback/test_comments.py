@@ -799,5 +799,5 @@ def test_withdrawn_comment_cannot_be_answered(editor: User) -> None:
 def test_action_table_covers_every_state_and_action() -> None:
     from localoffer.feedback.admin.comment_actions import ACTION_VIEWS
 
-    assert set(respond.ACTION_VIEWS_BY_STATE) == set(CommentState)
-    assert {act for acts in respond.ACTION_VIEWS_BY_STATE.values() for act in acts} == set(ACTION_VIEWS)
+    assert set(respond.ACTIONS_BY_STATE) == set(CommentState)
+    assert {act for acts in respond.ACTIONS_BY_STATE.values() for act in acts} == set(ACTION_VIEWS)
