@@ -19,7 +19,7 @@ from governance.admin.documents import corrections as correction_views
 from governance.admin.documents import history as history_views
 from governance.admin.documents import saved_drafts as saved_draft_views
 from governance.admin.documents import views as document_views
-from governance.admin.documents.start import start_as_officer
+from governance.admin.documents.start import OfficerStartView
 from governance.admin.imports import views as import_views
 from governance.admin.meetings import views as meeting_views
 from governance.admin.meetings.agenda import views as agenda_views
@@ -37,7 +37,7 @@ app_name = "governance_admin"
 urlpatterns = [
     path("", dashboard_views.index, name="desk"),
     path("editions/", tracker_views.tracker, name="editions"),
-    path("editions/new/", start_as_officer, name="edition-new"),
+    path("editions/new/", OfficerStartView.as_view(), name="edition-new"),
     path("documents/<int:pk>/", document_views.document, name="document"),
     path("editions/<int:pk>/", document_views.edition, name="edition"),
     path("editions/<int:pk>/text/", document_views.edition, {"tab": "text"}, name="edition-text"),
@@ -53,19 +53,19 @@ urlpatterns = [
     path("editions/<int:pk>/drafts/<int:number>/", saved_draft_views.detail, name="edition-draft"),
     path("editions/<int:pk>/drafts.csv", saved_draft_views.export, name="edition-drafts-csv"),
     path("editions/<int:pk>/timeline/", history_views.full_timeline, name="edition-timeline"),
-    path("editions/<int:pk>/submit/", approval_views.submit, name="edition-submit"),
+    path("editions/<int:pk>/submit/", approval_views.SubmitView.as_view(), name="edition-submit"),
     path("editions/<int:pk>/agenda/", approval_views.put_on_agenda, name="edition-list"),
     path("submissions/<int:pk>/papers/", submission_papers.index, name="submission-papers"),
     path("submissions/<int:pk>/cover.<slug:form>", submission_papers.download_cover_report, name="submission-cover"),
     path("submissions/<int:pk>/draft.<slug:form>", submission_papers.download_draft, name="submission-draft"),
-    path("editions/<int:pk>/correct/", correction_views.correct, name="edition-correct"),
+    path("editions/<int:pk>/correct/", correction_views.CorrectView.as_view(), name="edition-correct"),
     path("editions/<int:pk>/discard-edits/", correction_views.discard_edits, name="edition-discard-edits"),
-    path("corrections/<int:pk>/", correction_views.check, name="correction"),
+    path("corrections/<int:pk>/", correction_views.CheckView.as_view(), name="correction"),
     path("corrections/<int:pk>/withdraw/", correction_views.withdraw, name="correction-withdraw"),
-    path("in-force/new/", prior_approval_views.add, name="prior-approval-new"),
+    path("in-force/new/", prior_approval_views.AddView.as_view(), name="prior-approval-new"),
     path("in-force/<int:pk>/", prior_approval_views.detail, name="prior-approval"),
     path("meetings/", meeting_views.meetings, name="meetings"),
-    path("meetings/new/", meeting_views.schedule, name="meeting-new"),
+    path("meetings/new/", meeting_views.ScheduleView.as_view(), name="meeting-new"),
     path("meetings/<int:pk>/", meeting_views.meeting, name="meeting"),
     path("meetings/<int:pk>/hold/", meeting_views.hold, name="meeting-hold"),
     path("meetings/<int:pk>/attendance/", attendance_views.take_attendance, name="meeting-attendance"),
@@ -81,14 +81,14 @@ urlpatterns = [
     path("papers/<int:pk>/", paper_views.open_paper, name="paper"),
     path("decisions/inspect/<int:pk>/", decision_views.detail, name="decision"),
     path("decisions/<int:pk>/confirm/", decision_views.confirm, name="decision-confirm"),
-    path("decisions/<int:pk>/changes/", condition_views.changes, name="decision-changes"),
+    path("decisions/<int:pk>/changes/", condition_views.ChangesView.as_view(), name="decision-changes"),
     path("decisions/<int:pk>/changes/download/", condition_views.download_changes, name="decision-changes-file"),
     path("routes/inspect/<int:pk>/", route_views.detail, name="route"),
-    path("bodies/<int:pk>/terms/", body_views.agree_terms, name="terms-new"),
-    path("bodies/<int:pk>/appointments/", body_views.appoint, name="appointment-new"),
-    path("bodies/<int:pk>/members/", body_views.seat_member, name="membership-new"),
-    path("people/<int:pk>/hand-over/", handover.hand_over, name="handover"),
-    re_path(r"^(?P<kind>terms|appointment|membership)/(?P<pk>[0-9]+)/end/$", body_views.end, name="end"),
+    path("bodies/<int:pk>/terms/", body_views.AgreeTermsView.as_view(), name="terms-new"),
+    path("bodies/<int:pk>/appointments/", body_views.AppointView.as_view(), name="appointment-new"),
+    path("bodies/<int:pk>/members/", body_views.SeatMemberView.as_view(), name="membership-new"),
+    path("people/<int:pk>/hand-over/", handover.HandoverView.as_view(), name="handover"),
+    re_path(r"^(?P<kind>terms|appointment|membership)/(?P<pk>[0-9]+)/end/$", body_views.EndView.as_view(), name="end"),
     path("actions/<slug:kind>/<int:pk>/<slug:name>/", action_views.open_action, name="act"),
     path("imports/meeting/", import_views.MeetingImportView.as_view(), name="import-meeting"),
     path("imports/decisions/", import_views.DecisionsImportView.as_view(), name="import-decisions"),
@@ -97,7 +97,11 @@ urlpatterns = [
     path("minutes/<int:pk>/signed/", signed_copy.signed, name="minutes-signed"),
     path("withheld/new/", redaction_views.withhold, name="withhold"),
     path("subject-access/", data_protection_views.subject_access_search, name="disclosure"),
-    path("subject-access/comments/<int:pk>/", data_protection_views.erase_page_comments, name="page-comments"),
+    path(
+        "subject-access/comments/<int:page_id>/",
+        data_protection_views.EraseCommentsView.as_view(),
+        name="page-comments",
+    ),
     path("disposal/", data_protection_views.disposal, name="disposal"),
     path("disposal/request/", data_protection_views.request_disposal, name="disposal-request"),
     path("disposal/approve/", data_protection_views.approve_disposal, name="disposal-approve"),

@@ -4,17 +4,15 @@ from collections.abc import Iterator
 from typing import Any
 
 from django import forms
-from django.core.exceptions import PermissionDenied
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.urls import URLPattern, path, reverse
 from django.utils import timezone
 
 from cms.operations.backup import restore_log
-from governance.admin.base import form_view, get_person, is_information_officer
-from governance.admin.form_pages import process_form
+from governance.admin.action_view import GovernanceActionView
+from governance.admin.base import get_person, is_information_officer
 from governance.data_protection.actions.erase import validate_officer
-from governance.models import Person
 from signpost.dates import format_date_time
 from signpost.home.tasks import Group, TaskRow
 
@@ -31,7 +29,7 @@ class ConfirmationForm(forms.Form):
 
 
 def get_admin_urls() -> list[URLPattern]:
-    return [path("after-restore/", confirm_repeated, name="after-restore")]
+    return [path("after-restore/", ConfirmView.as_view(), name="after-restore")]
 
 
 def get_tasks(user: Any) -> Iterator[TaskRow]:
@@ -46,24 +44,34 @@ def get_tasks(user: Any) -> Iterator[TaskRow]:
         yield TaskRow(Group.URGENT, TITLE, context, "See what to do", url, can_email_context=True, since=since)
 
 
-@form_view
-def confirm_repeated(request: HttpRequest, by: Person | None) -> HttpResponse:
-    if not is_information_officer(request):
-        raise PermissionDenied
-    period = restore_log.get_unconfirmed_period()
-    if period is None:
-        return redirect("wagtailadmin_home")
-    user: Any = request.user
-    return process_form(
-        request,
-        ConfirmationForm(request.POST if request.method == "POST" else None),
-        lambda is_repeated: restore_log.record_confirmation(user),
-        title=TITLE,
-        crumbs=[],
-        blocking_errors=[],
-        success="Your confirmation is recorded. The task is closed for both officers.",
-        button="Confirm",
-        next_url=reverse("wagtailadmin_home"),
-        backed_up_at=format_date_time(period.backed_up_at),
-        restored_at=format_date_time(period.restored_at),
-    )
+class ConfirmView(GovernanceActionView):
+    form_class = ConfirmationForm
+    page_title = TITLE
+    button = "Confirm"
+    success_message = "Your confirmation is recorded. The task is closed for both officers."
+
+    def user_has_permission(self, permission: str) -> bool:
+        return super().user_has_permission(permission) and is_information_officer(self.request)
+
+    def get_object(self) -> Any:
+        return restore_log.get_unconfirmed_period()
+
+    def get(self, *args: Any, **kwargs: Any) -> HttpResponse:
+        return super().get(*args, **kwargs) if self.object else redirect("wagtailadmin_home")
+
+    def post(self, *args: Any, **kwargs: Any) -> HttpResponse:
+        return super().post(*args, **kwargs) if self.object else redirect("wagtailadmin_home")
+
+    def get_blocking_errors(self) -> list[str]:
+        return validate_officer(self.by)
+
+    def run(self, **values: Any) -> None:
+        user: Any = self.request.user
+        restore_log.record_confirmation(user)
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        return super().get_context_data(
+            backed_up_at=format_date_time(self.object.backed_up_at),
+            restored_at=format_date_time(self.object.restored_at),
+            **kwargs,
+        )

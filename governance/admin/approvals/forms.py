@@ -5,7 +5,6 @@ from typing import Any
 
 from django import forms
 from django.db.models import QuerySet
-from django.http import QueryDict
 
 from governance.admin.base_forms import ActionModelForm, BaseActionForm, ReasonForm
 from governance.admin.documents import open_comments
@@ -45,9 +44,10 @@ class SubmitForm(DraftAttachmentsMixin, ImplicationReviewMixin):
     route = forms.ModelChoiceField(Route.objects.none(), empty_label=None, label="Approval route")
     recommendation = build_recommendation_field()
 
-    def __init__(self, data: QueryDict | None = None, *, edition: Edition, routes: QuerySet[Route]) -> None:
-        initial = {"route": selectors.expected_route(edition), "recommendation": suggest_recommendation(edition)}
-        super().__init__(data, initial=initial)
+    def __init__(self, *args: Any, edition: Edition, routes: QuerySet[Route], **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        self.initial["route"] = selectors.expected_route(edition)
+        self.initial["recommendation"] = suggest_recommendation(edition)
         set_queryset(self, "route", routes)
         ask_about_groups_not_engaged(self, edition)
         self.ask_if_resubmitting(edition)

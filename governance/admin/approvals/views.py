@@ -1,55 +1,69 @@
 """Views that submit an edition for approval and put it on an agenda."""
 
-from functools import partial
+from functools import cached_property, partial
 from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect
+from django.urls import reverse
 from wagtail.admin import messages
 
+from governance.admin.action_view import GovernanceActionView
 from governance.admin.approvals.forms import SelectMeetingForm, SubmitForm
 from governance.admin.approvals.next_steps import meetings_for
-from governance.admin.base import action_view, form_view, get_blocking_errors, render_admin, run_action
+from governance.admin.base import Crumb, action_view, run_action
 from governance.admin.documents import open_comments
 from governance.admin.documents.page.facts import EditionFacts
 from governance.admin.documents.page.task_list import list_tasks
 from governance.admin.documents.views import get_edition, get_edition_crumbs, get_parallel_warnings
 from governance.approvals.actions import submit as submit_actions
-from governance.exceptions import ActionError
 from governance.meetings.actions import agenda
-from governance.models import Person, Route, Submission
+from governance.models import Edition, Person, Route, Submission
 from governance.rules import approval_routes
 
 
-@form_view
-def submit(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+class SubmitView(GovernanceActionView):
     """Show what has been prepared, and submit the draft for approval."""
-    edition = get_edition(pk)
-    is_post = request.method == "POST"
-    usable = [route for route in Route.objects.order_by("name") if not approval_routes.validate_route(route)]
-    routes = Route.objects.filter(pk__in=[route.pk for route in usable]).order_by("name")
-    submit_form = SubmitForm(request.POST if is_post else None, edition=edition, routes=routes)
-    if errors := get_blocking_errors(submit_actions.validate_submission, edition=edition, by=by):
-        if not is_post:
-            return redirect("governance_admin:edition", edition.pk)
-    elif by and submit_form.is_valid():
-        try:
-            submission = submit_actions.submit_edition(edition=edition, by=by, **submit_form.cleaned_data)
-        except ActionError as error:
-            errors = error.reasons
-        else:
-            messages.success(request, f"Submitted to the {submission.body}. This version is now locked.")
-            return redirect("governance_admin:edition", edition.pk)
-    context: dict[str, Any] = {
-        "form": submit_form,
-        "action_errors": errors,
-        "edition": edition,
-        "tasks": list_tasks(EditionFacts(edition, request))[:-1],
-        "comment_warnings": open_comments.get_submission_warnings(edition, request),
-        "routes": [(route, approval_routes.board_stages(route)) for route in usable],
-        "warnings": get_parallel_warnings(edition),
-    }
-    return render_admin(request, "documents/submit", "Check and submit", *get_edition_crumbs(edition), **context)
+
+    form_class = SubmitForm
+    action = staticmethod(submit_actions.submit_edition)
+    validator = staticmethod(submit_actions.validate_submission)
+    template_name = "governance/admin/documents/submit.html"
+    page_title = "Check and submit"
+
+    def get_object(self) -> Edition:
+        return get_edition(self.kwargs["pk"])
+
+    @cached_property
+    def routes(self) -> list[Route]:
+        return [route for route in Route.objects.order_by("name") if not approval_routes.validate_route(route)]
+
+    def get(self, *args: Any, **kwargs: Any) -> HttpResponse:
+        return redirect(self.get_success_url()) if self.blocking_errors else super().get(*args, **kwargs)
+
+    def get_form_kwargs(self) -> dict[str, Any]:
+        routes = Route.objects.filter(pk__in=[route.pk for route in self.routes]).order_by("name")
+        return super().get_form_kwargs() | {"edition": self.object, "routes": routes}
+
+    def get_crumbs(self) -> list[Crumb]:
+        return get_edition_crumbs(self.object)
+
+    def get_success_message(self) -> str:
+        return f"Submitted to the {self.result.body}. This version is now locked."
+
+    def get_success_url(self) -> str:
+        return reverse("governance_admin:edition", args=[self.object.pk])
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        edition = self.object
+        return super().get_context_data(
+            edition=edition,
+            tasks=list_tasks(EditionFacts(edition, self.request))[:-1],
+            comment_warnings=open_comments.get_submission_warnings(edition, self.request),
+            routes=[(route, approval_routes.board_stages(route)) for route in self.routes],
+            warnings=get_parallel_warnings(edition),
+            **kwargs,
+        )
 
 
 @action_view

@@ -2,20 +2,19 @@
 
 from collections.abc import Iterator
 from datetime import date
+from functools import cached_property
 from typing import Any
 
 from django import forms
-from django.http import HttpRequest, HttpResponse, QueryDict
-from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils import timezone
 from wagtail.admin import messages
 
-from governance.admin.base import form_view, get_blocking_errors
+from governance.admin.action_view import GovernanceActionView
+from governance.admin.base import Crumb
 from governance.admin.bodies.access import report_access_problems
 from governance.admin.bodies.forms import NEW_PERSON_HELP_TEXT
 from governance.admin.fields import DayInput, selectable_people, set_queryset
-from governance.admin.form_pages import post_data, process_form
 from governance.handover import actions, selectors
 from governance.models import Person, ReportingRound
 from governance.rounds.selectors import list_requested
@@ -44,8 +43,8 @@ class HandoverForm(forms.Form):
         help_text="Posts, drafts and seats change hands on this day. Actions and indicators move straight away.",
     )
 
-    def __init__(self, data: QueryDict | None, *, leaver: Person, offered: list[selectors.Responsibility]) -> None:
-        super().__init__(data)
+    def __init__(self, *args: Any, leaver: Person, offered: list[selectors.Responsibility], **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
         set_queryset(self, "successor", selectable_people().exclude(pk=leaver.pk).select_related("user"))
         for responsibility in offered:
             self.fields[responsibility.key] = forms.BooleanField(
@@ -61,36 +60,49 @@ class HandoverForm(forms.Form):
         return starts_on
 
 
-@form_view
-def hand_over(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
-    leaver = get_object_or_404(Person, pk=pk)
-    errors = get_blocking_errors(actions.validate_handover, by=by)
-    responsibilities = [] if errors else selectors.list_responsibilities(leaver, by=by)
-    offered = [responsibility for responsibility in responsibilities if not responsibility.errors]
+class HandoverView(GovernanceActionView):
+    model = Person
+    form_class = HandoverForm
+    template_name = "governance/admin/bodies/handover.html"
+    page_title = "Hand over from {object}"
+    button = "Hand over responsibilities"
+    success_message = "Handed over from {object}."
 
-    def save(successor: Person, starts_on: date, **ticks: bool) -> Person:
-        keys = [key for key, is_ticked in ticks.items() if is_ticked]
-        held = actions.hand_over(leaver=leaver, successor=successor, keys=keys, starts_on=starts_on, by=by)
-        report_access_problems(request, held)
-        if notes := list(_list_next_steps(leaver, successor, held)):
-            messages.warning(request, " ".join(notes))
+    def get_blocking_errors(self) -> list[str]:
+        return actions.validate_handover(by=self.by)
+
+    @cached_property
+    def responsibilities(self) -> list[selectors.Responsibility]:
+        return [] if self.blocking_errors else selectors.list_responsibilities(self.object, by=self.by)
+
+    def get_form_kwargs(self) -> dict[str, Any]:
+        offered = [responsibility for responsibility in self.responsibilities if not responsibility.errors]
+        return super().get_form_kwargs() | {"leaver": self.object, "offered": offered}
+
+    def run(self, **values: Any) -> Person:
+        successor = values.pop("successor")
+        starts_on = values.pop("starts_on")
+        keys = [key for key, is_ticked in values.items() if is_ticked]
+        held = actions.hand_over(leaver=self.object, successor=successor, keys=keys, starts_on=starts_on, by=self.by)
+        report_access_problems(self.request, held)
+        if notes := list(_list_next_steps(self.object, successor, held)):
+            messages.warning(self.request, " ".join(notes))
         return successor
 
-    return process_form(
-        request,
-        HandoverForm(post_data(request), leaver=leaver, offered=offered),
-        save,
-        title=f"Hand over from {leaver}",
-        crumbs=[("People", reverse("governance_people_modeladmin_index")), (str(leaver), _get_person_url(leaver))],
-        blocking_errors=errors,
-        success=f"Handed over from {leaver}.",
-        button="Hand over responsibilities",
-        next_url=_get_person_url,
-        template="bodies/handover",
-        leaver=leaver,
-        refused=[responsibility for responsibility in responsibilities if responsibility.errors],
-        conditions=[] if errors else selectors.list_conditions(leaver, by=by),
-    )
+    def get_crumbs(self) -> list[Crumb]:
+        people = ("People", reverse("governance_people_modeladmin_index"))
+        return [people, (str(self.object), _get_person_url(self.object))]
+
+    def get_success_url(self) -> str:
+        return _get_person_url(self.result)
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        return super().get_context_data(
+            leaver=self.object,
+            refused=[responsibility for responsibility in self.responsibilities if responsibility.errors],
+            conditions=[] if self.blocking_errors else selectors.list_conditions(self.object, by=self.by),
+            **kwargs,
+        )
 
 
 def _get_person_url(person: Person) -> str:

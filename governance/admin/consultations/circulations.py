@@ -5,14 +5,16 @@ from typing import Any
 from django.db.models import Count, Q, QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.urls import URLPattern, path, reverse
+from wagtail.admin.viewsets.base import ViewSet
 
+from governance.admin.action_view import GovernanceActionView
 from governance.admin.base import Crumb, get_blocking_errors, get_current_person, read_only_view, render_admin
 from governance.admin.consultations import circulation_forms as forms
 from governance.admin.consultations.forms import get_drafts_led_by
-from governance.admin.consultations.viewsets import NO_DRAFTS, REFER_SCREEN
+from governance.admin.consultations.viewsets import NO_DRAFTS, ReferView
 from governance.admin.coproduction.answer_forms import SendForm
 from governance.admin.coproduction.answer_views import get_crumbs as get_draft_crumbs
-from governance.admin.ledger_views import FormScreen, LedgerViewSet
+from governance.admin.ledger_views import LedgerFormView, LedgerViewSet, ViewSetActionView
 from governance.consultations import permissions, selectors
 from governance.consultations.actions import circulations, comments, consultations
 from governance.coproduction import actions as coproduction_actions
@@ -27,6 +29,48 @@ Status = ConsultationComment.Status
 RECEIVED = Count("comments", filter=~Q(comments__status=Status.WITHDRAWN))
 
 
+class CirculateView(LedgerFormView):
+    button = "Send links"
+    success_message = "The draft has been circulated."
+
+
+class AddReviewersView(ViewSetActionView):
+    form_class = forms.AddReviewersForm
+    action = staticmethod(circulations.add_reviewers)
+    validator = staticmethod(circulations.validate_add_reviewers)
+    page_title = "Add reviewers"
+    button = "Send links"
+    success_message = "The reviewers have been added."
+
+
+class SendAnswersView(ViewSetActionView):
+    form_class = SendForm
+    action = staticmethod(circulations.send_answers)
+    validator = staticmethod(circulations.validate_send_answers)
+    page_title = "Send answers to reviewers"
+    button = "Send answers"
+    success_message = "Reviewers can now read the answers at their links."
+
+
+class EndView(ViewSetActionView):
+    form_class = forms.EndForm
+    action = staticmethod(circulations.end_circulation)
+    page_title = "Revoke all links"
+    success_message = "The links have been revoked."
+
+
+class ParticipationView(ViewSetActionView):
+    form_class = forms.ParticipationForm
+    action = staticmethod(coproduction_actions.record_groups)
+    subject = "event"
+    page_title = "Record who took part"
+    button = "Save groups"
+    success_message = "The engagement record has been updated."
+
+    def get_blocking_errors(self) -> list[str]:
+        return consultations.validate_lead(edition=self.object.edition, by=self.by)
+
+
 class CirculationViewSet(LedgerViewSet):
     model = Consultation
     name = "circulations_admin"
@@ -35,59 +79,13 @@ class CirculationViewSet(LedgerViewSet):
     index_path = None
     add_title = "Circulate a draft"
     edit_path = "<int:pk>/edit/"
-    screens = [
-        FormScreen(
-            "invite",
-            "<int:pk>/reviewers/",
-            forms.AddReviewersForm,
-            circulations.add_reviewers,
-            validate=circulations.validate_add_reviewers,
-            title="Add reviewers",
-            button="Send links",
-            success="The reviewers have been added.",
-        ),
-        FormScreen(
-            "send",
-            "<int:pk>/send-answers/",
-            SendForm,
-            circulations.send_answers,
-            validate=circulations.validate_send_answers,
-            title="Send answers to reviewers",
-            button="Send answers",
-            success="Reviewers can now read the answers at their links.",
-        ),
-        FormScreen(
-            "end",
-            "<int:pk>/end/",
-            forms.EndForm,
-            circulations.end_circulation,
-            title="Revoke all links",
-            button="Revoke all links",
-            success="The links have been revoked.",
-        ),
-        FormScreen(
-            "groups",
-            "<int:pk>/groups/",
-            forms.ParticipationForm,
-            coproduction_actions.record_groups,
-            validate=lambda event, by: consultations.validate_lead(edition=event.edition, by=by),
-            row_argument="event",
-            title="Record who took part",
-            button="Save groups",
-            success="The engagement record has been updated.",
-        ),
-    ]
+    add_view_class = CirculateView
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Consultation]:
         return get_circulations(request)
 
     def get_form_class(self, for_update: bool = False) -> type[forms.CirculationForm]:
         return forms.CirculationForm if for_update else forms.NewCirculationForm
-
-    def handle_form(self, request: HttpRequest, row: Any, *args: Any, **page: Any) -> HttpResponse:
-        if not row.pk:
-            page |= {"button": "Send links", "success": "The draft has been circulated."}
-        return super().handle_form(request, row, *args, **page)
 
     def validate(self, row: Consultation, by: Person) -> list[str]:
         if row.pk:
@@ -109,7 +107,14 @@ class CirculationViewSet(LedgerViewSet):
         return self.get_url("detail", row.pk or result.pk)
 
     def get_urlpatterns(self) -> list[URLPattern]:
-        return [*super().get_urlpatterns(), path("<int:pk>/", read_only_view(self.detail), name="detail")]
+        return [
+            *super().get_urlpatterns(),
+            path("<int:pk>/", read_only_view(self.detail), name="detail"),
+            path("<int:pk>/reviewers/", AddReviewersView.as_view(viewset=self), name="invite"),
+            path("<int:pk>/send-answers/", SendAnswersView.as_view(viewset=self), name="send"),
+            path("<int:pk>/end/", EndView.as_view(viewset=self), name="end"),
+            path("<int:pk>/groups/", ParticipationView.as_view(viewset=self), name="groups"),
+        ]
 
     def detail(self, request: HttpRequest, pk: int) -> HttpResponse:
         consultation = self.get_row(request, pk)
@@ -130,49 +135,49 @@ class CirculationViewSet(LedgerViewSet):
         )
 
 
-class ReviewerViewSet(LedgerViewSet):
-    model = Reviewer
+class RevokeLinkView(GovernanceActionView):
+    form_class = forms.RevokeForm
+    action = staticmethod(circulations.revoke_link)
+    button = "Revoke link"
+    success_message = "The link has been revoked."
+
+    def get_queryset(self) -> QuerySet[Reviewer]:
+        return Reviewer.objects.filter(consultation__in=get_circulations(self.request))
+
+    def get_blocking_errors(self) -> list[str]:
+        return consultations.validate_lead(edition=self.object.consultation.edition, by=self.by)
+
+    def get_page_title(self) -> str:
+        return f"Revoke the link for {self.object.name}"
+
+    def get_crumbs(self) -> list[Crumb]:
+        return _get_crumbs(self.object.consultation)
+
+
+class ReviewerViewSet(ViewSet):
     name = "reviewers_admin"
     url_prefix = "circulations/reviewers"
-    index_path = add_path = edit_path = None
-    screens = [
-        FormScreen(
-            "revoke",
-            "<int:pk>/revoke/",
-            forms.RevokeForm,
-            circulations.revoke_link,
-            title="Revoke the link for {row.name}",
-            button="Revoke link",
-            success="The link has been revoked.",
-        )
-    ]
 
-    def get_queryset(self, request: HttpRequest) -> QuerySet[Reviewer]:
-        return Reviewer.objects.filter(consultation__in=get_circulations(request))
-
-    def validate(self, row: Reviewer, by: Person) -> list[str]:
-        return consultations.validate_lead(edition=row.consultation.edition, by=by)
-
-    def get_crumbs(self, row: Reviewer) -> list[Crumb]:
-        return _get_crumbs(row.consultation)
+    def get_urlpatterns(self) -> list[URLPattern]:
+        return [path("<int:pk>/revoke/", RevokeLinkView.as_view(), name="revoke")]
 
 
-class ReviewCommentViewSet(LedgerViewSet):
-    model = ConsultationComment
+class ReferReviewCommentView(ReferView):
+    validator = staticmethod(comments.validate_refer)
+
+    def get_queryset(self) -> QuerySet[ConsultationComment]:
+        return ConsultationComment.objects.filter(consultation__in=get_circulations(self.request))
+
+    def get_crumbs(self) -> list[Crumb]:
+        return _get_crumbs(self.object.consultation)
+
+
+class ReviewCommentViewSet(ViewSet):
     name = "review_comments_admin"
     url_prefix = "circulations/comments"
-    row_argument = "comment"
-    index_path = add_path = edit_path = None
-    screens = [REFER_SCREEN]
 
-    def get_queryset(self, request: HttpRequest) -> QuerySet[ConsultationComment]:
-        return ConsultationComment.objects.filter(consultation__in=get_circulations(request))
-
-    def validate(self, row: ConsultationComment, by: Person) -> list[str]:
-        return comments.validate_refer(comment=row, by=by)
-
-    def get_crumbs(self, row: ConsultationComment) -> list[Crumb]:
-        return _get_crumbs(row.consultation)
+    def get_urlpatterns(self) -> list[URLPattern]:
+        return [path("<int:pk>/refer/", ReferReviewCommentView.as_view(), name="refer")]
 
 
 def get_circulations(request: HttpRequest) -> QuerySet[Consultation]:

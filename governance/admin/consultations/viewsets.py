@@ -8,11 +8,13 @@ from django.db.models import Count, Q, QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.urls import URLPattern, path, reverse
 from django.utils.http import content_disposition_header
+from wagtail.admin.viewsets.base import ViewSet
 
+from governance.admin.action_view import GovernanceActionView
 from governance.admin.base import Crumb, get_blocking_errors, get_current_person, read_only_view, render_admin
 from governance.admin.consultations import forms, held_comments
 from governance.admin.coproduction.answer_views import get_crumbs as get_draft_crumbs
-from governance.admin.ledger_views import FormScreen, LedgerViewSet
+from governance.admin.ledger_views import LedgerViewSet, ViewSetActionView
 from governance.audit import timeline
 from governance.consultations import results, selectors
 from governance.consultations.actions import comments, consultations
@@ -25,15 +27,21 @@ Status = ConsultationComment.Status
 COMMENTS_PER_PAGE = 50
 HISTORY_LENGTH = 30
 NO_DRAFTS = ErrorDetail("You are not the lead officer for any draft.", code="no_drafts")
-REFER_SCREEN = FormScreen(
-    "refer",
-    "<int:pk>/refer/",
-    forms.ReferForm,
-    comments.refer_comment,
-    title="Refer comment {row.pk} to safeguarding",
-    button="Refer to safeguarding",
-    success="An urgent safeguarding alert has been raised. Follow your own safeguarding procedure too.",
-)
+
+
+class CancelView(ViewSetActionView):
+    form_class = forms.CancelForm
+    action = staticmethod(consultations.cancel_consultation)
+    page_title = "Cancel consultation"
+    success_message = "The consultation has been cancelled."
+
+
+class PublishResultsView(ViewSetActionView):
+    form_class = forms.ResultsForm
+    action = staticmethod(consultations.publish_results)
+    validator = staticmethod(consultations.validate_publish_results)
+    page_title = "Publish results"
+    success_message = "The results have been published."
 
 
 class ConsultationViewSet(LedgerViewSet):
@@ -46,27 +54,6 @@ class ConsultationViewSet(LedgerViewSet):
     list_display = list_export = ["title", "status", "opens_on", "closes_on", "received", "pending"]
     export_headings = {"received": "Comments", "pending": "Awaiting moderation"}
     search_fields = ["title"]
-    screens = [
-        FormScreen(
-            "cancel",
-            "<int:pk>/cancel/",
-            forms.CancelForm,
-            consultations.cancel_consultation,
-            title="Cancel consultation",
-            button="Cancel consultation",
-            success="The consultation has been cancelled.",
-        ),
-        FormScreen(
-            "results",
-            "<int:pk>/results/",
-            forms.ResultsForm,
-            consultations.publish_results,
-            validate=consultations.validate_publish_results,
-            title="Publish results",
-            button="Publish results",
-            success="The results have been published.",
-        ),
-    ]
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Consultation]:
         return _get_consultations(request)
@@ -104,6 +91,8 @@ class ConsultationViewSet(LedgerViewSet):
         return [
             *super().get_urlpatterns(),
             path("<int:pk>/", read_only_view(self.detail), name="detail"),
+            path("<int:pk>/cancel/", CancelView.as_view(viewset=self), name="cancel"),
+            path("<int:pk>/results/", PublishResultsView.as_view(viewset=self), name="results"),
             path("<int:pk>/comments.csv", read_only_view(self.export_comments), name="export"),
             path("held/", held_comments.index, name="held"),
             path("held/<int:pk>/release/", held_comments.release, name="release"),
@@ -159,42 +148,59 @@ def _moderate(
     return was_pending
 
 
-class CommentViewSet(LedgerViewSet):
-    model = ConsultationComment
+class CommentView(GovernanceActionView):
+    subject = "comment"
+    validator = staticmethod(comments.validate_moderate)
+
+    def get_queryset(self) -> QuerySet[ConsultationComment]:
+        return ConsultationComment.objects.for_officers().filter(consultation__in=_get_consultations(self.request))
+
+    def get_crumbs(self) -> list[Crumb]:
+        return _get_crumbs(self.object.consultation)
+
+
+class ModerateView(CommentView):
+    form_class = forms.ModerationForm
+    action = staticmethod(_moderate)
+    template_name = "governance/admin/consultations/comment.html"
+    button = "Save comment"
+
+    def get_page_title(self) -> str:
+        return f"Comment {self.object.pk}"
+
+    def get_success_message(self) -> str:
+        return f"Comment {self.object.pk} has been saved."
+
+    def get_success_url(self) -> str:
+        """Go on to the next comment while the officer is working through the queue."""
+        if following := self.result and self.object.consultation.comments.pending().first():
+            return reverse("consultation_comments_admin:moderate", args=[following.pk])
+        return super().get_success_url()
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        section = section_headings(self.object.consultation.pin).get(self.object.section, "")
+        return super().get_context_data(comment=self.object, section=section, **kwargs)
+
+
+class ReferView(CommentView):
+    form_class = forms.ReferForm
+    action = staticmethod(comments.refer_comment)
+    button = "Refer to safeguarding"
+    success_message = "An urgent safeguarding alert has been raised. Follow your own safeguarding procedure too."
+
+    def get_page_title(self) -> str:
+        return f"Refer comment {self.object.pk} to safeguarding"
+
+
+class CommentViewSet(ViewSet):
     name = "consultation_comments_admin"
     url_prefix = "consultations/comments"
-    row_argument = "comment"
-    index_path = add_path = edit_path = None
-    screens = [
-        FormScreen(
-            "moderate",
-            "<int:pk>/",
-            forms.ModerationForm,
-            _moderate,
-            template="consultations/comment",
-            title="Comment {row.pk}",
-            button="Save comment",
-            success="Comment {row.pk} has been saved.",
-        ),
-        REFER_SCREEN,
-    ]
 
-    def get_queryset(self, request: HttpRequest) -> QuerySet[ConsultationComment]:
-        return ConsultationComment.objects.for_officers().filter(consultation__in=_get_consultations(request))
-
-    def validate(self, row: ConsultationComment, by: Person) -> list[str]:
-        return comments.validate_moderate(comment=row, by=by)
-
-    def get_crumbs(self, row: ConsultationComment) -> list[Crumb]:
-        return _get_crumbs(row.consultation)
-
-    def get_form_context(self, row: ConsultationComment) -> dict[str, Any]:
-        return {"comment": row, "section": section_headings(row.consultation.pin).get(row.section, "")}
-
-    def get_success_url(self, row: ConsultationComment, result: bool | None) -> str:
-        """Go on to the next comment while the officer is working through the queue."""
-        following = result and row.consultation.comments.pending().first()
-        return self.get_url("moderate", following.pk) if following else super().get_success_url(row, result)
+    def get_urlpatterns(self) -> list[URLPattern]:
+        return [
+            path("<int:pk>/", ModerateView.as_view(), name="moderate"),
+            path("<int:pk>/refer/", ReferView.as_view(), name="refer"),
+        ]
 
 
 def _get_consultations(request: HttpRequest) -> QuerySet[Consultation]:

@@ -107,16 +107,21 @@ class BaseAnswerForm(ReviewerNamesForm):
             self.cleaned_data["action"] = None
 
 
-class NewAnswerForm(BaseAnswerForm):
+class SelectedCommentsForm(BaseActionForm):
+    """A form that gives `comments` their answer."""
+
     def __init__(self, *args: Any, comments: list[Comment], **kwargs: Any) -> None:
+        self.comments = comments
         super().__init__(*args, **kwargs)
-        is_private = any(comment.source == Source.CIRCULATION for comment in comments)
+
+
+class NewAnswerForm(SelectedCommentsForm, BaseAnswerForm):
+    def configure(self, about: Edition) -> None:
+        is_private = any(comment.source == Source.CIRCULATION for comment in self.comments)
         self.intro = PRIVATE_TEXT if is_private else PUBLIC_TEXT
-        sections = {comment.section for comment in comments}
+        sections = {comment.section for comment in self.comments}
         if len(sections) == 1:
             self.fields["section"].initial = sections.pop()
-
-    def configure(self, about: Edition) -> None:
         offer_sections_and_actions(self, about)
 
 
@@ -133,7 +138,7 @@ class _AnswerField(forms.ModelChoiceField):
         return Truncator(f"{theme.title}. {theme.get_response_type_display()}: {theme.response}").chars(120)
 
 
-class EarlierAnswerForm(BaseActionForm):
+class EarlierAnswerForm(SelectedCommentsForm):
     theme = _AnswerField(
         FeedbackTheme.objects.none(),
         label="Earlier answer",

@@ -1,22 +1,23 @@
 """Answer, close and reopen the comments that are selected on a draft's Co-production tab."""
 
 from collections.abc import Callable
-from functools import partial
-from typing import cast
+from functools import cached_property, partial
+from typing import Any
 
+from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import path, reverse
 from django.utils.http import urlencode
 from wagtail.admin import messages
 
-from governance.admin.base import Crumb, action_view, form_view, get_blocking_errors, run_action
+from governance.admin.action_view import GovernanceActionView
+from governance.admin.base import Crumb, action_view, run_action
 from governance.admin.coproduction.answer_forms import EarlierAnswerForm, NewAnswerForm
 from governance.admin.coproduction.readable import get_editions
-from governance.admin.form_pages import post_data, process_form
 from governance.coproduction.actions import answers
-from governance.coproduction.comments import list_comments
-from governance.models import Edition, Person
+from governance.coproduction.comments import Comment, list_comments
+from governance.models import Edition, FeedbackTheme, Person
 
 
 def get_tab_url(edition_id: int) -> str:
@@ -34,38 +35,62 @@ def _select(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     return redirect(f"{reverse('coproduction_admin:answer', args=[pk])}?{query}")
 
 
-@form_view
-def _answer(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
-    edition = get_object_or_404(get_editions(request), pk=pk)
-    keys = request.GET.getlist("keys")
-    errors = get_blocking_errors(answers.validate_answer, edition=edition, by=by)
-    if errors:
-        messages.error(request, " ".join(errors))
-        return redirect(get_tab_url(pk))
-    comments = [comment for comment in list_comments(edition) if comment.key in keys]
-    if not comments and request.method != "POST":
-        messages.error(request, "Select at least one comment.")
-        return redirect(get_tab_url(pk))
-    is_earlier = "theme" in request.POST
-    earlier_form = EarlierAnswerForm(request.POST if is_earlier else None, about=edition)
-    new_form = NewAnswerForm(
-        None if is_earlier else post_data(request), about=edition, request=request, comments=comments
-    )
-    return process_form(
-        request,
-        earlier_form if is_earlier else new_form,
-        partial(answers.answer_comments, edition=edition, keys=keys, by=cast(Person, by)),  # None is refused above
-        title="Answer comment" if len(comments) == 1 else f"Answer {len(comments)} comments",
-        crumbs=get_crumbs(edition),
-        blocking_errors=[],
-        success="Answer saved.",
-        button="Save answer",
-        next_url=f"{get_tab_url(pk)}#comments",
-        template="coproduction/answer",
-        comments=comments,
-        new_form=new_form,
-        earlier_form=earlier_form,
-    )
+class AnswerView(GovernanceActionView):
+    """The page has two forms: one writes a new answer, and the other chooses an earlier one."""
+
+    validator = staticmethod(answers.validate_answer)
+    template_name = "governance/admin/coproduction/answer.html"
+    button = "Save answer"
+    success_message = "Answer saved."
+
+    def get_queryset(self) -> QuerySet[Edition]:
+        return get_editions(self.request)
+
+    @cached_property
+    def comments(self) -> list[Comment]:
+        if self.blocking_errors:
+            return []  # they may be private
+        return [comment for comment in list_comments(self.object) if comment.key in self.request.GET.getlist("keys")]
+
+    def get(self, *args: Any, **kwargs: Any) -> HttpResponse:
+        if not self.comments:
+            return self._go_back(self.blocking_errors or ["Select at least one comment."])
+        return super().get(*args, **kwargs)
+
+    def post(self, *args: Any, **kwargs: Any) -> HttpResponse:
+        if self.by and self.blocking_errors:
+            return self._go_back(self.blocking_errors)
+        return super().post(*args, **kwargs)
+
+    def _go_back(self, errors: list[str]) -> HttpResponse:
+        messages.error(self.request, " ".join(errors))
+        return redirect(get_tab_url(self.object.pk))
+
+    def get_form_class(self) -> type[Any]:
+        return EarlierAnswerForm if "theme" in self.request.POST else NewAnswerForm
+
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"comments": self.comments}
+
+    def run(self, **values: Any) -> FeedbackTheme:
+        return answers.answer_comments(edition=self.object, keys=self.request.GET.getlist("keys"), by=self.by, **values)
+
+    def get_page_title(self) -> str:
+        return "Answer comment" if len(self.comments) == 1 else f"Answer {len(self.comments)} comments"
+
+    def get_crumbs(self) -> list[Crumb]:
+        return get_crumbs(self.object)
+
+    def get_success_url(self) -> str:
+        return f"{get_tab_url(self.object.pk)}#comments"
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        context = super().get_context_data(comments=self.comments, **kwargs)
+        form = context["form"]
+        options = {"about": self.object, "request": self.request, "comments": self.comments}
+        if isinstance(form, EarlierAnswerForm):
+            return context | {"earlier_form": form, "new_form": NewAnswerForm(**options)}
+        return context | {"earlier_form": EarlierAnswerForm(**options), "new_form": form}
 
 
 @action_view
@@ -82,7 +107,7 @@ _REOPEN = {"action": answers.reopen_comments, "success": "Comment reopened."}
 
 urlpatterns = [
     path("editions/<int:pk>/select/", _select, name="select"),
-    path("editions/<int:pk>/answer/", _answer, name="answer"),
+    path("editions/<int:pk>/answer/", AnswerView.as_view(), name="answer"),
     path("editions/<int:pk>/close/", _change, _CLOSE, name="close"),
     path("editions/<int:pk>/reopen/", _change, _REOPEN, name="reopen"),
 ]

@@ -6,12 +6,14 @@ from django.db.models import Case, Count, Q, QuerySet, When
 from django.http import Http404, HttpRequest
 from django.urls import URLPattern, path
 from django.views.generic import RedirectView
+from wagtail.admin.viewsets.base import ViewSet
 
+from governance.admin.action_view import GovernanceActionView
 from governance.admin.base import Crumb, read_only_view
 from governance.admin.coproduction import answer_forms, answer_views, forms
 from governance.admin.coproduction.answer_views import get_tab_url
 from governance.admin.coproduction.readable import get_editions
-from governance.admin.ledger_views import FormScreen, LedgerViewSet
+from governance.admin.ledger_views import LedgerViewSet, ViewSetActionView
 from governance.coproduction import actions
 from governance.coproduction.actions import answers
 from governance.coproduction.comments import count_open_comments
@@ -92,97 +94,107 @@ class RecordViewSet(LedgerViewSet):
         return [*super().get_urlpatterns(), *answer_views.urlpatterns]
 
 
-class RecordPartViewSet(LedgerViewSet):
-    """Rows that are listed on an edition's record, and that its lead officer changes."""
+class RemoveEngagementView(ViewSetActionView):
+    form_class = forms.RemovalForm
+    action = staticmethod(actions.remove_engagement)
+    page_title = "Remove engagement with {object}"
+    button = "Remove engagement"
+    success_message = "Engagement removed."
 
+
+class EngagementViewSet(LedgerViewSet):
+    """Engagements are listed on an edition's record, and its lead officer changes them."""
+
+    model = Engagement
+    name = "engagements_admin"
     url_prefix = "coproduction"
     index_path = None
     parent_field = "edition"
-
-    def get_parent_queryset(self, request: HttpRequest) -> QuerySet[Edition]:
-        return get_editions(request)
-
-    def get_queryset(self, request: HttpRequest) -> QuerySet[Any]:
-        return self.model.objects.filter(is_removed=False, edition__in=get_editions(request))
-
-    def validate(self, row: Engagement | FeedbackTheme, by: Person) -> list[str]:
-        return actions.validate_lead_officer(edition=row.edition, by=by)
-
-    def get_crumbs(self, row: Engagement | FeedbackTheme) -> list[Crumb]:
-        return answer_views.get_crumbs(row.edition)
-
-
-class EngagementViewSet(RecordPartViewSet):
-    model = Engagement
-    name = "engagements_admin"
     add_path = "editions/<int:parent_pk>/engagements/new/"
     edit_path = "engagements/<int:pk>/"
     add_title = "Log engagement"
     form_class = forms.EngagementForm
-    screens = [
-        FormScreen(
-            "remove",
-            "engagements/<int:pk>/remove/",
-            forms.RemovalForm,
-            actions.remove_engagement,
-            title="Remove engagement with {row}",
-            button="Remove engagement",
-            success="Engagement removed.",
-        )
-    ]
+
+    def get_parent_queryset(self, request: HttpRequest) -> QuerySet[Edition]:
+        return get_editions(request)
+
+    def get_queryset(self, request: HttpRequest) -> QuerySet[Engagement]:
+        return Engagement.objects.filter(is_removed=False, edition__in=get_editions(request))
+
+    def validate(self, row: Engagement, by: Person) -> list[str]:
+        return actions.validate_lead_officer(edition=row.edition, by=by)
+
+    def get_crumbs(self, row: Engagement) -> list[Crumb]:
+        return answer_views.get_crumbs(row.edition)
 
     def save(self, row: Engagement | None, **values: Any) -> Engagement:
         return actions.save_engagement(engagement=row, **values)
 
+    def get_urlpatterns(self) -> list[URLPattern]:
+        return [
+            *super().get_urlpatterns(),
+            path("engagements/<int:pk>/remove/", RemoveEngagementView.as_view(viewset=self), name="remove"),
+        ]
 
-def _change_answer(*, theme: FeedbackTheme, **values: Any) -> FeedbackTheme:
-    return answers.answer_comments(edition=theme.edition, keys=[], theme=theme, **values)
 
+class ThemeView(GovernanceActionView):
+    subject = "theme"
 
-class ThemeViewSet(RecordPartViewSet):
-    model = FeedbackTheme
-    name = "themes_admin"
-    noun = row_argument = "theme"
-    add_path = edit_path = None
-    screens = [
-        FormScreen(
-            "change",
-            "themes/<int:pk>/answer/",
-            answer_forms.EditAnswerForm,
-            _change_answer,
-            template="coproduction/answer",
-            title="Edit answer",
-            button="Save answer",
-            success="Answer saved.",
-        ),
-        FormScreen(
-            "publish",
-            "themes/<int:pk>/publish/",
-            answer_forms.PublishForm,
-            answers.publish_answer,
-            validate=answers.validate_publish,
-            title="Publish a summary",
-            button="Publish summary",
-            success="Summary published.",
-        ),
-        FormScreen(
-            "remove",
-            "themes/<int:pk>/remove/",
-            forms.RemovalForm,
-            actions.remove_theme,
-            title="Remove answer: {row}",
-            button="Remove answer",
-            success="Answer removed.",
-        ),
-    ]
+    def get_queryset(self) -> QuerySet[FeedbackTheme]:
+        return FeedbackTheme.objects.filter(is_removed=False, edition__in=get_editions(self.request))
 
-    def get_row(self, request: HttpRequest, pk: int | None = None, parent_pk: int | None = None) -> FeedbackTheme:
-        theme: FeedbackTheme = super().get_row(request, pk, parent_pk)
-        if theme.is_private and not can_read_private(theme.edition, request.user):
+    def get_object(self) -> FeedbackTheme:
+        theme: FeedbackTheme = super().get_object()
+        if theme.is_private and not can_read_private(theme.edition, self.request.user):
             raise Http404
         return theme
 
+    def get_blocking_errors(self) -> list[str]:
+        return answers.validate_answer(edition=self.object.edition, by=self.by)
+
+    def get_crumbs(self) -> list[Crumb]:
+        return answer_views.get_crumbs(self.object.edition)
+
+
+class EditAnswerView(ThemeView):
+    form_class = answer_forms.EditAnswerForm
+    template_name = "governance/admin/coproduction/answer.html"
+    page_title = "Edit answer"
+    button = "Save answer"
+    success_message = "Answer saved."
+
+    def run(self, **values: Any) -> FeedbackTheme:
+        return answers.answer_comments(edition=self.object.edition, keys=[], theme=self.object, by=self.by, **values)
+
+
+class PublishAnswerView(ThemeView):
+    form_class = answer_forms.PublishForm
+    action = staticmethod(answers.publish_answer)
+    page_title = "Publish a summary"
+    button = "Publish summary"
+    success_message = "Summary published."
+
+    def get_blocking_errors(self) -> list[str]:
+        return answers.validate_publish(theme=self.object, by=self.by)
+
+
+class RemoveAnswerView(ThemeView):
+    form_class = forms.RemovalForm
+    action = staticmethod(actions.remove_theme)
+    page_title = "Remove answer: {object}"
+    button = "Remove answer"
+    success_message = "Answer removed."
+
+
+class ThemeViewSet(ViewSet):
+    name = "themes_admin"
+    url_prefix = "coproduction/themes"
+
     def get_urlpatterns(self) -> list[URLPattern]:
-        # Weekly emails that have been sent link to this URL.
-        to_answer = read_only_view(RedirectView.as_view(pattern_name="themes_admin:change"))
-        return [*super().get_urlpatterns(), path("themes/<int:pk>/respond/", to_answer)]
+        return [
+            path("<int:pk>/answer/", EditAnswerView.as_view(), name="change"),
+            path("<int:pk>/publish/", PublishAnswerView.as_view(), name="publish"),
+            path("<int:pk>/remove/", RemoveAnswerView.as_view(), name="remove"),
+            # Weekly emails that have been sent link to this URL.
+            path("<int:pk>/respond/", read_only_view(RedirectView.as_view(pattern_name="themes_admin:change"))),
+        ]

@@ -1,7 +1,6 @@
 """Admin views for subject access searches, retention rules, disposal batches and erasure receipts."""
 
 from dataclasses import asdict, astuple, fields, replace
-from functools import partial
 from http import HTTPStatus
 from typing import Any
 
@@ -11,7 +10,9 @@ from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils import timezone
 
+from governance.admin.action_view import GovernanceActionView
 from governance.admin.base import (
+    Crumb,
     form_view,
     get_blocking_errors,
     get_current_person,
@@ -64,29 +65,25 @@ def _download(file_format: str, matches: list[subject_access.SearchMatch]) -> Ht
     return HttpResponse(text, content_type="text/csv; charset=utf-8", headers=headers)
 
 
-@form_view
-def erase_page_comments(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+class EraseCommentsView(GovernanceActionView):
     """List the editors' comments on a page, and erase the selected ones."""
-    errors = get_blocking_errors(erase_comments.validate_comment_erasure, page_id=pk, by=by)
-    is_post = request.method == "POST"
-    form = EraseCommentsForm(
-        request.POST if is_post else None, about=[] if errors else page_comments.find_comments([pk])
-    )
-    search_url = reverse("governance_admin:disclosure")
-    if by and form.is_valid():
-        action = partial(erase_comments.erase_comments, page_id=pk, by=by, **form.cleaned_data)
-        if run_action(request, "Comments erased.", action):
-            return redirect(search_url)
-    return render_admin(
-        request,
-        "form",
-        "Erase comments",
-        ("Subject access search", search_url),
-        status=HTTPStatus.UNPROCESSABLE_ENTITY if is_post else HTTPStatus.OK,
-        form=form,
-        blocking_errors=errors,
-        button="Erase selected comments",
-    )
+
+    form_class = EraseCommentsForm
+    action = staticmethod(erase_comments.erase_comments)
+    validator = staticmethod(erase_comments.validate_comment_erasure)
+    page_title = "Erase comments"
+    button = "Erase selected comments"
+    success_message = "Comments erased."
+
+    def get_arguments(self) -> dict[str, Any]:
+        return {"page_id": self.kwargs["page_id"], "by": self.by}
+
+    def get_form_kwargs(self) -> dict[str, Any]:
+        comments = [] if self.blocking_errors else page_comments.find_comments([self.kwargs["page_id"]])
+        return super().get_form_kwargs() | {"about": comments}
+
+    def get_crumbs(self) -> list[Crumb]:
+        return [("Subject access search", reverse("governance_admin:disclosure"))]
 
 
 Basis = ErasureRequest.Basis

@@ -1,18 +1,18 @@
 """The pages on which a lead officer sends a correction to an approved text, and another officer checks it."""
 
 from functools import partial
-from typing import Any, cast
+from typing import Any
 
 from django import forms
 from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 
-from governance.admin.base import action_view, form_view, get_blocking_errors, run_action
+from governance.admin.action_view import GovernanceActionView
+from governance.admin.base import Crumb, action_view, get_blocking_errors, run_action
 from governance.admin.base_forms import BaseActionForm, correction_reason_field
 from governance.admin.documents.views import get_edition, get_edition_crumbs
 from governance.admin.fields import textarea
-from governance.admin.form_pages import post_data, process_form
 from governance.admin.hidden_content import DraftAttachmentsMixin
 from governance.admin.record_urls import get_detail_url
 from governance.documents import draft_diff, text_diff
@@ -34,65 +34,86 @@ class CheckCorrectionForm(forms.Form):
     reason = forms.CharField(required=False, widget=textarea(2), label="Reason for returning it")
 
 
-@form_view
-def correct(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+class CorrectView(GovernanceActionView):
     """Show the edits to an approved text, and send them to be checked."""
-    edition = get_edition(pk)
-    _require_access(request, edition)
-    current = actions.find_correctable_text(edition)
-    draft = preview.preview_correction(current) if current else None
-    earlier = selectors.find_open(edition)
-    initial = {"reason": earlier.reason} if earlier else {}
-    # With no page there is no text to edit, so a POST gets the blocking error instead of the form.
-    data = post_data(request) if edition.page_id else None
-    return process_form(
-        request,
-        SendCorrectionForm(data, about=edition, initial=initial),
-        partial(actions.send_correction, edition=edition, by=cast(Person, by)),  # None is a blocking error
-        title="Correct the text",
-        crumbs=get_edition_crumbs(edition),
-        blocking_errors=get_blocking_errors(actions.validate_send, by=by, edition=edition),
-        success="Correction sent. The text will change once another officer accepts it.",
-        next_url=get_detail_url,
-        template="documents/correct",
-        edition=edition,
-        correction=earlier,
-        has_unsent_edits=earlier and not draft_diff.matches_draft(earlier.pin),
-        **_compare(current, draft),
-    )
+
+    form_class = SendCorrectionForm
+    action = staticmethod(actions.send_correction)
+    validator = staticmethod(actions.validate_send)
+    template_name = "governance/admin/documents/correct.html"
+    page_title = "Correct the text"
+    success_message = "Correction sent. The text will change once another officer accepts it."
+
+    def get_object(self) -> Edition:
+        edition = get_edition(self.kwargs["pk"])
+        _require_access(self.request, edition)
+        return edition
+
+    def post(self, *args: Any, **kwargs: Any) -> HttpResponse:
+        if self.object.page_id is None:
+            return redirect(self.request.path)  # there is no text to edit, and the page says so
+        return super().post(*args, **kwargs)
+
+    def get_initial(self) -> dict[str, Any]:
+        earlier = selectors.find_open(self.object)
+        return {"reason": earlier.reason} if earlier else {}
+
+    def get_crumbs(self) -> list[Crumb]:
+        return get_edition_crumbs(self.object)
+
+    def get_success_url(self) -> str:
+        return get_detail_url(self.result)
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        current = actions.find_correctable_text(self.object)
+        draft = preview.preview_correction(current) if current else None
+        earlier = selectors.find_open(self.object)
+        return super().get_context_data(
+            edition=self.object,
+            correction=earlier,
+            has_unsent_edits=earlier and not draft_diff.matches_draft(earlier.pin),
+            **_compare(current, draft),
+            **kwargs,
+        )
 
 
-@form_view
-def check(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+class CheckView(GovernanceActionView):
     """Show a correction as it was sent, and accept or return it."""
-    correction = get_object_or_404(TextCorrection, pk=pk)
-    pin = correction.pin
-    _require_access(request, pin.edition)
-    is_return = "return" in request.POST
 
-    def run(*, is_meaning_unchanged: bool, reason: str) -> None:
-        assert by is not None  # `form_view` refuses a POST without a person
-        if is_return:
-            actions.return_correction(correction=correction, reason=reason, by=by)
+    subject = "correction"
+    form_class = CheckCorrectionForm
+    validator = staticmethod(actions.validate_check)
+    template_name = "governance/admin/documents/correction.html"
+    page_title = "{object}"
+
+    def get_object(self) -> TextCorrection:
+        correction = get_object_or_404(TextCorrection, pk=self.kwargs["pk"])
+        _require_access(self.request, correction.pin.edition)
+        return correction
+
+    def run(self, **values: Any) -> None:
+        if "return" in self.request.POST:
+            actions.return_correction(reason=values["reason"], **self.get_arguments())
         else:
-            actions.accept_correction(correction=correction, is_meaning_unchanged=is_meaning_unchanged, by=by)
+            actions.accept_correction(is_meaning_unchanged=values["is_meaning_unchanged"], **self.get_arguments())
 
-    return process_form(
-        request,
-        CheckCorrectionForm(post_data(request)),
-        run,
-        title=str(correction),
-        crumbs=get_edition_crumbs(pin.edition),
-        blocking_errors=get_blocking_errors(actions.validate_check, by=by, correction=correction),
-        success="Correction returned to the lead officer." if is_return else "Correction accepted.",
-        template="documents/correction",
-        correction=correction,
-        latest=selectors.find_open(pin.edition),
-        checkers=permissions.list_checkers(pin),
-        files=snapshot_html.list_attachments(pin),
-        may_withdraw=not get_blocking_errors(actions.validate_withdrawal, by=by, correction=correction),
-        **_compare(pin.amends, pin),
-    )
+    def get_crumbs(self) -> list[Crumb]:
+        return get_edition_crumbs(self.object.pin.edition)
+
+    def get_success_message(self) -> str:
+        return "Correction returned to the lead officer." if "return" in self.request.POST else "Correction accepted."
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        pin = self.object.pin
+        return super().get_context_data(
+            correction=self.object,
+            latest=selectors.find_open(pin.edition),
+            checkers=permissions.list_checkers(pin),
+            files=snapshot_html.list_attachments(pin),
+            may_withdraw=not get_blocking_errors(actions.validate_withdrawal, by=self.by, correction=self.object),
+            **_compare(pin.amends, pin),
+            **kwargs,
+        )
 
 
 @action_view

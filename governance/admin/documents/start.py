@@ -1,71 +1,112 @@
 """The "Start a draft" screen, for editors and lead officers."""
 
+from functools import cached_property
 from typing import Any
 
-from django.core.exceptions import PermissionDenied
 from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
-from django.views.decorators.http import require_http_methods
 from wagtail.admin import messages
 from wagtail.models import Page
 
-from governance.admin.base import can_view_governance, form_view, get_current_person, render_admin
+from governance.admin.base import Crumb, can_view_governance, get_current_person
 from governance.admin.documents.forms import StartDraftForm
 from governance.admin.documents.progress import get_draft_url
 from governance.admin.documents.views import get_crumb, get_parallel_warnings
 from governance.admin.plan.navigation import find_next_plan_url
 from governance.documents.drafting import actions, permissions
 from governance.documents.pages import GovernedPage
-from governance.exceptions import ActionError
-from governance.models import Document, Edition, Person
+from governance.models import Document, Edition
+from signpost.screens.action_view import ActionView
 
 
-@require_http_methods(["GET", "HEAD", "POST"])
-def start(request: HttpRequest) -> HttpResponse:
-    """Start a new document or a new edition. `?page=` adopts a page that has no edition."""
-    is_officer = can_view_governance(request.user)
-    blocking_errors = actions.validate_start(user=request.user)
-    if blocking_errors and not is_officer:
-        raise PermissionDenied
+class StartView(ActionView):
+    """Start a new document or a new edition. `?page=` adopts a page that has no edition.
 
-    adoptable = {str(page.pk): page for page in actions.list_adoptable_pages(request.user)}
-    page = adoptable.get(request.GET.get("page", ""))
-    if "page" in request.GET and page is None:
-        blocking_errors = ["That page already has a draft, or you cannot edit it."]
+    An editor has no `Person`, so the actions take the user.
+    """
 
-    document_id = (request.POST or request.GET).get("document", "")
-    if is_officer and page is None and (url := find_next_plan_url(document_id, get_current_person(request))):
-        return redirect(url)
+    form_class = StartDraftForm
+    form: StartDraftForm
+    template_name = "governance/admin/documents/start.html"
+    page_title = "Start a draft"
 
-    form = StartDraftForm(request.POST or None, user=request.user, page=page, initial=request.GET.dict())
-    action_errors: list[str] = []
-    if not blocking_errors and form.is_valid():
-        try:
-            return _open(request, _save(form, request.user))
-        except ActionError as error:
-            action_errors = list(error.reasons)
+    def user_has_permission(self, permission: str) -> bool:
+        return self.is_officer or not actions.validate_start(user=self.by)
 
-    crumbs = [get_crumb()] if is_officer else []
-    return render_admin(
-        request,
-        "documents/start",
-        "Start a draft",
-        *crumbs,
-        form=form,
-        blocking_errors=blocking_errors,
-        action_errors=action_errors,
-        adoptable_pages=adoptable.values(),
-        has_leads=permissions.get_led_bodies().exists(),
-        index_page=actions.get_index_page(),
-    )
+    @cached_property
+    def is_officer(self) -> bool:
+        return can_view_governance(self.by)
+
+    @cached_property
+    def adoptable_pages(self) -> dict[str, Any]:
+        return {str(page.pk): page for page in actions.list_adoptable_pages(self.by)}
+
+    @property
+    def page(self) -> Any:
+        return self.adoptable_pages.get(self.request.GET.get("page", ""))
+
+    def get(self, *args: Any, **kwargs: Any) -> HttpResponse:
+        return self._go_to_next_plan() or super().get(*args, **kwargs)
+
+    def post(self, *args: Any, **kwargs: Any) -> HttpResponse:
+        return self._go_to_next_plan() or super().post(*args, **kwargs)
+
+    def _go_to_next_plan(self) -> HttpResponse | None:
+        """A document that holds a plan has its own screen for the next edition."""
+        if not self.is_officer or self.page:
+            return None
+        document_id = (self.request.POST or self.request.GET).get("document", "")
+        url = find_next_plan_url(document_id, get_current_person(self.request))
+        return redirect(url) if url else None
+
+    def get_blocking_errors(self) -> list[str]:
+        if "page" in self.request.GET and self.page is None:
+            return ["That page already has a draft, or you cannot edit it."]
+        return actions.validate_start(user=self.by)
+
+    def get_initial(self) -> dict[str, Any]:
+        return self.request.GET.dict()
+
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"user": self.by, "page": self.page}
+
+    def run(self, **values: Any) -> Document | Edition:
+        created = _save(self.form, self.by)
+        if isinstance(created, Edition) and self.is_officer:  # the other edition may be exempt
+            for warning in get_parallel_warnings(created):
+                messages.warning(self.request, warning)
+        return created
+
+    def get_crumbs(self) -> list[Crumb]:
+        return [get_crumb()] if self.is_officer else []
+
+    def get_success_message(self) -> str:
+        return "Saved. You can now start its first draft." if isinstance(self.result, Document) else "Draft created."
+
+    def get_success_url(self) -> str:
+        if isinstance(self.result, Document):
+            return reverse("governance_admin:edition-new", query={"document": self.result.pk})
+        if "page" in self.request.GET:
+            return get_draft_url(self.result, self.by)
+        name = "word:revise" if "from-word" in self.request.POST else "wagtailadmin_pages:edit"
+        return reverse(name, args=[self.result.page_id])
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        return super().get_context_data(
+            adoptable_pages=self.adoptable_pages.values(),
+            has_leads=permissions.get_led_bodies().exists(),
+            index_page=actions.get_index_page(),
+            **kwargs,
+        )
 
 
-@form_view
-def start_as_officer(request: HttpRequest, by: Person | None) -> HttpResponse:
-    """Serve the same screen at its URLs in the Governance section, which editors cannot open."""
-    return start(request)
+class OfficerStartView(StartView):
+    """The same screen at its URL in the Governance section, which editors cannot open."""
+
+    def user_has_permission(self, permission: str) -> bool:
+        return self.is_officer
 
 
 @transaction.atomic
@@ -86,21 +127,6 @@ def _save(form: StartDraftForm, user: Any) -> Document | Edition:
         page=form.page,
         by=user,
     )
-
-
-def _open(request: HttpRequest, created: Document | Edition) -> HttpResponse:
-    if isinstance(created, Document):
-        messages.success(request, "Saved. You can now start its first draft.")
-        return redirect(reverse("governance_admin:edition-new", query={"document": created.pk}))
-    messages.success(request, "Draft created.")
-    if can_view_governance(request.user):  # The other edition may be exempt.
-        for warning in get_parallel_warnings(created):
-            messages.warning(request, warning)
-    if "page" in request.GET:
-        return redirect(get_draft_url(created, request.user))
-    if "from-word" in request.POST:
-        return redirect("word:revise", created.page_id)
-    return redirect("wagtailadmin_pages:edit", created.page_id)
 
 
 def redirect_new_page(request: HttpRequest, parent: Page, page_class: type[Page]) -> HttpResponse | None:

@@ -6,6 +6,6 @@ from governance.admin.documents import progress, start
 
 app_name = "drafts"
 urlpatterns = [
-    path("new/", start.start, name="start"),
+    path("new/", start.StartView.as_view(), name="start"),
     path("<int:pk>/", progress.progress, name="progress"),
 ]

@@ -1,18 +1,16 @@
 """The screen that moves a lead officer's citations to the JSNA and self-evaluation in force."""
 
-from functools import partial
-from typing import cast
+from typing import Any
 
 from django import forms
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpRequest
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.admin.base import form_view
-from governance.admin.form_pages import post_data, process_form
+from governance.admin.action_view import GovernanceActionView
+from governance.admin.base import Crumb
 from governance.documents.drafting.permissions import get_led_bodies
 from governance.evidence import actions, replacements
-from governance.models import Person
 
 
 class MoveForm(forms.Form):
@@ -23,21 +21,29 @@ def list_own_replacements(request: HttpRequest) -> list[replacements.Replacement
     return replacements.list_replacements(get_led_bodies(request.user), timezone.localdate())
 
 
-@form_view
-def move(request: HttpRequest, by: Person | None) -> HttpResponse:
-    found = list_own_replacements(request)
-    unmatched = [move for move in found if move.new is None]
-    return process_form(
-        request,
-        MoveForm(post_data(request)),
-        partial(actions.move_citations, by=cast(Person, by)),  # `form_view` refuses a POST without a person
-        title="Move citations",
-        crumbs=[("Evidence", reverse("evidence_admin:index"))],
-        blocking_errors=[],
-        success="Citations moved.",
-        next_url=request.path if unmatched else "",
-        template="evidence/move",
-        matched=[move for move in found if move.new],
-        unmatched=unmatched,
-        has_approved=any(move.new and move.is_in_approved_plan for move in found),
-    )
+class MoveView(GovernanceActionView):
+    form_class = MoveForm
+    action = staticmethod(actions.move_citations)
+    template_name = "governance/admin/evidence/move.html"
+    page_title = "Move citations"
+    success_message = "Citations moved."
+
+    def get_blocking_errors(self) -> list[str]:
+        """The action moves only the citations in the officer's own plans."""
+        return []
+
+    def get_crumbs(self) -> list[Crumb]:
+        return [("Evidence", reverse("evidence_admin:index"))]
+
+    def get_success_url(self) -> str:
+        has_unmatched = any(move.new is None for move in list_own_replacements(self.request))
+        return self.request.path if has_unmatched else super().get_success_url()
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        found = list_own_replacements(self.request)
+        return super().get_context_data(
+            matched=[move for move in found if move.new],
+            unmatched=[move for move in found if move.new is None],
+            has_approved=any(move.new and move.is_in_approved_plan for move in found),
+            **kwargs,
+        )

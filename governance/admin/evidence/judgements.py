@@ -1,23 +1,21 @@
 """The one screen for a self-evaluation's judgements, with the last edition's beside them."""
 
 from dataclasses import dataclass
-from functools import partial
-from typing import Any, cast
+from typing import Any
 
 from django import forms
 from django.db.models import Q
-from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
 
-from governance.admin.base import get_blocking_errors
+from governance.admin.action_view import GovernanceActionView
+from governance.admin.base import Crumb
 from governance.admin.base_forms import BaseActionForm, correction_reason_field
 from governance.admin.documents.views import get_edition_crumbs
 from governance.admin.fields import textarea
-from governance.admin.form_pages import post_data, process_form
 from governance.documents import approval_status
 from governance.evidence import actions, selectors, snapshot
 from governance.ledger.corrections import is_different
-from governance.models import Edition, InspectionCriterion, Judgement, Person
+from governance.models import Edition, InspectionCriterion, Judgement
 from governance.models.redaction.reader import unredacted
 from governance.states import CORRECTABLE
 
@@ -82,29 +80,43 @@ class JudgementsForm(BaseActionForm):
         return {"answers": answers, "reason": data.get("reason", "")}
 
 
-def edit_judgements(request: HttpRequest, by: Person | None, edition: Edition) -> HttpResponse:
-    is_summary = snapshot.is_summary(edition)
-    needs_correction = edition.state in CORRECTABLE and not is_summary
-    success = "Judgements saved."
-    next_url = ""
-    if needs_correction:
-        success = "Judgements saved as a draft. Send the correction to have them checked."
-        next_url = reverse("governance_admin:edition-correct", args=[edition.pk])
-    return process_form(
-        request,
-        JudgementsForm(post_data(request), about=edition),
-        partial(actions.save_judgements, edition=edition, by=cast(Person, by)),  # None is a blocking error
-        title=f"Judgements: {edition}",
-        crumbs=get_edition_crumbs(edition),
-        blocking_errors=get_blocking_errors(actions.validate_judgements, edition=edition, by=by),
-        success=success,
-        next_url=next_url,
-        template="evidence/judgements",
-        edition=edition,
-        is_summary=is_summary,
-        needs_correction=needs_correction,
-        has_unapproved_edits=_has_unapproved_edits(edition),
-    )
+class JudgementsView(GovernanceActionView):
+    """It shares a URL with a JSNA's findings, and that URL's view passes it the `edition`."""
+
+    form_class = JudgementsForm
+    action = staticmethod(actions.save_judgements)
+    validator = staticmethod(actions.validate_judgements)
+    template_name = "governance/admin/evidence/judgements.html"
+    page_title = "Judgements: {object}"
+
+    def get_object(self) -> Edition:
+        return self.kwargs["edition"]
+
+    @property
+    def needs_correction(self) -> bool:
+        return self.object.state in CORRECTABLE and not snapshot.is_summary(self.object)
+
+    def get_crumbs(self) -> list[Crumb]:
+        return get_edition_crumbs(self.object)
+
+    def get_success_message(self) -> str:
+        if self.needs_correction:
+            return "Judgements saved as a draft. Send the correction to have them checked."
+        return "Judgements saved."
+
+    def get_success_url(self) -> str:
+        if self.needs_correction:
+            return reverse("governance_admin:edition-correct", args=[self.object.pk])
+        return super().get_success_url()
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        return super().get_context_data(
+            edition=self.object,
+            is_summary=snapshot.is_summary(self.object),
+            needs_correction=self.needs_correction,
+            has_unapproved_edits=_has_unapproved_edits(self.object),
+            **kwargs,
+        )
 
 
 def _has_unapproved_edits(edition: Edition) -> bool:

@@ -3,13 +3,13 @@
 from typing import Any
 
 from django.db.models import Count, Q, QuerySet
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404
 from django.urls import URLPattern, path, reverse
 
 from governance.admin.base import Crumb, form_view, get_blocking_errors, render_admin
 from governance.admin.evidence import citations, forms, judgements
-from governance.admin.ledger_views import FormScreen, LedgerViewSet
+from governance.admin.ledger_views import LedgerViewSet, ViewSetActionView
 from governance.evidence import actions, selectors
 from governance.models import (
     Document,
@@ -23,17 +23,27 @@ from governance.models import (
 from governance.models.redaction.reader import redacted_rows_filter
 
 
-def _build_remove_screen(slug: str, noun: str) -> FormScreen:
-    return FormScreen(
-        "remove",
-        f"remove/{slug}/<int:pk>/",
-        forms.RemoveForm,
-        actions.remove,
-        title=f"Remove {noun}",
-        button="Remove",
-        success=f"{noun.capitalize()} removed.",
-        row_argument="item",
-    )
+class CitationsView(ViewSetActionView):
+    form_class = forms.CitationsForm
+    action = staticmethod(actions.set_citations)
+    button = "Save"
+    success_message = "Evidence saved."
+
+    def get_page_title(self) -> str:
+        return f"Evidence for {self.object} ({self.object.year.edition})"
+
+
+class RemoveView(ViewSetActionView):
+    form_class = forms.RemoveForm
+    action = staticmethod(actions.remove)
+    subject = "item"
+    button = "Remove"
+
+    def get_page_title(self) -> str:
+        return f"Remove {self.object._meta.verbose_name}"
+
+    def get_success_message(self) -> str:
+        return f"{self.object._meta.verbose_name.capitalize()} removed."
 
 
 class EvidenceViewSet(LedgerViewSet):
@@ -48,16 +58,6 @@ class EvidenceViewSet(LedgerViewSet):
     export_headings = {"cited": "Items of evidence", "year": "Plan"}
     search_fields = ["title"]
     index_template_name = "governance/admin/evidence/index.html"
-    screens = [
-        FormScreen(
-            "citations",
-            "priorities/<int:pk>/",
-            forms.CitationsForm,
-            actions.set_citations,
-            title="Evidence for {row} ({row.year.edition})",
-            success="Evidence saved.",
-        )
-    ]
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Priority]:
         priorities = Priority.objects.filter(is_removed=False).select_related("year__edition")
@@ -86,14 +86,15 @@ class EvidenceViewSet(LedgerViewSet):
     def get_urlpatterns(self) -> list[URLPattern]:
         return [
             *super().get_urlpatterns(),
+            path("priorities/<int:pk>/", CitationsView.as_view(viewset=self), name="citations"),
             path("editions/<int:pk>/", form_view(self.edition), name="edition"),
-            path("move-citations/", citations.move, name="move"),
+            path("move-citations/", citations.MoveView.as_view(), name="move"),
         ]
 
-    def edition(self, request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
+    def edition(self, request: HttpRequest, by: Person | None, pk: int) -> HttpResponseBase:
         edition = get_object_or_404(_get_editions(), pk=pk)
         if edition.document.kind == Document.Kind.SEF:
-            return judgements.edit_judgements(request, by, edition)
+            return judgements.JudgementsView.as_view()(request, edition=edition)
         return render_admin(
             request,
             "evidence/findings",
@@ -111,6 +112,7 @@ class EvidenceItemViewSet(LedgerViewSet):
     """Rows that have a remove screen."""
 
     url_prefix = "evidence"
+    remove_path: str
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Any]:
         return self.model.objects.filter(is_removed=False)
@@ -121,6 +123,9 @@ class EvidenceItemViewSet(LedgerViewSet):
     def get_row_links(self, row: Any, by: Person | None) -> list[Crumb]:
         remove = [("Remove", self.get_url("remove", row.pk))] if self.can_edit(row, by) else []
         return super().get_row_links(row, by) + remove
+
+    def get_urlpatterns(self) -> list[URLPattern]:
+        return [*super().get_urlpatterns(), path(self.remove_path, RemoveView.as_view(viewset=self), name="remove")]
 
 
 class CriterionViewSet(EvidenceItemViewSet):
@@ -135,10 +140,10 @@ class CriterionViewSet(EvidenceItemViewSet):
     index_path = "criteria/"
     add_path = "criteria/new/"
     edit_path = "criteria/<int:pk>/"
+    remove_path = "remove/criterion/<int:pk>/"
     form_class = forms.CriterionForm
     list_display = list_export = ["title", "number"]
     search_fields = ["title"]
-    screens = [_build_remove_screen("criterion", "inspection criterion")]
 
     def save(self, row: InspectionCriterion | None, **values: Any) -> InspectionCriterion:
         return actions.save_criterion(criterion=row, **values)
@@ -151,10 +156,10 @@ class NationalDocumentViewSet(EvidenceItemViewSet):
     index_path = "national-documents/"
     add_path = "national-documents/new/"
     edit_path = "national-documents/<int:pk>/"
+    remove_path = "remove/national-document/<int:pk>/"
     form_class = forms.NationalDocumentForm
     list_display = list_export = ["title", "publisher", "published_year", "superseded_by"]
     search_fields = ["title", "publisher"]
-    screens = [_build_remove_screen("national-document", "national document")]
 
     def get_list_queryset(self, request: HttpRequest) -> QuerySet[NationalDocument]:
         return self.get_queryset(request).select_related("superseded_by")
@@ -173,8 +178,8 @@ class FindingViewSet(EvidenceItemViewSet):
     parent_field = "edition"
     add_path = "editions/<int:parent_pk>/findings/new/"
     edit_path = "editions/<int:parent_pk>/findings/<int:pk>/"
+    remove_path = "remove/finding/<int:pk>/"
     form_class = forms.FindingForm
-    screens = [_build_remove_screen("finding", "finding")]
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Any]:
         return super().get_queryset(request).filter(edition__in=_get_editions())

@@ -1,15 +1,15 @@
 """List and edit indicators and their readings."""
 
-from http import HTTPStatus
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse
 from django.urls import URLPattern, path, reverse
+from wagtail.admin.viewsets.base import ViewSet
 
+from governance.admin.action_view import GovernanceActionView
 from governance.admin.base import Crumb, get_current_person, read_only_view, render_admin
-from governance.admin.form_pages import apply_changes
 from governance.admin.indicators import forms, import_views, release_view
-from governance.admin.ledger_views import FormScreen, LedgerViewSet
+from governance.admin.ledger_views import LedgerViewSet, ViewSetActionView, apply_changes
 from governance.audit import timeline
 from governance.indicators import actions, areas, defaults, selectors
 from governance.indicators.values import format_value
@@ -17,8 +17,15 @@ from governance.models import Indicator, Person, Reading
 from governance.permissions import validate_partnership_officer
 
 
-def _validate_new_reading(indicator: Indicator, by: Person) -> list[str]:
-    return validate_partnership_officer(by) or ([] if areas.get_council() else [areas.NO_COUNCIL])
+class AddReadingView(ViewSetActionView):
+    form_class = forms.ReadingForm
+    action = staticmethod(actions.add_reading)
+    page_title = "Add reading"
+    button = "Save reading"
+    success_message = "Reading added."
+
+    def get_blocking_errors(self) -> list[str]:
+        return super().get_blocking_errors() or ([] if areas.get_council() else [areas.NO_COUNCIL])
 
 
 class IndicatorViewSet(LedgerViewSet):
@@ -27,24 +34,11 @@ class IndicatorViewSet(LedgerViewSet):
     url_prefix = "indicators"
     add_path = "add/"
     edit_path = "<int:pk>/edit/"
-    blocked_status = HTTPStatus.FORBIDDEN
     form_class = forms.IndicatorForm
     list_display = list_export = ["title", "latest", "is_public", "is_invented"]
     export_headings = {"latest": "Latest local reading", "is_public": "Public", "is_invented": "Invented data"}
     search_fields = ["title", "definition"]
     index_template_name = "governance/admin/indicators/index.html"
-    screens = [
-        FormScreen(
-            "add-reading",
-            "<int:pk>/readings/add/",
-            forms.ReadingForm,
-            actions.add_reading,
-            validate=_validate_new_reading,
-            title="Add reading",
-            button="Save reading",
-            success="Reading added.",
-        )
-    ]
 
     def save(self, row: Indicator | None, **values: Any) -> Indicator:
         by = values.pop("by")
@@ -76,6 +70,7 @@ class IndicatorViewSet(LedgerViewSet):
             *super().get_urlpatterns(),
             path("release/", release_view.ReleaseImportView.as_view(), name="release"),
             path("<int:pk>/", read_only_view(self.detail), name="detail"),
+            path("<int:pk>/readings/add/", AddReadingView.as_view(viewset=self), name="add-reading"),
             path("<int:pk>/import/", import_views.ReadingsImportView.as_view(viewset=self), name="upload"),
         ]
 
@@ -98,35 +93,38 @@ class IndicatorViewSet(LedgerViewSet):
         )
 
 
-class ReadingViewSet(LedgerViewSet):
+class ReadingView(GovernanceActionView):
     model = Reading
+
+    def get_crumbs(self) -> list[Crumb]:
+        return _get_crumbs(self.object.indicator)
+
+
+class EditReadingView(ReadingView):
+    form_class = forms.CorrectionForm
+    action = staticmethod(actions.correct_reading)
+    page_title = "Edit reading: {object}"
+    button = "Save reading"
+    success_message = "Reading saved."
+
+
+class DeleteReadingView(ReadingView):
+    form_class = forms.DeleteReadingForm
+    action = staticmethod(actions.delete_reading)
+    page_title = "Delete reading: {object}"
+    button = "Delete reading"
+    success_message = "Reading deleted."
+
+
+class ReadingViewSet(ViewSet):
     name = "readings_admin"
     url_prefix = "indicators/readings"
-    index_path = add_path = edit_path = None
-    blocked_status = HTTPStatus.FORBIDDEN
-    screens = [
-        FormScreen(
-            "correct",
-            "<int:pk>/edit/",
-            forms.CorrectionForm,
-            actions.correct_reading,
-            title="Edit reading: {row}",
-            button="Save reading",
-            success="Reading saved.",
-        ),
-        FormScreen(
-            "delete",
-            "<int:pk>/delete/",
-            forms.DeleteReadingForm,
-            actions.delete_reading,
-            title="Delete reading: {row}",
-            button="Delete reading",
-            success="Reading deleted.",
-        ),
-    ]
 
-    def get_crumbs(self, row: Reading) -> list[Crumb]:
-        return _get_crumbs(row.indicator)
+    def get_urlpatterns(self) -> list[URLPattern]:
+        return [
+            path("<int:pk>/edit/", EditReadingView.as_view(), name="correct"),
+            path("<int:pk>/delete/", DeleteReadingView.as_view(), name="delete"),
+        ]
 
 
 def _get_crumbs(indicator: Indicator) -> list[Crumb]:

@@ -1,44 +1,22 @@
 """A Wagtail viewset that saves through actions, so that each change is validated and written to the ledger."""
 
-from collections.abc import Callable, Sequence
-from dataclasses import KW_ONLY, dataclass
-from functools import cached_property, partial
-from http import HTTPStatus
+from functools import cached_property
 from typing import Any
 
-from django.db.models import Model, QuerySet
+from django.db.models import QuerySet
 from django.forms import modelform_factory
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpRequest
 from django.shortcuts import get_object_or_404
 from django.urls import URLPattern, path, reverse
-from django.utils.text import capfirst, slugify
+from django.utils.text import slugify
 
-from governance.admin.base import Crumb, form_view, get_blocking_errors, read_only_view
+from governance.admin.base import Crumb, read_only_view
 from governance.admin.base_forms import ActionModelForm, BaseActionForm
-from governance.admin.form_pages import post_data, process_form
+from governance.admin.ledger_views.form_views import LedgerFormView
 from governance.admin.ledger_views.index import LedgerIndexView
 from governance.models import Person
 from governance.permissions import validate_partnership_officer
 from signpost.screens.viewsets import StaffModelViewSet
-
-
-@dataclass(frozen=True, slots=True)
-class FormScreen:
-    """A form about one row, whose fields are the arguments of an action. `title` and `success` may contain `{row}`."""
-
-    name: str
-    path: str
-    form_class: type[BaseActionForm]
-    action: Callable[..., Any]
-    _: KW_ONLY
-    title: str
-    success: str
-    button: str = "Save"
-    template: str = "form"
-    # The action's validator, if it is not the viewset's `validate()`.
-    validate: Callable[..., list[str]] | None = None
-    # The keyword by which `action` and `validate` take the row, if it is not the viewset's `row_argument`.
-    row_argument: str = ""
 
 
 class LedgerViewSet(StaffModelViewSet):
@@ -51,6 +29,8 @@ class LedgerViewSet(StaffModelViewSet):
     icon = "clipboard-list"
     list_per_page = 50
     index_view_class = LedgerIndexView
+    add_view_class = LedgerFormView
+    edit_view_class = LedgerFormView
     index_template_name = "governance/admin/list.html"
 
     # Text shown above the list.
@@ -63,19 +43,11 @@ class LedgerViewSet(StaffModelViewSet):
     # The foreign key to the row that these are added under. `add_path` then has `<int:parent_pk>`.
     parent_field = ""
     form_class: type[BaseActionForm] | None = None
-    screens: Sequence[FormScreen] = ()
-    # The response to a form submitted by someone whom `validate()` rejects.
-    blocked_status = HTTPStatus.UNPROCESSABLE_ENTITY
 
     @cached_property
     def noun(self) -> str:
         """One row's name in titles and messages."""
         return str(self.model_opts.verbose_name)
-
-    @cached_property
-    def row_argument(self) -> str:
-        """The keyword by which the actions in `screens` take the row."""
-        return str(self.model_name)
 
     @cached_property
     def add_title(self) -> str:
@@ -128,13 +100,6 @@ class LedgerViewSet(StaffModelViewSet):
         """Return where to go after an action has returned `result`."""
         return self.get_crumbs(row)[-1][1]
 
-    def get_form_title(self, row: Any) -> str:
-        return f"Edit {self.noun}" if row.pk else self.add_title
-
-    def get_form_context(self, row: Any) -> dict[str, Any]:
-        """Return extra template context for the row's forms, such as `about`: a label and URL."""
-        return {}
-
     def get_index_context(self, request: HttpRequest, context: dict[str, Any]) -> dict[str, Any]:
         """Return extra template context for the list."""
         return {}
@@ -159,48 +124,6 @@ class LedgerViewSet(StaffModelViewSet):
         history = ("History", reverse("governance_admin:record", args=[self.model_name, row.pk]))
         return [("Edit", self.get_url("edit", row.pk)), history] if self.can_edit(row, by) else [history]
 
-    def edit(self, request: HttpRequest, by: Person | None, **keys: int) -> HttpResponse:
-        """Show and save the add or edit form."""
-        row = self.get_row(request, **keys)
-        parent = {self.parent_field: getattr(row, self.parent_field)} if self.parent_field else {}
-        return self.handle_form(
-            request,
-            row,
-            self.get_form_class(for_update=bool(row.pk)),
-            partial(self.save, row if row.pk else None, by=by, **parent),
-            title=self.get_form_title(row),
-            button=f"Save {self.noun}",
-            success=f"{capfirst(self.noun)} saved.",
-            blocking_errors=get_blocking_errors(partial(self.validate, row), by=by),
-        )
-
-    def run_screen(self, request: HttpRequest, by: Person | None, screen: FormScreen, **keys: int) -> HttpResponse:
-        row = self.get_row(request, **keys)
-        argument = {screen.row_argument or self.row_argument: row}
-        validate = partial(screen.validate, **argument) if screen.validate else partial(self.validate, row)
-        return self.handle_form(
-            request,
-            row,
-            screen.form_class,
-            partial(screen.action, by=by, **argument),
-            title=screen.title.format(row=row),
-            button=screen.button,
-            template=screen.template,
-            success=screen.success.format(row=row),
-            blocking_errors=get_blocking_errors(validate, by=by),
-        )
-
-    def handle_form(
-        self, request: HttpRequest, row: Model, form_class: type[BaseActionForm], run: Callable[..., Any], **page: Any
-    ) -> HttpResponse:
-        """Show the form, or pass its cleaned data to `run`. `page` has further arguments for `process_form`."""
-        form = form_class(post_data(request), request.FILES or None, about=row, request=request)
-        page |= {"crumbs": self.get_crumbs(row), "next_url": partial(self.get_success_url, row)}
-        response = process_form(request, form, run, **page, **self.get_form_context(row))
-        if form.is_bound and page["blocking_errors"]:
-            response.status_code = self.blocked_status
-        return response
-
     def get_index_view_kwargs(self, **kwargs: Any) -> dict[str, Any]:
         return super().get_index_view_kwargs(
             viewset=self,
@@ -217,11 +140,11 @@ class LedgerViewSet(StaffModelViewSet):
                 path(self.index_path, read_only_view(self.index_view), name="index"),
                 path(f"{self.index_path}results/", read_only_view(self.index_results_view), name="index_results"),
             ]
-        for name, pattern in (("add", self.add_path), ("edit", self.edit_path)):
-            if pattern is not None:
-                urls.append(path(pattern, form_view(self.edit), name=name))
-        view = form_view(self.run_screen)
-        return urls + [path(screen.path, view, {"screen": screen}, name=screen.name) for screen in self.screens]
+        if self.add_path is not None:
+            urls.append(path(self.add_path, self.add_view_class.as_view(viewset=self), name="add"))
+        if self.edit_path is not None:
+            urls.append(path(self.edit_path, self.edit_view_class.as_view(viewset=self), name="edit"))
+        return urls
 
     def on_register(self) -> None:
         """Register no menu item or model permissions. `menu.py` has the menus, and the actions have the rules."""

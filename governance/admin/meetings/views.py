@@ -1,19 +1,20 @@
 """Views for scheduling and running meetings."""
 
 from datetime import datetime
-from functools import partial
+from functools import cached_property, partial
 from typing import Any
 
 from django.db import transaction
+from django.db.models import QuerySet
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 
+from governance.admin.action_view import GovernanceActionView
 from governance.admin.approvals import next_steps
 from governance.admin.base import (
+    Crumb,
     action_view,
-    form_view,
-    get_blocking_errors,
     get_current_person,
     read_only_view,
     render_admin,
@@ -29,7 +30,7 @@ from governance.lib import dates
 from governance.meetings.actions import agenda, status
 from governance.meetings.actions import base as meeting_base
 from governance.meetings.actions import schedule as schedule_actions
-from governance.models import Meeting, Person, Submission
+from governance.models import Body, Meeting, Person, Submission
 from governance.models.meeting_fields import DETAIL_FIELDS
 from governance.public.views.exports import as_file
 from signpost.exports.formats import FORMATS
@@ -45,44 +46,57 @@ def meetings(request: HttpRequest) -> HttpResponse:
     return render_admin(request, "meetings/meetings", "Meetings", to_come=upcoming, past=past, buttons=buttons)
 
 
-@form_view
-def schedule(request: HttpRequest, by: Person | None) -> HttpResponse:
+class ScheduleView(GovernanceActionView):
     """Schedule meetings. With `?submission=`, schedule one for that draft's board and add the draft to the agenda."""
-    submission = _requested_submission(request)
-    bodies = list_buttons.get_schedulable_bodies(by)
-    meeting_form = MeetingForm(
-        request.POST or None, bodies=bodies, submission=submission, by=by, initial=request.GET.dict()
-    )
-    if submission:
-        errors = get_blocking_errors(meeting_base.validate_clerk, body=submission.body, by=by)
-    else:
-        errors = [] if bodies else ["Only the clerk of a committee or board can schedule its meetings."]
-    if by and meeting_form.is_valid():
-        values = {name: meeting_form.cleaned_data[name] for name in ("body", "in_the_past", *DETAIL_FIELDS)}
-        start_times = sorted(meeting_form.start_times)
-        create = partial(_schedule, submission, start_times, by=by, **values)
-        if created := run_action(request, _describe_scheduled(submission, start_times), create):
-            if len(created) > 1:
-                return redirect("governance_admin:meetings")
-            return redirect("governance_admin:meeting", created[0].pk)
-    return render_admin(
-        request,
-        "meetings/schedule",
-        "Schedule a meeting",
-        crumb(),
-        form=meeting_form,
-        blocking_errors=errors,
-        button="Schedule meeting",
-        submission=submission,
-        existing=next_steps.add_to_existing_meeting(submission) if submission and not errors else None,
-    )
 
+    form_class = MeetingForm
+    form: MeetingForm
+    template_name = "governance/admin/meetings/schedule.html"
+    page_title = "Schedule a meeting"
+    button = "Schedule meeting"
 
-def _requested_submission(request: HttpRequest) -> Submission | None:
-    number = request.GET.get("submission")
-    if number is None:
-        return None
-    return get_object_or_404(Submission, pk=number if number.isdecimal() else 0)
+    @cached_property
+    def submission(self) -> Submission | None:
+        number = self.request.GET.get("submission")
+        if number is None:
+            return None
+        return get_object_or_404(Submission, pk=number if number.isdecimal() else 0)
+
+    @cached_property
+    def bodies(self) -> QuerySet[Body]:
+        return list_buttons.get_schedulable_bodies(self.by)
+
+    def get_blocking_errors(self) -> list[str]:
+        if self.submission:
+            return meeting_base.validate_clerk(body=self.submission.body, by=self.by)
+        return [] if self.bodies else ["Only the clerk of a committee or board can schedule its meetings."]
+
+    def get_initial(self) -> dict[str, Any]:
+        return self.request.GET.dict()
+
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"bodies": self.bodies, "submission": self.submission, "by": self.by}
+
+    def run(self, **values: Any) -> list[Meeting]:
+        details = {name: values[name] for name in ("body", "in_the_past", *DETAIL_FIELDS)}
+        return _schedule(self.submission, sorted(self.form.start_times), by=self.by, **details)
+
+    def get_crumbs(self) -> list[Crumb]:
+        return [crumb()]
+
+    def get_success_message(self) -> str:
+        return _describe_scheduled(self.submission, sorted(self.form.start_times))
+
+    def get_success_url(self) -> str:
+        if len(self.result) > 1:
+            return reverse("governance_admin:meetings")
+        return reverse("governance_admin:meeting", args=[self.result[0].pk])
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        existing = None
+        if self.submission and not self.blocking_errors:
+            existing = next_steps.add_to_existing_meeting(self.submission)
+        return super().get_context_data(submission=self.submission, existing=existing, **kwargs)
 
 
 @transaction.atomic

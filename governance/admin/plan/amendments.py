@@ -1,22 +1,21 @@
 """Screens that add, reschedule, withdraw, reinstate and correct the actions of an approved plan."""
 
-from dataclasses import replace
-from functools import partial
 from typing import Any
 
 from django import forms
 from django.db.models import QuerySet
-from django.http import HttpRequest
+from django.shortcuts import get_object_or_404
+from django.urls import URLPattern, path
+from wagtail.admin.viewsets.base import ViewSet
 
 from governance.admin.base import Crumb
 from governance.admin.base_forms import BaseActionForm
 from governance.admin.fields import set_queryset, textarea
-from governance.admin.ledger_views import FormScreen
-from governance.admin.plan.corrections import CORRECTION_SCREENS
+from governance.admin.plan.base import PlanView
+from governance.admin.plan.corrections import CorrectItemView
 from governance.admin.plan.forms import ActionForm, DueForm
 from governance.admin.plan.navigation import crumbs_to, detail_url
-from governance.admin.plan.viewsets import PlanViewSet
-from governance.models import Decision, Person, PlanAction, PlanAmendment, Priority
+from governance.models import Decision, PlanAction, PlanAmendment, Priority
 from governance.plan import selectors
 from governance.plan.actions import amendments
 from governance.plan.permissions import validate_plan_amender
@@ -73,49 +72,79 @@ class WithdrawForm(AmendmentForm):
     intro = "The action will stay on the public plan, marked as withdrawn. Its owner will not be asked for updates."
 
 
-class AmendmentViewSet(PlanViewSet):
-    model = PlanAction
-    name = "plan_amendments_admin"
-    noun = row_argument = "action"
-    index_path = edit_path = None
-    add_path = "priorities/<int:parent_pk>/amend/"
-    parent_field = "priority"
+class AddActionView(PlanView):
     form_class = AddForm
-    screens = [
-        FormScreen(
-            verb,
-            f"actions/<int:pk>/{verb}/",
-            form_class,
-            action,
-            validate=partial(amendments.validate_amendment, kind=kind),
-            title=f"{verb.capitalize()} action {{row.reference}}: {{row}}",
-            button=f"{verb.capitalize()} action",
-            success=f"Action {kind}.",
-        )
-        for verb, kind, form_class, action in (
-            ("reschedule", Kind.RESCHEDULED, RescheduleForm, amendments.reschedule_action),
-            ("withdraw", Kind.WITHDRAWN, WithdrawForm, amendments.withdraw_action),
-            ("reinstate", Kind.REINSTATED, AmendmentForm, amendments.reinstate_action),
-        )
-    ]
-    screens += [replace(CORRECTION_SCREENS["action"], path="actions/<int:pk>/correct/")]
+    action = staticmethod(amendments.add_action)
+    page_title = "Add action"
+    button = "Save action"
+    success_message = "Action saved."
 
-    def get_queryset(self, request: HttpRequest) -> QuerySet[PlanAction]:
+    def get_object(self) -> PlanAction:
+        return PlanAction(priority=get_object_or_404(Priority, pk=self.kwargs["parent_pk"], is_removed=False))
+
+    def get_arguments(self) -> dict[str, Any]:
+        return {"priority": self.object.priority, "by": self.by}
+
+    def get_blocking_errors(self) -> list[str]:
+        return validate_plan_amender(year=self.object.priority.year, by=self.by)
+
+    def get_crumbs(self) -> list[Crumb]:
+        return crumbs_to(self.object.priority)
+
+    def get_success_url(self) -> str:
+        return detail_url(self.result.action)
+
+
+class AmendActionView(PlanView):
+    subject = "action"
+    kind: PlanAmendment.Kind
+
+    def get_queryset(self) -> QuerySet[PlanAction]:
         return selectors.actions()
 
-    def get_parent_queryset(self, request: HttpRequest) -> QuerySet[Priority]:
-        return Priority.objects.filter(is_removed=False)
+    def get_blocking_errors(self) -> list[str]:
+        return amendments.validate_amendment(action=self.object, kind=self.kind, by=self.by)
 
-    def get_crumbs(self, row: PlanAction) -> list[Crumb]:
-        return crumbs_to(row if row.pk else row.priority)
+    def get_page_title(self) -> str:
+        return f"{self.button} {self.object.reference}: {self.object}"
 
-    def get_success_url(self, row: PlanAction, result: PlanAmendment | PlanAction) -> str:
-        if isinstance(result, PlanAction):
-            return detail_url(result)
-        return detail_url(result.action)
+    def get_success_message(self) -> str:
+        return f"Action {self.kind}."
 
-    def validate(self, row: PlanAction, by: Person) -> list[str]:
-        return validate_plan_amender(year=row.priority.year, by=by)
+    def get_success_url(self) -> str:
+        return detail_url(self.object)
 
-    def save(self, row: None, **values: Any) -> PlanAmendment:
-        return amendments.add_action(**values)
+
+class RescheduleView(AmendActionView):
+    kind = Kind.RESCHEDULED
+    form_class = RescheduleForm
+    action = staticmethod(amendments.reschedule_action)
+    button = "Reschedule action"
+
+
+class WithdrawView(AmendActionView):
+    kind = Kind.WITHDRAWN
+    form_class = WithdrawForm
+    action = staticmethod(amendments.withdraw_action)
+    button = "Withdraw action"
+
+
+class ReinstateView(AmendActionView):
+    kind = Kind.REINSTATED
+    form_class = AmendmentForm
+    action = staticmethod(amendments.reinstate_action)
+    button = "Reinstate action"
+
+
+class AmendmentViewSet(ViewSet):
+    name = "plan_amendments_admin"
+    url_prefix = "plan"
+
+    def get_urlpatterns(self) -> list[URLPattern]:
+        return [
+            path("priorities/<int:parent_pk>/amend/", AddActionView.as_view(), name="add"),
+            path("actions/<int:pk>/reschedule/", RescheduleView.as_view(), name="reschedule"),
+            path("actions/<int:pk>/withdraw/", WithdrawView.as_view(), name="withdraw"),
+            path("actions/<int:pk>/reinstate/", ReinstateView.as_view(), name="reinstate"),
+            path("actions/<int:pk>/correct/", CorrectItemView.as_view(), {"item_type": "action"}, name="correct"),
+        ]

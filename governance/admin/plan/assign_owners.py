@@ -2,17 +2,14 @@
 
 from collections import defaultdict
 from dataclasses import dataclass
-from functools import partial
 from typing import Any
 
 from django import forms
 from django.db.models import prefetch_related_objects
-from django.http import HttpRequest, HttpResponse, QueryDict
-from django.shortcuts import get_object_or_404
 
-from governance.admin.base import form_view, get_blocking_errors
+from governance.admin.action_view import GovernanceActionView
+from governance.admin.base import Crumb
 from governance.admin.fields import selectable_people
-from governance.admin.form_pages import post_data, process_form
 from governance.admin.plan.navigation import crumbs_to
 from governance.models import Person, PlanAction, PlanYear
 from governance.plan import selectors
@@ -27,8 +24,8 @@ class PostFields:
 
 
 class AssignOwnersForm(forms.Form):
-    def __init__(self, data: QueryDict | None, *, year: PlanYear) -> None:
-        super().__init__(data)
+    def __init__(self, *args: Any, year: PlanYear, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
         self.people = {str(person.pk): person for person in selectable_people().select_related("user")}
         choices = [
             (pk, f"{person} ({person.contact_email or 'no email address'})") for pk, person in self.people.items()
@@ -82,17 +79,21 @@ def _group_by_post(year: PlanYear) -> dict[str, list[PlanAction]]:
     return groups
 
 
-@form_view
-def assign_owners(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
-    year = get_object_or_404(PlanYear, pk=pk)
-    return process_form(
-        request,
-        AssignOwnersForm(post_data(request), year=year),
-        partial(owners.assign_owners, by=by),
-        title="Assign owners",
-        crumbs=crumbs_to(year),
-        button="Save owners",
-        success="Owners saved.",
-        blocking_errors=get_blocking_errors(owners.validate_assignment, by=by),
-        template="plan/assign_owners",
-    )
+class AssignOwnersView(GovernanceActionView):
+    model = PlanYear
+    form_class = AssignOwnersForm
+    action = staticmethod(owners.assign_owners)
+    validator = staticmethod(owners.validate_assignment)
+    template_name = "governance/admin/plan/assign_owners.html"
+    page_title = "Assign owners"
+    button = "Save owners"
+    success_message = "Owners saved."
+
+    def get_arguments(self) -> dict[str, Any]:
+        return {"by": self.by}
+
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"year": self.object}
+
+    def get_crumbs(self) -> list[Crumb]:
+        return crumbs_to(self.object)

@@ -3,10 +3,11 @@
 from typing import Any
 
 from django import forms
+from django.http import Http404
 
 from governance.admin.base_forms import ActionModelForm, BaseCorrectionForm
-from governance.admin.ledger_views import FormScreen
-from governance.models import Milestone, PlanAction, Priority
+from governance.admin.plan.items import ItemView
+from governance.models import PlanAction, Priority
 from governance.plan import selectors
 from governance.plan.actions import amendments, content
 from governance.states import EditionState
@@ -32,23 +33,24 @@ class CorrectItemForm(BaseCorrectionForm, ActionModelForm):
             self.intro += " A revised plan has been submitted. If it has the typo too, correct it once it is in force."
 
 
-def _build_screen(model: type[amendments.Correctable], noun: str, title: str) -> FormScreen:
-    form_class: Any = forms.modelform_factory(model, form=CorrectItemForm, fields=amendments.CORRECTABLE_FIELDS[model])
-    return FormScreen(
-        "correct",
-        "",
-        form_class,
-        amendments.correct_item,
-        validate=amendments.validate_correction,
-        row_argument="item",
-        title=title,
-        button=CorrectItemForm.button,
-        success=f"{noun.capitalize()} corrected.",
-    )
+class CorrectItemView(ItemView):
+    action = staticmethod(amendments.correct_item)
+    validator = staticmethod(amendments.validate_correction)
+    button = CorrectItemForm.button
 
+    def get_form_class(self) -> type[Any]:
+        model = self.item_type.model
+        if model not in amendments.CORRECTABLE_FIELDS:
+            raise Http404
+        return forms.modelform_factory(model, form=CorrectItemForm, fields=amendments.CORRECTABLE_FIELDS[model])
 
-CORRECTION_SCREENS = {
-    "priority": _build_screen(Priority, "priority", "Correct priority {row.number}: {row.title}"),
-    "action": _build_screen(PlanAction, "action", "Correct action {row.reference}: {row}"),
-    "milestone": _build_screen(Milestone, "milestone", "Correct milestone: {row}"),
-}
+    def get_page_title(self) -> str:
+        item = self.object
+        if isinstance(item, Priority):
+            return f"Correct priority {item.number}: {item.title}"
+        if isinstance(item, PlanAction):
+            return f"Correct action {item.reference}: {item}"
+        return f"Correct milestone: {item}"
+
+    def get_success_message(self) -> str:
+        return f"{self.item_type.noun.capitalize()} corrected."

@@ -1,30 +1,29 @@
 """Action owners' screens. They need no other access to governance."""
 
-from functools import partial
-from typing import Any, cast
+from functools import cached_property
+from typing import Any
 
 from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
-from django.views.decorators.http import require_http_methods, require_safe
+from django.views.decorators.http import require_safe
 from wagtail.admin.auth import user_passes_test
 
+from governance.admin.action_view import GovernanceActionView
 from governance.admin.base import (
-    READ_ONLY_MESSAGE,
     Crumb,
     can_view_governance,
     get_blocking_errors,
     get_current_person,
     render_admin,
 )
-from governance.admin.form_pages import post_data, process_form
 from governance.admin.meetings.papers.my_papers import ACTIONS
 from governance.admin.plan import forms
 from governance.admin.plan.navigation import crumbs_to
 from governance.admin.rounds import navigation as round_navigation
 from governance.admin.rounds.forms import SignedInUpdateForm
-from governance.models import Person, PlanAction, ProgressUpdate, ReportingRound
+from governance.models import Person, PlanAction, ProgressUpdate, ReportingRound, SubmittedUpdate
 from governance.plan import selectors
 from governance.plan.actions import progress as progress_actions
 from governance.rounds import permissions
@@ -46,70 +45,98 @@ def my_actions(request: HttpRequest) -> HttpResponse:
     return render_admin(request, "plan/my_actions", TITLE, actions=_owned(request))
 
 
-@user_passes_test(can_own_actions)
-@require_http_methods(["GET", "HEAD", "POST"])
-def update(request: HttpRequest, pk: int) -> HttpResponse:
-    action = get_object_or_404(selectors.actions(), pk=pk)
-    year = action.priority.year
-    by = _reporter(request, action)
-    item = rounds.get_item(year, action, rounds.get_open_round(year))
-    return process_update(request, item, by, _crumbs(action, by))
+class UpdateView(GovernanceActionView):
+    """The form for a progress update. `object` is the `Item` that it is about."""
+
+    form_class = SignedInUpdateForm
+    form: SignedInUpdateForm
+    template_name = "governance/admin/plan/update.html"
+    page_title = "Update progress"
+
+    def user_has_permission(self, permission: str) -> bool:
+        return can_own_actions(self.request.user)
+
+    @cached_property
+    def needs_review(self) -> bool:
+        return self.by is None or permissions.needs_review(self.object, self.by)
+
+    def get_blocking_errors(self) -> list[str]:
+        return validate_submit(item=self.object, by=self.by)
+
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"item": self.object}
+
+    def run(self, **values: Any) -> SubmittedUpdate:
+        return self.form.submit(by=self.by, **values)
+
+    def get_button(self) -> str:
+        return "Send for review" if self.needs_review else "Publish update"
+
+    def get_success_message(self) -> str:
+        return "Update sent for review." if self.needs_review else "Progress update published."
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        item = self.object
+        unpublished = [sent for sent in item.updates[::-1] if sent.state != sent.State.PUBLISHED]
+        return super().get_context_data(
+            item=item,
+            can_report=not self.blocking_errors,
+            progress=item.progress,
+            needs_review=self.needs_review,
+            can_return=not validate_owner_can_reply(item),
+            is_lead=not get_blocking_errors(permissions.validate_lead, by=self.by, year=item.year),
+            unpublished=[(sent, item.describe(sent)) for sent in unpublished],
+            **kwargs,
+        )
 
 
-@user_passes_test(can_own_actions)
-@require_http_methods(["GET", "HEAD", "POST"])
-def answer(request: HttpRequest, pk: int, item_key: str) -> HttpResponse:
+class UpdateActionView(UpdateView):
+    def get_object(self) -> Item:
+        action = get_object_or_404(selectors.actions(), pk=self.kwargs["pk"])
+        _require_access(self.request, action)
+        year = action.priority.year
+        return rounds.get_item(year, action, rounds.get_open_round(year))
+
+    def get_crumbs(self) -> list[Crumb]:
+        return _crumbs(self.object.subject, self.by)
+
+
+class AnswerRoundView(UpdateView):
     """Report on an action or an indicator in one particular round."""
-    round = get_object_or_404(ReportingRound, pk=pk)
-    subject = rounds.find_subject(round.year, item_key)
-    if subject is None:
-        raise Http404
-    by = _reporter(request, subject)
-    crumbs = round_navigation.crumbs_to(round) if can_view_governance(request.user) else _own_crumbs()
-    return process_update(request, rounds.get_item(round.year, subject, round), by, crumbs)
+
+    @cached_property
+    def round(self) -> ReportingRound:
+        return get_object_or_404(ReportingRound, pk=self.kwargs["pk"])
+
+    def get_object(self) -> Item:
+        subject = rounds.find_subject(self.round.year, self.kwargs["item_key"])
+        if subject is None:
+            raise Http404
+        _require_access(self.request, subject)
+        return rounds.get_item(self.round.year, subject, self.round)
+
+    def get_crumbs(self) -> list[Crumb]:
+        return round_navigation.crumbs_to(self.round) if can_view_governance(self.request.user) else _own_crumbs()
 
 
-def process_update(
-    request: HttpRequest, item: Item, by: Person | None, crumbs: list[Crumb], initial: dict[str, Any] | None = None
-) -> HttpResponse:
-    form = SignedInUpdateForm(post_data(request), item=item, initial=initial)
-    errors = get_blocking_errors(validate_submit, by=by, item=item)
-    needs_review = by is None or permissions.needs_review(item, by)
-    return process_form(
-        request,
-        form,
-        partial(form.submit, by=by),
-        title="Update progress",
-        crumbs=crumbs,
-        button="Send for review" if needs_review else "Publish update",
-        success="Update sent for review." if needs_review else "Progress update published.",
-        blocking_errors=errors,
-        template="plan/update",
-        item=item,
-        can_report=not errors,
-        progress=item.progress,
-        needs_review=needs_review,
-        can_return=not validate_owner_can_reply(item),
-        is_lead=not get_blocking_errors(permissions.validate_lead, by=by, year=item.year),
-        unpublished=[(sent, item.describe(sent)) for sent in item.updates[::-1] if sent.state != sent.State.PUBLISHED],
-    )
+class RemoveUpdateView(GovernanceActionView):
+    subject = "update"
+    form_class = forms.RemoveUpdateForm
+    action = staticmethod(progress_actions.remove_update)
+    validator = staticmethod(progress_actions.validate_removal)
+    page_title = "Remove update"
+    success_message = "Progress update removed."
 
+    def user_has_permission(self, permission: str) -> bool:
+        return can_own_actions(self.request.user)
 
-@user_passes_test(can_own_actions)
-@require_http_methods(["GET", "HEAD", "POST"])
-def remove_update(request: HttpRequest, pk: int) -> HttpResponse:
-    progress_update = get_object_or_404(ProgressUpdate, pk=pk, is_removed=False)
-    by = _reporter(request, progress_update.action)
-    return process_form(
-        request,
-        forms.RemoveUpdateForm(post_data(request), about=progress_update),
-        partial(progress_actions.remove_update, update=progress_update, by=cast(Person, by)),
-        title="Remove update",
-        crumbs=_crumbs(progress_update.action, by),
-        button="Remove update",
-        success="Progress update removed.",
-        blocking_errors=get_blocking_errors(progress_actions.validate_removal, by=by, update=progress_update),
-    )
+    def get_object(self) -> ProgressUpdate:
+        update = get_object_or_404(ProgressUpdate, pk=self.kwargs["pk"], is_removed=False)
+        _require_access(self.request, update.action)
+        return update
+
+    def get_crumbs(self) -> list[Crumb]:
+        return _crumbs(self.object.action, self.by)
 
 
 def _owned(request: HttpRequest) -> list[Item]:
@@ -117,11 +144,8 @@ def _owned(request: HttpRequest) -> list[Item]:
     return rounds.list_owned(person) if person else []
 
 
-def _reporter(request: HttpRequest, subject: Subject) -> Person | None:
-    """Return the signed-in person. Raises PermissionDenied unless they own the subject or may read governance.
-
-    The result is never None for a POST, which is the only time that an action function is called.
-    """
+def _require_access(request: HttpRequest, subject: Subject) -> None:
+    """Raise PermissionDenied unless the user owns the subject or may read governance."""
     by = get_current_person(request)
     is_owner = by is not None and subject.owner_id == by.pk
     if by and not is_owner and request.method == "POST":
@@ -129,9 +153,6 @@ def _reporter(request: HttpRequest, subject: Subject) -> Person | None:
         is_owner = subject.history.filter(owner=by).exists()
     if not (is_owner or can_view_governance(request.user)):
         raise PermissionDenied
-    if by is None and request.method == "POST":
-        raise PermissionDenied(READ_ONLY_MESSAGE)
-    return by
 
 
 def _crumbs(action: PlanAction, by: Person | None) -> list[Crumb]:

@@ -5,7 +5,7 @@ from typing import Any
 from django import forms
 
 from governance.admin.base_forms import BaseActionForm
-from governance.admin.ledger_views import FormScreen
+from governance.admin.plan.base import PlanView
 from governance.models import Document, PlanYear
 from governance.plan import selectors
 from governance.plan.actions.strategy import link_plan, validate_link
@@ -67,13 +67,12 @@ def _group_sections(strategies: list[Document]) -> list[tuple[str, Any]]:
     return groups
 
 
-STRATEGY_SCREEN = FormScreen(
-    "strategy",
-    "<int:pk>/strategy/",
-    StrategyForm,
-    link_plan,
-    validate=validate_link,
-    title="Set strategy and main plan",
-    button="Save choices",
-    success="Choices saved.",
-)
+class StrategyView(PlanView):
+    model = PlanYear
+    subject = "year"
+    form_class = StrategyForm
+    action = staticmethod(link_plan)
+    validator = staticmethod(validate_link)
+    page_title = "Set strategy and main plan"
+    button = "Save choices"
+    success_message = "Choices saved."

@@ -1,46 +1,50 @@
 """Views that add and show a document that is already in force."""
 
-from functools import partial
 from typing import Any
 
 from django.db import transaction
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, redirect
+from django.shortcuts import get_object_or_404
+from django.urls import reverse
 
+from governance.admin.action_view import GovernanceActionView
 from governance.admin.action_views import registry as action_registry
 from governance.admin.action_views.base import store_uploads
 from governance.admin.base import (
-    form_view,
+    Crumb,
     get_blocking_errors,
     get_current_person,
     read_only_view,
     render_admin,
-    run_action,
 )
 from governance.admin.documents.views import get_crumb
 from governance.admin.prior_approvals.actions import ACTIONS
 from governance.admin.prior_approvals.forms import AddForm
 from governance.imports.actions.tracker import validate_import
-from governance.models import Person, PriorApproval
+from governance.models import PriorApproval
 from governance.prior_approvals import actions, permissions, selectors, validators
 from governance.redaction.permissions import can_open_files
 
 
-@form_view
-def add(request: HttpRequest, by: Person | None) -> HttpResponse:
-    form = AddForm(request.POST or None, request.FILES or None, about=by)
-    if by and form.is_valid():
-        send = partial(_send, by=by, **form.cleaned_data)
-        if approval := run_action(request, "Sent for checking.", send):
-            return redirect("governance_admin:prior-approval", approval.pk)
-    errors = get_blocking_errors(permissions.validate_any_lead, by=by)
-    title = "Add a document already in force"
-    return render_admin(request, "form", title, get_crumb(), form=form, blocking_errors=errors, button=form.button)
+class AddView(GovernanceActionView):
+    form_class = AddForm
+    validator = staticmethod(permissions.validate_any_lead)
+    page_title = "Add a document already in force"
+    button = AddForm.button
+    success_message = "Sent for checking."
 
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"about": self.by}
 
-@transaction.atomic
-def _send(*, by: Person, **values: Any) -> PriorApproval:
-    return actions.add_document(by=by, **store_uploads(values, by))
+    @transaction.atomic
+    def run(self, **values: Any) -> PriorApproval:
+        return actions.add_document(by=self.by, **store_uploads(values, self.by))
+
+    def get_crumbs(self) -> list[Crumb]:
+        return [get_crumb()]
+
+    def get_success_url(self) -> str:
+        return reverse("governance_admin:prior-approval", args=[self.result.pk])
 
 
 @read_only_view

@@ -1,5 +1,6 @@
 """List a briefing note's generated paragraphs, and reword one or leave it out."""
 
+from functools import cached_property
 from typing import Any
 
 from django import forms
@@ -9,11 +10,11 @@ from django.urls import reverse
 
 from governance import permissions
 from governance.admin import base
+from governance.admin.action_view import GovernanceActionView
 from governance.admin.base_forms import BaseActionForm
 from governance.admin.fields import textarea
-from governance.admin.form_pages import post_data, process_form
 from governance.admin.reports.forms import MAX_NARRATIVE_LENGTH, PARAGRAPHS
-from governance.models import BoardReport, Person
+from governance.models import BoardReport
 from governance.reports import actions, briefing_note, selectors
 from governance.reports.note.paragraphs import GeneratedParagraph
 
@@ -78,27 +79,39 @@ def index(request: HttpRequest, pk: int) -> HttpResponse:
     )
 
 
-@base.form_view
-def edit(request: HttpRequest, by: Person | None, pk: int, code: str) -> HttpResponse:
-    report = _get_note(pk)
-    index_url = reverse("governance_reports:paragraphs", args=[pk])
-    paragraph = next(
-        (paragraph for paragraph in briefing_note.list_paragraphs(report, report.as_at) if paragraph.code == code), None
-    )
-    errors = base.get_blocking_errors(permissions.validate_partnership_officer, by=by)
-    if paragraph is None:
-        paragraph = GeneratedParagraph(code, "Paragraph")
-        errors = [*errors, "This paragraph is no longer in the note. Add your wording to the narrative instead."]
-    return process_form(
-        request,
-        ParagraphForm(post_data(request), about=paragraph),
-        lambda **values: by and actions.edit_paragraph(report=report, paragraph=paragraph, by=by, **values),
-        title=paragraph.label,
-        crumbs=[*_crumbs(report), (TITLE, index_url)],
-        blocking_errors=errors,
-        button="Save paragraph",
-        success="Paragraph saved.",
-    )
+class EditView(GovernanceActionView):
+    form_class = ParagraphForm
+    action = staticmethod(actions.edit_paragraph)
+    button = "Save paragraph"
+    success_message = "Paragraph saved."
+
+    @cached_property
+    def report(self) -> BoardReport:
+        return _get_note(self.kwargs["pk"])
+
+    @cached_property
+    def paragraphs(self) -> dict[str, GeneratedParagraph]:
+        listed = briefing_note.list_paragraphs(self.report, self.report.as_at)
+        return {paragraph.code: paragraph for paragraph in listed}
+
+    def get_object(self) -> GeneratedParagraph:
+        code = self.kwargs["code"]
+        return self.paragraphs.get(code) or GeneratedParagraph(code, "Paragraph")
+
+    def get_arguments(self) -> dict[str, Any]:
+        return {"report": self.report, "paragraph": self.object, "by": self.by}
+
+    def get_blocking_errors(self) -> list[str]:
+        errors = super().get_blocking_errors()
+        if self.object.code not in self.paragraphs:
+            errors.append("This paragraph is no longer in the note. Add your wording to the narrative instead.")
+        return errors
+
+    def get_page_title(self) -> str:
+        return self.object.label
+
+    def get_crumbs(self) -> list[base.Crumb]:
+        return [*_crumbs(self.report), (TITLE, reverse("governance_reports:paragraphs", args=[self.report.pk]))]
 
 
 def _get_note(pk: int) -> BoardReport:

@@ -13,7 +13,6 @@ from wagtail.admin import messages
 
 from governance import permissions
 from governance.admin import base
-from governance.admin.form_pages import post_data
 from governance.admin.meetings.context import parts
 from governance.admin.meetings.steps import Step, get_step_url
 from governance.admin.reports.forms import AsAtForm, AttachForm
@@ -38,7 +37,7 @@ def detail(request: HttpRequest, by: Person | None, pk: int | None = None) -> Ht
         messages.error(request, INVALID_DATE)
         return redirect(request.path)
     outline = _build(report, as_at)
-    form = AttachForm(post_data(request), by=by)
+    form = AttachForm(request.POST if request.method == "POST" else None, by=by)
     if by and form.is_valid() and _attach(request, form, outline, by, report, as_at):
         return redirect(get_step_url(form.cleaned_data["agenda_item"].meeting, Step.AGENDA))
     downloads = [

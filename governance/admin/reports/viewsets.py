@@ -1,6 +1,5 @@
 """List, write and remove board reports."""
 
-from http import HTTPStatus
 from typing import Any
 
 from django.db.models import QuerySet
@@ -9,13 +8,40 @@ from django.urls import URLPattern, path
 from django.utils import timezone
 
 from governance.admin.base import get_current_person
-from governance.admin.base_forms import BaseActionForm
-from governance.admin.form_pages import apply_changes
-from governance.admin.ledger_views import FormScreen, LedgerViewSet
+from governance.admin.ledger_views import LedgerFormView, LedgerViewSet, ViewSetActionView, apply_changes
 from governance.admin.reports import paragraphs, views
 from governance.admin.reports.forms import ReportForm, SendNoteForm
 from governance.models import BoardReport, Person
 from governance.reports import actions, selectors
+
+
+class ReportFormView(LedgerFormView):
+    def get_page_title(self) -> str:
+        return f"{'Edit' if self.object.pk else 'New'} {self.object.get_kind_display().lower()}"
+
+
+class SendNoteView(ViewSetActionView):
+    form_class = SendNoteForm
+    action = staticmethod(actions.send_note)
+    validator = staticmethod(actions.validate_sending)
+    subject = "report"
+    button = "Send to clerk"
+
+    def get_page_title(self) -> str:
+        return f"Send “{self.object.title}” to the clerk"
+
+    def get_success_message(self) -> str:
+        return f"Sent to the clerk of the {self.object.body}."
+
+
+class RemoveReportView(ViewSetActionView):
+    action = staticmethod(actions.remove_report)
+    subject = "report"
+    button = "Remove report"
+    success_message = "Report removed. Copies attached to agenda items are unchanged."
+
+    def get_page_title(self) -> str:
+        return f"Remove “{self.object.title}”"
 
 
 class ReportViewSet(LedgerViewSet):
@@ -23,36 +49,15 @@ class ReportViewSet(LedgerViewSet):
     name = "governance_reports"
     url_prefix = "board-reports"
     menu_label = "Board reports"
-    noun = row_argument = "report"
+    noun = "report"
     add_path = "new/<slug:kind>/"
     edit_path = "<int:pk>/edit/"
-    blocked_status = HTTPStatus.FORBIDDEN
+    add_view_class = edit_view_class = ReportFormView
     form_class = ReportForm
     list_display = list_export = ["title", "kind", "body", "as_at", "round"]
     export_headings = {"title": "Subject", "kind": "Type", "body": "To", "as_at": "Date"}
     search_fields = ["title", "body__name"]
     index_template_name = "governance/admin/reports/index.html"
-    screens = [
-        FormScreen(
-            "send",
-            "<int:pk>/send/",
-            SendNoteForm,
-            actions.send_note,
-            validate=actions.validate_sending,
-            title="Send “{row.title}” to the clerk",
-            button="Send to clerk",
-            success="Sent to the clerk of the {row.body}.",
-        ),
-        FormScreen(
-            "remove",
-            "<int:pk>/remove/",
-            BaseActionForm,
-            actions.remove_report,
-            title="Remove “{row.title}”",
-            button="Remove report",
-            success="Report removed. Copies attached to agenda items are unchanged.",
-        ),
-    ]
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[BoardReport]:
         return selectors.reports()
@@ -67,9 +72,6 @@ class ReportViewSet(LedgerViewSet):
     def save(self, row: BoardReport | None, **values: Any) -> BoardReport:
         by = values.pop("by")
         return actions.save_report(report=apply_changes(row or BoardReport(), values), by=by)
-
-    def get_form_title(self, row: BoardReport) -> str:
-        return f"{'Edit' if row.pk else 'New'} {row.get_kind_display().lower()}"
 
     def get_success_url(self, row: BoardReport, result: BoardReport) -> str:
         return self.get_url("index") if result.is_removed else self.get_url("detail", result.pk)
@@ -88,9 +90,11 @@ class ReportViewSet(LedgerViewSet):
         return [
             *super().get_urlpatterns(),
             path("<int:pk>/", views.detail, name="detail"),
+            path("<int:pk>/send/", SendNoteView.as_view(viewset=self), name="send"),
+            path("<int:pk>/remove/", RemoveReportView.as_view(viewset=self), name="remove"),
             path("<int:pk>/download/<slug:extension>/", views.download, name="download"),
             path("<int:pk>/paragraphs/", paragraphs.index, name="paragraphs"),
-            path("<int:pk>/paragraphs/<slug:code>/", paragraphs.edit, name="paragraph"),
+            path("<int:pk>/paragraphs/<slug:code>/", paragraphs.EditView.as_view(), name="paragraph"),
             path("inspection-pack/", views.detail, name="detail"),
             path("inspection-pack/download/<slug:extension>/", views.download, name="download"),
             path("inspection-pack.zip", views.download_pack, name="pack"),

@@ -1,18 +1,17 @@
 """Preview a plan's outturn, and publish or correct it."""
 
-from functools import partial
+from functools import cached_property
 from typing import Any
 
 from django import forms
-from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.utils import timezone
 
-from governance.admin.base import form_view, get_blocking_errors
+from governance.admin.action_view import GovernanceActionView
+from governance.admin.base import Crumb
 from governance.admin.base_forms import BaseActionForm, correction_reason_field
-from governance.admin.form_pages import post_data, process_form
 from governance.admin.rounds.navigation import crumbs_to
-from governance.models import Outturn, Person, PlanYear
+from governance.models import Outturn, PlanYear
 from governance.models.redaction.reader import as_the_public
 from governance.outturn import actions, selectors
 from governance.outturn.presenters import load_results
@@ -41,25 +40,33 @@ class OutturnForm(BaseActionForm):
         return self.cleaned_data
 
 
-@form_view
-def publish(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
-    year = version_in_force(get_object_or_404(PlanYear, pk=pk))
-    form = OutturnForm(post_data(request), about=year)
-    errors = get_blocking_errors(actions.validate_publish, by=by, year=year)
-    verb = "Correct" if form.published else "Publish"
-    preview = {} if errors else _build_preview(year)
-    return process_form(
-        request,
-        form,
-        partial(actions.publish_outturn, year=year, by=by),
-        title=f"{verb} the outturn for {year.short_name}",
-        crumbs=crumbs_to(),
-        button=f"{verb} outturn",
-        success="Outturn published.",
-        blocking_errors=errors,
-        template="rounds/outturn",
-        **preview,
-    )
+class PublishView(GovernanceActionView):
+    subject = "year"
+    form_class = OutturnForm
+    action = staticmethod(actions.publish_outturn)
+    validator = staticmethod(actions.validate_publish)
+    template_name = "governance/admin/rounds/outturn.html"
+    success_message = "Outturn published."
+
+    def get_object(self) -> PlanYear:
+        return version_in_force(get_object_or_404(PlanYear, pk=self.kwargs["pk"]))
+
+    @cached_property
+    def verb(self) -> str:
+        return "Correct" if selectors.find_outturn(self.object) else "Publish"
+
+    def get_page_title(self) -> str:
+        return f"{self.verb} the outturn for {self.object.short_name}"
+
+    def get_button(self) -> str:
+        return f"{self.verb} outturn"
+
+    def get_crumbs(self) -> list[Crumb]:
+        return crumbs_to()
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        preview = {} if self.blocking_errors else _build_preview(self.object)
+        return super().get_context_data(**preview, **kwargs)
 
 
 def _build_preview(year: PlanYear) -> dict[str, Any]:

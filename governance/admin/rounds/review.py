@@ -1,8 +1,8 @@
 """The lead's review of submitted updates. These pages show private notes, so nobody else can open them."""
 
-from functools import partial
+from functools import cached_property
+from typing import Any
 
-from django import forms
 from django.core.exceptions import PermissionDenied
 from django.core.paginator import Paginator
 from django.http import HttpRequest, HttpResponse
@@ -11,9 +11,9 @@ from django.template.defaultfilters import pluralize
 from django.urls import reverse
 from wagtail.admin import messages
 
-from governance.admin.base import Crumb, form_view, get_blocking_errors, render_admin
-from governance.admin.form_pages import post_data, process_form
-from governance.admin.plan.owner_views import process_update
+from governance.admin.action_view import GovernanceActionView
+from governance.admin.base import Crumb, can_view_governance, form_view, get_blocking_errors, render_admin
+from governance.admin.plan.owner_views import UpdateView
 from governance.admin.rounds.forms import ReturnForm, ReviewSettingForm
 from governance.admin.rounds.navigation import crumbs_to
 from governance.exceptions import ActionError
@@ -22,6 +22,7 @@ from governance.plan import selectors as plans
 from governance.plan.permissions import validate_plan_amender
 from governance.rounds import permissions, selectors
 from governance.rounds.actions import review
+from governance.rounds.items import Item
 
 TITLE = "Review updates"
 PER_PAGE = 50
@@ -53,63 +54,72 @@ def queue(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
     )
 
 
-@form_view
-def edit(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
-    update, crumbs = _load(request, pk, by)
-    return process_update(request, selectors.get_item_of(update), by, crumbs, initial={"dated": update.dated})
+class EditView(UpdateView):
+    @cached_property
+    def update(self) -> SubmittedUpdate:
+        return _get_update(self.kwargs["pk"], self.by)
+
+    def user_has_permission(self, permission: str) -> bool:
+        return can_view_governance(self.request.user)
+
+    def get_object(self) -> Item:
+        return selectors.get_item_of(self.update)
+
+    def get_initial(self) -> dict[str, Any]:
+        return {"dated": self.update.dated}
+
+    def get_crumbs(self) -> list[Crumb]:
+        return _get_crumbs(self.request, self.update)
 
 
-@form_view
-def return_update(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
-    update, crumbs = _load(request, pk, by)
-    item = selectors.get_item_of(update)
-    return process_form(
-        request,
-        ReturnForm(post_data(request)),
-        partial(review.return_update, update=update, by=by),
-        title="Return update",
-        crumbs=crumbs,
-        button="Return update",
-        success=f"Update returned to {item.owner}.",
-        blocking_errors=review.validate_return(update=update, by=by),
-        template="rounds/reject",
-        item=item,
-        lines=item.describe(update),
-    )
+class RejectView(GovernanceActionView):
+    subject = "update"
+    template_name = "governance/admin/rounds/reject.html"
+
+    def get_object(self) -> SubmittedUpdate:
+        return _get_update(self.kwargs["pk"], self.by)
+
+    @cached_property
+    def item(self) -> Item:
+        return selectors.get_item_of(self.object)
+
+    def get_crumbs(self) -> list[Crumb]:
+        return _get_crumbs(self.request, self.object)
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        return super().get_context_data(item=self.item, lines=self.item.describe(self.object), **kwargs)
 
 
-@form_view
-def discard(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
-    update, crumbs = _load(request, pk, by)
-    item = selectors.get_item_of(update)
-    return process_form(
-        request,
-        forms.Form(post_data(request)),
-        partial(review.discard_update, update=update, by=by),
-        title="Discard update",
-        crumbs=crumbs,
-        button="Discard without telling the owner",
-        success="Update discarded.",
-        blocking_errors=review.validate_review(update=update, by=by),
-        template="rounds/reject",
-        item=item,
-        lines=item.describe(update),
-    )
+class ReturnView(RejectView):
+    form_class = ReturnForm
+    action = staticmethod(review.return_update)
+    validator = staticmethod(review.validate_return)
+    page_title = "Return update"
+
+    def get_success_message(self) -> str:
+        return f"Update returned to {self.item.owner}."
 
 
-@form_view
-def setting(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
-    year = get_object_or_404(PlanYear, pk=pk)
-    return process_form(
-        request,
-        ReviewSettingForm(post_data(request), about=year),
-        partial(review.set_review, year=year, by=by),
-        title=f"Review setting: {year}",
-        crumbs=crumbs_to(),
-        button="Save setting",
-        success="Setting saved.",
-        blocking_errors=get_blocking_errors(permissions.validate_lead, by=by, year=year),
-    )
+class DiscardView(RejectView):
+    action = staticmethod(review.discard_update)
+    validator = staticmethod(review.validate_review)
+    page_title = "Discard update"
+    button = "Discard without telling the owner"
+    success_message = "Update discarded."
+
+
+class SettingView(GovernanceActionView):
+    model = PlanYear
+    subject = "year"
+    form_class = ReviewSettingForm
+    action = staticmethod(review.set_review)
+    validator = staticmethod(permissions.validate_lead)
+    page_title = "Review setting: {object}"
+    button = "Save setting"
+    success_message = "Setting saved."
+
+    def get_crumbs(self) -> list[Crumb]:
+        return crumbs_to()
 
 
 def _publish(request: HttpRequest, year: PlanYear, by: Person) -> None:
@@ -135,11 +145,15 @@ def _require_lead(year: PlanYear, by: Person | None) -> None:
         raise PermissionDenied
 
 
-def _load(request: HttpRequest, pk: int, by: Person) -> tuple[SubmittedUpdate, list[Crumb]]:
-    """Return the update, and breadcrumbs that end at the lead's place in the list."""
+def _get_update(pk: int, by: Person | None) -> SubmittedUpdate:
     update = get_object_or_404(SubmittedUpdate, pk=pk)
     _require_lead(update.year, by)
+    return update
+
+
+def _get_crumbs(request: HttpRequest, update: SubmittedUpdate) -> list[Crumb]:
+    """Return breadcrumbs that end at the lead's place in the list."""
     page = request.GET.get("page", "1")
     row = request.GET.get("row", "1")
     url = reverse("rounds_admin:review", args=[update.year_id], query={"page": page}, fragment=f"row-{row}")
-    return update, [*crumbs_to(update.open_round), (TITLE, url)]
+    return [*crumbs_to(update.open_round), (TITLE, url)]

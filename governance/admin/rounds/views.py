@@ -1,25 +1,26 @@
 """Open a round, see who has answered, chase the rest and close it."""
 
 from collections import Counter
-from functools import partial
+from functools import cached_property
 from typing import Any
 
 from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.template.defaultfilters import pluralize
+from django.urls import reverse
 from django.utils import timezone
 from wagtail.admin import messages
 
+from governance.admin.action_view import GovernanceActionView
 from governance.admin.base import (
+    Crumb,
     action_view,
-    form_view,
     get_blocking_errors,
     get_current_person,
     read_only_view,
     render_admin,
 )
-from governance.admin.form_pages import post_data, process_form
 from governance.admin.rounds.forms import CloseForm, ReopenForm, ReplaceLinkForm, RoundForm
 from governance.admin.rounds.navigation import TITLE, crumbs_to
 from governance.emails import absolute_url
@@ -35,6 +36,7 @@ from governance.reports.selectors import previous_round
 from governance.rounds import defaults, permissions, selectors
 from governance.rounds.actions import rounds
 from governance.rounds.actions.reopen import reopen_round, validate_reopen
+from governance.rounds.items import Item
 
 
 @read_only_view
@@ -66,44 +68,59 @@ def detail(request: HttpRequest, pk: int) -> HttpResponse:
     return render_admin(request, "rounds/round", str(round), *crumbs_to(), **context)
 
 
-@form_view
-def open_round(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
-    year = plans.version_in_force(get_object_or_404(PlanYear, pk=pk))
-    round = defaults.build_next_round(year)
-    groups = selectors.group_by_owner(round)
-    return process_form(
-        request,
-        RoundForm(post_data(request), about=round),
-        partial(rounds.open_round, year=year, by=by),
-        title="Open a round",
-        crumbs=crumbs_to(),
-        button="Open round and email owners",
-        success="Round opened.",
-        next_url=lambda opened: crumbs_to(opened)[-1][1],
-        blocking_errors=get_blocking_errors(rounds.validate_open, by=by, year=year),
-        template="rounds/open",
-        year=year,
-        waiting=len(selectors.list_waiting(year)),
-        locks_plan=is_being_entered(year.edition),
-        is_early=round.starts_on > timezone.localdate(),
-        emailed=[group for group in groups if group.can_be_emailed],
-        unreachable=[group for group in groups if not group.can_be_emailed],
-    )
+class OpenView(GovernanceActionView):
+    form_class = RoundForm
+    action = staticmethod(rounds.open_round)
+    validator = staticmethod(rounds.validate_open)
+    template_name = "governance/admin/rounds/open.html"
+    page_title = "Open a round"
+    button = "Open round and email owners"
+    success_message = "Round opened."
+
+    @cached_property
+    def year(self) -> PlanYear:
+        return plans.version_in_force(get_object_or_404(PlanYear, pk=self.kwargs["pk"]))
+
+    def get_object(self) -> ReportingRound:
+        return defaults.build_next_round(self.year)
+
+    def get_arguments(self) -> dict[str, Any]:
+        return {"year": self.year, "by": self.by}
+
+    def get_crumbs(self) -> list[Crumb]:
+        return crumbs_to()
+
+    def get_success_url(self) -> str:
+        return reverse("rounds_admin:round", args=[self.result.pk])
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        groups = selectors.group_by_owner(self.object)
+        return super().get_context_data(
+            year=self.year,
+            waiting=len(selectors.list_waiting(self.year)),
+            locks_plan=is_being_entered(self.year.edition),
+            is_early=self.object.starts_on > timezone.localdate(),
+            emailed=[group for group in groups if group.can_be_emailed],
+            unreachable=[group for group in groups if not group.can_be_emailed],
+            **kwargs,
+        )
 
 
-@form_view
-def edit(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
-    round = get_object_or_404(ReportingRound, pk=pk)
-    return process_form(
-        request,
-        RoundForm(post_data(request), about=round),
-        partial(rounds.edit_round, round=round, by=by),
-        title="Change deadline or period",
-        crumbs=crumbs_to(round),
-        button="Save round",
-        success="Round saved. Owners will see the deadline on their page and in your next reminder.",
-        blocking_errors=get_blocking_errors(rounds.validate_change, by=by, round=round),
-    )
+class RoundView(GovernanceActionView):
+    model = ReportingRound
+    subject = "round"
+
+    def get_crumbs(self) -> list[Crumb]:
+        return crumbs_to(self.object)
+
+
+class EditView(RoundView):
+    form_class = RoundForm
+    action = staticmethod(rounds.edit_round)
+    validator = staticmethod(rounds.validate_change)
+    page_title = "Change deadline or period"
+    button = "Save round"
+    success_message = "Round saved. Owners will see the deadline on their page and in your next reminder."
 
 
 @action_view
@@ -120,63 +137,64 @@ def email_owners(request: HttpRequest, by: Person, pk: int, owner_pk: int | None
     return redirect("rounds_admin:round", pk)
 
 
-@form_view
-def replace_link(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
-    link = get_object_or_404(ReportingLink, pk=pk)
-    if get_blocking_errors(permissions.validate_lead, by=by, year=link.round.year):
-        raise PermissionDenied  # the form gives the owner's address
-    return process_form(
-        request,
-        ReplaceLinkForm(post_data(request), about=link),
-        partial(rounds.replace_link, link=link, by=by),
-        title="Replace link",
-        crumbs=crumbs_to(link.round),
-        button="Replace link",
-        success=f"Link replaced for {link.owner}.",
-        blocking_errors=get_blocking_errors(rounds.validate_replace_link, by=by, link=link),
-    )
+class ReplaceLinkView(GovernanceActionView):
+    subject = "link"
+    form_class = ReplaceLinkForm
+    action = staticmethod(rounds.replace_link)
+    validator = staticmethod(rounds.validate_replace_link)
+    page_title = "Replace link"
+
+    def get_object(self) -> ReportingLink:
+        link = get_object_or_404(ReportingLink, pk=self.kwargs["pk"])
+        if get_blocking_errors(permissions.validate_lead, by=self.by, year=link.round.year):
+            raise PermissionDenied  # the form gives the owner's address
+        return link
+
+    def get_crumbs(self) -> list[Crumb]:
+        return crumbs_to(self.object.round)
+
+    def get_success_message(self) -> str:
+        return f"Link replaced for {self.object.owner}."
 
 
-@form_view
-def close(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
-    round = get_object_or_404(ReportingRound, pk=pk)
-    waiting = selectors.list_waiting(round.year)
-    outstanding = [item for item in selectors.list_requested(round) if item.is_outstanding]
-    previous = previous_round(round.year, round, timezone.localdate())
-    status = RoundStatus(plans.progress_in_round(round), round, previous)
-    return process_form(
-        request,
-        CloseForm(post_data(request), about=waiting),
-        partial(rounds.close_round, round=round, by=by),
-        title="Close round",
-        crumbs=crumbs_to(round),
-        button="Close round",
-        success="Round closed.",
-        blocking_errors=get_blocking_errors(rounds.validate_change, by=by, round=round),
-        template="rounds/close",
-        round=round,
-        waiting=waiting,
-        outstanding=outstanding,
-        unreported=status.list_unreported(),
-        already_updated=[
-            item for item in outstanding if item.progress and not item.progress.missed_round(round, previous)
-        ],
-    )
+class CloseView(RoundView):
+    form_class = CloseForm
+    action = staticmethod(rounds.close_round)
+    validator = staticmethod(rounds.validate_change)
+    template_name = "governance/admin/rounds/close.html"
+    page_title = "Close round"
+    success_message = "Round closed."
+
+    @cached_property
+    def waiting(self) -> list[Item]:
+        return selectors.list_waiting(self.object.year)
+
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"about": self.waiting}
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        round = self.object
+        outstanding = [item for item in selectors.list_requested(round) if item.is_outstanding]
+        previous = previous_round(round.year, round, timezone.localdate())
+        status = RoundStatus(plans.progress_in_round(round), round, previous)
+        return super().get_context_data(
+            round=round,
+            waiting=self.waiting,
+            outstanding=outstanding,
+            unreported=status.list_unreported(),
+            already_updated=[
+                item for item in outstanding if item.progress and not item.progress.missed_round(round, previous)
+            ],
+            **kwargs,
+        )
 
 
-@form_view
-def reopen(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
-    round = get_object_or_404(ReportingRound, pk=pk)
-    return process_form(
-        request,
-        ReopenForm(post_data(request), about=round),
-        partial(reopen_round, round=round, by=by),
-        title="Reopen round",
-        crumbs=crumbs_to(round),
-        button="Reopen round",
-        success="Round reopened. Check its deadline before you chase owners.",
-        blocking_errors=get_blocking_errors(validate_reopen, by=by, round=round),
-    )
+class ReopenView(RoundView):
+    form_class = ReopenForm
+    action = staticmethod(reopen_round)
+    validator = staticmethod(validate_reopen)
+    page_title = "Reopen round"
+    success_message = "Round reopened. Check its deadline before you chase owners."
 
 
 def _plan_context(request: HttpRequest, year: PlanYear) -> dict[str, Any]:

@@ -5,11 +5,11 @@ from typing import Any
 
 from django.db.models import QuerySet
 from django.http import HttpRequest
-from django.urls import URLPattern, path, reverse
+from django.urls import URLPattern, path
 
 from governance.admin.base import get_blocking_errors, get_current_person
-from governance.admin.ledger_views import FormScreen, LedgerViewSet
-from governance.admin.record_urls import get_item_url
+from governance.admin.ledger_views import LedgerFormView, LedgerViewSet, ViewSetActionView
+from governance.admin.record_urls import get_item_url, get_record_url
 from governance.admin.scrutiny import views
 from governance.admin.scrutiny.forms import PlanActionForm, QuestionForm, ReportBackForm, ResponseForm
 from governance.corrections.actions import wording
@@ -22,15 +22,55 @@ from governance.scrutiny.actions import questions, recommendations
 RECENT_MEETINGS = 5
 
 
+class RecordQuestionView(LedgerFormView):
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        item = self.object.agenda_item
+        return super().get_context_data(about=(item.title, get_item_url(item)), **kwargs)
+
+
+class FollowUpView(ViewSetActionView):
+    subject = "action"
+    button = "Save"
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        return super().get_context_data(about=(self.object.text, get_record_url(self.object)), **kwargs)
+
+
+class ResponseView(FollowUpView):
+    form_class = ResponseForm
+    action = staticmethod(questions.record_response)
+    validator = staticmethod(questions.validate_response)
+    subject = "question"
+    page_title = "Record response"
+    success_message = "Response recorded."
+
+
+class ReportBackView(FollowUpView):
+    form_class = ReportBackForm
+    action = staticmethod(recommendations.set_report_back)
+    validator = staticmethod(recommendations.validate_report_back)
+    page_title = "Set date to report back"
+    success_message = "Date to report back saved."
+
+
+class LinkPlanActionView(FollowUpView):
+    form_class = PlanActionForm
+    action = staticmethod(questions.link_plan_action)
+    validator = staticmethod(questions.validate_link)
+    page_title = "Link plan action"
+    success_message = "Link saved."
+
+
 class ScrutinyViewSet(LedgerViewSet):
     model = MeetingAction
     name = "scrutiny_admin"
     url_prefix = "scrutiny"
     menu_label = "Scrutiny"
-    noun = row_argument = "question"
+    noun = "question"
     add_title = "Record question"
     parent_field = "agenda_item"
     add_path = "items/<int:parent_pk>/question/"
+    add_view_class = RecordQuestionView
     edit_path = None
     form_class = QuestionForm
     index_template_name = "governance/admin/scrutiny/index.html"
@@ -39,37 +79,6 @@ class ScrutinyViewSet(LedgerViewSet):
     list_display = list_export = ["text", "type", "status", "meeting", "owner_title", "due_on", "answer", "answered_on"]
     export_headings = {"owner_title": "Put to", "due_on": "Deadline"}
     search_fields = ["text", "answer", "owner_title"]
-    screens = [
-        FormScreen(
-            "response",
-            "<int:pk>/response/",
-            ResponseForm,
-            questions.record_response,
-            validate=questions.validate_response,
-            title="Record response",
-            success="Response recorded.",
-        ),
-        FormScreen(
-            "report_back",
-            "<int:pk>/report-back/",
-            ReportBackForm,
-            recommendations.set_report_back,
-            validate=recommendations.validate_report_back,
-            row_argument="action",
-            title="Set date to report back",
-            success="Date to report back saved.",
-        ),
-        FormScreen(
-            "plan_action",
-            "<int:pk>/plan-action/",
-            PlanActionForm,
-            questions.link_plan_action,
-            validate=questions.validate_link,
-            row_argument="action",
-            title="Link plan action",
-            success="Link saved.",
-        ),
-    ]
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[MeetingAction]:
         return selectors.list_actions(public=False)
@@ -123,11 +132,6 @@ class ScrutinyViewSet(LedgerViewSet):
             "can_link": is_allowed(validate_partnership_officer),
         }
 
-    def get_form_context(self, row: Any) -> dict[str, Any]:
-        if row.pk:
-            return {"about": (row.text, reverse("governance_admin:record", args=[self.model_name, row.pk]))}
-        return {"about": (row.agenda_item.title, get_item_url(row.agenda_item))}
-
     def validate(self, row: Any, by: Person) -> list[str]:
         return questions.validate_question(agenda_item=row.agenda_item, by=by)
 
@@ -135,4 +139,10 @@ class ScrutinyViewSet(LedgerViewSet):
         return questions.record_question(**values)
 
     def get_urlpatterns(self) -> list[URLPattern]:
-        return [*super().get_urlpatterns(), path("<int:pk>/attachment/", views.attachment, name="attachment")]
+        return [
+            *super().get_urlpatterns(),
+            path("<int:pk>/response/", ResponseView.as_view(viewset=self), name="response"),
+            path("<int:pk>/report-back/", ReportBackView.as_view(viewset=self), name="report_back"),
+            path("<int:pk>/plan-action/", LinkPlanActionView.as_view(viewset=self), name="plan_action"),
+            path("<int:pk>/attachment/", views.attachment, name="attachment"),
+        ]

@@ -1,33 +1,87 @@
 """List, plan, complete and cancel workshops, and set up the default strategy route."""
 
-from collections.abc import Callable
-from dataclasses import replace
-from functools import partial
 from typing import Any
 
 from django.db.models import QuerySet
-from django.http import Http404, HttpRequest, HttpResponse
+from django.http import Http404, HttpRequest
 from django.shortcuts import get_object_or_404
 from django.urls import URLPattern, path, reverse
 
+from governance.admin.action_view import GovernanceActionView
 from governance.admin.approvals.workshops.forms import (
     CancelWorkshopForm,
     CompleteWorkshopForm,
     DefaultRouteForm,
     PlanWorkshopForm,
 )
-from governance.admin.base import Crumb, form_view, get_blocking_errors, get_current_person
-from governance.admin.form_pages import post_data, process_form
-from governance.admin.ledger_views import FormScreen, LedgerViewSet
+from governance.admin.base import Crumb, get_blocking_errors, get_current_person
+from governance.admin.ledger_views import LedgerViewSet, ViewSetActionView
 from governance.approvals import selectors
 from governance.approvals.actions import default_route, workshops
 from governance.models import Edition, Person, Workshop
 
 
-def _save(action: Callable[..., Workshop], *, workshop: Workshop, **values: Any) -> Workshop:
-    """Call an action that takes the draft. The form omits the route when there is no choice."""
-    values.setdefault("route", workshop.route if workshop.route_id else None)
-    return action(edition=workshop.edition, **values)
+class PlanWorkshopView(ViewSetActionView):
+    form_class: type[Any] = PlanWorkshopForm
+    action = staticmethod(workshops.plan_workshop)
+    validator = staticmethod(workshops.validate_planning)
+    page_title = "Plan workshop"
+    button = "Save"
+    success_message = "Workshop saved."
+
+    def get_arguments(self) -> dict[str, Any]:
+        return {"edition": self.object.edition, "by": self.by}
+
+    def run(self, **values: Any) -> Workshop:
+        """The form omits the route when there is no choice."""
+        values.setdefault("route", self.object.route if self.object.route_id else None)
+        return super().run(**values)
+
+
+class CompleteWorkshopView(PlanWorkshopView):
+    form_class = CompleteWorkshopForm
+    action = staticmethod(workshops.complete_workshop)
+    validator = staticmethod(workshops.validate_completion)
+
+    def get_page_title(self) -> str:
+        return "Edit workshop record" if self.object.is_completed else "Complete workshop"
+
+    def get_button(self) -> str:
+        return "Save changes" if self.object.is_completed else "Complete workshop"
+
+    def get_success_message(self) -> str:
+        if self.object.is_completed:
+            return "Workshop updated."
+        return "Workshop completed. You can revise the draft, then submit it for approval."
+
+
+class CancelWorkshopView(ViewSetActionView):
+    form_class = CancelWorkshopForm
+    action = staticmethod(workshops.cancel_workshop)
+    validator = staticmethod(workshops.validate_cancellation)
+    page_title = "Cancel workshop"
+    success_message = "Workshop cancelled."
+
+    def get_object(self) -> Workshop:
+        workshop = super().get_object()
+        if not workshop.pk:
+            raise Http404
+        return workshop
+
+
+class DefaultRouteView(GovernanceActionView):
+    form_class = DefaultRouteForm
+    action = staticmethod(default_route.create_default_route)
+    validator = staticmethod(default_route.validate_default_route)
+    page_title = "Set up the default strategy route"
+    button = "Create route"
+    success_message = "Default strategy route created."
+
+    def get_crumbs(self) -> list[Crumb]:
+        return [("Workshops", reverse("workshops_admin:index"))]
+
+    def get_success_url(self) -> str:
+        return reverse("governance_admin:route", args=[self.result.pk])
 
 
 class WorkshopViewSet(LedgerViewSet):
@@ -41,37 +95,6 @@ class WorkshopViewSet(LedgerViewSet):
     list_display = list_export = ["edition", "held_on", "venue", "state"]
     export_headings = {"edition": "Draft", "state": "Status"}
     search_fields = ["edition__title", "venue"]
-    screens = [
-        FormScreen(
-            "plan",
-            "editions/<int:pk>/plan/",
-            PlanWorkshopForm,
-            partial(_save, workshops.plan_workshop),
-            validate=lambda workshop, by: workshops.validate_planning(edition=workshop.edition, by=by),
-            title="Plan workshop",
-            success="Workshop saved.",
-        ),
-        FormScreen(
-            "complete",
-            "editions/<int:pk>/complete/",
-            CompleteWorkshopForm,
-            partial(_save, workshops.complete_workshop),
-            validate=lambda workshop, by: workshops.validate_completion(edition=workshop.edition, by=by),
-            title="Complete workshop",
-            button="Complete workshop",
-            success="Workshop completed. You can revise the draft, then submit it for approval.",
-        ),
-        FormScreen(
-            "cancel",
-            "editions/<int:pk>/cancel/",
-            CancelWorkshopForm,
-            workshops.cancel_workshop,
-            validate=workshops.validate_cancellation,
-            title="Cancel workshop",
-            button="Cancel workshop",
-            success="Workshop cancelled.",
-        ),
-    ]
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Workshop]:
         return selectors.current_workshops().reverse()
@@ -83,14 +106,6 @@ class WorkshopViewSet(LedgerViewSet):
             return workshop
         route = selectors.default_route(edition) or selectors.workshop_routes().first()
         return Workshop(edition=edition, route=route) if route else Workshop(edition=edition)
-
-    def run_screen(self, request: HttpRequest, by: Person | None, screen: FormScreen, **keys: int) -> HttpResponse:
-        workshop = self.get_row(request, **keys)
-        if screen.name == "cancel" and not workshop.pk:
-            raise Http404
-        if screen.name == "complete" and workshop.is_completed:
-            screen = replace(screen, title="Edit workshop record", button="Save changes", success="Workshop updated.")
-        return super().run_screen(request, by, screen, **keys)
 
     def get_crumbs(self, row: Workshop) -> list[Crumb]:
         return [
@@ -108,19 +123,10 @@ class WorkshopViewSet(LedgerViewSet):
         return {"has_route": has_route, "can_create_route": can_create_route}
 
     def get_urlpatterns(self) -> list[URLPattern]:
-        return [*super().get_urlpatterns(), path("default-route/", create_default_route, name="default-route")]
-
-
-@form_view
-def create_default_route(request: HttpRequest, by: Person) -> HttpResponse:
-    return process_form(
-        request,
-        DefaultRouteForm(post_data(request)),
-        partial(default_route.create_default_route, by=by),
-        title="Set up the default strategy route",
-        crumbs=[("Workshops", reverse("workshops_admin:index"))],
-        blocking_errors=get_blocking_errors(default_route.validate_default_route, by=by),
-        button="Create route",
-        success="Default strategy route created.",
-        next_url=lambda route: reverse("governance_admin:route", args=[route.pk]),
-    )
+        return [
+            *super().get_urlpatterns(),
+            path("editions/<int:pk>/plan/", PlanWorkshopView.as_view(viewset=self), name="plan"),
+            path("editions/<int:pk>/complete/", CompleteWorkshopView.as_view(viewset=self), name="complete"),
+            path("editions/<int:pk>/cancel/", CancelWorkshopView.as_view(viewset=self), name="cancel"),
+            path("default-route/", DefaultRouteView.as_view(), name="default-route"),
+        ]

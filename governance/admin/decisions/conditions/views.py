@@ -1,62 +1,85 @@
 """The page on which the lead officer sends the changes that a decision asks for, and its signers read them."""
 
-from functools import partial
-from http import HTTPStatus
+from functools import cached_property
+from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 
-from governance.admin.base import form_view, get_blocking_errors, read_only_view, render_admin, run_action
+from governance.admin.action_view import GovernanceActionView
+from governance.admin.base import Crumb, read_only_view
 from governance.admin.decisions.conditions import presenters
 from governance.admin.decisions.conditions.forms import SendChangesForm
 from governance.decisions import text_changes
 from governance.decisions.actions import amend, send_changes
 from governance.documents import amendments, draft_diff
 from governance.exports import text_changes as text_changes_export
-from governance.models import Decision, Edition, Person, Pin
+from governance.models import Decision, Edition, Pin
 from governance.redaction import permissions as redaction_permissions
 from signpost.exports.responses import file_response
 
 
-@form_view
-def changes(request: HttpRequest, by: Person | None, pk: int) -> HttpResponse:
-    decision = _get_decision(pk)
-    edition = get_object_or_404(Edition, pins=decision.pin_id)
-    edition_url = reverse("governance_admin:edition", args=[edition.pk])
-    conditions = text_changes.list_open(decision)
-    if not conditions:
-        return redirect(edition_url)
-    is_post = request.method == "POST"
-    form = SendChangesForm(request.POST if is_post else None, about=decision)
-    if by and form.is_valid():
-        send = partial(send_changes.send_for_sign_off, decision=decision, by=by, **form.cleaned_data)
-        if run_action(request, "Sent for checking.", send):
-            return redirect("governance_admin:decision-changes", pk)
-    may_edit = (
-        by is not None
-        and not amend.validate_lead_officer(edition, by)
-        and redaction_permissions.can_read_draft(edition, request.user)
-        and amendments.find_decision_awaiting_changes(edition) is not None
-    )
-    has_draft = may_edit and text_changes.has_unsent_changes(decision)
-    sent = _get_sent_version(decision)
-    return render_admin(
-        request,
-        "decisions/changes",
-        "Make the changes" if has_draft else "Changes to check",
-        (str(edition), edition_url),
-        status=HTTPStatus.UNPROCESSABLE_ENTITY if is_post else HTTPStatus.OK,
-        decision=decision,
-        edition=edition,
-        steps=[presenters.get_next_step(condition, by) for condition in conditions],
-        sent=sent,
-        may_edit=may_edit,
-        has_draft=has_draft,
-        difference=text_changes.compare(decision, draft_diff.preview_snapshot(edition) if has_draft else sent),
-        form=form,
-        blocking_errors=get_blocking_errors(send_changes.validate_send, decision=decision, by=by) if has_draft else [],
-    )
+class ChangesView(GovernanceActionView):
+    form_class = SendChangesForm
+    action = staticmethod(send_changes.send_for_sign_off)
+    validator = staticmethod(send_changes.validate_send)
+    template_name = "governance/admin/decisions/changes.html"
+    success_message = "Sent for checking."
+
+    def get_object(self) -> Decision:
+        return _get_decision(self.kwargs["pk"])
+
+    @cached_property
+    def edition(self) -> Edition:
+        return get_object_or_404(Edition, pins=self.object.pin_id)
+
+    @cached_property
+    def may_edit(self) -> bool:
+        return (
+            self.by is not None
+            and not amend.validate_lead_officer(self.edition, self.by)
+            and redaction_permissions.can_read_draft(self.edition, self.request.user)
+            and amendments.find_decision_awaiting_changes(self.edition) is not None
+        )
+
+    @cached_property
+    def has_draft(self) -> bool:
+        return self.may_edit and text_changes.has_unsent_changes(self.object)
+
+    def get(self, *args: Any, **kwargs: Any) -> HttpResponse:
+        return self._go_to_edition() or super().get(*args, **kwargs)
+
+    def post(self, *args: Any, **kwargs: Any) -> HttpResponse:
+        return self._go_to_edition() or super().post(*args, **kwargs)
+
+    def _go_to_edition(self) -> HttpResponse | None:
+        """Leave the page once there are no changes to make or check."""
+        return None if text_changes.list_open(self.object) else redirect("governance_admin:edition", self.edition.pk)
+
+    def get_page_title(self) -> str:
+        return "Make the changes" if self.has_draft else "Changes to check"
+
+    def get_crumbs(self) -> list[Crumb]:
+        return [(str(self.edition), reverse("governance_admin:edition", args=[self.edition.pk]))]
+
+    def get_success_url(self) -> str:
+        return self.request.path
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        decision = self.object
+        sent = _get_sent_version(decision)
+        shown = draft_diff.preview_snapshot(self.edition) if self.has_draft else sent
+        return super().get_context_data(
+            decision=decision,
+            edition=self.edition,
+            steps=[presenters.get_next_step(condition, self.by) for condition in text_changes.list_open(decision)],
+            sent=sent,
+            may_edit=self.may_edit,
+            has_draft=self.has_draft,
+            difference=text_changes.compare(decision, shown),
+            **kwargs,
+        )
 
 
 @read_only_view

@@ -12,16 +12,16 @@ from typing import Any
 
 from django.core.exceptions import PermissionDenied
 from django.db.models import F, Q
-from django.http import HttpRequest, HttpResponse, QueryDict
+from django.http import HttpRequest, HttpResponseBase, QueryDict
 from django.shortcuts import get_object_or_404, redirect
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 from wagtail.admin.auth import any_permission_required
 
 from governance import permissions
-from governance.admin.base import READ_ONLY_MESSAGE, get_current_person, render_admin, run_action
+from governance.admin.action_view import GovernanceActionView
+from governance.admin.base import READ_ONLY_MESSAGE, Crumb, get_current_person, render_admin, run_action
 from governance.admin.base_forms import BaseActionForm
-from governance.admin.form_pages import post_data, process_form
 from governance.admin.meetings.action_items.forms import ProgressForm
 from governance.admin.scrutiny.forms import AnswerRecommendationForm, CorrectResponseForm
 from governance.corrections.actions import wording
@@ -44,11 +44,11 @@ def get_title(user: Any) -> str:
 
 @any_permission_required(PAPERS, ACTIONS)
 @require_http_methods(["GET", "HEAD", "POST"])
-def own_papers(request: HttpRequest) -> HttpResponse:
+def own_papers(request: HttpRequest) -> HttpResponseBase:
     """List the user's papers and actions. A POST saves a progress update or a response."""
     by = get_current_person(request)
     if by and request.GET.get("correct", "").isdecimal():
-        return _correct_response(request, by)
+        return CorrectResponseView.as_view()(request)
     posted_form = _get_posted_form(request, by) if request.method == "POST" else None
     if posted_form and by and posted_form.is_valid():
         save = recommendations.answer if posted_form.about.asked_of else action_items.report_progress
@@ -74,20 +74,30 @@ def own_papers(request: HttpRequest) -> HttpResponse:
     )
 
 
-def _correct_response(request: HttpRequest, by: Person) -> HttpResponse:
-    answered = recommendations.answered_for_responder(by, timezone.localdate())
-    action = get_object_or_404(answered, pk=request.GET["correct"])
-    return process_form(
-        request,
-        CorrectResponseForm(post_data(request), request.FILES or None, about=action),
-        partial(wording.correct_action, action=action, by=by),
-        title="Correct",
-        crumbs=[(get_title(request.user), request.path)],
-        blocking_errors=[],
-        success="Correction saved.",
-        button=CorrectResponseForm.button,
-        about=(action.text, request.path),
-    )
+class CorrectResponseView(GovernanceActionView):
+    subject = "action"
+    form_class = CorrectResponseForm
+    action = staticmethod(wording.correct_action)
+    page_title = "Correct"
+    button = CorrectResponseForm.button
+    success_message = "Correction saved."
+
+    def user_has_permission(self, permission: str) -> bool:
+        return bool(get_title(self.request.user))
+
+    def get_object(self) -> MeetingAction:
+        answered = recommendations.answered_for_responder(self.by, timezone.localdate())
+        return get_object_or_404(answered, pk=self.request.GET["correct"])
+
+    def get_blocking_errors(self) -> list[str]:
+        """A responder can open only their own responses."""
+        return []
+
+    def get_crumbs(self) -> list[Crumb]:
+        return [(get_title(self.request.user), self.request.path)]
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        return super().get_context_data(about=(self.object.text, self.request.path), **kwargs)
 
 
 def _bodies(by: Person | None) -> list[Body]:

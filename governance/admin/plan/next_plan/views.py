@@ -1,17 +1,18 @@
 """Start the next plan, or change what its draft keeps."""
 
-from functools import partial
+from functools import cached_property
+from typing import Any
 
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from wagtail.admin import messages
 
-from governance.admin.base import form_view, get_blocking_errors
-from governance.admin.form_pages import post_data, process_form
+from governance.admin.action_view import GovernanceActionView
+from governance.admin.base import Crumb, get_blocking_errors
 from governance.admin.plan.navigation import crumbs_to, detail_url, get_next_plan_label
 from governance.admin.plan.next_plan.forms import NextPlanForm
 from governance.lib.due_dates import EXAMPLES
-from governance.models import Person, PlanYear
+from governance.models import PlanYear
 from governance.plan import selectors
 from governance.plan.actions import carry_over, revisions, years
 from governance.plan.carry_over import propose_plan
@@ -19,38 +20,63 @@ from governance.plan.permissions import validate_unlocked
 from governance.rounds import selectors as rounds
 
 
-@form_view
-def next_plan(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
-    """`pk` is any version of the previous plan."""
-    previous = selectors.version_in_force(get_object_or_404(PlanYear, pk=pk))
-    started = selectors.find_next_plan(previous) or years.find_abandoned_next(previous)
-    if started and (started.follows_id != previous.key or validate_unlocked(started.edition)):
-        messages.warning(request, "The next plan has already been started. Make any changes from this page.")
-        return redirect(detail_url(started))
+class NextPlanView(GovernanceActionView):
+    form_class = NextPlanForm
+    template_name = "governance/admin/plan/next_plan.html"
+    button = "Save draft plan"
+    success_message = "Draft plan saved. Add any new priorities and actions, then submit it for approval."
 
-    if started:
-        run = partial(carry_over.apply_choices, year=started, by=by)
-        errors = get_blocking_errors(carry_over.validate_carry_over, year=started, by=by)
-        title = "Change what is carried over"
-    else:
-        run = partial(years.start_next_plan, previous=previous, by=by)
-        errors = get_blocking_errors(years.validate_next_plan, previous=previous, by=by)
-        title = get_next_plan_label(previous)
-    return process_form(
-        request,
-        NextPlanForm(post_data(request), about=previous, year=started or propose_plan(previous)),
-        run,
-        title=title,
-        crumbs=crumbs_to(started or previous),
-        button="Save draft plan",
-        success="Draft plan saved. Add any new priorities and actions, then submit it for approval.",
-        blocking_errors=errors,
-        next_url=detail_url,
-        template="plan/next_plan",
-        previous=previous,
-        started=started,
-        is_lead=not errors,
-        to_review=len(rounds.list_waiting(previous)),
-        may_revise=not get_blocking_errors(revisions.validate_revision, by=by, year=previous),
-        due_examples=EXAMPLES,
-    )
+    def get_object(self) -> PlanYear:
+        """Return the previous plan. The URL names any version of it."""
+        return selectors.version_in_force(get_object_or_404(PlanYear, pk=self.kwargs["pk"]))
+
+    @cached_property
+    def started(self) -> PlanYear | None:
+        return selectors.find_next_plan(self.object) or years.find_abandoned_next(self.object)
+
+    def get(self, *args: Any, **kwargs: Any) -> HttpResponse:
+        return self._go_to_started() or super().get(*args, **kwargs)
+
+    def post(self, *args: Any, **kwargs: Any) -> HttpResponse:
+        return self._go_to_started() or super().post(*args, **kwargs)
+
+    def _go_to_started(self) -> HttpResponse | None:
+        """Open the next plan if it is too late to change what it carries over."""
+        started = self.started
+        if started and (started.follows_id != self.object.key or validate_unlocked(started.edition)):
+            messages.warning(self.request, "The next plan has already been started. Make any changes from this page.")
+            return redirect(detail_url(started))
+        return None
+
+    def get_blocking_errors(self) -> list[str]:
+        if self.started:
+            return carry_over.validate_carry_over(year=self.started, by=self.by)
+        return years.validate_next_plan(previous=self.object, by=self.by)
+
+    def get_form_kwargs(self) -> dict[str, Any]:
+        return super().get_form_kwargs() | {"year": self.started or propose_plan(self.object)}
+
+    def run(self, **values: Any) -> PlanYear:
+        if self.started:
+            return carry_over.apply_choices(year=self.started, by=self.by, **values)
+        return years.start_next_plan(previous=self.object, by=self.by, **values)
+
+    def get_page_title(self) -> str:
+        return "Change what is carried over" if self.started else get_next_plan_label(self.object)
+
+    def get_crumbs(self) -> list[Crumb]:
+        return crumbs_to(self.started or self.object)
+
+    def get_success_url(self) -> str:
+        return detail_url(self.result)
+
+    def get_context_data(self, **kwargs: Any) -> dict[str, Any]:
+        return super().get_context_data(
+            previous=self.object,
+            started=self.started,
+            is_lead=not self.blocking_errors,
+            to_review=len(rounds.list_waiting(self.object)),
+            may_revise=not get_blocking_errors(revisions.validate_revision, by=self.by, year=self.object),
+            due_examples=EXAMPLES,
+            **kwargs,
+        )
