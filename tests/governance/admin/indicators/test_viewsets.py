@@ -129,7 +129,7 @@ def test_only_partnership_officers_make_changes(cast):
         assert "3 in 2024" in client.get("/admin/indicators/", {"export": "csv"}).text
         client.post(delete)
 
-    assert client.post(delete).status_code == 403
+    assert client.post(delete).status_code == 422
     assert indicator.readings.exists()
 
 

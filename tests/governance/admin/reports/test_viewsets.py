@@ -48,7 +48,7 @@ def test_an_officer_writes_edits_and_removes_a_note(send_board):
 def test_a_chair_cannot_change_a_report(send_board):
     note = save(send_board)
 
-    assert officers.signed_in(send_board.chair, role="Chair").post(url("remove", note.pk)).status_code == 403
+    assert officers.signed_in(send_board.chair, role="Chair").post(url("remove", note.pk)).status_code == 422
     assert not BoardReport.objects.get().is_removed
 
 
