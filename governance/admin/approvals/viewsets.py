@@ -6,8 +6,7 @@ from django.db.models import Prefetch, QuerySet
 from django.http import HttpRequest
 
 from governance.admin.approvals.forms import RouteStageForm
-from governance.admin.form_pages import apply_changes
-from governance.admin.ledger_views import LedgerViewSet
+from governance.admin.ledger_views import LedgerViewSet, apply_changes
 from governance.admin.record_urls import get_detail_url, get_record_url
 from governance.bodies.actions import registers
 from governance.models import Person, Route, RouteStage
