@@ -71,10 +71,10 @@ def _holds(person: Person, *, post: Post, body: Body | None, on: date) -> bool:
     return _appointments(post=post, body=body, on=on).filter(person=person.pk).exists()
 
 
-def has_held(person: Person, *, post: Post, body: Body, until: date) -> bool:
-    """Return whether `person` held `post` at `body`, or council-wide, at any time up to `until`."""
-    held = Appointment.objects.filter(person=person, post=post, valid_from__lte=until)
-    return held.filter(_at_body_or_council_wide(body)).exists()
+def holders_until(*, post: Post, body: Body, until: date) -> QuerySet[Person]:
+    """Return everyone who held `post` at `body`, or council-wide, at any time up to `until`."""
+    held = Appointment.objects.filter(_at_body_or_council_wide(body), post=post, valid_from__lte=until)
+    return Person.objects.filter(pk__in=held.values("person"))
 
 
 def holders(*, post: Post, body: Body, on: date) -> QuerySet[Person]:

@@ -9,11 +9,14 @@ from django.db.models import prefetch_related_objects
 from django.forms.models import ModelChoiceIterator
 from wagtail.admin.forms import WagtailAdminModelForm, WagtailAdminPageForm
 
+from localoffer.models import Vocabulary
 from localoffer.models.reports import CoverageRow
 from localoffer.models.services.choices import TYPE_CHOICES
 from localoffer.models.services.place_topics import get_default_topic
 from localoffer.models.taxonomy import Term
 from search.lib import dates
+from signpost.errors import ErrorDetail, error_codes
+from signpost.forms.choices import offer_valid_choices
 
 
 class TermTree(forms.CheckboxSelectMultiple):
@@ -203,11 +206,12 @@ class TermForm(WagtailAdminModelForm):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.fields["parent"].queryset = Term.objects.select_related("vocabulary")
+        self.fields["parent"].queryset = Term.objects.select_related("vocabulary", "parent")
         if self.instance.pk:
             # Bookmarks, feeds and API clients refer to these values.
             for name in ("code", "vocabulary"):
                 self.fields[name].disabled = True
+            offer_valid_choices(self, "parent", lambda term: self._validate_parent(term, self.instance.vocabulary))
 
     def clean_code(self) -> str:
         code: str = self.cleaned_data["code"]
@@ -222,15 +226,14 @@ class TermForm(WagtailAdminModelForm):
         cleaned = super().clean() or self.cleaned_data
         parent = cleaned.get("parent")
         vocabulary = cleaned.get("vocabulary")
-        if parent and vocabulary and parent.vocabulary_id != vocabulary.pk:
-            self.add_error(
-                "parent", forms.ValidationError(f"Choose a category from “{vocabulary}”.", code="wrong_vocabulary")
-            )
-        elif parent and self.instance.code in parent.codes:
-            self.add_error(
-                "parent",
-                forms.ValidationError(
-                    "The parent cannot be this category or one of its subcategories.", code="circular_parent"
-                ),
-            )
+        if parent and (errors := self._validate_parent(parent, vocabulary)):
+            self.add_error("parent", forms.ValidationError(errors[0], code=error_codes(errors)[0]))
         return cleaned
+
+    def _validate_parent(self, parent: Term, vocabulary: Vocabulary | None) -> list[str]:
+        if vocabulary and parent.vocabulary_id != vocabulary.pk:
+            return [ErrorDetail(f"Choose a category from “{vocabulary}”.", code="wrong_vocabulary")]
+        if self.instance.code in parent.codes:
+            message = "The parent cannot be this category or one of its subcategories."
+            return [ErrorDetail(message, code="circular_parent")]
+        return []

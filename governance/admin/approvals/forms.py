@@ -24,7 +24,9 @@ from governance.models import (
     RouteStage,
     Submission,
 )
+from governance.rules import approval_routes
 from governance.states import Outcome
+from signpost.forms.choices import offer_valid_choices
 
 _REASON_IS_PUBLIC = "The board will see your reason. It is published unless the draft is submitted in private."
 
@@ -119,6 +121,7 @@ class SubmitPrivatelyForm(DraftAttachmentsMixin, ImplicationReviewMixin, _Commen
         self.ask_if_resubmitting(about)
         self.ask_about_attachments(about)
         set_queryset(self, "route", Route.objects.order_by("name"))
+        offer_valid_choices(self, "route", approval_routes.validate_route)
         self.fields["route"].initial = selectors.suggested_route(about)
         self.fields["recommendation"].initial = suggest_recommendation(about)
 

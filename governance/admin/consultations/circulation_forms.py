@@ -17,7 +17,9 @@ from governance.admin.fields import raise_errors, set_queryset, textarea
 from governance.admin.hidden_content import DraftAttachmentsMixin
 from governance.consultations.actions import circulations
 from governance.consultations.actions.circulations import Invitee
+from governance.consultations.permissions import validate_shareable
 from governance.models import Consultation, Edition
+from signpost.forms.choices import offer_valid_choices
 
 DEFAULT_PERIOD = timedelta(weeks=2)
 MAX_LINE_LENGTH = 254
@@ -74,6 +76,7 @@ class NewCirculationForm(CleanedDraftMixin, DraftAttachmentsMixin, CirculationFo
 
     def configure(self, about: Consultation) -> None:
         set_queryset(self, "edition", get_drafts_led_by(get_current_person(self.request)))
+        offer_valid_choices(self, "edition", validate_shareable)
         self.fields["edition"].initial = self.request.GET.get("edition")
         self.suggest("closes_on", timezone.localdate() + DEFAULT_PERIOD)
         self.ask_about_selected_draft()

@@ -14,6 +14,7 @@ from governance.admin.hidden_content import DraftAttachmentsMixin
 from governance.consultations import topics
 from governance.consultations.actions import comments, consultations
 from governance.models import Appointment, Consultation, ConsultationComment, Edition, FeedbackTheme, Person, Post
+from signpost.forms.choices import offer_valid_choices
 
 Status = ConsultationComment.Status
 
@@ -76,6 +77,7 @@ class NewConsultationForm(DraftAttachmentsMixin, ConsultationForm):
 
     def configure(self, about: Consultation) -> None:
         set_queryset(self, "edition", get_drafts_led_by(get_current_person(self.request)))
+        offer_valid_choices(self, "edition", consultations.validate_not_exempt)
         self.fields["edition"].initial = self.request.GET.get("edition")
         self.initial["opens_on"] = timezone.localdate()
         self.ask_about_selected_draft()

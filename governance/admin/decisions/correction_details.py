@@ -30,7 +30,7 @@ def build_fields(decision: Decision) -> dict[str, forms.Field]:
         fields = DecisionForm(item=item, outcomes=RESOLVABLE, replaces=decision).fields
         fields |= VotesForm(members=members).fields
         if resolutions.is_executive(decision.body, attendance.day_of(item.meeting)):
-            fields |= FormalitiesForm(body=decision.body).fields
+            fields |= FormalitiesForm(body=decision.body, replaces=decision).fields
     else:
         fields = BetweenMeetingsForm(about=decision.body, replaces=decision).fields
         fields["title"].label = "Subject"

@@ -6,6 +6,7 @@ from django import forms
 from django.utils import timezone
 
 from governance import permissions
+from governance.admin.base import get_current_person
 from governance.admin.base_forms import BaseActionForm, BaseCorrectionForm, ReasonForm
 from governance.admin.decisions import resolution_wording
 from governance.admin.fields import (
@@ -25,7 +26,7 @@ from governance.admin.fields import (
 from governance.admin.hidden_content import DraftAttachmentsMixin, check_private_edition, check_private_item
 from governance.admin.meetings.agenda.decision_forms import ConditionFormSet, FormalitiesForm
 from governance.decisions import confirmation_summary, mandates, shortfalls, sign_off, text_changes
-from governance.decisions.actions import duty_overrides
+from governance.decisions.actions import confirm, duty_overrides
 from governance.documents import amendments
 from governance.ledger.serializers import subject_of
 from governance.meetings.actions import private_session
@@ -49,6 +50,7 @@ from governance.models.decisions.decision import OUTSIDE_A_MEETING, LaterStatus
 from governance.redaction.permissions import redactor_for
 from governance.rules import effective_dates, resolutions
 from governance.states import GRANTING, Outcome, SubmissionState
+from signpost.forms.choices import offer_valid_choices
 from signpost.hidden_content.forms import HiddenContentMixin
 
 # The vote counts of a written procedure.
@@ -135,6 +137,7 @@ class LinkForm(BaseActionForm):
             chairs |= permissions.holders(post=post, body=about.body, on=timezone.localdate())
         decided = Person.objects.filter(pk=about.decided_by.pk) if about.decided_by else Person.objects.none()
         set_queryset(self, "person", (chairs | decided.distinct()).distinct())
+        offer_valid_choices(self, "person", lambda person: confirm.validate_recipient(decision=about, person=person))
 
 
 class SheetForm(BaseConfirmationForm):
@@ -203,6 +206,10 @@ class OverrideForm(BaseActionForm):
         label="Reason no one else can do this",
         help_text="A second officer must approve the request within a week.",
     )
+
+    def configure(self, about: AgendaItem) -> None:
+        by = get_current_person(self.request)
+        offer_valid_choices(self, "person", lambda person: duty_overrides.validate_nominee(person=person, by=by))
 
 
 class ProposalField(forms.ModelChoiceField):
@@ -307,7 +314,7 @@ class BetweenMeetingsForm(BaseActionForm):
         if resolutions.is_executive(about, timezone.localdate()):
             names = list(self.fields)
             before = names[: names.index("access")]
-            formal = FormalitiesForm(body=about).fields
+            formal = FormalitiesForm(body=about, replaces=replaces).fields
             self.fields |= formal
             self.order_fields([*before, *formal])
         if (sent_back := effective_dates.awaiting_reconsideration(about, replaces=replaces)).exists():

@@ -12,11 +12,12 @@ from governance.admin.base_forms import ActionModelForm, BaseActionForm
 from governance.admin.fields import DayInput, set_choices, set_queryset, textarea
 from governance.documents.actions.editions import get_page_models
 from governance.documents.approval_status import BEGUN
-from governance.documents.drafting import permissions
+from governance.documents.drafting import actions, permissions
 from governance.documents.next_edition import suggest_details
 from governance.documents.pages import GovernedPage
 from governance.models import Body, Document, Edition
 from governance.models.redaction.reader import redacted_rows_filter
+from signpost.forms.choices import offer_valid_choices
 
 PERIOD_HELP_TEXT = "For example, “2026 to 2029”. It forms part of the web address."
 
@@ -88,6 +89,9 @@ class StartDraftForm(forms.Form):
         self.suggestions = _build_suggestions(list(documents))
         self.initial = {**self.suggestions.get(str(self.initial.get("document")), {}), **self.initial}
         set_queryset(self, "document", documents)
+        errors = {body.pk: actions.validate_board(user=user, body=body) for body in Body.objects.all()}
+        offer_valid_choices(self, "overseen_by", lambda body: errors[body.pk])
+        offer_valid_choices(self, "document", lambda document: errors[document.overseen_by_id])
         set_choices(self, "kind", [(kind, label) for kind, label in Document.Kind.choices if kind in kinds])
 
         if self.data.get("document"):

@@ -112,6 +112,10 @@ def validate_create(*, edition: Edition, by: Person) -> list[str]:
                 code="edition_not_draft",
             )
         ]
+    return validate_not_exempt(edition) or snapshots.validate_snapshot(edition=edition)
+
+
+def validate_not_exempt(edition: Edition) -> list[str]:
     if edition.passages.filter(submissions__access__in=CLOSED).exists():
         return [
             ErrorDetail(
@@ -119,7 +123,7 @@ def validate_create(*, edition: Edition, by: Person) -> list[str]:
                 code="edition_exempt",
             )
         ]
-    return snapshots.validate_snapshot(edition=edition)
+    return []
 
 
 def validate_update(*, consultation: Consultation, by: Person) -> list[str]:

@@ -89,7 +89,7 @@ def validate_resolution(
     errors += resolutions.validate_conditions(resolution)
     if not body.is_recorded_elsewhere:
         errors += resolutions.validate_formalities(body, resolution)
-    errors += _validate_plan_entry(resolution.formalities.planned, replaces)
+    errors += validate_plan_entry(resolution.formalities.planned, replaces)
     errors += _validate_earlier_decision(body, resolution, replaces)
     errors += resolutions.validate_kind(resolution, body=body) + resolutions.validate_voiding(resolution)
     if resolution.outcome != Outcome.NOTED or resolution.kind != Decision.Kind.RESOLUTION:
@@ -115,7 +115,7 @@ def validate_text_conditions(submission: Submission | None, resolution: Resoluti
     ]
 
 
-def _validate_plan_entry(planned: PlannedDecision | None, replaces: Decision | None) -> list[str]:
+def validate_plan_entry(planned: PlannedDecision | None, replaces: Decision | None) -> list[str]:
     """Allow one decision per forward plan entry, unless that decision was called in and referred back."""
     if planned is None or planned.decision is None or planned.decision == replaces:
         return []

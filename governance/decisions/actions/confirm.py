@@ -108,7 +108,11 @@ def validate_send_link(*, decision: Decision, by: Person, person: Person | None 
     errors += _validate_method(decision, Terms.Confirming.LINK)
     if person is None:
         return errors
-    errors += ask_chair.validate_link_recipient(person)
+    return errors + validate_recipient(decision=decision, person=person)
+
+
+def validate_recipient(*, decision: Decision, person: Person) -> list[str]:
+    errors = ask_chair.validate_link_recipient(person)
     chair_errors = _validate_chair_confirmation(decision, person)
     return errors + [
         ErrorDetail(CONFLICTS[code].format(person=person), code=code) if code in CONFLICTS else error

@@ -50,13 +50,8 @@ def validate_proposal(
     reason: str | None = None,
 ) -> list[str]:
     errors = _validate_officer(by, agenda_item) + agenda.validate_on_agenda(agenda_item)
-    if person == by:
-        errors.append(
-            ErrorDetail(
-                "You cannot request this permission for yourself. Two other officers must request and approve it.",
-                code="override_for_self",
-            )
-        )
+    if person:
+        errors += validate_nominee(person=person, by=by)
     if reason is not None and not reason.strip():
         errors.append(ErrorDetail("Enter why no one else can carry out this duty.", code="reason_required"))
     if duty:
@@ -185,6 +180,13 @@ def _validate_still_needed(item: AgendaItem, duty: Override.Duty) -> list[str]:
             code="override_not_needed",
         )
     ]
+
+
+def validate_nominee(*, person: Person, by: Person | None) -> list[str]:
+    if person != by:
+        return []
+    message = "You cannot request this permission for yourself. Two other officers must request and approve it."
+    return [ErrorDetail(message, code="override_for_self")]
 
 
 def _validate_officer(person: Person, item: AgendaItem) -> list[str]:

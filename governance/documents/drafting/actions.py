@@ -33,6 +33,15 @@ def validate_start(*, user: Any) -> list[str]:
     return [_NOT_ALLOWED]
 
 
+def validate_board(*, user: Any, body: Body) -> list[str]:
+    """Allow the body's lead officer, or an editor, to start its drafts."""
+    if permissions.is_editor(user, get_index_page()):
+        return []
+    if person := Person.objects.filter(user=user).first():
+        return validate_post(person, post=Post.LEAD_OFFICER, body=body, on=timezone.localdate())
+    return [_NOT_ALLOWED]
+
+
 def add_document(*, by: Any, overseen_by: Body, **details: Any) -> Document:
     """Create a document. `details` are the other arguments of `editions.create_document`."""
     with chain.write_transaction():
@@ -71,13 +80,9 @@ def start_draft(
 
 def _authorise(user: Any, body: Body) -> Actor:
     """Return the actor for the ledger. Raise `ActionError` unless the user leads the body or is an editor."""
-    errors: list[str] = [_NOT_ALLOWED]
-    if person := Person.objects.filter(user=user).first():
-        errors = validate_post(person, post=Post.LEAD_OFFICER, body=body, on=timezone.localdate())
-        if not errors:
-            return person
-    if not permissions.is_editor(user, get_index_page()):
-        raise ActionError(errors)
+    raise_if_errors(validate_board(user=user, body=body))
+    if permissions.get_led_bodies(user).contains(body):
+        return Person.objects.get(user=user)
     return Account(user.pk)
 
 

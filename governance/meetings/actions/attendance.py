@@ -8,6 +8,7 @@ from datetime import time, timedelta
 from itertools import pairwise
 from typing import Any
 
+from django.db.models import QuerySet
 from django.utils import timezone
 
 from governance import permissions
@@ -171,6 +172,12 @@ def declare_interest(
         return chain.save_with_entry(interest, action="interest.declared", by=by)
 
 
+def get_dispensation_grantors(meeting: Meeting) -> QuerySet[Person]:
+    """Return everyone who had been the monitoring officer by the day of the meeting."""
+    day = attendance_rules.day_of(meeting)
+    return permissions.holders_until(post=Post.MONITORING_OFFICER, body=meeting.body, until=day)
+
+
 def validate_interest(
     *,
     agenda_item: AgendaItem,
@@ -195,9 +202,7 @@ def validate_interest(
         errors.append(
             ErrorDetail("Enter what the dispensation covers and when it expires.", code="dispensation_details_required")
         )
-    if dispensation_by and not permissions.has_held(
-        dispensation_by, post=Post.MONITORING_OFFICER, body=meeting.body, until=attendance_rules.day_of(meeting)
-    ):
+    if dispensation_by and not get_dispensation_grantors(meeting).contains(dispensation_by):
         errors.append(
             ErrorDetail(
                 f"Dispensations are granted by the monitoring officer. {dispensation_by} had not been appointed to "

@@ -86,6 +86,12 @@ def validate_referral(
     errors += agenda.validate_on_agenda(agenda_item)
     if to is None:
         return errors
+    return errors + validate_recipient(agenda_item=agenda_item, to=to) + _validate_fields(to, None, None, wanted_by)
+
+
+def validate_recipient(*, agenda_item: AgendaItem, to: Body) -> list[str]:
+    sender = agenda_item.meeting.body
+    errors: list[str] = []
     if to.pk == sender.pk:
         errors.append(
             ErrorDetail(
@@ -95,7 +101,7 @@ def validate_referral(
         )
     if WorkItem.objects.filter(body=to, arose_from=agenda_item).exclude(state=WorkItem.State.DROPPED).exists():
         errors.append(ErrorDetail(f"This item has already been referred to the {to}.", code="already_referred"))
-    return errors + _validate_fields(to, None, None, wanted_by)
+    return errors
 
 
 def add_to_agenda(*, work_item: WorkItem, meeting: Meeting, by: Person, recommendation: str = "") -> AgendaItem:

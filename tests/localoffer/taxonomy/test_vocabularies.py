@@ -5,6 +5,7 @@ from importlib import import_module
 from typing import Any
 
 import pytest
+from bs4 import BeautifulSoup
 from django.db import connection
 from django.db.migrations.loader import MigrationLoader
 from django.test import Client
@@ -452,3 +453,13 @@ def test_editor_can_view_merge_and_undo(editor: Client, adhd: Term, autism: Term
     editor.post(reverse("term:edit", args=[autism.pk]), form | {"code": "changed", "name": "Autism spectrum"})
     autism.refresh_from_db()
     assert (autism.code, autism.name) == ("autism", "Autism spectrum")
+
+
+def test_a_category_is_offered_only_the_parents_that_it_can_have(editor):
+    autism = Term.objects.get(code="autism", vocabulary__code="need")
+    child = Term.objects.create(vocabulary=autism.vocabulary, parent=autism, name="Demand avoidance")
+
+    form = BeautifulSoup(editor.get(reverse("term:edit", args=[autism.pk])).content, "lxml")
+
+    offered = Term.objects.filter(pk__in=[option["value"] for option in form.select("#id_parent optgroup option")])
+    assert set(offered) == set(Term.objects.of("need")) - {autism, child}

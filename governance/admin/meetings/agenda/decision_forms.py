@@ -20,11 +20,25 @@ from governance.admin.fields import (
     textarea,
 )
 from governance.decisions import shortfalls
-from governance.models import AgendaItem, Body, Condition, Decision, Interest, Membership, Pin, PlannedDecision
+from governance.decisions.actions.base import validate_plan_entry
+from governance.meetings.actions.attendance import get_dispensation_grantors
+from governance.models import (
+    AgendaItem,
+    Body,
+    Condition,
+    Decision,
+    Interest,
+    Meeting,
+    Membership,
+    Person,
+    Pin,
+    PlannedDecision,
+)
 from governance.models.decisions.decision import OUTSIDE_A_MEETING
 from governance.rules import attendance, effective_dates, exempt_information, resolutions
 from governance.rules.types import NO_FORMALITIES, Formalities, NewCondition, Resolution, Votes
 from governance.states import OUTCOMES_WITHOUT_QUORUM, Outcome
+from signpost.forms.choices import offer_valid_choices
 
 
 class InterestForm(forms.Form):
@@ -38,12 +52,13 @@ class InterestForm(forms.Form):
         required=False, max_length=300, help_text="If one was granted, say what it covers and when it ends."
     )
     dispensation_by = forms.ModelChoiceField(
-        selectable_people(), required=False, label="Granted by", help_text="The monitoring officer."
+        Person.objects.none(), required=False, label="Granted by", help_text="The monitoring officer."
     )
 
-    def __init__(self, *args: Any, members: QuerySet[Membership], **kwargs: Any) -> None:
+    def __init__(self, *args: Any, meeting: Meeting, members: QuerySet[Membership], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         set_queryset(self, "membership", members)
+        set_queryset(self, "dispensation_by", get_dispensation_grantors(meeting))
         # The member cannot be changed once declared. The other details can be corrected.
         self.fields["membership"].disabled = "membership" in self.initial
 
@@ -235,9 +250,10 @@ class FormalitiesForm(forms.Form):
     conflicts = forms.CharField(required=False, widget=textarea(2), label="Conflicts of interest declared")
     dispensations = forms.CharField(required=False, widget=textarea(2), label="Dispensations, and who granted them")
 
-    def __init__(self, *args: Any, body: Body, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, body: Body, replaces: Decision | None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         set_queryset(self, "planned", body.planned_decisions.exclude(state=PlannedDecision.State.WITHDRAWN))
+        offer_valid_choices(self, "planned", lambda planned: validate_plan_entry(planned, replaces))
 
     @property
     def formalities(self) -> Formalities:
@@ -372,6 +388,7 @@ class ItemForms:
             InterestForm(
                 presence_data,
                 prefix=f"{self.prefix}-interest-{interest.membership_id if interest else 'new'}",
+                meeting=item.meeting,
                 members=members,
                 initial=_interest_initial(interest),
             )
@@ -396,7 +413,9 @@ class ItemForms:
         self.votes = VotesForm(data, prefix=f"{prefix}-votes", members=self.members, initial=dict(initial))
         is_executive = resolutions.is_executive(item.meeting.body, attendance.day_of(item.meeting))
         self.formalities = (
-            FormalitiesForm(data, prefix=f"{prefix}-formal", body=item.meeting.body, initial=dict(initial))
+            FormalitiesForm(
+                data, prefix=f"{prefix}-formal", body=item.meeting.body, replaces=self.replaces, initial=dict(initial)
+            )
             if is_executive
             else None
         )

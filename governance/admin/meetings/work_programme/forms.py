@@ -9,9 +9,11 @@ from governance.admin.base_forms import BaseActionForm
 from governance.admin.fields import DayInput, MeetingChoiceField, set_queryset, textarea
 from governance.admin.meetings.forms import get_scheduled_meetings
 from governance.meetings import work_programme
+from governance.meetings.actions.work_programme import validate_recipient
 from governance.models import AgendaItem, Body, Meeting, WorkItem
 from governance.states import MeetingState
 from signpost.dates import format_date
+from signpost.forms.choices import offer_valid_choices
 
 
 class PlanItemForm(BaseActionForm):
@@ -77,7 +79,8 @@ class ReferForm(BaseActionForm):
     wanted_by = forms.DateField(required=False, widget=DayInput(), label="Needed by")
 
     def configure(self, about: AgendaItem) -> None:
-        set_queryset(self, "to", Body.objects.exclude(pk=about.meeting.body_id))
+        set_queryset(self, "to", Body.objects.all())
+        offer_valid_choices(self, "to", lambda body: validate_recipient(agenda_item=about, to=body))
 
 
 class ProgrammeForm(BaseActionForm):
