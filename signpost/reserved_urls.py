@@ -17,10 +17,11 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.utils.deprecation import MiddlewareMixin
 from wagtail import hooks
-from wagtail.admin.forms import WagtailAdminPageForm
 from wagtail.contrib.redirects.models import Redirect
 from wagtail.log_actions import LogActionRegistry
 from wagtail.models import Page, Revision, Site
+
+from signpost.forms.pages import PageForm
 
 logger = logging.getLogger(__name__)
 
@@ -63,7 +64,7 @@ def is_reserved(path: str) -> bool:
     return _first_segment(path) in RESERVED_SEGMENTS
 
 
-class ReservedUrlPageForm(WagtailAdminPageForm):
+class ReservedUrlPageForm(PageForm):
     """Report a reserved URL beside the slug field, so that the editor loses no text."""
 
     def clean(self) -> dict[str, Any]:

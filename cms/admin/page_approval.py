@@ -57,7 +57,10 @@ def _get_future_go_live(page: Page) -> datetime | None:
 
 class _ReviewActionView(WorkflowActionView):
     def post(self, request: HttpRequest, *args: Any, **kwargs: Any) -> HttpResponse:
-        """Say what approving did, which Wagtail does not."""
+        """Say what approving did, or why the comment was refused, which Wagtail does not."""
+        if self.form_class:
+            for error in self.form_class(request.POST).errors.get("comment", ()):
+                messages.error(request, f"Your comment was not saved. {error}")
         response: HttpResponse = super().post(request, *args, **kwargs)
         if isinstance(self.task, PageApprovalTask) and self.task_state.status == self.task_state.STATUS_APPROVED:
             messages.success(request, _describe_approval(self.task_state.revision.as_object()))

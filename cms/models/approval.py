@@ -7,10 +7,12 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils.html import format_html
+from wagtail.forms import TaskStateCommentForm
 from wagtail.locks import WorkflowLock
 from wagtail.models import AbstractGroupApprovalTask, Page, TaskState, Workflow, WorkflowState, WorkflowTask
 
 from cms.models.user import User
+from signpost.forms.text_limits import TextLimitsMixin
 
 EDITOR_ROLE = "Editor"
 NO_APPROVER = (
@@ -45,6 +47,10 @@ class _ApprovalLock(WorkflowLock):
         return "Nobody can edit the page while it is waiting for approval"
 
 
+class _CommentForm(TextLimitsMixin, TaskStateCommentForm):
+    pass
+
+
 class PageApprovalTask(AbstractGroupApprovalTask):
     lock_class = _ApprovalLock
 
@@ -69,6 +75,9 @@ class PageApprovalTask(AbstractGroupApprovalTask):
         if user.pk in self._get_author_ids(obj):
             return []
         return list(super().get_actions(obj, user))
+
+    def get_form_for_action(self, action: str) -> type[_CommentForm]:
+        return _CommentForm
 
     def get_task_states_user_can_moderate(self, user: Any, **kwargs: Any) -> QuerySet:
         states: QuerySet = super().get_task_states_user_can_moderate(user, **kwargs)

@@ -7,11 +7,13 @@ from django.shortcuts import redirect
 from wagtail.models import Page
 
 from governance.documents.permissions import GovernedIndexPermissions
+from signpost.forms.pages import PageForm
 
 
 class StrategiesPage(Page):
     """The parent of all governed pages. The public list at /strategies/ is served from the governance data."""
 
+    base_form_class = PageForm
     max_count = 1
     may_use_reserved_urls = True
     is_searchable = False

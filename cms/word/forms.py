@@ -9,6 +9,7 @@ from django.utils.html import format_html
 from cms.word.content import MAX_TITLE_LENGTH, WordContent
 from cms.word.parts import Part
 from cms.word.revision import CurrentDraft, strip_number
+from signpost.forms.text_limits import TextLimitsMixin
 from signpost.inputs.exceptions import UnreadableInputError
 
 LEVELS = [("text", "Bold text"), ("h2", "Heading"), ("h3", "Subheading")]
@@ -29,7 +30,7 @@ class UploadForm(forms.Form):
         return file
 
 
-class ChoicesForm(forms.Form):
+class ChoicesForm(TextLimitsMixin, forms.Form):
     """The title, summary, headings and alt text. With no data it is bound to its defaults, for the first preview."""
 
     title = forms.CharField(max_length=MAX_TITLE_LENGTH)

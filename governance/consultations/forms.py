@@ -10,6 +10,7 @@ from django.http import HttpRequest, QueryDict
 from governance.consultations.screening import get_screening
 from governance.coproduction.sections import Section
 from governance.models import ConsultationResponse, Respondent
+from signpost.forms.text_limits import TextLimitsMixin
 
 MAX_LENGTH = 5_000
 TOO_LONG = f"Your comment must be {MAX_LENGTH:,} characters or less"
@@ -17,7 +18,7 @@ SELECT_SECTION = "Select the part of the draft that your comment is about"
 SELECT_RESPONDENT = "Select who you are answering as"
 
 
-class PublicForm(forms.Form):
+class PublicForm(TextLimitsMixin, forms.Form):
     """A form with spam protection that asks who is answering."""
 
     respondent = forms.ChoiceField(
@@ -67,7 +68,7 @@ class AgreementForm(PublicForm):
         return data | {"answers": answers}
 
 
-class ReviewForm(forms.Form):
+class ReviewForm(TextLimitsMixin, forms.Form):
     """A box for every section in one form, so that sending one comment never discards another."""
 
     PREFIX = "comment-"

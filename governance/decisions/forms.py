@@ -12,6 +12,7 @@ from governance.decisions.actions import confirm, queries
 from governance.documents.text_diff import Difference
 from governance.exceptions import ActionError
 from governance.models import ConfirmationLink, Decision, DecisionQuery, Person
+from signpost.forms.text_limits import TextLimitsMixin
 
 # Summary rows that are shown once if they are the same for every decision.
 _SHARED_LABELS = ("Date", "Attendance", "Interests", "Procedural shortfall")
@@ -49,7 +50,7 @@ class Entry:
         return any(query.decision_id == self.decision.pk and query.replied_at is None for query in self.queries)
 
 
-class SignOffForm(forms.Form):
+class SignOffForm(TextLimitsMixin, forms.Form):
     """Confirm or query the decisions of one meeting.
 
     Each button posts the IDs of the records that it was shown with, so nothing is confirmed unseen.

@@ -33,6 +33,7 @@ from governance.models.redaction import columns, reader
 from governance.redaction import permissions as redaction_permissions
 from governance.states import CORRECTABLE, EditionState
 from signpost.errors import ErrorDetail
+from signpost.forms.pages import PageForm
 
 logger = logging.getLogger(__name__)
 
@@ -143,6 +144,7 @@ class GovernedPage(Page):
     # The page holds a draft, so the public search has its approved text instead.
     is_searchable = False
 
+    base_form_class = PageForm
     content_panels = [EditionPanel(), *Page.content_panels, CommentPanel()]
     # No "Show in menus": the public reads the approved version, not this page.
     promote_panels = ["slug", "seo_title", "search_description"]

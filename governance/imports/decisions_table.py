@@ -44,7 +44,6 @@ MONTH_FIRST = "month first"
 SOURCE_LABEL = "label of the source"
 
 # In characters. A 50-page resolution fits, so a longer cell means an unclosed quotation mark.
-MAX_CELL_LENGTH = 100_000
 
 
 def read_file(file: Path, warn: Callable[[str], None] = lambda line: None) -> list[dict[str, str]]:
@@ -114,10 +113,10 @@ def _find_columns(table: Table) -> dict[str, int]:
 
 
 def _get_values(row: Row, positions: dict[str, int]) -> dict[str, str]:
-    if any(len(cell) > MAX_CELL_LENGTH for cell in row.cells):
-        raise UnreadableInputError(
-            f"Line {row.line} has a cell with more than {MAX_CELL_LENGTH:,} characters.", code="cell_too_long"
-        )
+    for name, position in positions.items():
+        if len(row.cells[position]) > limits.MAX_LONG_TEXT:
+            message = f"The {name.replace('_', ' ')} has more than {limits.MAX_LONG_TEXT:,} characters."
+            return {LINE: str(row.line), ERROR: message}
     values = {name: row.cells[position] for name, position in positions.items()} | {LINE: str(row.line)}
     link = row.links.get(positions["source"])
     return values | {"source": link, SOURCE_LABEL: values["source"]} if link else values

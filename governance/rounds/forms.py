@@ -16,6 +16,7 @@ from governance.rounds import selectors
 from governance.rounds.actions import updates
 from governance.rounds.items import Item
 from signpost.dates import format_date
+from signpost.forms.text_limits import TextLimitsMixin
 
 MAX_LENGTH = 2000
 UNIT_HINTS: dict[str, str] = {
@@ -40,7 +41,7 @@ class FigureField(forms.CharField):
         return number
 
 
-class UpdateForm(forms.Form):
+class UpdateForm(TextLimitsMixin, forms.Form):
     """It starts from the answer being corrected, never from an earlier round's status or from a private note."""
 
     version = forms.IntegerField(required=False, widget=forms.HiddenInput)

@@ -8,9 +8,10 @@ from localoffer.admin_base.forms import clear_default_type, store_type
 from localoffer.models import Location, Organization, Service, Status
 from localoffer.models.locations import format_postcode
 from localoffer.models.services.place_topics import build_missing_topic
+from signpost.forms.text_limits import TextLimitsMixin
 
 
-class CreationForm(forms.ModelForm):
+class CreationForm(TextLimitsMixin, forms.ModelForm):
     # The form behind the chooser has fields with the same names, and their labels need different IDs.
     prefix = "new"
 

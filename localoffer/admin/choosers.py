@@ -18,11 +18,12 @@ from wagtail.permission_policies import ModelPermissionPolicy
 
 from localoffer.admin.chooser_forms import NewListingForm, NewOrganizationForm, NewVenueForm
 from localoffer.models import Location, Organization, Service
+from signpost.forms.text_limits import TextLimitsMixin
 
 MAX_SEARCH_WORDS = 20
 
 
-class SearchForm(BaseFilterForm):
+class SearchForm(TextLimitsMixin, BaseFilterForm):
     """Match each word in any of `search_fields`. Wagtail searches only the models in its own index."""
 
     q = forms.CharField(required=False, widget=forms.TextInput({"placeholder": "Search"}))

@@ -18,7 +18,6 @@ SUSPENDED = "Review suspension"
 class PrivateReasonForm(forms.Form):
     reason = forms.CharField(
         label="Reason",
-        max_length=5_000,
         widget=AdminAutoHeightTextInput,
         help_text="Only staff who can suspend listings can read this. Families, providers and other editors cannot.",
         error_messages={"required": "Enter a reason. Only staff who can suspend listings can read it."},

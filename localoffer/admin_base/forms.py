@@ -7,7 +7,7 @@ from typing import Any
 from django import forms
 from django.db.models import prefetch_related_objects
 from django.forms.models import ModelChoiceIterator
-from wagtail.admin.forms import WagtailAdminModelForm, WagtailAdminPageForm
+from wagtail.admin.forms import WagtailAdminModelForm
 
 from localoffer.models import Vocabulary
 from localoffer.models.reports import CoverageRow
@@ -17,6 +17,7 @@ from localoffer.models.taxonomy import Term
 from search.lib import dates
 from signpost.errors import ErrorDetail, error_codes
 from signpost.forms.choices import offer_valid_choices
+from signpost.forms.pages import PageForm
 
 
 class TermTree(forms.CheckboxSelectMultiple):
@@ -158,7 +159,7 @@ class ListingForm(TermsForm):
         return cleaned
 
 
-class GuideForm(TermsForm, WagtailAdminPageForm):
+class GuideForm(TermsForm, PageForm):
     """The guide page form, with needs and topics."""
 
 

@@ -19,6 +19,7 @@ from localoffer.lib.screening.messages import Screening, screen_message
 from localoffer.models import Comment, OfferSettings, SafeguardingAlert
 from localoffer.models.feedback import READ_TODAY, READ_TODAY_STATUSES
 from localoffer.permissions import users_with_permission
+from signpost.inputs.limits import MAX_LONG_TEXT
 from signpost.mail import send_notification
 
 READ_DISCLOSURE = "read_disclosure"
@@ -32,6 +33,7 @@ referral_undone = Signal()
 @transaction.atomic
 def raise_alert(*, text: str, source: str, contact: str, flag_reason: str = "") -> None:
     """Save an alert and email staff. While it is unread, the same text raises no second one but can make it urgent."""
+    text = text[:MAX_LONG_TEXT]  # It may come from a form that was refused for its length.
     fields = {"text": text, "source": Truncator(source).chars(SafeguardingAlert.SOURCE_LENGTH), "contact": contact}
     alert = SafeguardingAlert.objects.filter(**fields).first()
     if alert is None:

@@ -27,7 +27,7 @@ from localoffer.models import GuideIndexPage, GuideKind, GuideLetter, GuidePage,
 from signpost.blocks.links import convert_to_references, store_page_references
 from signpost.blocks.raw_data import map_strings
 from signpost.inputs import bounded_readers, limits
-from signpost.inputs.limits import LimitError
+from signpost.inputs.limits import MAX_LONG_TEXT, MAX_SHORT_TEXT, LimitError
 from signpost.pages.indexing import skip_wagtail_indexing
 from signpost.tables.dates import parse_uk_date
 from signpost.tables.headings import normalise_heading
@@ -170,7 +170,7 @@ def parse_guide(slug: str, text: str, terms: Terms) -> Guide:
         slug,
         {
             "title": _parse_text(front, "title", 255),
-            "summary": _parse_text(front, "summary"),
+            "summary": _parse_text(front, "summary", MAX_LONG_TEXT),
             "kind": _parse_choice(front, "kind", GuideKind.values) or GuideKind.GUIDE.value,
             "min_age": _parse_age(front, "min_age"),
             "max_age": _parse_age(front, "max_age"),
@@ -236,7 +236,7 @@ def _validate_fields(text: str) -> None:
             raise InvalidRowError(key.value, "contains #, so it must be in quotation marks", code="unquoted_hash")
 
 
-def _parse_text(front: dict[Any, Any], name: str, max_length: int = 10_000) -> str:
+def _parse_text(front: dict[Any, Any], name: str, max_length: int = MAX_SHORT_TEXT) -> str:
     value = front.get(name)
     if value is None:
         return ""
@@ -244,7 +244,7 @@ def _parse_text(front: dict[Any, Any], name: str, max_length: int = 10_000) -> s
         raise InvalidRowError(name, "must be text", code="wrong_type")
     value = collapse_whitespace(strip_control_characters(value))
     if len(value) > max_length:
-        raise InvalidRowError(name, f"is longer than {max_length} characters", code="too_long")
+        raise InvalidRowError(name, f"is longer than {max_length:,} characters", code="too_long")
     return value
 
 

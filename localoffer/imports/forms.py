@@ -29,6 +29,16 @@ def _reject_schools_file(upload: Any) -> None:
             raise forms.ValidationError(csv_table.SCHOOLS_FILE_MESSAGE, code="schools_file")
 
 
+def _validate_row_count(upload: Any) -> None:
+    """Refuse a long sheet before anyone maps its columns."""
+    upload.seek(0)
+    if csv_table.is_table(upload.file, upload.name):
+        try:
+            csv_table.check_row_count(upload.file)
+        except UnreadableInputError as error:
+            raise forms.ValidationError(str(error), code=error.code) from None
+
+
 class NewImportForm(forms.Form):
     """Choose or name a source, and upload a file or use the source's feed URL."""
 
@@ -46,6 +56,7 @@ class NewImportForm(forms.Form):
         validators=[
             _reject_schools_file,
             FileSizeValidator(limits.MAX_SERVICES_UPLOAD_BYTES, "Ask your technical support team to import it."),
+            _validate_row_count,
         ],
         help_text="Open Referral UK or Outpost JSON, a CSV file or an Excel workbook (.xlsx). Leave blank to use the source’s feed URL.",
     )
@@ -99,6 +110,7 @@ class EditedSpreadsheetForm(forms.Form):
             FileExtensionValidator([extension.lstrip(".") for extension in csv_table.EXTENSIONS]),
             _reject_schools_file,
             FileSizeValidator(limits.MAX_SERVICES_UPLOAD_BYTES, "Delete the rows that you did not edit."),
+            _validate_row_count,
         ],
         help_text="An Excel workbook (.xlsx) or CSV file that was downloaded from Listings.",
     )

@@ -16,6 +16,7 @@ from django.utils.crypto import salted_hmac
 from localoffer.lib.screening.messages import Screening, screen_message
 from signpost import throttling
 from signpost.errors import ErrorDetail
+from signpost.forms.text_limits import TextLimitsMixin
 
 SALT = "localoffer.comment-form"
 MIN_AGE_SECONDS = 3  # no person fills in a form faster
@@ -66,7 +67,7 @@ def _key(network: str) -> str:
     return throttling.cache_key("localoffer.comments", network)
 
 
-class SpamProtectedForm(forms.Form):
+class SpamProtectedForm(TextLimitsMixin, forms.Form):
     """A form with a signed token (`seal`), a honeypot (`website`) and a rate limit. `letters` names its free-text
     fields.
     """

@@ -9,12 +9,13 @@ from localoffer.print_packs.selectors import PackFilters, build_pack
 from search import registry
 from search.lib import dates
 from search.lib.request_cache import request_cache_scope
+from signpost.forms.text_limits import TextLimitsMixin
 
 # The vocabularies to filter by, each with the label of its empty choice.
 CHOICES = {"need": "Any need", "topic": "Anything"}
 
 
-class PackForm(forms.Form):
+class PackForm(TextLimitsMixin, forms.Form):
     """The filters for a print pack."""
 
     need = forms.ChoiceField(label="Type of need", required=False)

@@ -27,10 +27,15 @@ class TextLimitsMixin(forms.BaseForm):
     Longer text is accepted if it is the form's initial value, so that it does not stop someone saving another field.
     """
 
+    def _clean_fields(self) -> None:
+        """Check the limits before `clean()`, which may be slow on long text."""
+        super()._clean_fields()  # type: ignore[misc]  # not in the stubs
+        _check_fields(self)
+
     def full_clean(self) -> None:
         super().full_clean()
         if self.is_bound:
-            _check_form(self)
+            _check_children(self)
 
 
 def get_default_limit(field: forms.Field) -> int | None:
@@ -61,13 +66,18 @@ class _Text:
         return " ".join(text.split())
 
 
-def _check_form(form: forms.BaseForm) -> None:
+def _check_fields(form: forms.BaseForm) -> None:
     for bound in form:
         if bound.name not in form.errors:
             _check_field(bound)
+
+
+def _check_children(form: forms.BaseForm) -> None:
+    """Check the forms of inline panels, which Wagtail builds without the mixin."""
     for formset in getattr(form, "formsets", {}).values():
         for child in formset.forms:
-            _check_form(child)
+            _check_fields(child)
+            _check_children(child)
 
 
 def _check_field(bound: forms.BoundField) -> None:
@@ -87,6 +97,9 @@ def _check_field(bound: forms.BoundField) -> None:
 
 
 def _build_error(bound: forms.BoundField, text: _Text) -> forms.ValidationError:
+    if own_message := bound.field.error_messages.get("max_length"):
+        values = {"limit_value": text.limit, "show_value": text.length}
+        return forms.ValidationError(own_message, code="max_length", params=values)
     message = f"Use {text.limit:,} characters or fewer. You have used {text.length:,}"
     message += ", including formatting." if text.is_html else "."
     if isinstance(bound.field, blocks.BlockField):

@@ -8,7 +8,7 @@ MB = 1024 * 1024
 # Characters of text, in a form, an import or an API, where the field has no limit of its own
 MAX_SHORT_TEXT = 2_000  # one line
 MAX_LONG_TEXT = 50_000  # several lines, or one block of a page
-# For the few fields that hold a whole document or a pasted table, which must ask for it
+# The `max_length` of a field that holds a whole document, such as minutes
 MAX_DOCUMENT_TEXT = 1_000_000
 
 # Uploads
@@ -68,6 +68,7 @@ MAX_LINKED_CELLS = 200_000
 # An Office file may have this many XML tags, and more for each byte of the file, so that a small file is quick to read.
 MAX_OFFICE_TAGS = 100_000
 MAX_OFFICE_TAGS_PER_BYTE = 10
+MAX_LISTING_ROWS = 50_000
 MAX_PLAN_IMPORT_ROWS = 1_000
 MAX_INDICATOR_READINGS = 100_000
 MAX_PAGE_CELLS = 10_000

@@ -27,6 +27,7 @@ from governance.models import (
 from governance.rules import approval_routes
 from governance.states import Outcome
 from signpost.forms.choices import offer_valid_choices
+from signpost.forms.text_limits import TextLimitsMixin
 
 _REASON_IS_PUBLIC = "The board will see your reason. It is published unless the draft is submitted in private."
 
@@ -34,7 +35,6 @@ _REASON_IS_PUBLIC = "The board will see your reason. It is published unless the 
 def build_recommendation_field() -> forms.CharField:
     return forms.CharField(
         required=False,
-        max_length=5000,
         widget=textarea(3),
         help_text="What each board is asked to agree. It appears on the agenda and is the starting point for the resolution.",
     )
@@ -66,7 +66,6 @@ def ask_about_groups_not_engaged(form: forms.BaseForm, edition: Edition) -> None
     """Add a required reason to a submit form if the draft has yet to engage some stakeholder groups."""
     if groups := coproduction_selectors.groups_not_engaged(edition):
         form.fields["engagement_reason"] = forms.CharField(
-            max_length=2000,
             widget=textarea(3),
             label="Reason for submitting before every group has been engaged",
             help_text=f"Not yet engaged: {'; '.join(group.name for group in groups)}. {_REASON_IS_PUBLIC}",
@@ -80,7 +79,7 @@ class _AgendaChoiceField(MeetingChoiceField):
         return f"{label} (agenda published)" if meeting.papers_published_at else label
 
 
-class SelectMeetingForm(forms.Form):
+class SelectMeetingForm(TextLimitsMixin, forms.Form):
     """Choose the meeting that will consider an edition."""
 
     meeting = _AgendaChoiceField(Meeting.objects.none(), empty_label=None)

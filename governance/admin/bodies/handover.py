@@ -6,6 +6,7 @@ from functools import cached_property
 from typing import Any
 
 from django import forms
+from django.db import transaction
 from django.urls import reverse
 from django.utils import timezone
 from wagtail.admin import messages
@@ -79,6 +80,7 @@ class HandoverView(GovernanceActionView):
         offered = [responsibility for responsibility in self.responsibilities if not responsibility.errors]
         return super().get_form_kwargs() | {"leaver": self.object, "offered": offered}
 
+    @transaction.atomic
     def run(self, **values: Any) -> Person:
         successor = values.pop("successor")
         starts_on = values.pop("starts_on")

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.db import transaction
 from django.db.models import QuerySet
 from django.urls import reverse
 
@@ -51,6 +52,7 @@ class AppointView(BodyView):
     form_class = AppointmentForm
     page_title = "New appointment to the {object}"
 
+    @transaction.atomic
     def run(self, **values: Any) -> None:
         appointment = appointments.appoint(body=self.body, by=self.by, **values)
         report_access_problems(self.request, [appointment])
@@ -60,6 +62,7 @@ class SeatMemberView(BodyView):
     form_class = MembershipForm
     page_title = "New member of the {object}"
 
+    @transaction.atomic
     def run(self, **values: Any) -> None:
         membership = memberships.seat_member(body=self.body, by=self.by, **values)
         report_access_problems(self.request, [membership])

@@ -21,7 +21,6 @@ DEFAULT_TITLE_WORDS = 10
 
 def _you_said_field() -> forms.CharField:
     return forms.CharField(
-        max_length=2000,
         widget=textarea(2),
         help_text="Summarise the point in your own words, without naming anyone.",
         error_messages={"required": "Enter a summary of what people said."},
@@ -29,9 +28,7 @@ def _you_said_field() -> forms.CharField:
 
 
 def _response_field() -> forms.CharField:
-    return forms.CharField(
-        label="Answer", max_length=2000, widget=textarea(3), error_messages={"required": "Enter the answer."}
-    )
+    return forms.CharField(label="Answer", widget=textarea(3), error_messages={"required": "Enter the answer."})
 
 
 class ReviewerNamesForm(BaseActionForm):

@@ -63,7 +63,6 @@ class EngagementForm(ActionModelForm):
     )
     summary = forms.CharField(
         required=False,
-        max_length=2000,
         widget=textarea(3),
         help_text=f"What you heard. It joins the comments to answer. {PUBLIC_TEXT}",
     )
@@ -91,4 +90,4 @@ class EngagementForm(ActionModelForm):
 
 
 class RemovalForm(BaseActionForm):
-    reason = forms.CharField(max_length=500, widget=textarea(2), help_text="This is kept in the audit trail.")
+    reason = forms.CharField(widget=textarea(2), help_text="This is kept in the audit trail.")

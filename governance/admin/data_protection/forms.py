@@ -21,6 +21,7 @@ from governance.models.redaction.columns import text_columns
 from governance.models.redaction.hidden import withheld_parts
 from governance.redaction.references import column_label
 from signpost.dates import format_date
+from signpost.forms.text_limits import TextLimitsMixin
 
 
 class SubjectAccessForm(forms.Form):
@@ -198,7 +199,7 @@ class RuleForm(BaseActionForm):
         self.initial = {"months": about.months, "authority": about.authority, **self.initial}
 
 
-class DisposalBatchForm(forms.Form):
+class DisposalBatchForm(TextLimitsMixin, forms.Form):
     """Select records that are due for disposal, and give a reason."""
 
     rows = forms.MultipleChoiceField(label="", widget=forms.CheckboxSelectMultiple, required=False)

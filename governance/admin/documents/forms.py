@@ -148,4 +148,4 @@ class ReturnToEditorForm(BaseActionForm):
     intro = (
         "Its editors get an email, and a task until they send it back. Your note is added to the draft as a comment."
     )
-    note = forms.CharField(widget=textarea(5), max_length=5000, label="What needs to change")
+    note = forms.CharField(widget=textarea(5), label="What needs to change")

@@ -14,6 +14,7 @@ from governance.documents.actions.implications import Review, Statement, validat
 from governance.models import Document, Edition, Submission
 from signpost.errors import error_codes
 from signpost.forms.staff import StaffFormMixin
+from signpost.forms.text_limits import TextLimitsMixin
 
 
 class StatementForm(StaffFormMixin, forms.Form):
@@ -104,7 +105,7 @@ class RequireImplicationForm(BaseActionForm):
     )
 
 
-class ImplicationReviewForm(forms.Form):
+class ImplicationReviewForm(TextLimitsMixin, forms.Form):
     """The choice to confirm or renew one implication. It has no default, because either answer is published."""
 
     CONFIRM = "confirm"

@@ -58,7 +58,6 @@ class _AppendixForm(HiddenContentMixin, BaseActionForm):
 class DraftPapersForm(_AppendixForm):
     background = forms.CharField(
         required=False,
-        max_length=10_000,
         widget=textarea(4),
         help_text="Why the draft is needed. This is published in each board’s cover report.",
     )

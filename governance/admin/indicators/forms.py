@@ -15,6 +15,7 @@ from governance.indicators import actions, dfe, release, values
 from governance.indicators.areas import Area, list_own_areas
 from governance.indicators.periods import Period, list_periods, parse_period
 from governance.models import Indicator, Reading
+from signpost.forms.text_limits import TextLimitsMixin
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.uploads import FileSizeValidator
@@ -190,7 +191,7 @@ class UploadForm(forms.Form):
         return file
 
 
-class ImportForm(forms.Form):
+class ImportForm(TextLimitsMixin, forms.Form):
     """Choose the column and filters, starting from those of the last import, or else the table's totals."""
 
     intro = "Set the filters so that one row is left for each area and period. Rows are never added up."

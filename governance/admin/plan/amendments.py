@@ -32,7 +32,6 @@ class DecisionField(forms.ModelChoiceField):
 
 class AmendmentForm(BaseActionForm):
     reason = forms.CharField(
-        max_length=2000,
         widget=textarea(3),
         help_text="Published straight away, and in the next highlight report. It cannot be edited afterwards.",
     )

@@ -23,7 +23,7 @@ class MeasureForm(ActionModelForm):
         widget=forms.RadioSelect,
         help_text="If the aim is to slow a rise, lower is better, even though the target is above the baseline.",
     )
-    interim_targets = forms.CharField(required=False, max_length=2000, widget=textarea(4))
+    interim_targets = forms.CharField(required=False, widget=textarea(4))
 
     class Meta(ActionModelForm.Meta):
         model = Measure

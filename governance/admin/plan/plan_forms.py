@@ -122,7 +122,6 @@ class RevisionForm(BaseActionForm):
 
     reason = forms.CharField(
         label="What is changing, and why",
-        max_length=2000,
         widget=textarea(3),
         help_text="Shown to the boards, and published with the revised plan.",
     )

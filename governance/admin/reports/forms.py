@@ -3,7 +3,6 @@
 from typing import Any
 
 from django import forms
-from django.core.validators import MaxLengthValidator
 from django.utils import timezone
 
 from governance.admin.base_forms import ActionModelForm, BaseActionForm
@@ -17,7 +16,6 @@ PARAGRAPHS = "Each line becomes a paragraph. Start a line with “- ” for a bu
 AUTHOR = ("author_name", "author_post", "author_organisation", "author_contact")
 NOTE_ONLY = ("national_context", "local_context", "progress", "strategy_review", "health_inequalities")
 NARRATIVE = ("purpose", "recommendations", *NOTE_ONLY)
-MAX_NARRATIVE_LENGTH = 20_000
 
 
 class ReportForm(ActionModelForm):
@@ -82,8 +80,6 @@ class ReportForm(ActionModelForm):
         for name, error in actions.REQUIRED[about.kind].items():
             self.fields[name].required = True
             self.fields[name].error_messages["required"] = error
-        for name in self.fields.keys() & NARRATIVE:
-            self.fields[name].validators.append(MaxLengthValidator(MAX_NARRATIVE_LENGTH))
         set_choices(
             self, "indicator_ids", ((str(indicator.pk), indicator.title) for indicator in Indicator.objects.public())
         )

@@ -13,7 +13,7 @@ from governance.admin import base
 from governance.admin.action_view import GovernanceActionView
 from governance.admin.base_forms import BaseActionForm
 from governance.admin.fields import textarea
-from governance.admin.reports.forms import MAX_NARRATIVE_LENGTH, PARAGRAPHS
+from governance.admin.reports.forms import PARAGRAPHS
 from governance.models import BoardReport
 from governance.reports import actions, briefing_note, selectors
 from governance.reports.note.paragraphs import GeneratedParagraph
@@ -24,9 +24,7 @@ TITLE = "Generated paragraphs"
 class ParagraphForm(BaseActionForm):
     intro_template = "governance/admin/reports/_generated_wording.html"
 
-    text = forms.CharField(
-        label="Your wording", required=False, max_length=MAX_NARRATIVE_LENGTH, widget=textarea(6), help_text=PARAGRAPHS
-    )
+    text = forms.CharField(label="Your wording", required=False, widget=textarea(6), help_text=PARAGRAPHS)
     use = forms.ChoiceField(
         label="In the note",
         widget=forms.RadioSelect,

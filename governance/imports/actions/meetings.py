@@ -41,6 +41,7 @@ from governance.rules.exempt_information import DEFAULT_PUBLIC_TITLE
 from governance.rules.types import Resolution
 from governance.states import ON_AN_AGENDA, ItemState, MeetingState, Outcome
 from signpost.errors import ErrorDetail
+from signpost.inputs.limits import MAX_LONG_TEXT
 from signpost.transactions import batch_transaction, batched, discard_writes
 
 _TITLES = re.compile(r"\b(councillor|cllr|dr|mr|mrs|ms|miss|prof|professor|rev)\b\.?", re.IGNORECASE)
@@ -374,6 +375,10 @@ def validate_import_meeting(*, published: moderngov.PublishedMeeting, body: Body
                     code="too_large",
                 )
             )
+    for item in published.items:
+        if len(item.resolution) > MAX_LONG_TEXT:
+            message = f"The resolution of item {item.number} has more than {MAX_LONG_TEXT:,} characters."
+            reasons.append(ErrorDetail(message, code="too_long"))
     existing = Meeting.objects.filter(body=body, modern_gov_id=published.id).first()
     if existing and not _can_resume(existing, published) and not _can_complete(published, body):
         reasons.append(

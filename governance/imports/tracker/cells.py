@@ -10,6 +10,7 @@ from django.utils.text import Truncator
 
 from governance.lib import action_statuses
 from governance.models import PlanAction, ProgressUpdate
+from signpost.inputs.limits import MAX_LONG_TEXT
 from signpost.tables.cells import CONTROL_CHARACTER, is_error_value
 from signpost.tables.dates import DateParser
 from signpost.tables.headings import normalise_heading
@@ -43,6 +44,8 @@ def quote(text: str) -> str:
 def clean_text(cell: str) -> str:
     """Return the cell with single spaces, or "" for a placeholder such as "n/a". Raises ValueError."""
     text = "\n".join(" ".join(line.split()) for line in cell.splitlines())
+    if len(text) > MAX_LONG_TEXT:
+        raise ValueError(f"Use {MAX_LONG_TEXT:,} characters or fewer.")
     if is_error_value(text):
         raise ValueError(f"{quote(text)} is a spreadsheet error. Enter the value.")
     if CONTROL_CHARACTER.search(text):

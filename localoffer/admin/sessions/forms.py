@@ -23,6 +23,7 @@ from localoffer.schedules.descriptions import describe_pattern
 from localoffer.schedules.details import DETAIL_FIELDS
 from localoffer.schedules.occurrences import DAYS
 from localoffer.schedules.yearly_limits import LIMIT_FIELDS
+from signpost.forms.text_limits import TextLimitsMixin
 
 PROVIDER_FIELDS = TIMES.get_row_inputs(None) | build_detail_inputs() | build_limit_inputs()
 MORE_OPTIONS = [
@@ -32,7 +33,7 @@ MORE_OPTIONS = [
 ]  # fmt: skip
 
 
-class SessionForm(WagtailAdminModelForm):
+class SessionForm(TextLimitsMixin, WagtailAdminModelForm):
     """Checks and rewrites only the answers that changed, because an import can store more than the form can show."""
 
     byday = PROVIDER_FIELDS["byday"]

@@ -27,6 +27,7 @@ from localoffer.schedules.conflicts import describe_conflict, find_conflicting_p
 from search.lib import dates
 from signpost.exports.control_characters import strip_control_characters
 from signpost.inputs.exceptions import UnreadableInputError
+from signpost.inputs.limits import MAX_LONG_TEXT
 from signpost.tables.cells import is_error_value
 from signpost.tables.csv_safety import unescape_formula
 from signpost.tables.headings import normalise_heading
@@ -212,6 +213,8 @@ def _read_id(row: Row) -> UUID | None:
 def _parse(column: Column, text: str, service: Service) -> Any:
     if is_error_value(text):
         raise ValidationError(f"{column.heading}: “{text}” is a spreadsheet error.", code="error_value")
+    if len(text) > MAX_LONG_TEXT:
+        raise ValidationError(f"{column.heading}: Use {MAX_LONG_TEXT:,} characters or fewer.", code="max_length")
     try:
         return column.parse(strip_control_characters(unescape_formula(text)), service)
     except ValidationError as error:

@@ -5,6 +5,8 @@ import pickle
 import re
 import tempfile
 from collections.abc import Collection, Iterable, Iterator, Mapping
+from contextlib import suppress
+from itertools import islice
 from typing import IO, Any
 from uuid import UUID
 
@@ -26,6 +28,7 @@ from localoffer.imports.formats.table.workbook import EntryReader, build_visible
 from localoffer.imports.formats.warnings import ignore, report_stored, warn
 from localoffer.imports.schools.columns import find_missing
 from signpost.inputs.exceptions import UnreadableInputError
+from signpost.inputs.limits import MAX_LISTING_ROWS
 from signpost.tables.cells import UNIT, is_error_value, normalise_text
 from signpost.tables.dates import MONTH_FIRST_WARNING, date_parser
 from signpost.tables.headings import heading_key, unique_headings
@@ -69,6 +72,7 @@ def rows(file: IO[bytes], *, source: str, columns: Mapping[str, str]) -> Iterato
 
     The whole table is read first, so an unreadable one yields no rows. Raises UnreadableInputError.
     """
+    check_row_count(file, columns)
     broken: list[BrokenRow] = []
     dates: list[tuple[int, str]] = []
 
@@ -115,6 +119,22 @@ def rows(file: IO[bytes], *, source: str, columns: Mapping[str, str]) -> Iterato
             _share_venues(entries, venues, source)
             reader.add_venue_access(entries)
             yield from build_visible_services(complete_dates(entries, full_dates), source, hidden_lines)
+
+
+def check_row_count(file: IO[bytes], columns: Iterable[str] = ()) -> None:
+    """Raise UnreadableInputError if a sheet has too many rows. Any other fault is left for its reader to report."""
+    bad_lines: list[int] = []
+    count = 0
+    with (
+        suppress(UnreadableInputError),
+        open_table(file, expected=_expected(columns), on_bad_row=lambda line, _: bad_lines.append(line)) as table,
+    ):
+        is_schools_file = not find_missing(table.headings)  # It is longer, and is refused with better advice.
+        if not is_schools_file:
+            count = sum(1 for _ in islice(table.with_hidden_rows(), MAX_LISTING_ROWS + 1))
+    if count + len(bad_lines) > MAX_LISTING_ROWS:
+        message = f"The file has more than {MAX_LISTING_ROWS:,} rows. Check that it holds only your listings."
+        raise UnreadableInputError(message, code="too_many_rows")
 
 
 def _report_unused_columns(mapping: Mapping[str, str]) -> None:

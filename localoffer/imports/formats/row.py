@@ -26,10 +26,10 @@ from localoffer.imports.values.markdown import strip_markdown
 from localoffer.imports.values.phones import correct_phones
 from localoffer.lib.text import strip_control_characters
 from localoffer.listing_fields import ListingField
+from signpost.inputs.limits import MAX_LONG_TEXT
 
 # Real services are nested only a few levels deep.
 MAX_DEPTH = 40
-MAX_TEXT_LENGTH = 100_000
 MAX_NAME_LENGTH = 255
 MAX_ROW_SIZE = 2_000_000
 MAX_NUMBER = 10**15
@@ -198,16 +198,14 @@ class Row:
             case "integer":
                 return self.whole_number(key, *field.limits)
             case "text" | "long_text":
-                return self.text(key, field.model_field.max_length or MAX_TEXT_LENGTH)
+                return self.text(key, field.model_field.max_length)
             case "url":
                 return self.url(key, field.model_field.max_length)
         readers = {"email": self.email, "boolean": self.boolean, "age": self.age, "date": self.day, "lines": self.texts}
         return readers[field.type](key)
 
-    def text(self, key: str, longest: int = MAX_TEXT_LENGTH) -> str | None:
-        """Return text without markup. Overlong text goes to `extra()`. Passing `longest` also collapses it to one
-        line.
-        """
+    def text(self, key: str, longest: int | None = None) -> str | None:
+        """Return text without markup. With `longest`, it is put on one line, and goes to `extra()` if it is longer."""
         value = self.raw(key)
         if value is None:
             return None
@@ -215,11 +213,18 @@ class Row:
             value = str(value)
         if not isinstance(value, str):
             raise InvalidRowError(self.at(key), f"must be text, not {_describe_type(value)}", code="wrong_type")
-        value = strip_markup(value) if longest == MAX_TEXT_LENGTH else collapse_whitespace(strip_markup(value))
-        if len(value) > longest:
-            self.keep(key)
-            return None
+        value = strip_markup(value)
+        self._check_length(key, len(value))
+        if longest is not None:
+            value = collapse_whitespace(value)
+            if len(value) > longest:
+                self.keep(key)
+                return None
         return value or None
+
+    def _check_length(self, key: str, length: int) -> None:
+        if length > MAX_LONG_TEXT:
+            raise InvalidRowError(self.at(key), f"is longer than {MAX_LONG_TEXT:,} characters", code="too_long")
 
     def name(self) -> str:
         """Return the required `name` field."""
@@ -414,7 +419,9 @@ class Row:
                 raise InvalidRowError(
                     self.at(key), f"must contain only text, not {_describe_type(value)}", code="wrong_type"
                 )
-        return [text for value in values if (text := strip_markup(value))]
+        texts = [text for value in values if (text := strip_markup(value))]
+        self._check_length(key, sum(map(len, texts)))
+        return texts
 
     def object(self, key: str) -> "Row | None":
         value = self.raw(key)

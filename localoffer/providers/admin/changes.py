@@ -28,6 +28,7 @@ from localoffer.providers.admin.queue import QUEUE_TITLE, QueueFilterSet, QueueV
 from localoffer.providers.editable_fields import Change
 from localoffer.providers.forms.change import FieldForm
 from localoffer.providers.preview import preview_page
+from signpost.forms.text_limits import TextLimitsMixin
 from signpost.screens.action_view import ActionView, Crumb
 from signpost.screens.viewsets import StaffModelViewSet
 from signpost.text.word_diff import Piece, diff_words
@@ -39,14 +40,13 @@ LATER = ""
 DECISION_CHOICES = [(ACCEPT, "Accept"), (AMEND, "Accept with edits"), (REJECT, "Reject"), (LATER, "Decide later")]
 
 
-class RowForm(forms.Form):
+class RowForm(TextLimitsMixin, forms.Form):
     """A moderator's decision on one row. `live` carries the listing's value from when the page was loaded."""
 
     act = forms.ChoiceField(label="Decision", choices=DECISION_CHOICES, required=False, widget=forms.RadioSelect)
     reason = forms.CharField(
         label="Reason",
         required=False,
-        max_length=2_000,
         widget=AdminAutoHeightTextInput,
         help_text="Required if you reject or edit the change. The provider will see it.",
     )

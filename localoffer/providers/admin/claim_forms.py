@@ -9,9 +9,10 @@ from wagtail.admin.widgets import AdminAutoHeightTextInput
 from localoffer.models import Claim
 from localoffer.providers import editable_fields
 from localoffer.suggestions.suggester import suggest_categories
+from signpost.forms.text_limits import TextLimitsMixin
 
 
-class AcceptForm(forms.Form):
+class AcceptForm(TextLimitsMixin, forms.Form):
     """Choose the access to grant for an existing listing."""
 
     whole_organisation = forms.TypedChoiceField(
@@ -22,12 +23,10 @@ class AcceptForm(forms.Form):
         empty_value=False,
         widget=forms.RadioSelect,
     )
-    reason = forms.CharField(
-        label="Message to the provider", required=False, max_length=2_000, widget=AdminAutoHeightTextInput
-    )
+    reason = forms.CharField(label="Message to the provider", required=False, widget=AdminAutoHeightTextInput)
 
 
-class AcceptNewForm(WagtailAdminModelForm):
+class AcceptNewForm(TextLimitsMixin, WagtailAdminModelForm):
     """Check and correct a new listing."""
 
     whole_organisation = AcceptForm.base_fields["whole_organisation"]
@@ -73,7 +72,6 @@ class AcceptNewForm(WagtailAdminModelForm):
 class RejectForm(forms.Form):
     reason = forms.CharField(
         label="Reason",
-        max_length=2_000,
         widget=AdminAutoHeightTextInput,
         help_text="We will email this to the provider.",
     )

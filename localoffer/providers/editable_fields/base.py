@@ -11,7 +11,6 @@ from localoffer.lib.text import strip_control_characters
 from localoffer.listing_fields import OTHER
 from localoffer.models import Location, Service
 
-MAX_TEXT_LENGTH = 5_000
 NEW = "new"
 EMPTY_VALUES: tuple[Any, ...] = (None, "", [])
 Value = Any

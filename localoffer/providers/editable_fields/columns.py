@@ -11,7 +11,6 @@ from localoffer.listing_fields import BY_NAME
 from localoffer.models import Kind, Service
 from localoffer.providers.editable_fields.base import (
     EMPTY_VALUES,
-    MAX_TEXT_LENGTH,
     Change,
     Field,
     Input,
@@ -51,7 +50,7 @@ class Column(Field):
         options: dict[str, Any] = {"label": self.label, "help_text": self.hint, "required": not column.blank}
         match self.field.type:
             case "long_text":
-                field: forms.Field = forms.CharField(max_length=MAX_TEXT_LENGTH, widget=forms.Textarea, **options)
+                field: forms.Field = forms.CharField(widget=forms.Textarea, **options)
             case "url":
                 field = column.formfield(assume_scheme="https", **options)
             case "age":

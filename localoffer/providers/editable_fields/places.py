@@ -257,7 +257,7 @@ class AccessibilityField(Field):
         return {
             "answer": forms.ChoiceField(label="Answer", choices=Answer.choices),
             "words": forms.CharField(
-                label="Details (optional)", max_length=1_000, required=False, widget=forms.Textarea(attrs={"rows": 2})
+                label="Details (optional)", required=False, widget=forms.Textarea(attrs={"rows": 2})
             ),
         }
 

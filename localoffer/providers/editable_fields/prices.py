@@ -14,8 +14,6 @@ from localoffer.providers.editable_fields.base import Input, Value, clean_text
 from localoffer.providers.editable_fields.parts import RelatedField
 from localoffer.providers.form_fields import PoundsField
 
-MAX_WORDS_LENGTH = 1_000
-
 
 class PricesField(RelatedField):
     model = CostOption
@@ -59,13 +57,11 @@ class PricesField(RelatedField):
                 label="Price in words",
                 help_text="If you enter a price in pounds, say here only what it covers. For example, a session.",
                 widget=forms.Textarea(attrs={"rows": 3}),
-                max_length=max(len(value["per"]) * 2, MAX_WORDS_LENGTH),
                 required=False,
             )
         return forms.CharField(
             label="What does the price cover?",
             help_text="For example, a session. If there is no single amount, give the price here in words.",
-            max_length=MAX_WORDS_LENGTH,
             required=False,
         )
 

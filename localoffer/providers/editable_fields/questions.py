@@ -10,7 +10,6 @@ from localoffer.lib import clusters
 from localoffer.listings.questionnaire import OUTPOST_QUESTIONS, SCHOOL_QUESTIONS, SEN_REPORT_QUESTION
 from localoffer.models import Kind, Service, ServiceAnswer
 from localoffer.providers.editable_fields.base import (
-    MAX_TEXT_LENGTH,
     Change,
     DeletedRowError,
     Field,
@@ -88,7 +87,7 @@ class AnswersField(Field):
     def inputs(self, value: Value, key: str, service: Service) -> Input:
         label = self.get_listing_label(service, key, value)
         rows = forms.Textarea(attrs={"rows": 3})
-        return {"": forms.CharField(label=label, max_length=MAX_TEXT_LENGTH, required=False, widget=rows)}
+        return {"": forms.CharField(label=label, required=False, widget=rows)}
 
     def initial(self, value: Value) -> dict[str, Any]:
         return {"": value}

@@ -28,6 +28,7 @@ from localoffer.providers.editable_fields import (
 )
 from localoffer.suggestions.suggester import suggest_categories
 from signpost import throttling
+from signpost.forms.text_limits import TextLimitsMixin
 
 # Plain English replacements for Django's error messages.
 ERROR_MESSAGES = {
@@ -75,7 +76,7 @@ def input_name(key: str, name: str) -> str:
     return f"{key}-{name}" if name else key
 
 
-class FieldForm(forms.Form):
+class FieldForm(TextLimitsMixin, forms.Form):
     """A form for some editable fields of one listing."""
 
     def __init__(

@@ -16,7 +16,7 @@ REVIEW_FLAGS_LABEL = "Review flags"
 
 
 class FlagForm(forms.Form):
-    words = forms.CharField(label="Reason", max_length=2000, widget=AdminAutoHeightTextInput)
+    words = forms.CharField(label="Reason", widget=AdminAutoHeightTextInput)
 
 
 class FlagView(ListingActionView):

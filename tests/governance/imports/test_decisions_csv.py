@@ -211,7 +211,6 @@ def test_edition_is_found_by_title_or_slug(send_board, edition):
         (b"body,outcome,source,Date,Decision date\n", "“Date” and “Decision date” mean the same"),
         (b"body,outcome,source,date\nA,noted,paper,18/6/2024\nA,noted,paper,6/18/2024\n", "two orders"),
         (b"body,outcome,source\nBoard,noted,pa\0per\n", "Line 2 is not text"),
-        (b'body,outcome,source\nBoard,approved,"' + b"x" * 100_001 + b'"\n', "Line 2 has a cell with more than"),
     ],
 )
 def test_unreadable_file_is_rejected(tmp_path, text, because):
@@ -249,6 +248,7 @@ def test_the_command_says_when_there_is_no_file(db, tmp_path, capsys):
             "The source has 301 characters and the limit is 300.",
         ),
         ("SEND Board,Budget,Approved,2019-06-18,123456789012345678901,,paper", "The minute number has 21 characters"),
+        pytest.param(f"SEND Board,{'x' * 50_001},Approved,,3,,paper", "The title has more than 50,000", id="long"),
         ("SEND Board,Budget,Approved,0001-01-01,3,,paper", "is before 1900. Use a 4-digit year"),
         ("SEND Board,Budget,Approved,June 2019,3,,paper", "is not a UK date"),
         ("SEND Board,#REF!,Approved,2019-06-18,3,,paper", "title: “#REF!” is a spreadsheet error"),

@@ -335,6 +335,11 @@ def test_implausible_year_is_rejected(year):
         moderngov.read(MEETING_XML.replace(b"18/06/2024", f"18/06/{year}".encode()))
 
 
+def test_overlong_resolution_is_rejected(elsewhere):
+    with raises_code(ActionError, "too_long"):
+        run_import(elsewhere, MEETING_XML.replace(b"the Secretary of State", b"the law " * 7_000))
+
+
 def test_overlong_meeting_id_is_rejected():
     number = str(moderngov.read(MEETING_XML).id).encode()
 

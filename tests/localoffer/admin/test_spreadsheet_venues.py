@@ -27,6 +27,7 @@ from localoffer.models import (
     Schedule,
     Service,
 )
+from signpost.inputs.limits import MAX_LONG_TEXT
 from tests.localoffer.support.prices import price_of
 
 TABLE = """ID,Name,Venue,Address,Postcode,Times,Cost,Hoist,Confidential address
@@ -93,6 +94,15 @@ def test_the_download_shows_each_fact_and_imports_as_no_change(editor):
     assert rows["Touring"]["Venue"] == "(several venues)"
     assert not any(word in str(rows["Haven"]) for word in ("Rose House", "Quiet Road", "CV4 1AA"))
     assert preview().unchanged == len(rows)
+
+
+def test_an_overlong_cell_is_refused_only_if_it_was_edited(editor):
+    Service.objects.filter(name="Drama").update(description="d" * (MAX_LONG_TEXT + 1))
+
+    plan = preview(Chess={"Description": "c" * (MAX_LONG_TEXT + 1)}, Drama=HALL)
+
+    assert (plan.refused, plan.changed) == (1, 1)
+    assert "Description: Use 50,000 characters" in plan.rows.get(kind=RowKind.REFUSED).reason
 
 
 def test_listings_are_completed_at_one_new_venue_and_undone(editor):

@@ -888,8 +888,8 @@ def test_invalid_existing_values_do_not_block_other_changes(signed_in: Client, s
     AccessFact.objects.create(
         location=place, point=access_term("lift"), answer="not_asked", description="Ask at the desk."
     )
-    Service.objects.filter(pk=swimming.pk).update(description="We swim.\n" * 1_000)
-    long = "We swim.\r\n" * 1_000
+    Service.objects.filter(pk=swimming.pk).update(description="We swim.\n" * 6_000)
+    long = "We swim.\r\n" * 6_000
 
     submit_form_page(signed_in, swimming, "about", description=long, alert="Bring a towel.")
     key = f"access-{place.pk.hex}-hoist"

@@ -47,14 +47,12 @@ class PlanWorkshopForm(ActionModelForm):
 
 class CompleteWorkshopForm(PlanWorkshopForm):
     organisations = forms.CharField(
-        max_length=5000,
         widget=textarea(6),
         label="Organisations that attended",
         help_text="One on each line. Do not name individuals.",
         error_messages={"required": "Enter at least one organisation that attended."},
     )
     shared_priorities = forms.CharField(
-        max_length=5000,
         widget=textarea(6),
         label="Shared priorities agreed",
         help_text="One on each line.",
@@ -76,7 +74,7 @@ class CancelWorkshopForm(BaseActionForm):
         "It stays in the audit trail."
     )
 
-    reason = forms.CharField(max_length=1000, widget=textarea(3))
+    reason = forms.CharField(widget=textarea(3))
 
 
 class DefaultRouteForm(forms.Form):

@@ -58,7 +58,6 @@ class ReviewChangesForm(BaseActionForm):
     )
     comment = forms.CharField(
         required=False,
-        max_length=2000,
         widget=textarea(3),
         help_text="If you return the changes, say what is still needed. This is published with your decision.",
     )

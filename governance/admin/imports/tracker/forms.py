@@ -8,6 +8,7 @@ from django.http import QueryDict
 from governance.imports.tracker.columns import LABELS, guess_columns, guess_sheets, open_tracker
 from governance.imports.tracker.preview import Question
 from governance.lib import action_statuses
+from signpost.forms.text_limits import TextLimitsMixin
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.uploads import FileSizeValidator
@@ -58,7 +59,7 @@ class TrackerForm(ColumnMappingForm):
         return field_name if field_name == "sheets" else f"sheets-{self.sheet_numbers}-{field_name}"
 
 
-class QuestionsForm(forms.Form):
+class QuestionsForm(TextLimitsMixin, forms.Form):
     """Show a preview's questions. The importer checks the answers as it does cells."""
 
     def __init__(self, questions: dict[str, Question]) -> None:

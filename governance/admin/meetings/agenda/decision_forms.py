@@ -39,9 +39,10 @@ from governance.rules import attendance, effective_dates, exempt_information, re
 from governance.rules.types import NO_FORMALITIES, Formalities, NewCondition, Resolution, Votes
 from governance.states import OUTCOMES_WITHOUT_QUORUM, Outcome
 from signpost.forms.choices import offer_valid_choices
+from signpost.forms.text_limits import TextLimitsMixin
 
 
-class InterestForm(forms.Form):
+class InterestForm(TextLimitsMixin, forms.Form):
     """A declaration of interest in one item. Empty rows are ignored."""
 
     membership = forms.ModelChoiceField(Membership.objects.none(), required=False, label="Member")
@@ -83,7 +84,7 @@ class ItemTimeForm(forms.Form):
     )
 
 
-class DecisionForm(forms.Form):
+class DecisionForm(TextLimitsMixin, forms.Form):
     outcome = forms.ChoiceField(error_messages={"required": "Select an outcome."})
     wording = forms.CharField(
         widget=textarea(4),
@@ -236,7 +237,7 @@ class VotesForm(forms.Form):
         return Votes(by_consensus=by_consensus, casting_vote=self.cleaned_data["casting_vote"] or None, **values)
 
 
-class FormalitiesForm(forms.Form):
+class FormalitiesForm(TextLimitsMixin, forms.Form):
     """The statutory details of an executive decision (SI 2012/2089, regulations 9 to 13)."""
 
     is_key = forms.BooleanField(required=False, label="Key decision")
@@ -260,7 +261,7 @@ class FormalitiesForm(forms.Form):
         return Formalities(**self.cleaned_data)
 
 
-class ConditionForm(forms.Form):
+class ConditionForm(TextLimitsMixin, forms.Form):
     """A condition of an approval. Fields are optional here because the action validates completeness."""
 
     # Marked as required, although a wholly blank condition is ignored.

@@ -20,6 +20,7 @@ from governance.meetings.actions.agenda import get_default_purpose
 from governance.models import Access, AgendaItem, Meeting, Submission
 from governance.rules import exempt_information
 from governance.states import Outcome
+from signpost.forms.text_limits import TextLimitsMixin
 
 
 class SubmissionChoiceField(forms.ModelChoiceField):
@@ -27,7 +28,7 @@ class SubmissionChoiceField(forms.ModelChoiceField):
         return submission.passage.edition.title
 
 
-class AgendaItemForm(forms.Form):
+class AgendaItemForm(TextLimitsMixin, forms.Form):
     submission = SubmissionChoiceField(
         Submission.objects.none(),
         required=False,

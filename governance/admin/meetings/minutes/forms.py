@@ -15,6 +15,7 @@ from governance.exports.minutes_record import list_empty_items
 from governance.meetings import minutes_text, previous_minutes
 from governance.meetings.actions import minutes as minutes_actions
 from governance.models import AgendaItem, Meeting, Minutes
+from signpost.inputs.limits import MAX_DOCUMENT_TEXT
 
 
 class OfficialRecordForm(BaseActionForm):
@@ -27,6 +28,7 @@ class OfficialRecordForm(BaseActionForm):
 
 class MinutesForm(NotesForm):
     text = forms.CharField(
+        max_length=MAX_DOCUMENT_TEXT,
         widget=textarea(24),
         label="Minutes",
         help_text="A line that begins with # is a heading; lines that begin with - are a list.",
@@ -129,7 +131,7 @@ class ChooseMinutesForm(BaseActionForm):
 
 
 class CorrectMinutesForm(NotesForm, LaterMeetingForm):
-    text = forms.CharField(widget=textarea(24), label="Corrected minutes")
+    text = forms.CharField(max_length=MAX_DOCUMENT_TEXT, widget=textarea(24), label="Corrected minutes")
     correction = forms.CharField(widget=textarea(2), label="Corrections", help_text=OLD_WORDING_STAYS)
     signed = build_file_field(required=False, label="Signed corrected minutes")
 

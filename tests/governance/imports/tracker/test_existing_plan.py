@@ -51,6 +51,7 @@ def test_finds_a_priority_by_number_or_title(year, cell):
         ("2,\x1b[32mTrain staff,01/02/2027", "Line 3, Action"),
         ("2,#REF!,01/02/2027", "Line 3, Action"),
         pytest.param(f"2,{'x' * 256},01/02/2027", "Line 3, Action", id="long"),
+        pytest.param(f"2,Train staff,{'x' * 50_001}", "Line 3, Due date: Use 50,000 characters", id="over the default"),
         ("2,Train staff,13/13/2027", "Line 3, Due date"),
         ("2,Train staff,01/09/2027", "Line 3, Due date"),
         ("1,open a HUB,01/03/2027", "Line 3 repeats the action on line 2"),
