@@ -111,7 +111,7 @@ def test_only_a_superuser_can_set_up_boards_and_only_once(admin, clerk):
     for client, code in ((clerk, "not_superuser"), (admin, "already_set_up")):
         response = client.post(URL, boards_data(partnership_name="Another board"))
 
-        assert [error.code for error in response.context["blocking_errors"]] == [code]
+        assert response.context["form"].has_error("__all__", code)
     assert not Body.objects.filter(name="Another board").exists()
 
 

@@ -41,7 +41,7 @@ def read_draft(title):
 def answer(client, answers):
     url = reverse("site_import:repeats", args=[SiteImport.objects.first().pk])
     form = client.get(url).context["form"]
-    return client.post(url, {field.name: answers[field.label] for field in form}, follow=True)
+    return client.post(url, {field.name: answers[field.label] for field in form.visible_fields()}, follow=True)
 
 
 def test_command_takes_the_suggestions_and_says_what_it_left_out(output):
