@@ -2,24 +2,26 @@
 
 from typing import Any
 
+from django import forms
 from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
-from django.shortcuts import redirect, render
+from django.shortcuts import render
 from django.urls import URLResolver, include, path, reverse
 from django.views.decorators.http import require_safe
 from wagtail.admin.auth import user_passes_test
 from wagtail.admin.menu import MenuItem
 
 from cms.integrations.sufficiency import actions
-from governance.admin.base import action_view, can_view_governance, get_blocking_errors, get_current_person, run_action
+from governance.admin.action_view import GovernanceActionView
+from governance.admin.base import can_view_governance, get_blocking_errors, get_current_person
 from governance.indicators.charts import draw_bars
 from governance.indicators.selectors import load_series
 from governance.lib.csv_export import to_csv
-from governance.models import Person
 from localoffer.maps.markers import build_markers
 from localoffer.maps.views import load_services, map_response
 from localoffer.models import School, SchoolImport
 from localoffer.schools import sufficiency
 from signpost.admin_menu import RestrictedMenuItem
+from signpost.screens.action_view import Crumb
 
 CSV_COLUMNS = ("URN", "School", "Provision", "Phase", "Needs", "Specialist places", "Pupils in specialist places")
 
@@ -40,7 +42,7 @@ def admin_urls() -> list[URLResolver]:
         path("chart.svg", chart, name="chart"),
         path("map.json", markers, name="map"),
         path("schools.csv", download, name="csv"),
-        path("record/", record, name="record"),
+        path("record/", RecordView.as_view(), name="record"),
     ]
     return [path("reports/specialist-places/", include((patterns, "sufficiency")))]
 
@@ -116,14 +118,32 @@ def download(request: HttpRequest) -> HttpResponse:
     return HttpResponse(to_csv(CSV_COLUMNS, rows), "text/csv; charset=utf-8", headers=headers)
 
 
-@action_view
-def record(request: HttpRequest, by: Person) -> HttpResponse:
-    school_import = SchoolImport.objects.current()
-    shown = request.POST.get("shown", "")
-    reading = school_import and run_action(
-        request, "Reading added.", lambda: actions.record_places(school_import=school_import, shown=shown, by=by)
-    )
-    return redirect("indicators_admin:detail", reading.indicator_id) if reading else redirect("sufficiency:index")
+class RecordForm(forms.Form):
+    shown = forms.CharField(required=False, widget=forms.HiddenInput)
+
+
+class RecordView(GovernanceActionView):
+    http_method_names = ["post"]
+    page_title = "Add reading"
+    form_class = RecordForm
+    action = staticmethod(actions.record_places)
+    subject = "school_import"
+    success_message = "Reading added."
+
+    def get_object(self) -> SchoolImport:
+        school_import = SchoolImport.objects.current()
+        if school_import is None:
+            raise Http404
+        return school_import
+
+    def get_blocking_errors(self) -> list[str]:
+        return actions.validate_reading(proposal=actions.propose_reading(self.object), by=self.by)
+
+    def get_crumbs(self) -> list[Crumb]:
+        return [(actions.TITLE, reverse("sufficiency:index"))]
+
+    def get_success_url(self) -> str:
+        return reverse("indicators_admin:detail", args=[self.result.indicator_id])
 
 
 def _list_schools() -> list[School]:

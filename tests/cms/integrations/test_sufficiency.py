@@ -91,7 +91,8 @@ def test_pressing_the_button_twice_adds_one_dated_reading():
     assert (reading.value, reading.period, reading.indicator.is_public) == (162, "2026/27 Autumn term", False)
     assert "20 October 2026 (no figure for 1 school)" in reading.release
     assert LedgerEntry.objects.filter(action="indicator.reading_added").count() == 1
-    assert "Add reading" not in response.text
+    assert response.status_code == 422
+    assert "Add reading" not in officer.get(REPORT).text
 
 
 def test_an_existing_indicator_keeps_its_type_of_year(school_import):
