@@ -48,8 +48,8 @@ class SubmitForm(DraftAttachmentsMixin, ImplicationReviewMixin):
 
     def __init__(self, *args: Any, edition: Edition, routes: QuerySet[Route], **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.initial["route"] = selectors.expected_route(edition)
-        self.initial["recommendation"] = suggest_recommendation(edition)
+        self.fields["route"].initial = selectors.expected_route(edition)
+        self.fields["recommendation"].initial = suggest_recommendation(edition)
         set_queryset(self, "route", routes)
         ask_about_groups_not_engaged(self, edition)
         self.ask_if_resubmitting(edition)

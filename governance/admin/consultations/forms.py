@@ -134,7 +134,8 @@ class ModerationForm(BaseActionForm):
     themes = _ThemesField(
         FeedbackTheme.objects.none(),
         required=False,
-        label="Answers to this comment",
+        label="Answer to this comment",
+        help_text="Select one at most.",
         widget=forms.CheckboxSelectMultiple,
     )
 

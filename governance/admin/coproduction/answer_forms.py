@@ -5,10 +5,11 @@ from typing import Any
 from django import forms
 from django.utils.text import Truncator
 
+from governance.admin.base import get_current_person
 from governance.admin.base_forms import BaseActionForm, PrefilledForm
 from governance.admin.coproduction.forms import PUBLIC_TEXT, offer_sections_and_actions
 from governance.admin.fields import DayInput, PlanActionField, set_queryset, textarea
-from governance.coproduction import actions, quoting
+from governance.coproduction import actions, quoting, replacement
 from governance.coproduction.actions import answers
 from governance.coproduction.comments import Comment, Source
 from governance.models import Edition, FeedbackTheme
@@ -105,11 +106,25 @@ class BaseAnswerForm(ReviewerNamesForm):
 
 
 class SelectedCommentsForm(BaseActionForm):
-    """A form that gives `comments` their answer."""
+    """A form that gives `comments` their answer. It is rejected once if that would replace an answer unseen."""
+
+    replaces = forms.CharField(required=False, widget=forms.HiddenInput())
 
     def __init__(self, *args: Any, comments: list[Comment], **kwargs: Any) -> None:
         self.comments = comments
         super().__init__(*args, **kwargs)
+
+    def clean(self) -> dict[str, Any]:
+        super().clean()
+        data = self.cleaned_data
+        by = get_current_person(self.request)
+        assert by is not None  # the view refuses a POST without a person
+        if replacement.validate_replacement(
+            comments=self.comments, theme=data.get("theme"), replaces=data.get("replaces", ""), by=by
+        ):
+            error = forms.ValidationError(replacement.ALREADY_ANSWERED, code=replacement.ALREADY_ANSWERED.code)
+            self.reject_once("replaces", replacement.get_version(self.comments), error)
+        return data
 
 
 class NewAnswerForm(SelectedCommentsForm, BaseAnswerForm):

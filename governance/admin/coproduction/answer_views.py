@@ -103,7 +103,10 @@ def _change(request: HttpRequest, by: Person, pk: int, action: Callable[..., Non
 
 
 _CLOSE = {"action": answers.close_comments, "success": "Closed without an answer."}
-_REOPEN = {"action": answers.reopen_comments, "success": "Comment reopened."}
+_REOPEN = {
+    "action": answers.reopen_comments,
+    "success": "Comment reopened. Any answer that it had stays until you remove it.",
+}
 
 urlpatterns = [
     path("editions/<int:pk>/select/", _select, name="select"),

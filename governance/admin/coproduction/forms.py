@@ -1,6 +1,7 @@
 """Forms for the co-production record. Each form's fields are the arguments of one action."""
 
 from datetime import date
+from typing import Any
 
 from django import forms
 from django.db.models import Q
@@ -8,6 +9,7 @@ from django.utils import timezone
 
 from governance.admin.base_forms import ActionModelForm, BaseActionForm
 from governance.admin.fields import PlanActionField, raise_errors, set_queryset, textarea
+from governance.admin.repeats import RepeatCheckForm
 from governance.coproduction import actions, participation, selectors
 from governance.models import Edition, Engagement, StakeholderGroup
 from governance.redaction.permissions import private_pages
@@ -54,7 +56,7 @@ class GroupForm(ActionModelForm):
         return name
 
 
-class EngagementForm(ActionModelForm):
+class EngagementForm(RepeatCheckForm, ActionModelForm):
     number_reached = forms.IntegerField(
         required=False,
         min_value=1,
@@ -82,6 +84,12 @@ class EngagementForm(ActionModelForm):
             self.intro = actions.LINKED_ENGAGEMENT
             for name in ("group", "method", "held_on"):
                 self.fields[name].disabled = True
+
+    def find_repeat(self, values: dict[str, Any]) -> Engagement | None:
+        if self.about.pk:
+            return None
+        logged = Engagement.objects.filter(edition=self.about.edition, is_removed=False)
+        return logged.filter(group=values["group"], method=values["method"], held_on=values["held_on"]).last()
 
     def clean_held_on(self) -> date:
         held_on: date = self.cleaned_data["held_on"]

@@ -51,7 +51,8 @@ class CorrectView(GovernanceActionView):
 
     def post(self, *args: Any, **kwargs: Any) -> HttpResponse:
         if self.object.page_id is None:
-            return redirect(self.request.path)  # there is no text to edit, and the page says so
+            # There is no text to edit, so show the blocking error instead of the form.
+            return self.render_to_response(self.get_context_data(form=SendCorrectionForm(about=self.object)))
         return super().post(*args, **kwargs)
 
     def get_initial(self) -> dict[str, Any]:

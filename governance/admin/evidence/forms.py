@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from governance.admin.base_forms import ActionModelForm, BaseActionForm
 from governance.admin.fields import raise_errors, set_queryset, textarea
+from governance.admin.repeats import RepeatCheckForm, find_similar
 from governance.evidence import actions
 from governance.models import Edition, Finding, Indicator, InspectionCriterion, Judgement, NationalDocument, Priority
 from governance.models.redaction.reader import redacted_rows_filter, redaction_notice
@@ -16,7 +17,7 @@ from governance.states import EditionState
 ENDED = (EditionState.SUPERSEDED, EditionState.LAPSED, EditionState.WITHDRAWN, EditionState.REJECTED)
 
 
-class FindingForm(ActionModelForm):
+class FindingForm(RepeatCheckForm, ActionModelForm):
     indicators = forms.ModelMultipleChoiceField(
         Indicator.objects.all(), required=False, widget=forms.CheckboxSelectMultiple, label="Indicators that show this"
     )
@@ -31,6 +32,11 @@ class FindingForm(ActionModelForm):
         if about.pk:
             links = about.indicator_links.filter(is_removed=False)
             self.initial["indicators"] = sorted(links.values_list("indicator", flat=True))
+
+    def find_repeat(self, values: dict[str, Any]) -> Any:
+        if self.about.pk:
+            return None
+        return find_similar(self.about.edition.findings.filter(is_removed=False), "title", values["title"])
 
 
 class CriterionForm(ActionModelForm):

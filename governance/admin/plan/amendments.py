@@ -15,6 +15,7 @@ from governance.admin.plan.base import PlanView
 from governance.admin.plan.corrections import CorrectItemView
 from governance.admin.plan.forms import ActionForm, DueForm
 from governance.admin.plan.navigation import crumbs_to, detail_url
+from governance.admin.repeats import RepeatCheckForm, find_similar
 from governance.models import Decision, PlanAction, PlanAmendment, Priority
 from governance.plan import selectors
 from governance.plan.actions import amendments
@@ -51,13 +52,16 @@ class AmendmentForm(BaseActionForm):
         set_queryset(self, "decision", decisions.select_related("body").order_by("-decided_on", "-pk"))
 
 
-class AddForm(AmendmentForm, ActionForm):
+class AddForm(RepeatCheckForm, AmendmentForm, ActionForm):
     intro = "The public plan will show this action as added after approval. Check the wording before you save it."
 
     def configure(self, about: PlanAction) -> None:
         super().configure(about)
         if get_open_round(about.priority.year):
             self.intro += " A reporting round is open. Afterwards, email the owner from the round’s page."
+
+    def find_repeat(self, values: dict[str, Any]) -> Any:
+        return find_similar(selectors.actions().filter(priority=self.about.priority), "title", values["title"])
 
 
 class RescheduleForm(AmendmentForm, DueForm):

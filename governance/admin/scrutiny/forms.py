@@ -13,6 +13,7 @@ from django.utils.text import get_text_list
 from governance import permissions
 from governance.admin.base_forms import ActionModelForm, BaseActionForm, BaseCorrectionForm, PrefilledForm
 from governance.admin.fields import DayInput, PlanActionField, build_file_field, raise_errors, set_queryset, textarea
+from governance.admin.repeats import RepeatCheckForm, find_similar
 from governance.models import AgendaItem, Body, MeetingAction
 from governance.scrutiny import emails
 from governance.scrutiny.actions import attachments, questions, recommendations
@@ -23,7 +24,7 @@ PUBLIC_UNLESS_EXEMPT = "This will be public, unless the agenda item is exempt."
 RECEIVED_ON_HELP_TEXT = "A response is due within two months of this date."
 
 
-class QuestionForm(ActionModelForm):
+class QuestionForm(RepeatCheckForm, ActionModelForm):
     intro = "The question and response will be public, unless the agenda item is exempt."
 
     put_to = forms.CharField(max_length=200, help_text="A post or organisation, such as Head of SEND.")
@@ -34,6 +35,9 @@ class QuestionForm(ActionModelForm):
         fields = ["text", "put_to", "response", "due_on"]
         labels = {"text": "Question", "due_on": "Deadline for a written response"}
         help_texts = {"due_on": "Leave this empty if the question was answered at the meeting."}
+
+    def find_repeat(self, values: dict[str, Any]) -> Any:
+        return find_similar(self.about.agenda_item.actions.all(), "text", values["text"])
 
     def clean_due_on(self) -> date | None:
         due_on: date | None = self.cleaned_data["due_on"]
@@ -79,7 +83,7 @@ class PlanActionForm(BaseActionForm):
         self.initial["plan_action"] = about.scrutiny.plan_action_id if hasattr(about, "scrutiny") else None
 
 
-class RecommendForm(BaseActionForm):
+class RecommendForm(RepeatCheckForm):
     to = forms.ModelChoiceField(Body.objects.none(), empty_label="Select who must respond")
     text = forms.CharField(widget=textarea(3), label="Recommendation", help_text=PUBLIC_UNLESS_EXEMPT)
     received_on = forms.DateField(widget=DayInput(), label="Received on", help_text=RECEIVED_ON_HELP_TEXT)
@@ -98,6 +102,9 @@ class RecommendForm(BaseActionForm):
             self.warning = f"There is no email address for {names}, so send them any recommendation yourself."
         else:
             self.intro = "Signpost will email the executive to ask for a response."
+
+    def find_repeat(self, values: dict[str, Any]) -> Any:
+        return find_similar(self.about.actions.filter(asked_of=values["to"]), "text", values["text"])
 
 
 class ResponseFieldsMixin(HiddenContentMixin, BaseActionForm):

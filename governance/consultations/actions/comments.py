@@ -134,13 +134,17 @@ def reject_comment(*, comment: ConsultationComment, reason: str, by: Person) -> 
 
 
 def tag_comment(*, comment: ConsultationComment, themes: Collection[FeedbackTheme], by: Person) -> None:
-    """Replace the comment's themes."""
+    """Replace the comment's themes. It can have one answer, or keep those that it already has."""
     with chain.write_transaction():
         comment = _lock(comment)
         raise_if_errors(validate_moderate(comment=comment, by=by))
         if any(theme.edition_id != comment.consultation.edition_id or theme.is_removed for theme in themes):
             raise_if_errors([ErrorDetail("Select answers that belong to this draft.", code="theme_of_other_edition")])
-        if set(themes) != set(comment.themes.all()):
+        stored = set(comment.themes.all())
+        answers = {theme for theme in themes if theme.response_type}
+        if len(answers) > 1 and not answers <= stored:
+            raise_if_errors([ErrorDetail("A comment has one answer. Select only one.", code="already_answered")])
+        if set(themes) != stored:
             comment.themes.set(themes)
             _save(comment, "tagged", by)
 

@@ -8,7 +8,7 @@ from datetime import date
 
 from django.utils import timezone
 
-from governance.coproduction import actions, priorities, quoting
+from governance.coproduction import actions, priorities, quoting, replacement
 from governance.coproduction.comments import Comment, Source, list_comments
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
@@ -36,15 +36,21 @@ def answer_comments(
     section: str = "",
     action: PlanAction | None = None,
     due_on: date | None = None,
+    replaces: str = "",
 ) -> FeedbackTheme:
     """Answer the comments with a new theme, or with `theme`, whose title, summary and response stay unless given.
 
     Anything written in answer to a circulated comment is private until `publish_answer()`. With `theme` and no
     `keys`, this changes an answer, for example from "We will" to "We did".
+
+    A comment has one answer, so this one takes the place of any other. See `validate_replacement()` for `replaces`.
     """
     with chain.write_transaction():
         raise_if_errors(validate_answer(edition=edition, by=by))
         comments = _select(edition, keys) if keys or theme is None else []
+        raise_if_errors(replacement.validate_replacement(comments=comments, theme=theme, replaces=replaces, by=by))
+        theme = theme or _find_answer_to_correct(comments)
+        _drop_other_answers(comments, theme, by)
         row = _get_theme(edition, theme)
         is_new_response = bool(response_type or response or not row.response_type)
         is_new_text = bool({title, you_said, response} - {"", row.title, row.you_said, row.response})
@@ -183,6 +189,24 @@ def _select(edition: Edition, keys: Collection[str]) -> list[Comment]:
         message = "A comment that you selected is no longer in the list. It may have been withdrawn or held."
         raise_if_errors([ErrorDetail(message, code="comment_not_listed")])
     return selected
+
+
+def _find_answer_to_correct(comments: list[Comment]) -> FeedbackTheme | None:
+    """Return an answer that only these comments have. A shared one must stay as it is, for the others."""
+    own = [answer for answer in replacement.list_answers(comments) if not replacement.is_shared(answer, comments)]
+    return own[0] if own else None
+
+
+def _drop_other_answers(comments: list[Comment], kept: FeedbackTheme | None, by: Person) -> None:
+    for answer in replacement.list_answers(comments):
+        if answer == kept:
+            continue
+        if not replacement.is_shared(answer, comments):
+            actions.remove_theme(theme=answer, reason="Replaced by another answer.", by=by)
+            continue
+        for comment in comments:
+            if answer in comment.answers:
+                _unlink(comment, answer, by)
 
 
 def _get_theme(edition: Edition, theme: FeedbackTheme | None) -> FeedbackTheme:

@@ -138,6 +138,18 @@ def test_comments_from_every_source_can_be_closed_answered_and_reopened(cast, ed
     assert not [line.sentence for line in timeline.sentences(timeline.entries()) if "_" in line.sentence]
 
 
+def test_answering_again_corrects_the_answer_to_every_source(edition, everything, answer):
+    first = [answer([key]) for key in everything]
+
+    second = [answer([key], response="We cut the wait.") for key in everything]
+
+    assert second == first
+    assert [[theme.response for theme in comment.answers] for comment in list_comments(edition)] == [
+        ["We cut the wait."]
+    ] * 4
+    assert integrity.verify().problems == ()
+
+
 def test_only_the_lead_officer_answers_closes_publishes_and_sends(cast, edition, review, answer):
     theme = answer()
     with raises_code(ActionError, "not_lead_officer"):

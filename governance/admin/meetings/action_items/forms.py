@@ -7,6 +7,7 @@ from django import forms
 from governance.admin.base_forms import ActionModelForm, BaseActionForm, BaseCorrectionForm
 from governance.admin.fields import DayInput, selectable_people, set_choices, set_queryset, textarea
 from governance.admin.meetings.forms import LaterMeetingForm
+from governance.admin.repeats import RepeatCheckForm, find_similar
 from governance.admin.scrutiny.forms import RECEIVED_ON_HELP_TEXT, ResponseFieldsMixin
 from governance.corrections.actions import wording
 from governance.meetings.actions.action_items import CLOSED_STATES
@@ -15,7 +16,7 @@ from governance.models.redaction.reader import stored_value
 from governance.scrutiny.actions import recommendations
 
 
-class ActionForm(ActionModelForm):
+class ActionForm(RepeatCheckForm, ActionModelForm):
     owner = forms.ModelChoiceField(selectable_people(), required=False, empty_label="Not specified")
 
     class Meta(ActionModelForm.Meta):
@@ -23,6 +24,11 @@ class ActionForm(ActionModelForm):
         fields = ["text", "owner_title", "owner", "due_on"]
         labels = {"text": "Action", "owner_title": "Responsible post"}
         help_texts = {"owner_title": "Job title or role. This is published."}
+
+    def find_repeat(self, values: dict[str, Any]) -> Any:
+        parent = {"body" if isinstance(self.about, Body) else "agenda_item": self.about}
+        open_actions = MeetingAction.objects.filter(state=MeetingAction.State.OPEN, **parent)
+        return find_similar(open_actions, "text", values["text"])
 
 
 class CorrectActionForm(ResponseFieldsMixin, BaseCorrectionForm):

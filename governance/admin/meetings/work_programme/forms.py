@@ -8,6 +8,7 @@ from django.utils import timezone
 from governance.admin.base_forms import BaseActionForm
 from governance.admin.fields import DayInput, MeetingChoiceField, set_queryset, textarea
 from governance.admin.meetings.forms import get_scheduled_meetings
+from governance.admin.repeats import RepeatCheckForm, find_similar
 from governance.meetings import work_programme
 from governance.meetings.actions.work_programme import validate_recipient
 from governance.models import AgendaItem, Body, Meeting, WorkItem
@@ -16,7 +17,7 @@ from signpost.dates import format_date
 from signpost.forms.choices import offer_valid_choices
 
 
-class PlanItemForm(BaseActionForm):
+class PlanItemForm(RepeatCheckForm):
     title = forms.CharField(max_length=255)
     purpose = forms.ChoiceField(choices=AgendaItem.Purpose)
     wanted_by = forms.DateField(required=False, widget=DayInput(), label="Target date")
@@ -25,6 +26,10 @@ class PlanItemForm(BaseActionForm):
 
     def configure(self, about: Any) -> None:
         set_queryset(self, "meeting", _upcoming_meetings(about))
+
+    def find_repeat(self, values: dict[str, Any]) -> Any:
+        planned = WorkItem.objects.filter(body=self.about, wanted_by=values["wanted_by"])
+        return find_similar(planned, "title", values["title"])
 
 
 class ListPlannedForm(BaseActionForm):
