@@ -98,7 +98,7 @@ urlpatterns = [
     path("withheld/new/", redaction_views.withhold, name="withhold"),
     path("subject-access/", data_protection_views.subject_access_search, name="disclosure"),
     path(
-        "subject-access/comments/<int:page_id>/",
+        "subject-access/comments/<int:pk>/",
         data_protection_views.EraseCommentsView.as_view(),
         name="page-comments",
     ),

@@ -38,14 +38,13 @@ class AgreeTermsView(BodyView):
     """Add new terms of reference, prefilled from the previous ones."""
 
     form_class = TermsForm
-    form: TermsForm
     page_title = "New terms of reference for the {object}"
 
     def get_form_kwargs(self) -> dict[str, Any]:
         return super().get_form_kwargs() | {"body": self.body, "before": self.body.terms.order_by("valid_from").last()}
 
-    def run(self, **values: Any) -> Terms:
-        return terms.agree_terms(body=self.body, by=self.by, quorum_rule=self.form.rule, **self.form.agreed)
+    def submit(self, form: Any) -> Terms:
+        return terms.agree_terms(body=self.body, by=self.by, quorum_rule=form.rule, **form.agreed)
 
 
 class AppointView(BodyView):

@@ -75,11 +75,14 @@ class EraseCommentsView(GovernanceActionView):
     button = "Erase selected comments"
     success_message = "Comments erased."
 
+    def get_object(self) -> None:
+        """The page may have been deleted, so the action takes its ID."""
+
     def get_arguments(self) -> dict[str, Any]:
-        return {"page_id": self.kwargs["page_id"], "by": self.by}
+        return {"page_id": self.kwargs["pk"], "by": self.by}
 
     def get_form_kwargs(self) -> dict[str, Any]:
-        comments = [] if self.blocking_errors else page_comments.find_comments([self.kwargs["page_id"]])
+        comments = [] if self.blocking_errors else page_comments.find_comments([self.kwargs["pk"]])
         return super().get_form_kwargs() | {"about": comments}
 
     def get_crumbs(self) -> list[Crumb]:

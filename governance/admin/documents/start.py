@@ -28,7 +28,6 @@ class StartView(ActionView):
     """
 
     form_class = StartDraftForm
-    form: StartDraftForm
     template_name = "governance/admin/documents/start.html"
     page_title = "Start a draft"
 
@@ -72,8 +71,8 @@ class StartView(ActionView):
     def get_form_kwargs(self) -> dict[str, Any]:
         return super().get_form_kwargs() | {"user": self.by, "page": self.page}
 
-    def run(self, **values: Any) -> Document | Edition:
-        created = _save(self.form, self.by)
+    def submit(self, form: Any) -> Document | Edition:
+        created = _save(form, self.by)
         if isinstance(created, Edition) and self.is_officer:  # the other edition may be exempt
             for warning in get_parallel_warnings(created):
                 messages.warning(self.request, warning)

@@ -50,7 +50,6 @@ class ScheduleView(GovernanceActionView):
     """Schedule meetings. With `?submission=`, schedule one for that draft's board and add the draft to the agenda."""
 
     form_class = MeetingForm
-    form: MeetingForm
     template_name = "governance/admin/meetings/schedule.html"
     page_title = "Schedule a meeting"
     button = "Schedule meeting"
@@ -77,15 +76,15 @@ class ScheduleView(GovernanceActionView):
     def get_form_kwargs(self) -> dict[str, Any]:
         return super().get_form_kwargs() | {"bodies": self.bodies, "submission": self.submission, "by": self.by}
 
-    def run(self, **values: Any) -> list[Meeting]:
-        details = {name: values[name] for name in ("body", "in_the_past", *DETAIL_FIELDS)}
-        return _schedule(self.submission, sorted(self.form.start_times), by=self.by, **details)
+    def submit(self, form: Any) -> list[Meeting]:
+        details = {name: form.cleaned_data[name] for name in ("body", "in_the_past", *DETAIL_FIELDS)}
+        return _schedule(self.submission, sorted(form.start_times), by=self.by, **details)
 
     def get_crumbs(self) -> list[Crumb]:
         return [crumb()]
 
     def get_success_message(self) -> str:
-        return _describe_scheduled(self.submission, sorted(self.form.start_times))
+        return _describe_scheduled(self.submission, [meeting.starts_at for meeting in self.result])
 
     def get_success_url(self) -> str:
         if len(self.result) > 1:

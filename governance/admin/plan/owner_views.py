@@ -49,7 +49,6 @@ class UpdateView(GovernanceActionView):
     """The form for a progress update. `object` is the `Item` that it is about."""
 
     form_class = SignedInUpdateForm
-    form: SignedInUpdateForm
     template_name = "governance/admin/plan/update.html"
     page_title = "Update progress"
 
@@ -66,8 +65,8 @@ class UpdateView(GovernanceActionView):
     def get_form_kwargs(self) -> dict[str, Any]:
         return super().get_form_kwargs() | {"item": self.object}
 
-    def run(self, **values: Any) -> SubmittedUpdate:
-        return self.form.submit(by=self.by, **values)
+    def submit(self, form: Any) -> SubmittedUpdate:
+        return form.submit(by=self.by, **form.cleaned_data)
 
     def get_button(self) -> str:
         return "Send for review" if self.needs_review else "Publish update"
