@@ -3,6 +3,7 @@
 from functools import cached_property
 from typing import Any
 
+from django.core.exceptions import PermissionDenied
 from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
@@ -10,7 +11,7 @@ from django.urls import reverse
 from wagtail.admin import messages
 from wagtail.models import Page
 
-from governance.admin.base import Crumb, can_view_governance, get_current_person
+from governance.admin.base import READ_ONLY_MESSAGE, Crumb, can_view_governance, get_current_person
 from governance.admin.documents.forms import StartDraftForm
 from governance.admin.documents.progress import get_draft_url
 from governance.admin.documents.views import get_crumb, get_parallel_warnings
@@ -106,6 +107,11 @@ class OfficerStartView(StartView):
 
     def user_has_permission(self, permission: str) -> bool:
         return self.is_officer
+
+    def post(self, *args: Any, **kwargs: Any) -> HttpResponse:
+        if get_current_person(self.request) is None:
+            raise PermissionDenied(READ_ONLY_MESSAGE)
+        return super().post(*args, **kwargs)
 
 
 @transaction.atomic
