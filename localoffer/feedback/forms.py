@@ -1,5 +1,6 @@
 """Public and admin forms for comments."""
 
+from copy import copy
 from datetime import date
 from typing import Any
 
@@ -61,6 +62,8 @@ class CommentForm(SpamProtectedForm):
 class AnswerForm(StaffModelForm):
     """The public version of a comment, with the response."""
 
+    state_seen = forms.CharField(required=False, widget=forms.HiddenInput)
+
     class Meta:
         model = Comment
         fields = ["public_words", "response", "action", "act_by"]
@@ -77,6 +80,7 @@ class AnswerForm(StaffModelForm):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        self.fields["state_seen"].initial = self.instance.state
         was_private = self.instance.state == CommentState.NOT_PUBLISHED
         if was_private or self.instance.state == CommentState.WAITING:
             self.initial["response"] = ""  # any existing response was private
@@ -85,6 +89,25 @@ class AnswerForm(StaffModelForm):
             self.initial["public_words"] = self.instance.public_words or self.instance.words
         for name in ("public_words", "response", "action"):
             self.fields[name].required = True
+
+    def clean(self) -> dict[str, Any]:
+        """Reject the form once if the comment was declined after the page was opened.
+
+        The guard against lost changes cannot tell, because a private response is never put in this form.
+        """
+        super().clean()
+        state = self.instance.state
+        state_seen = self.cleaned_data.pop("state_seen", "") or state
+        if state == CommentState.NOT_PUBLISHED and state_seen != state:
+            data: Any = copy(self.data)
+            data["state_seen"] = state
+            self.data = data
+            message = (
+                f"After you opened the page, this private response was sent: “{self.instance.response}”. "
+                "Save again to replace it and publish the comment."
+            )
+            self.add_error(None, forms.ValidationError(message, code="already_answered"))
+        return self.cleaned_data
 
     def clean_act_by(self) -> date | None:
         day: date | None = self.cleaned_data["act_by"]

@@ -38,7 +38,7 @@ from tests.localoffer.feedback.support import (
     signed_in,
 )
 from tests.localoffer.support.council import TODAY, text
-from tests.localoffer.support.editors import form_of
+from tests.localoffer.support.editors import form_of, read_form
 
 pytestmark = pytest.mark.usefixtures("council")
 
@@ -465,6 +465,29 @@ def test_publishing_a_declined_comment_emails_again_and_omits_private_text(
     assert private not in text(form.select_one("[name=response]"))
     assert COMMENT_TEXT not in text(form.select_one("[name=public_words]"))
     assert [message.to for message in mail.outbox] == [["ann@example.org"]] * 2
+
+
+@pytest.mark.parametrize("is_first_public", [True, False])
+def test_a_second_officer_sees_the_first_response_before_replacing_it(
+    editor: User, moderator: User, is_first_public: bool
+) -> None:
+    comment = create_comment()
+    staff = signed_in(editor)
+    url = f"/admin/comment/{comment.pk}/answer/"
+    mine = {"public_words": "Nobody came.", "response": "It has closed.", "action": "We removed it."}
+    opened = form_of(staff, url)
+    if is_first_public:
+        publish_response(comment, moderator, response="It is open.")
+    else:
+        respond.decline(comment=comment, ground=Ground.OWN_SERVICE, response="It is open.", by=moderator)
+
+    refused = staff.post(url, opened | mine)
+
+    assert "It is open." in refused.text
+    assert "It has closed." in refused.text
+    assert Comment.objects.get().response == "It is open."
+    staff.post(url, read_form(refused))
+    assert Comment.objects.get().response == "It has closed."
 
 
 def test_published_comment_can_be_unpublished_and_its_response_edited(client: Client, editor: User) -> None:

@@ -17,7 +17,7 @@ def module_data(module_db):
 def test_the_first_year_creates_its_document(cast, lead):
     approval_rounds.strategies_page()
     url = reverse("plan_admin:add")
-    values = lead.get(url).context["form"].initial | {"overseen_by": cast.board.pk}
+    values = {"start_year": lead.get(url).context["form"]["start_year"].value(), "overseen_by": cast.board.pk}
 
     year = lead.post(url, values, follow=True).context["year"]
 
