@@ -9,12 +9,11 @@ from django.urls import reverse
 from django.utils import timezone
 from wagtail.admin import messages
 from wagtail.admin.views.pages.workflow import WorkflowActionView
-from wagtail.admin.viewsets.pages import page_viewset_registry
 from wagtail.models import Page
 
 from cms.models.approval import NO_APPROVER, PageApprovalTask
 from signpost.dates import format_date_time
-from signpost.pages.approval import PageApprovalMixin, is_approval_required
+from signpost.pages.approval import is_approval_required
 from signpost.pages.comparison import compare_pages
 from signpost.pages.viewsets import BasePageViewSet
 
@@ -74,9 +73,7 @@ def _describe_approval(page: Page) -> str:
 
 
 class OrdinaryPageViewSet(BasePageViewSet):
+    """Replace Wagtail's views for every page type that has no viewset of its own."""
+
     name = "ordinary_pages"
     workflow_action_view_class = _ReviewActionView
-
-    def on_register(self) -> None:
-        """Serve the ordinary page types, and the explorer under any page."""
-        page_viewset_registry.register(PageApprovalMixin, self, parent_models=[Page])

@@ -6,7 +6,7 @@ from django.http import HttpRequest
 from wagtail.admin.views.pages.listing import ExplorableIndexView, IndexView
 from wagtail.admin.views.pages.usage import ContentTypeUseView
 from wagtail.admin.viewsets.pages import PageViewSet
-from wagtail.models import Page
+from wagtail.models import Locale, Page
 from wagtail.permissions import policy_registry
 
 from signpost.pages.comparison import CompareView
@@ -16,7 +16,8 @@ from signpost.pages.edit_view import PageEditView
 def can_add_page(request: HttpRequest, page_type: type[Page]) -> bool:
     """Return whether there is anywhere that the user may add a page of this type."""
     allowed = policy_registry.get_by_type(Page).instances_user_has_permission_for(request.user, "add")
-    parents = allowed.exact_type(*page_type.allowed_parent_page_models())
+    # The button's screen looks for a parent in the default language.
+    parents = allowed.filter(locale=Locale.get_default()).exact_type(*page_type.allowed_parent_page_models())
     return any(page_type.can_create_at(parent) for parent in parents)
 
 

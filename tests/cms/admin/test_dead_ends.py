@@ -17,8 +17,8 @@ from tests.cms.admin.support import read_links, sign_in
 VISITS = 2
 # Bulk actions need ticked rows, and a preview's footer links to sign-in. Downloads and the manual are slow to build.
 NOT_FOLLOWED = re.compile(r"/bulk/|/account/login/|/help/|^/static/|export=|[./](pdf|docx|xlsx|zip)\b")
-# These show their content to everyone, with the reason why it cannot be changed.
-READ_ONLY_WHEN_BLOCKED = re.compile(r"/admin/(evidence/editions|consultations/comments)/\d+/$")
+# These show their content to everyone, with the reason why there is no form.
+READ_ONLY_WHEN_BLOCKED = re.compile(r"/admin/(evidence/editions/\d+|consultations/comments/\d+|synonyms/publishing)/$")
 ERROR_MESSAGES = "//*[@class='messages']//li[@class='error'][not(ancestor::template)]"
 
 
