@@ -1,77 +1,96 @@
 """The erasure screens that subject access results link to."""
 
-from collections.abc import Callable
-from functools import partial
-from http import HTTPStatus
 from typing import Any
 
 from django.contrib import messages
-from django.core.exceptions import PermissionDenied
-from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import get_object_or_404, redirect
+from django.db.models import QuerySet
+from django.http import Http404, HttpResponse
+from django.shortcuts import redirect
 from django.urls import URLPattern, path, reverse
 
 from cms.integrations.personal_data import actions
-from cms.integrations.personal_data.contacts import list_versions
+from cms.integrations.personal_data.contacts import ContactVersion, list_versions
 from cms.integrations.personal_data.eraser import is_searchable
 from cms.integrations.personal_data.forms import EraseCommentForm, EraseContactForm, EraseNameForm, NameInPlace
 from cms.integrations.personal_data.places import Places
 from cms.integrations.personal_data.rules import get_readable_comments
-from governance.admin.base import form_view, is_information_officer, render_admin, run_action
-from governance.admin.base_forms import BaseActionForm
-from governance.models import Person
+from governance.admin.action_view import GovernanceActionView
+from governance.admin.base import is_information_officer
+from governance.data_protection.actions.erase import validate_officer
+from signpost.screens.action_view import Crumb
 
 
 def admin_urls() -> list[URLPattern]:
     return [
-        path("erase/contact/<slug:kind>/<int:pk>/<int:position>/", _erase_contact, name="erase-contact"),
-        path("erase/name/<slug:place>/", _erase_name, name="erase-name"),
-        path("erase/comment/<int:pk>/", _erase_comment, name="erase-comment"),
+        path("erase/contact/<slug:kind>/<int:pk>/<int:position>/", EraseContactView.as_view(), name="erase-contact"),
+        path("erase/name/<slug:place>/", EraseNameView.as_view(), name="erase-name"),
+        path("erase/comment/<int:pk>/", EraseCommentView.as_view(), name="erase-comment"),
     ]
 
 
-@form_view
-def _erase_contact(request: HttpRequest, by: Person, kind: str, pk: int, position: int) -> HttpResponse:
-    if not is_information_officer(request):
-        raise PermissionDenied
-    for version in list_versions(Places()):
-        if version.kind == kind and version.pk == pk and version.position == position:
-            return _confirm(request, "contact", EraseContactForm, version, partial(actions.erase_contact, by=by))
-    raise Http404
+class _EraseView(GovernanceActionView):
+    """Only the two information officers can open these, because the preview quotes personal data."""
+
+    noun = ""
+
+    def user_has_permission(self, permission: str) -> bool:
+        return super().user_has_permission(permission) and is_information_officer(self.request)
+
+    def get_blocking_errors(self) -> list[str]:
+        return validate_officer(self.by)
+
+    def get_page_title(self) -> str:
+        return f"Erase {self.noun}"
+
+    def get_button(self) -> str:
+        return str(self.form_class.button)
+
+    def get_crumbs(self) -> list[Crumb]:
+        return [("Subject access search", reverse("governance_admin:disclosure"))]
+
+    def get_success_message(self) -> str:
+        return f"{self.noun.capitalize()} erased from what you selected. Search again, to check that no other record has it."
 
 
-@form_view
-def _erase_name(request: HttpRequest, by: Person, place: str) -> HttpResponse:
-    if not is_information_officer(request):
-        raise PermissionDenied
-    name = request.GET.get("name", "").strip()
-    if not is_searchable(name):
+class EraseContactView(_EraseView):
+    noun = "contact"
+    form_class = EraseContactForm
+
+    def get_object(self) -> ContactVersion:
+        key = (self.kwargs["kind"], self.kwargs["pk"], self.kwargs["position"])
+        for version in list_versions(Places()):
+            if (version.kind, version.pk, version.position) == key:
+                return version
         raise Http404
-    erase = partial(actions.erase_name, name=name, by=by)
-    return _confirm(request, "name", EraseNameForm, NameInPlace(name, place), erase)
+
+    def run(self, **values: Any) -> int:
+        return actions.erase_contact(by=self.by, **values)
 
 
-@form_view
-def _erase_comment(request: HttpRequest, by: Person, pk: int) -> HttpResponse:
-    if not is_information_officer(request):
-        raise PermissionDenied
-    comment = get_object_or_404(get_readable_comments(), pk=pk)
-    erase = partial(actions.erase_comment, comment=comment, by=by)
-    return _confirm(request, "comment", EraseCommentForm, comment, erase)
+class EraseNameView(_EraseView):
+    noun = "name"
+    form_class = EraseNameForm
+
+    def get_object(self) -> NameInPlace:
+        name = self.request.GET.get("name", "").strip()
+        if not is_searchable(name):
+            raise Http404
+        return NameInPlace(name, self.kwargs["place"])
+
+    def render_to_response(self, context: dict[str, Any], **kwargs: Any) -> HttpResponse:
+        if not context["form"].fields["places"].choices:
+            messages.info(self.request, "No record has that name now.")
+            return redirect(self.get_success_url())
+        return super().render_to_response(context, **kwargs)
+
+    def run(self, **values: Any) -> int:
+        return actions.erase_name(name=self.object.name, by=self.by, **values)
 
 
-def _confirm(
-    request: HttpRequest, noun: str, form_class: type[BaseActionForm], about: Any, erase: Callable[..., Any]
-) -> HttpResponse:
-    is_post = request.method == "POST"
-    form = form_class(request.POST if is_post else None, about=about)
-    search_url = reverse("governance_admin:disclosure")
-    if "places" in form.fields and not form.fields["places"].choices:  # type: ignore[attr-defined]
-        messages.info(request, "No record has that name now.")
-        return redirect(search_url)
-    success = f"{noun.capitalize()} erased from what you selected. Search again, to check that no other record has it."
-    if form.is_valid() and run_action(request, success, partial(erase, **form.cleaned_data)):
-        return redirect(search_url)
-    status = HTTPStatus.UNPROCESSABLE_ENTITY if is_post else HTTPStatus.OK
-    crumb = ("Subject access search", search_url)
-    return render_admin(request, "form", f"Erase {noun}", crumb, status=status, form=form, button=form.button)
+class EraseCommentView(_EraseView):
+    noun = "comment"
+    form_class = EraseCommentForm
+    action = staticmethod(actions.erase_comment)
+
+    def get_queryset(self) -> QuerySet[Any]:
+        return get_readable_comments()
