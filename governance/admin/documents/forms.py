@@ -80,14 +80,15 @@ class StartDraftForm(forms.Form):
             boards = permissions.get_led_bodies()
             set_queryset(self, "overseen_by", boards)
         if len(boards) == 1:
-            self.initial.setdefault("overseen_by", boards[0].pk)
+            self.fields["overseen_by"].initial = boards[0].pk
         if page:
             kinds = [page.document_kind]
-            self.initial["title"] = page.draft_title
+            self.fields["title"].initial = page.draft_title
         documents = documents.filter(kind__in=kinds)
         self.document_ids = [str(document.pk) for document in documents]
         self.suggestions = _build_suggestions(list(documents))
-        self.initial = {**self.suggestions.get(str(self.initial.get("document")), {}), **self.initial}
+        for name, value in self.suggestions.get(str(self.initial.get("document")), {}).items():
+            self.fields[name].initial = value
         set_queryset(self, "document", documents)
         errors = {body.pk: actions.validate_board(user=user, body=body) for body in Body.objects.all()}
         offer_valid_choices(self, "overseen_by", lambda body: errors[body.pk])

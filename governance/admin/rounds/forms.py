@@ -29,6 +29,9 @@ class RoundForm(PrefilledForm):
         super().configure(about)
         if about.name == name_period(about.starts_on, about.ends_on):
             self.initial["name"] = ""  # so that it follows a change of dates
+        if about.pk is None:
+            for name, value in list(self.initial.items()):
+                self.suggest(name, value)
 
     def clean_due_on(self) -> date:
         due_on: date = self.cleaned_data["due_on"]

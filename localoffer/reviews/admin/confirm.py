@@ -89,8 +89,10 @@ class ConfirmView(ListingActionView):
     header_icon = "check"
     success_message = "Details confirmed for “{object}”."
 
-    def get_initial(self) -> dict[str, Any]:
-        return {"role": get_last_staff_role(self.request.user)}
+    def get_form(self, form_class: type[Any] | None = None) -> Any:
+        form = super().get_form(form_class)
+        form.fields["role"].initial = get_last_staff_role(self.request.user)
+        return form
 
     def get_form_kwargs(self) -> dict[str, Any]:
         return super().get_form_kwargs() | {"service": self.object}

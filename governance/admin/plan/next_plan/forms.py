@@ -62,8 +62,9 @@ class NextPlanForm(BaseActionForm):
         plan = selectors.priorities_with_progress(about)
         for progress in plan:
             priority = progress.priority
-            is_kept = not self.year.pk or priority.key in self.copies.priorities
-            keep = self._add_checkbox(f"priority-{priority.key}", f"Keep priority {priority.number}", is_kept)
+            keep = self._add_checkbox(f"priority-{priority.key}", f"Keep priority {priority.number}", True)
+            if self.year.pk:
+                self.initial[keep.name] = priority.key in self.copies.priorities
             self.groups[priority.pk] = PriorityFields(progress, keep)
         for row in load_rows(about, plan):
             self.groups[row.action.priority_id].actions.append(self._add_action(row))
@@ -90,16 +91,16 @@ class NextPlanForm(BaseActionForm):
                     self._read_measure(measure, choices)
         return {"choices": choices} | {detail.name: data[detail.name] for detail in self.details}
 
-    def _add(self, name: str, form_field: forms.Field, initial: object) -> forms.BoundField:
+    def _add(self, name: str, form_field: forms.Field, suggested: object) -> forms.BoundField:
         self.fields[name] = form_field
-        self.initial[name] = initial
+        form_field.initial = suggested
         return self[name]
 
     def _add_checkbox(self, name: str, label: str, is_kept: bool) -> forms.BoundField:
         return self._add(name, forms.BooleanField(label=label, required=False), is_kept)
 
     def _add_figure(self, name: str, label: str, value: float) -> forms.BoundField:
-        return self._add(name, forms.FloatField(label=label, required=False), to_number(Decimal(str(value))))
+        return self._add(name, forms.FloatField(label=label, required=False), _format_figure(value))
 
     def _add_details(self) -> None:
         initial = {"title": self.year.title, "starts_on": self.year.starts_on, "ends_on": self.year.ends_on, "slug": ""}
@@ -109,36 +110,41 @@ class NextPlanForm(BaseActionForm):
     def _add_action(self, row: ActionRow) -> ActionFields:
         action = row.action
         copy = self.copies.actions.get(action.key)
-        is_kept = row.progress.is_unfinished
-        if action.priority.key in self.copies.priorities:
-            is_kept = copy is not None
-        if copy:
-            due = format_due(copy.due_on, copy.due_period)
-        elif self.details:
-            due = ""  # it depends on the dates that are entered
-        else:
+        due = ""  # it depends on the dates that are entered
+        if not self.details:
             due = format_due(*carry_over.propose_due(row.progress.due, self.year))
         due_field = forms.CharField(label=f"New due date for {action.reference}", max_length=60, required=False)
-        return ActionFields(
+        fields = ActionFields(
             row,
-            keep=self._add_checkbox(f"action-{action.key}", f"Keep action {action.reference}", is_kept),
+            keep=self._add_checkbox(
+                f"action-{action.key}", f"Keep action {action.reference}", row.progress.is_unfinished
+            ),
             due=self._add(f"due-{action.key}", due_field, due),
         )
+        if action.priority.key in self.copies.priorities:
+            self.initial[fields.keep.name] = copy is not None
+        if copy:
+            self.initial[fields.due.name] = format_due(copy.due_on, copy.due_period)
+        return fields
 
     def _add_measure(self, measure: Measure, latest: Point | None) -> MeasureFields:
         copy = self.copies.find_measure(measure)
-        is_kept = copy is not None or measure.priority.key not in self.copies.priorities
         proposed = carry_over.propose_figures(measure, latest)
-        figures = copy or proposed
-        return MeasureFields(
+        fields = MeasureFields(
             measure,
             build_trajectory(measure, self.about, measure.indicator.unit, public=False),
             latest,
             is_target_beaten=proposed.target != measure.target,
-            keep=self._add_checkbox(f"measure-{measure.pk}", f"Keep measure: {measure}", is_kept),
-            baseline=self._add_figure(f"baseline-{measure.pk}", f"New baseline for {measure}", figures.baseline),
-            target=self._add_figure(f"target-{measure.pk}", f"New target for {measure}", figures.target),
+            keep=self._add_checkbox(f"measure-{measure.pk}", f"Keep measure: {measure}", True),
+            baseline=self._add_figure(f"baseline-{measure.pk}", f"New baseline for {measure}", proposed.baseline),
+            target=self._add_figure(f"target-{measure.pk}", f"New target for {measure}", proposed.target),
         )
+        if measure.priority.key in self.copies.priorities:
+            self.initial[fields.keep.name] = copy is not None
+        if copy:
+            self.initial[fields.baseline.name] = _format_figure(copy.baseline)
+            self.initial[fields.target.name] = _format_figure(copy.target)
+        return fields
 
     def _read_action(self, fields: ActionFields, year: PlanYear, choices: carry_over.Choices) -> None:
         if not self.cleaned_data[fields.keep.name]:
@@ -170,3 +176,7 @@ class NextPlanForm(BaseActionForm):
     def _add_errors(self, bound: forms.BoundField, errors: list[str], code: str) -> None:
         for error in errors:
             self.add_error(bound.name, forms.ValidationError(error, code=code))
+
+
+def _format_figure(value: float) -> object:
+    return to_number(Decimal(str(value)))

@@ -14,6 +14,7 @@ from governance.rounds.actions import review, rounds, updates
 from signpost.exports.letterhead import get_letterhead
 from signpost.exports.outline import Table
 from tests.errors import raises_code
+from tests.form_values import get_shown_values
 from tests.governance.support import officers
 
 
@@ -22,7 +23,7 @@ def test_the_next_round_opens_on_the_same_day_with_one_email_for_each_owner(cast
     rounds.close_round(round=plan.round, by=cast.lead)
     url = reverse("rounds_admin:open", args=[plan.year.pk])
     page = lead.get(url)
-    defaults = page.context["form"].initial
+    defaults = get_shown_values(page.context["form"])
 
     [email] = sent_emails(lambda: lead.post(url, defaults | {"ends_on": plan.year.ends_on}))
 

@@ -13,6 +13,7 @@ from governance.documents.actions import reviews
 from governance.plan import measures, selectors
 from governance.plan.actions import content, progress, years
 from governance.rounds.actions.updates import submit_update
+from tests.form_values import get_shown_values
 from tests.governance.support import approval_rounds, officers
 from tests.governance.support.plans import on_day, start_three_year_plan
 
@@ -34,7 +35,7 @@ def get_url(year):
 
 
 def save(client, previous, changes=None):
-    initial = client.get(get_url(previous)).context["form"].initial
+    initial = get_shown_values(client.get(get_url(previous)).context["form"])
     return client.post(get_url(previous), initial | (changes or {}))
 
 
