@@ -19,6 +19,7 @@ WRITE = ("add_page", "change_page")
 PUBLISH = (*WRITE, "publish_page", "lock_page", "unlock_page")
 # Without "change_page", Wagtail lets people edit only the pages that they added.
 PUBLISH_OWN = ("add_page", "publish_page")
+UPLOAD = ("add_image", "change_image", "choose_image", "add_document", "change_document", "choose_document")
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,7 +34,7 @@ class Role:
     models: dict[str, tuple[str, ...]] = field(default_factory=dict)
     without: tuple[str, ...] = ()
     pages: dict[type[Page], tuple[str, ...]] = field(default_factory=dict)
-    uploads: bool = False
+    uploads: tuple[str, ...] = ()
     purpose: str = ""
 
 
@@ -55,7 +56,7 @@ ROLES = (
         },
         without=("localoffer.webhook", "localoffer.webhookmessage"),
         pages={HomePage: PUBLISH},
-        uploads=True,
+        uploads=UPLOAD,
         purpose="Keeps listings, guides and pages up to date, and helps to write drafts.",
     ),
     Role(
@@ -79,7 +80,7 @@ ROLES = (
         "Lead officer",
         {"governance": VIEW, "search.unmetneed": VIEW},
         pages={StrategiesPage: WRITE, NewsIndexPage: PUBLISH_OWN},
-        uploads=True,
+        uploads=UPLOAD,
         purpose="Writes and submits strategies, and manages the action plan.",
     ),
     Role(
@@ -127,6 +128,7 @@ ROLES = (
             "localoffer.webhook": (*EDIT, "delete"),
             "localoffer.webhookmessage": VIEW,
         },
+        uploads=("add_image",),  # for the logo, without opening drafts' pictures
         purpose="Invites users, and manages settings, redirects and webhooks.",
     ),
 )
@@ -168,20 +170,9 @@ def _set_page_permissions(group: Group, pages: dict[type[Page], tuple[str, ...]]
             GroupPagePermission.objects.create(group=group, page=page, permission=permission)
 
 
-def _set_upload_permissions(group: Group, uploads: bool) -> None:
+def _set_upload_permissions(group: Group, codenames: tuple[str, ...]) -> None:
     GroupCollectionPermission.objects.filter(group=group).delete()
-    if not uploads:
-        return
     root = Collection.get_first_root_node()
-    for permission in Permission.objects.filter(
-        content_type__app_label__in=["wagtailimages", "wagtaildocs"],
-        codename__in=[
-            "add_image",
-            "change_image",
-            "choose_image",
-            "add_document",
-            "change_document",
-            "choose_document",
-        ],
-    ):
+    apps = ["wagtailimages", "wagtaildocs"]
+    for permission in Permission.objects.filter(content_type__app_label__in=apps, codename__in=codenames):
         GroupCollectionPermission.objects.create(group=group, collection=root, permission=permission)

@@ -8,9 +8,12 @@ from bs4 import BeautifulSoup
 from django.apps import apps
 from django.contrib.auth import get_user_model
 from django.contrib.auth.models import Group
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import connection, models
 from django.test import Client
 from django.urls import reverse
+from wagtail.images.models import Image
+from wagtail.images.tests.utils import get_test_image_file
 from wagtail.models import Page, Revision
 
 from cms.accounts import groups
@@ -316,3 +319,16 @@ def test_the_invitation_form_and_the_manual_say_what_each_role_is_for(client, ad
 
     assert hints == {role.name: role.purpose for role in groups.ROLES}
     assert [name for name, hint in hints.items() if f"| {name} | {hint} |" not in manual] == []
+
+
+@pytest.mark.django_db
+def test_an_administrator_can_upload_a_logo_but_not_browse_the_library(client, admin):
+    Image.objects.create(title="From a draft", file=get_test_image_file())
+    client.force_login(admin)
+
+    logo = SimpleUploadedFile("logo.png", get_test_image_file().file.getvalue())
+    upload = {"image-chooser-upload-title": "Logo", "image-chooser-upload-file": logo}
+    uploaded = client.post(reverse("wagtailimages_chooser:create"), upload).json()
+
+    assert uploaded["step"] == "chosen"
+    assert "From a draft" not in client.get(reverse("wagtailimages_chooser:choose")).text
