@@ -13,7 +13,7 @@ from signpost.background.mail import email_abandoned
 def connect() -> None:
     post_save.connect(_check_account, sender=settings.AUTH_USER_MODEL)
     pre_delete.connect(_end_links, sender=settings.AUTH_USER_MODEL)
-    email_abandoned.connect(ask_chair.end_undelivered_link)
+    email_abandoned.connect(_end_undelivered_link)
 
 
 def _check_account(instance: Any, raw: bool, **kwargs: Any) -> None:
@@ -23,3 +23,7 @@ def _check_account(instance: Any, raw: bool, **kwargs: Any) -> None:
 
 def _end_links(instance: Any, **kwargs: Any) -> None:
     ask_chair.end_account_links(user=instance, by=System("accounts"))
+
+
+def _end_undelivered_link(message_id: str, **kwargs: Any) -> None:
+    ask_chair.end_undelivered_link(message_id=message_id, by=System("email"))

@@ -148,14 +148,14 @@ def end_account_links(*, user: Any, by: Actor) -> None:
             chain.save_with_entry(link, action="link.ended", by=by)
 
 
-def end_undelivered_link(*, message_id: str, **kwargs: Any) -> None:
+def end_undelivered_link(*, message_id: str, by: System) -> None:
     """End the link in an email that was abandoned, so that the clerk is asked to send another."""
     with chain.write_transaction():
         link = emails.find_link(message_id)
         now = timezone.now()
         if link and link.used_at is None and link.expires_at > now:
             link.expires_at = now
-            chain.save_with_entry(link, action="link.ended", by=System("email"))
+            chain.save_with_entry(link, action="link.ended", by=by)
 
 
 def validate_link_recipient(person: Person) -> list[str]:
