@@ -14,6 +14,7 @@ from localoffer.admin_base.views import WorkListViewSet, WorkTitleColumn
 from localoffer.models import ProviderAccess, Trust
 from localoffer.providers.actions import claims
 from localoffer.providers.actions.trust import count_consecutive_accepted, is_trusted, set_trust
+from signpost.forms.staff import StaffFormMixin
 from signpost.screens.action_view import ActionView, Crumb
 
 
@@ -24,7 +25,7 @@ class ProviderIndexView(generic.IndexView):
         return ProviderAccess.objects.select_related("provider", "organization", "service")
 
 
-class TrustForm(forms.Form):
+class TrustForm(StaffFormMixin, forms.Form):
     trust = forms.ChoiceField(label="Trust this provider", choices=Trust.choices, widget=forms.RadioSelect)
 
 
@@ -62,6 +63,9 @@ class TrustView(ProviderActionView):
     """Set whether a provider is trusted, for all their listings."""
 
     form_class = TrustForm
+
+    def get_initial(self) -> dict[str, Any]:
+        return {"trust": self.object.provider.trust}
 
     def run(self, **values: Any) -> None:
         set_trust(provider=self.object.provider, trust=values["trust"], by=self.by)

@@ -41,7 +41,7 @@ ACTION_ARGUMENTS = {
 def get_admin_urls(page: Page) -> dict[str, str]:
     """Return every admin URL, keyed by "<name> <URL>". URLs that take a page use `page`."""
     urls = {}
-    for name, pattern, arguments in _patterns(get_resolver(), "", ()):
+    for name, pattern, arguments in list_patterns(get_resolver(), "", ()):
         choices = [ACTION_ARGUMENTS.get(argument) or (_value(argument, pattern, page),) for argument in arguments]
         for values in product(*choices):
             try:
@@ -54,13 +54,13 @@ def get_admin_urls(page: Page) -> dict[str, str]:
     return urls
 
 
-def _patterns(
+def list_patterns(
     resolver: URLResolver, prefix: str, arguments: tuple[str, ...]
 ) -> Iterator[tuple[str, URLPattern, tuple[str, ...]]]:
     for pattern in resolver.url_patterns:
         own = (*arguments, *(getattr(pattern.pattern, "converters", None) or pattern.pattern.regex.groupindex))
         if isinstance(pattern, URLResolver):
-            yield from _patterns(pattern, f"{prefix}{pattern.namespace}:" if pattern.namespace else prefix, own)
+            yield from list_patterns(pattern, f"{prefix}{pattern.namespace}:" if pattern.namespace else prefix, own)
         elif pattern.name:
             yield f"{prefix}{pattern.name}", pattern, own
 

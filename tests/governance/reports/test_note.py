@@ -124,6 +124,18 @@ def test_wording_is_kept_and_flagged_on_a_date_that_has_no_such_paragraph(send_b
     assert (earlier.standing, briefing_note.build(note, date(2025, 4, 1)).standing) == (briefing_note.STALE, "")
 
 
+def test_wording_is_not_saved_against_facts_that_were_not_shown(send_board):
+    note, client = save(send_board), officers.signed_in(send_board.lead, role="Lead officer")
+    url = reverse("governance_reports:paragraph", args=[note.pk, "local-plan"])
+    opened = get_shown_values(client.get(url).context["form"])
+    add_priority()
+
+    refused = client.post(url, opened | {"text": WORDING}).context["form"]
+
+    assert refused.has_error("__all__", "facts_changed")
+    assert client.post(url, {field.name: field.value() for field in refused}).status_code == 302
+
+
 def test_wording_must_be_checked_once_its_facts_change(send_board, upcoming_item):
     note, client = save(send_board), officers.signed_in(send_board.lead, role="Lead officer")
     url = reverse("governance_reports:paragraph", args=[note.pk, "local-plan"])

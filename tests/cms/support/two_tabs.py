@@ -1,0 +1,180 @@
+"""Edit one admin page in two tabs, using only its HTML."""
+
+import json
+from datetime import date, timedelta
+
+from bs4 import BeautifulSoup
+from django.utils import timezone
+
+from tests.databases import rolled_back
+
+CONTROLS = "input[name], textarea[name], select[name]"
+TYPED = ("text", "textarea", "number", "date", "email", "url", "tel", "time")
+MAX_ATTEMPTS = 5
+
+
+class Tab:
+    """One of a page's forms, as a browser would submit it."""
+
+    def __init__(self, client, url, element):
+        self.client = client
+        self.url = url
+        self.action = element.get("action") or url
+        self.controls = [control for control in element.select(CONTROLS) if _is_submitted(control)]
+        self.values = {}
+        for control in self.controls:
+            self.values.setdefault(control["name"], []).extend(_read(control))
+        self.guarded = [name for key, [*seen] in self.values.items() if _is_seen(key) for name in json.loads(seen[0])]
+
+    @property
+    def has_guard(self):
+        return any(map(_is_seen, self.values))
+
+    @property
+    def prefilled(self):
+        return [control["name"] for control in self.controls if _get_type(control) in TYPED and any(_read(control))]
+
+    @property
+    def unanswered(self):
+        inputs = [control for control in self.controls if _get_type(control) in ("text", "textarea", "checkbox")]
+        needed = [control for control in inputs if control.has_attr("required") or control["name"] == "reason"]
+        return [control["name"] for control in needed if not any(_read(control))]
+
+    def save(self, changes):
+        """Submit the form with `changes`, and with any required text filled in and box ticked."""
+        return self.client.post(self.action, self.values | dict.fromkeys(self.unanswered, "A reason.") | changes)
+
+    def list_edits(self):
+        """Yield (name, two other values) for each stored value, starting with text, which is refused least often."""
+        controls = {control["name"]: control for control in self.controls if control["name"] in self.guarded}
+        ranked = sorted(controls.values(), key=lambda control: (control.name != "textarea", not any(_read(control))))
+        for control in ranked:
+            if others := self._list_other_values(control):
+                yield control["name"], others
+
+    def _list_other_values(self, control):
+        kind = _get_type(control)
+        current = self.values[control["name"]]
+        text = current[0] if current else ""
+        if kind == "checkbox":
+            others = [value for value in current if value != control.get("value", "on")]
+            return [others if control.has_attr("checked") else [*current, control.get("value", "on")]]
+        if kind in ("select", "radio"):
+            options = control.select("option") or [radio for radio in self.controls if radio["name"] == control["name"]]
+            return [[option["value"]] for option in options if option.get("value") not in ("", None, text)][:2]
+        return [[value] for value in _vary_text(kind, text)]
+
+
+def _vary_text(kind, text):
+    if kind == "hidden":  # the rich text editor's
+        return [_write_rich_text(word) for word in ("One", "Two")] if '"entityMap"' in text else []
+    if kind == "number" or text.isdecimal():
+        return [str(int(float(text or 0)) + step) for step in (1, 2)]
+    if kind == "date":
+        step = 1 if text > str(timezone.localdate()) else -1  # stay in the future or in the past
+        return [str(date.fromisoformat(text) + timedelta(days * step)) for days in (1, 2)] if text else []
+    if kind == "url":
+        return ["https://example.org/one", "https://example.org/two"]
+    if kind == "email":
+        return ["one@example.org", "two@example.org"]
+    return [f"{text} {word}".strip() for word in ("one", "two")] if kind in ("text", "textarea") else []
+
+
+def _write_rich_text(text):
+    block = {"key": "a", "text": text, "type": "unstyled", "depth": 0, "inlineStyleRanges": [], "entityRanges": []}
+    return json.dumps({"blocks": [block], "entityMap": {}})
+
+
+def _is_seen(name):
+    return name == "seen" or name.endswith("-seen")
+
+
+def _get_type(control):
+    return control.get("type", "text") if control.name == "input" else control.name
+
+
+def _is_submitted(control):
+    is_button = _get_type(control) in ("submit", "file")
+    return not (is_button or control.has_attr("disabled") or "__prefix__" in control["name"])
+
+
+def _read(control):
+    kind = _get_type(control)
+    if kind in ("checkbox", "radio"):
+        return [control.get("value", "on")] if control.has_attr("checked") else []
+    if kind == "select":
+        shown = control.select("option[selected]") or (
+            [] if control.has_attr("multiple") else control.select("option")[:1]
+        )
+        return [option.get("value", "") for option in shown]
+    return [control.text.removeprefix("\n") if kind == "textarea" else control.get("value", "")]
+
+
+def read_tabs(client, url, response):
+    page = BeautifulSoup(response.content, "lxml")
+    return [Tab(client, url, element) for element in page.select("main form[method=post i]")]
+
+
+def _simplify(values):
+    """Ignore order, line endings and the rich text editor's random keys."""
+    texts = []
+    for value in values:
+        is_rich_text = '"entityMap"' in value
+        text = " ".join(block["text"] for block in json.loads(value)["blocks"]) if is_rich_text else value
+        texts.append(" ".join(text.split()))
+    return sorted(texts)
+
+
+def _shows(tab, name, values):
+    return tab is not None and _simplify(tab.values[name]) == _simplify(values)
+
+
+def _find_tab(tab, name, response=None):
+    """Return the form that has the input, from `response` or else from the page opened again."""
+    response = response or tab.client.get(tab.url, follow=True)
+    return next((found for found in read_tabs(tab.client, tab.url, response) if name in found.values), None)
+
+
+def _is_saved(tab, name, values):
+    return tab.save({name: values}).status_code == 302 and _shows(_find_tab(tab, name), name, values)
+
+
+def _find_edits(tab):
+    """Return up to two edits that can each be saved alone."""
+    edits = []
+    for attempt, (name, others) in enumerate(tab.list_edits()):
+        if len(edits) == 2 or attempt == MAX_ATTEMPTS:
+            break
+        with rolled_back():
+            if _is_saved(tab, name, others[0]):
+                edits.append((name, others))
+    return edits
+
+
+def try_two_tabs(tab):
+    """Assert that edits to different fields merge, and that edits to one field clash and lose neither.
+
+    Return False if no edit could be saved and read back.
+    """
+    edits = _find_edits(tab)
+    if not edits:
+        return False
+    name, [theirs, *mine] = edits[0]
+    other_edit = {other_name: others[0] for other_name, others in edits[1:] if other_name not in tab.unanswered}
+
+    with rolled_back():
+        tab.save({name: theirs})
+        with rolled_back():
+            tab.save(other_edit)
+            merged = _find_tab(tab, name)
+            assert _shows(merged, name, theirs), f"the second tab undid the change to {name}"
+            assert all(_shows(merged, *edit) for edit in other_edit.items()), "the second tab's change was not saved"
+
+        if mine:
+            clash = tab.save({name: mine[0]})
+            assert "The saved value is now" in clash.text, f"no clash is shown for {name}"
+            shown_again = _find_tab(tab, name, clash)
+            assert _shows(shown_again, name, mine[0]), f"the input for {name} was lost"
+            assert _shows(_find_tab(tab, name), name, theirs), f"the saved {name} was lost"
+            assert _is_saved(shown_again, name, mine[0]), f"saving again did not replace {name}"
+    return True

@@ -1,0 +1,209 @@
+"""Every admin screen that edits a record merges two people's changes, or shows their clash."""
+
+from datetime import date
+from fnmatch import fnmatch
+from itertools import chain, islice
+
+import pytest
+from django.test import Client
+from wagtail.models import Collection
+
+from cms.models import User
+from localoffer.models import BankHoliday, TermMapping
+from tests.cms.support.admin_screens import OFFICERS, list_screens
+from tests.cms.support.two_tabs import read_tabs, try_two_tabs
+
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("demonstration")]
+
+MAX_RECORDS_OPENED = 5
+TRIED = "tried"
+
+# The screens that are not tried, by URL name, under the reason.
+EXCUSED = {
+    "It is not a form: a redirect, a download or a page to read.": (
+        "wagtailadmin_api:*",
+        "page-download",
+        "after-restore",
+        "help*",
+        "governance_admin:desk",
+        "governance_admin:edition-download",
+        "governance_admin:submission-cover",
+        "governance_admin:submission-draft",
+        "governance_admin:pack-*",
+        "governance_admin:printed*",
+        "governance_admin:record*",
+        "governance_admin:decision-changes-file",
+        "governance_admin:minutes-signed",
+        "governance_reports:download",
+        "tracker_admin:index",
+        "check_times:start*",
+        "claims:index*",
+        "plan_admin:priority",
+        "circulations_admin:detail",
+    ),
+    "It adds a record or answers a question, and shows no stored value to edit.": (
+        "*:add",
+        "plan_admin:add-item",
+        "plan_admin:remove-item",
+        "claims:accept",
+        "system-status",
+        "site_import:index",
+        "onboarding:add-person",
+        "onboarding:paste-people",
+        "imports:read",
+        "governance_admin:terms-new",
+        "governance_admin:handover",
+        "add-meeting-news",
+        "erase-contact",
+        "erase-name",
+        "saved_views:*",
+        "term:undo",
+        "governance_admin:correction",
+        "governance_admin:decision-changes",
+        "governance_admin:disposal-*",
+        "governance_admin:act * erase",
+        "governance_admin:act * hold",
+        "governance_admin:act hold lift",
+        "circulations_admin:invite",
+        "circulations_admin:send",
+        "circulations_admin:end",
+        "reviewers_admin:revoke",
+        "review_comments_admin:refer",
+        "coproduction_admin:answer",
+    ),
+    "It answers a question, and asks again if what was shown has changed.": (
+        "changes:detail",
+        "check_times:listing",
+        "check_times:question",
+    ),
+    "Saving makes a new record, which cannot be read back at the same URL.": (
+        "governance_admin:act decision correct-record",
+        "governance_admin:act minutes correct",
+    ),
+    "An owner's update has a version, which its action checks, because an emailed link can change it too.": (
+        "rounds_admin:answer",
+        "rounds_admin:edit-update",
+    ),
+    "It is an ActionView, so it has the guard, but the demo has no record that it can change.": (
+        "governance_admin:act decision edit",
+        "governance_admin:act submission correct-recommendation",
+        "governance_admin:act hold extend",
+        "governance_admin:act condition re-record",
+        "themes_admin:publish",
+        "plan_admin:edit-item milestone",
+        "plan_admin:correct-item measure",
+        "circulations_admin:edit",
+        "circulations_admin:groups",
+    ),
+    "It is an ActionView, so it has the guard, but the trial cannot guess a valid URL or answer.": (
+        "site_import:preview",
+        "governance_admin:act appendix replace",
+        "governance_admin:act paper correct",
+        "governance_admin:act priorapproval correct",
+        "plan_admin:next",
+        "plan_actions_admin:listings",
+        "governance_reports:paragraph",
+    ),
+    "A script draws its inputs. test_edit_clashes.py tries it.": ("wagtailsettings:edit footersettings",),
+}
+
+
+@pytest.fixture
+def clients():
+    superuser = User.objects.create_user("superuser@example.org", is_superuser=True)
+    User.objects.create_user("newest@example.org", first_name="Nia", last_name="Newest")
+    return [sign_in(user) for user in (superuser, *(User.objects.get(email=email) for email in OFFICERS))]
+
+
+def sign_in(user):
+    client = Client()
+    client.force_login(user)
+    return client
+
+
+def add_missing_records(clients):
+    """Add the kinds of record that the demo lacks."""
+    Collection.get_first_root_node().add_child(name="Leaflets")
+    BankHoliday.objects.create(on=date(2030, 6, 4), name="Jubilee")
+    TermMapping.objects.create(theirs="Clubs")
+    next_plan = next(screen for screen in list_screens() if screen.name == "plan_admin:next")
+    tabs = (tab for pages in open_pages(next_plan, clients) for page in pages for tab in read_tabs(*page))
+    assert next(tab for tab in tabs if tab.has_guard).save({}).status_code == 302
+
+
+def open_pages(screen, clients):
+    """Yield, for each record that the screen opens, (client, URL, response) for each user who may open it."""
+    for url in screen.urls:
+        pages = _open_as_each(url, clients, follow=screen.name.startswith("wagtailsettings"))
+        if first := next(pages, None):
+            yield chain([first], pages)
+
+
+def _open_as_each(url, clients, follow):
+    for client in clients:
+        response = client.get(url, follow=follow)
+        if response.status_code == 404:
+            return
+        if response.status_code in (200, 405):
+            yield client, response.request["PATH_INFO"], response
+
+
+def is_adding(response):
+    instance = getattr(get_form(response), "instance", None)
+    return instance is not None and instance._state.adding
+
+
+def get_form(response):
+    return response.context[0].get("form") if isinstance(response.context, list) else None
+
+
+def has_stored_values(form):
+    return "seen" in getattr(form, "fields", ()) and form["seen"].value() != "{}"
+
+
+def try_record(pages):
+    """Return TRIED, a problem, or None if the record's page edits nothing. Raise AssertionError if a change is lost."""
+    result = None
+    for client, url, response in pages:
+        is_page = response.status_code == 200 and response["Content-Type"].startswith("text/html")
+        if not is_page or is_adding(response):
+            return None
+        tabs = read_tabs(client, url, response)
+        unguarded = [name for tab in tabs if not tab.has_guard for name in tab.prefilled]
+        assert not unguarded, f"{url} has no guard"
+        if tab := next((tab for tab in tabs if any(tab.list_edits())), None):
+            return TRIED if try_two_tabs(tab) else f"no edit could be saved at {url}"
+        form = get_form(response)
+        if has_stored_values(form):
+            result = f"{url} is blocked, or leaves out its form's hidden fields"
+        elif tabs or form is None:
+            break
+    return result
+
+
+def find_problem(screen, clients):
+    results = []
+    for pages in islice(open_pages(screen, clients), MAX_RECORDS_OPENED):
+        try:
+            results.append(try_record(pages))
+        except AssertionError as error:
+            return str(error)
+        if TRIED in results:
+            return None
+    return next(filter(None, results), None) if results else "it could not be opened"
+
+
+def is_excused(name):
+    return any(fnmatch(name, pattern) for patterns in EXCUSED.values() for pattern in patterns)
+
+
+def test_no_screen_loses_a_change(clients):
+    add_missing_records(clients)
+    screens = list(list_screens())
+
+    problems = {screen.name: find_problem(screen, clients) for screen in screens if not is_excused(screen.name)}
+
+    assert {name: problem for name, problem in problems.items() if problem} == {}
+    for patterns in EXCUSED.values():
+        for pattern in patterns:
+            assert any(fnmatch(screen.name, pattern) for screen in screens), f"{pattern} excuses nothing"
