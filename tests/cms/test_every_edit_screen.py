@@ -12,6 +12,7 @@ from cms.models import User
 from localoffer.models import BankHoliday, TermMapping
 from tests.cms.support.admin_screens import OFFICERS, list_screens
 from tests.cms.support.two_tabs import read_tabs, try_two_tabs
+from tests.databases import rolled_back
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("demonstration")]
 
@@ -42,7 +43,9 @@ EXCUSED = {
         "circulations_admin:detail",
     ),
     "It adds a record or answers a question, and shows no stored value to edit.": (
-        "*:add",
+        "service:add",
+        "webhooks:add",
+        "governance_reports:add",
         "plan_admin:add-item",
         "plan_admin:remove-item",
         "claims:accept",
@@ -57,12 +60,11 @@ EXCUSED = {
         "erase-contact",
         "erase-name",
         "saved_views:*",
-        "term:undo",
         "governance_admin:correction",
         "governance_admin:decision-changes",
         "governance_admin:disposal-*",
-        "governance_admin:act * erase",
-        "governance_admin:act * hold",
+        "governance_admin:act text-correction *",
+        "governance_admin:act decision-query *",
         "governance_admin:act hold lift",
         "circulations_admin:invite",
         "circulations_admin:send",
@@ -201,7 +203,11 @@ def test_no_screen_loses_a_change(clients):
     add_missing_records(clients)
     screens = list(list_screens())
 
-    problems = {screen.name: find_problem(screen, clients) for screen in screens if not is_excused(screen.name)}
+    problems = {}
+    for screen in screens:
+        if not is_excused(screen.name):
+            with rolled_back():
+                problems[screen.name] = find_problem(screen, clients)
 
     assert {name: problem for name, problem in problems.items() if problem} == {}
     for patterns in EXCUSED.values():
