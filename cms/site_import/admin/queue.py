@@ -42,7 +42,11 @@ class _DecisionForm(forms.Form):
         super().__init__(**kwargs)
         self._parts = parts
         self.fields["guide"] = forms.ModelChoiceField(
-            selectors.get_guides(old_page), label="Guide", empty_label="Choose a guide", required=False
+            selectors.get_guides(old_page),
+            label="Guide",
+            empty_label="Choose a guide",
+            required=False,
+            initial=old_page.suggestion_id,
         )
         self.fields["parts"] = forms.MultipleChoiceField(
             label="Text to add",
@@ -80,12 +84,13 @@ class QueueView(PageScreen):
 
     def get_initial(self) -> dict[str, Any]:
         old_page = self.old_page
-        is_to_add = old_page.choice == OldPage.Choice.ADD
-        return {
-            "guide": old_page.redirect_to_id if is_to_add else old_page.suggestion_id,
+        initial: dict[str, Any] = {
             "parts": [key for key in self.preview.parts if key not in old_page.unticked_parts],
             "topic": old_page.topic.current.pk if old_page.topic else None,
         }
+        if old_page.choice == OldPage.Choice.ADD:
+            initial["guide"] = old_page.redirect_to_id
+        return initial
 
     def get_form_kwargs(self) -> dict[str, Any]:
         return super().get_form_kwargs() | {"old_page": self.old_page, "parts": self.preview.parts}
@@ -96,7 +101,7 @@ class QueueView(PageScreen):
         if form.is_bound:
             guide = form.cleaned_data.get("guide")
         else:
-            guide = selectors.get_guides(self.old_page).filter(pk=form.initial["guide"]).first()
+            guide = selectors.get_guides(self.old_page).filter(pk=form["guide"].initial).first()
         if guide:
             context["guide"] = guide.specific.get_latest_revision_as_object()
         elif self.old_page.topic_id:

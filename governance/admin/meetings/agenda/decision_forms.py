@@ -39,10 +39,11 @@ from governance.rules import attendance, effective_dates, exempt_information, re
 from governance.rules.types import NO_FORMALITIES, Formalities, NewCondition, Resolution, Votes
 from governance.states import OUTCOMES_WITHOUT_QUORUM, Outcome
 from signpost.forms.choices import offer_valid_choices
+from signpost.forms.staff import StaffFormMixin
 from signpost.forms.text_limits import TextLimitsMixin
 
 
-class InterestForm(TextLimitsMixin, forms.Form):
+class InterestForm(StaffFormMixin, forms.Form):
     """A declaration of interest in one item. Empty rows are ignored."""
 
     membership = forms.ModelChoiceField(Membership.objects.none(), required=False, label="Member")
@@ -75,7 +76,7 @@ class InterestForm(TextLimitsMixin, forms.Form):
         return Interest.Kind(self.cleaned_data["kind"] or Interest.Kind.NOT_STATED)
 
 
-class ItemTimeForm(forms.Form):
+class ItemTimeForm(StaffFormMixin, forms.Form):
     taken_at = forms.TimeField(
         required=False,
         widget=ClockInput(),

@@ -1,6 +1,7 @@
 """Recording attendance and interests, and the quorum that results."""
 
 import pytest
+from bs4 import BeautifulSoup
 from django.urls import reverse
 
 from governance.admin.meetings.attendance.forms import attendance_forms
@@ -163,3 +164,18 @@ def test_a_member_with_an_interest_who_left_does_not_count(clerk, item, members)
     assert "No NHS representative was present." in shown
     assert "Resolved: that it be approved." in shown
     assert not Decision.objects.exists()
+
+
+def test_a_stale_page_does_not_undo_a_corrected_interest(clerk, item, members):
+    url = reverse("governance_admin:item", args=[item.pk])
+    prefix = f"item-{item.pk}-interest-{members[0].pk}"
+    clerk.post(url, {f"item-{item.pk}-interest-new-membership": members[0].pk})
+    page = BeautifulSoup(clerk.get(get_item_url(item)).content, "lxml")
+    opened = {field["name"]: field.get("value", "") for field in page.select("#item-form input[name$='-seen']")}
+    opened |= {f"{prefix}-kind": Interest.Kind.NOT_STATED, f"{prefix}-nature": ""}
+
+    clerk.post(url, opened | {f"{prefix}-left_room": "on"})
+    clerk.post(url, opened | {f"{prefix}-nature": "Works there"})
+
+    interest = item.interests.current().get()
+    assert (interest.left_room, interest.nature) == (True, "Works there")
