@@ -68,7 +68,7 @@ class ReservedUrlPageForm(PageForm):
     """Report a reserved URL beside the slug field, so that the editor loses no text."""
 
     def clean(self) -> dict[str, Any]:
-        cleaned_data: dict[str, Any] = super().clean()
+        cleaned_data = super().clean() or self.cleaned_data
         slug = cleaned_data.get("slug")
         if slug and self.parent_page and (path := _reserved_path(f"{self.parent_page.url_path}{slug}/")):
             self.add_error("slug", _error(path))

@@ -29,7 +29,8 @@ class NewsForm(ReservedUrlPageForm):
 
     def _offer(self, name: str, choices: Any) -> None:
         if choices.exists():
-            self.fields[name].queryset = choices
+            field: Any = self.fields[name]
+            field.queryset = choices
         else:
             del self.fields[name]
 

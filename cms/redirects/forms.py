@@ -93,7 +93,8 @@ class RedirectEditForm(StaffFormMixin, RedirectForm):
         # An administrator manages redirects, but cannot edit pages or documents.
         self.fields["redirect_page"].widget.show_edit_link = False
         policy = policy_registry.get_by_type(get_document_model())
-        self.fields["redirect_document"].queryset = policy.instances_user_has_permission_for(self.for_user, "choose")
+        documents: Any = self.fields["redirect_document"]
+        documents.queryset = policy.instances_user_has_permission_for(self.for_user, "choose")
 
     def clean_redirect_link(self) -> str:
         if document := self.cleaned_data.get("redirect_document"):

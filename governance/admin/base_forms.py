@@ -48,6 +48,11 @@ class BaseActionForm(StaffFormMixin, _ConfiguredForm):
     # Set during validation to show a valid form again, with its effects, instead of running the action.
     needs_review = False
 
+    def clean(self) -> dict[str, Any]:
+        """Always return the data, which Django's signature does not promise."""
+        super().clean()
+        return self.cleaned_data
+
     def suggest(self, name: str, value: Any) -> None:
         """Show `value` in place of the stored one. Unlike a stored value, it is recorded as the user saw it."""
         self.initial.pop(name, None)

@@ -129,7 +129,8 @@ class DeclineForm(StaffModelForm):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        self.fields["ground"].choices = Ground.choices
+        ground: Any = self.fields["ground"]
+        ground.choices = Ground.choices
         for name in ("ground", "response"):
             self.fields[name].required = True
 

@@ -30,7 +30,7 @@ class SharedContactForm(StaffModelForm):
         return clean_phone_field(self, "phone")
 
     def clean(self) -> dict[str, Any]:
-        cleaned: dict[str, Any] = super().clean()
+        cleaned = super().clean() or self.cleaned_data
         if self.errors:
             return cleaned
         needs_details = cleaned["hours"] or not self.is_standard

@@ -32,8 +32,9 @@ def to_post_data(bound: forms.BoundField, value: Any) -> dict[str, list[str]]:
 
 def _list_inputs(widget: Any, name: str, value: Any) -> Iterator[tuple[str, list[str]]]:
     if isinstance(widget, forms.MultiWidget):
-        parts = value if isinstance(value, list | tuple) else widget.decompress(value)
-        for part_widget, suffix, part in zip(widget.widgets, widget.widgets_names, parts, strict=True):
+        parts: Any = value if isinstance(value, list | tuple) else widget.decompress(value)
+        suffixes = widget.widgets_names  # type: ignore[attr-defined]  # not in the stubs
+        for part_widget, suffix, part in zip(widget.widgets, suffixes, parts, strict=True):
             yield from _list_inputs(part_widget, name + suffix, part)
     elif isinstance(widget, forms.CheckboxInput):
         yield name, ["on" if widget.check_test(value) else "false"]
@@ -103,7 +104,7 @@ def _describe_record(field: "forms.ModelChoiceField[Any]", value: Any) -> str:
 
 
 def _get_labels(choices: Any) -> dict[str, str]:
-    labels = {}
+    labels: dict[str, str] = {}
     for value, label in choices:
         is_group = isinstance(label, list | tuple)
         labels |= _get_labels(label) if is_group else {str(value): str(label)}

@@ -96,10 +96,12 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
         return self.action(**self.get_arguments(), **values)
 
     def submit(self, form: forms.BaseForm) -> Any:
+        """Override this in place of `run()` if the action needs the form itself."""
         return self.run(**form.cleaned_data)
 
     def get_form(self, form_class: type[Any] | None = None) -> Any:
-        return super().get_form(as_staff_form(form_class or self.get_form_class()))
+        declared: Any = form_class or self.get_form_class()
+        return super().get_form(as_staff_form(declared))
 
     def get_form_kwargs(self) -> dict[str, Any]:
         kwargs = super().get_form_kwargs()
@@ -114,7 +116,7 @@ class ActionView(PermissionCheckedMixin, WagtailAdminTemplateMixin, FormView):
             return self._refuse(form, self.blocking_errors)
         return self.form_valid(form) if form.is_valid() else self.form_invalid(form)
 
-    def form_valid(self, form: forms.BaseForm) -> HttpResponse:
+    def form_valid(self, form: Any) -> HttpResponse:
         try:
             self.result = self.submit(form)
         except BaseActionError as error:

@@ -102,7 +102,7 @@ class SessionForm(TextLimitsMixin, WagtailAdminModelForm):
         self.initial["byday"], self.initial["weeks"] = _split_days(schedule)
         self.initial["overnight"] = is_overnight(schedule.opens_at, schedule.closes_at)
         if schedule.is_one_off:
-            self.initial |= {"day": schedule.valid_from, "valid_from": None, "valid_to": None}
+            self.initial.update(day=schedule.valid_from, valid_from=None, valid_to=None)
         elif not self.initial["byday"] and (pattern := describe_pattern(schedule) or schedule.byday):
             self.fields["byday"].help_text = f"Saved as “{pattern}”. Leave the days blank to keep this."
         for name in ("opens_at", "closes_at"):

@@ -20,7 +20,7 @@ class AcceptForm(TextLimitsMixin, forms.Form):
         choices=[("", "This listing only"), ("yes", "All the organisation’s listings, including any added later")],
         coerce=bool,
         required=False,
-        empty_value=False,
+        empty_value=False,  # type: ignore[arg-type]  # the stubs allow only text
         widget=forms.RadioSelect,
     )
     reason = forms.CharField(label="Message to the provider", required=False, widget=AdminAutoHeightTextInput)
@@ -42,7 +42,7 @@ class AcceptNewForm(TextLimitsMixin, WagtailAdminModelForm):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         claim = self.instance
-        self.initial |= {"description": claim.description, "version": claim.version}
+        self.initial.update(description=claim.description, version=claim.version)
         suggested = suggest_categories(name=claim.name, description=claim.description, kind=claim.kind)
         for key, codes in suggested.items():
             # A provider may choose no needs, but a listing needs a topic.

@@ -10,6 +10,7 @@ from django.utils.functional import cached_property
 from django.views.generic import TemplateView
 from wagtail.admin.panels import FieldPanel, FieldRowPanel, InlinePanel, ObjectList
 from wagtail.admin.ui.tables import Column
+from wagtail.admin.views import generic
 from wagtail.admin.widgets import AdminAutoHeightTextInput
 
 from localoffer.admin_base.tables import DayColumn
@@ -307,7 +308,7 @@ class OfferReviewViewSet(StaffModelViewSet):
         return self.construct_view(_NewReviewView, **self.get_add_view_kwargs())
 
 
-class _NewReviewView(StaffModelViewSet.add_view_class):
+class _NewReviewView(generic.CreateView):
     """Prefill the academic year from the query string."""
 
     def get_initial(self) -> dict[str, Any]:

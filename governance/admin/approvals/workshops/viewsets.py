@@ -1,5 +1,6 @@
 """List, plan, complete and cancel workshops, and set up the default strategy route."""
 
+from collections.abc import Callable
 from typing import Any
 
 from django.db.models import QuerySet
@@ -23,7 +24,7 @@ from governance.models import Edition, Person, Workshop
 
 class PlanWorkshopView(ViewSetActionView):
     form_class: type[Any] = PlanWorkshopForm
-    action = staticmethod(workshops.plan_workshop)
+    action: Callable[..., Any] = staticmethod(workshops.plan_workshop)
     validator = staticmethod(workshops.validate_planning)
     page_title = "Plan workshop"
     button = "Save"
