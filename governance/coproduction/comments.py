@@ -10,11 +10,10 @@ from datetime import date
 from django.db.models import Prefetch, Q, TextChoices
 
 from governance.coproduction import selectors
-from governance.coproduction.sections import section_headings
+from governance.coproduction.sections import WHOLE_DRAFT, section_headings
 from governance.models import Consultation, ConsultationComment, Edition, Engagement, FeedbackTheme, Workshop
 from governance.models.redaction.columns import ERASED
 
-WHOLE_DRAFT = "The whole draft"
 Status = ConsultationComment.Status
 
 

@@ -4,7 +4,6 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date
 
-from bs4 import BeautifulSoup
 from django.db.models import Prefetch, Q, QuerySet
 from django.utils import timezone
 
@@ -165,12 +164,3 @@ def get_gap(submission: Submission) -> EngagementGap | None:
     submitted_at = min(passage.started_at for passage in approval_status.get_continuous_passages(submission.passage))
     given = next((gap for gap in gaps if gap.recorded_on == timezone.localdate(submitted_at)), None)
     return _drop_if_empty(given)
-
-
-def get_section_headings(edition: Edition) -> list[str]:
-    """Return the headings in the latest revision of the edition's page."""
-    revision = edition.page.latest_revision if edition.page else None
-    if revision is None:
-        return []
-    headings = BeautifulSoup(revision.as_object().readable_html(), "html.parser").find_all(["h2", "h3"])
-    return list(dict.fromkeys(filter(None, (" ".join(heading.get_text().split()) for heading in headings))))

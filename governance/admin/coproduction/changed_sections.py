@@ -6,7 +6,7 @@ from functools import cached_property
 from django.utils.html import format_html
 
 from governance.coproduction.comments import Comment
-from governance.coproduction.sections import split_sections
+from governance.coproduction.sections import find_section
 from governance.documents.draft_diff import preview_snapshot
 from governance.models import ConsultationComment, Edition, FeedbackTheme, Pin, Workshop
 from governance.models.redaction.reader import is_field_withheld
@@ -41,15 +41,16 @@ class ChangedSections:
             self._found[key] = self._compare(*key)
         return self._found[key]
 
-    def _compare(self, copy: Pin | None, heading: str) -> ChangedSection | None:
-        now = _find_section(self._draft.html, heading) if self._draft else None
+    def _compare(self, copy: Pin | None, name: str) -> ChangedSection | None:
+        now = find_section(self._draft.html, name) if self._draft else None
         if now is None:
             return None
         if copy is None or is_field_withheld(copy, "html"):
-            return ChangedSection(now)
-        title = format_html("<h2>{}</h2>", heading)
-        before = _find_section(copy.html, heading) or ""
-        return ChangedSection(now, compare_html(f"{title}{before}", f"{title}{now}"))
+            return ChangedSection(now.html)
+        title = format_html("<h2>{}</h2>", name)
+        earlier = find_section(copy.html, name) or find_section(copy.html, now.path)
+        before = earlier.html if earlier else ""
+        return ChangedSection(now.html, compare_html(f"{title}{before}", f"{title}{now.html}"))
 
 
 def _get_copy(comment: Comment) -> Pin | None:
@@ -58,12 +59,4 @@ def _get_copy(comment: Comment) -> Pin | None:
         return comment.record.consultation.pin
     if isinstance(comment.record, Workshop):
         return comment.record.pin
-    return None
-
-
-def _find_section(markup: str, heading: str) -> str | None:
-    """Return a section's HTML, with any subsections."""
-    for section in (*split_sections(markup), *split_sections(markup, at_subheadings=True)):
-        if section.number and section.heading.split() == heading.split():
-            return section.html
     return None

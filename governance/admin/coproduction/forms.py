@@ -10,7 +10,9 @@ from django.utils import timezone
 from governance.admin.base_forms import ActionModelForm, BaseActionForm
 from governance.admin.fields import PlanActionField, raise_errors, set_queryset, textarea
 from governance.admin.repeats import RepeatCheckForm
-from governance.coproduction import actions, participation, selectors
+from governance.coproduction import actions, participation
+from governance.coproduction.sections import split_sections
+from governance.documents.draft_diff import preview_snapshot
 from governance.models import Edition, Engagement, StakeholderGroup
 from governance.redaction.permissions import private_pages
 
@@ -34,7 +36,9 @@ def ask_who_took_part(form: forms.BaseForm, event: participation.Event) -> None:
 
 def offer_sections_and_actions(form: BaseActionForm, edition: Edition, saved_section: str = "") -> None:
     """Set the choices for `section` and `action`. A saved section stays on offer if its heading has been reworded."""
-    if headings := selectors.get_section_headings(edition):
+    draft = preview_snapshot(edition)
+    found = split_sections(draft.html, at_subheadings=True)[1:] if draft else []
+    if headings := [section.name for section in found]:
         sections = dict.fromkeys(filter(None, (*headings, saved_section, WHOLE_DOCUMENT)))
         choices = [(section, section) for section in sections]
         form.fields["section"].widget = forms.Select(choices=[("", "None"), *choices])

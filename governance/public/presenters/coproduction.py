@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import date
 from urllib.parse import quote
 
+from bs4 import BeautifulSoup
 from django.urls import reverse
 from django.utils import timezone
 
@@ -14,6 +15,8 @@ from governance.documents import approval_status
 from governance.files import snapshot_html
 from governance.models import Edition, FeedbackTheme, Paper, PlanAction
 from governance.plan import selectors as plan_selectors
+
+_OPENING_WORDS = 8
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,13 +68,26 @@ def get_responses(edition: Edition, themes: Iterable[FeedbackTheme] | None = Non
 def _build_response(theme: FeedbackTheme, text: _PublicText | None, action: PlanAction | None) -> Response:
     if text is None or not theme.section:
         return Response(theme, "", action)
-    # A snapshot's headings have no IDs and cannot be changed, so the link uses a text fragment, in which "-" is reserved.
-    url = f"{text.url}#:~:text={quote(theme.section, safe='').replace('-', '%2D')}"
+    section = find_section(text.html, theme.section)
+    url = f"{text.url}#:~:text={_build_text_fragment(theme.section, section)}"
     if theme.response_type != FeedbackTheme.ResponseType.DID:
         return Response(theme, url, action)
     if theme.responded_on and theme.responded_on >= text.complete_before:
         return Response(theme, "", action)
-    return Response(theme, url, action, find_section(text.html, theme.section))
+    return Response(theme, url, action, section)
+
+
+def _build_text_fragment(name: str, section: Section | None) -> str:
+    """A snapshot's headings have no IDs and cannot be changed. A repeated one is found by the words that follow it."""
+    if section is None or section.heading == name:
+        return _quote(name)
+    opening = next(BeautifulSoup(section.html, "html.parser").stripped_strings, "")
+    words = " ".join(opening.split()[:_OPENING_WORDS])
+    return f"{_quote(section.heading)},-{_quote(words)}" if words else _quote(section.heading)
+
+
+def _quote(text: str) -> str:
+    return quote(text, safe="").replace("-", "%2D")  # a text fragment reserves "-"
 
 
 def _find_public_text(edition: Edition) -> _PublicText | None:
