@@ -26,10 +26,11 @@ def send_invitation(reviewer: Reviewer, sender: Person) -> None:
 
 
 def send_answers_link(reviewer: Reviewer) -> None:
-    """Send only the link, because an email cannot be redacted or revoked."""
-    context = {"url": absolute_url(reviewer.get_private_url())}
+    """Leave out the answers, because an email cannot be redacted or revoked."""
+    consultation = Redactor().redact(copy(reviewer.consultation))
+    context = {"consultation": consultation, "url": absolute_url(reviewer.get_private_url())}
     body = render_to_string("governance/mail/review_answers.txt", context)
-    send_notification(reviewer.email, "Read our answers to the comments on a draft", body)
+    send_notification(reviewer.email, f"Our answers to your comments: {consultation.title}", body)
 
 
 def notify_comments(circulation: Consultation) -> None:

@@ -119,7 +119,8 @@ def test_every_governance_table_has_triggers():
     models = apps.get_app_config("governance").get_models(include_auto_created=True)
 
     unguarded = {model.__name__ for model in models if model._meta.db_table not in guarded}
-    assert unguarded == {*UNPROTECTED, "ConsultationComment_themes", "ConsultationComment_former_themes"}
+    comment_links = {f"ConsultationComment_{name}" for name in ("themes", "former_themes", "sent_themes")}
+    assert unguarded == UNPROTECTED | comment_links
     assert {name for name, how in ledger_registry.POLICIES.items() if how.kept is Mutability.FREE} == UNPROTECTED
 
 

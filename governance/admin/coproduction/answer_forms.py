@@ -9,13 +9,15 @@ from governance.admin.base import get_current_person
 from governance.admin.base_forms import BaseActionForm, PrefilledForm
 from governance.admin.coproduction.forms import PUBLIC_TEXT, offer_sections_and_actions
 from governance.admin.fields import DayInput, PlanActionField, set_queryset, textarea
+from governance.consultations import sending
 from governance.coproduction import actions, quoting, replacement
 from governance.coproduction.actions import answers
 from governance.coproduction.comments import Comment, Source
-from governance.models import Edition, FeedbackTheme
+from governance.models import Consultation, Edition, FeedbackTheme
 
 ResponseType = FeedbackTheme.ResponseType
 PRIVATE_TEXT = "Reviewers can read this once you send the answers. The public cannot until you publish a summary."
+SENT_TEXT = "This answer has been sent. If you change it, reviewers’ links hide it until you send it again."
 TITLE_LENGTH = 200
 DEFAULT_TITLE_WORDS = 10
 
@@ -142,12 +144,15 @@ class EditAnswerForm(BaseAnswerForm, PrefilledForm):
         super().configure(about)
         self.theme = about
         self.intro = PRIVATE_TEXT if about.is_private else PUBLIC_TEXT
+        if about.sent_to_comments.exists():
+            self.intro = f"{SENT_TEXT} {self.intro}"
         offer_sections_and_actions(self, about.edition, about.section)
 
 
 class _AnswerField(forms.ModelChoiceField):
     def label_from_instance(self, theme: FeedbackTheme) -> str:
-        return Truncator(f"{theme.title}. {theme.get_response_type_display()}: {theme.response}").chars(120)
+        label = Truncator(f"{theme.title}. {theme.get_response_type_display()}: {theme.response}").chars(120)
+        return f"(Private) {label}" if theme.is_private else label
 
 
 class EarlierAnswerForm(SelectedCommentsForm):
@@ -155,6 +160,7 @@ class EarlierAnswerForm(SelectedCommentsForm):
         FeedbackTheme.objects.none(),
         label="Earlier answer",
         empty_label="Select an answer",
+        help_text="The public cannot read an answer marked Private until you publish a summary.",
         error_messages={"required": "Select an earlier answer."},
     )
 
@@ -174,7 +180,13 @@ class PublishForm(ReviewerNamesForm, PrefilledForm):
 
 
 class SendForm(BaseActionForm):
-    intro = (
-        "Each reviewer with an email address gets one email, which holds only their link. "
-        "Send the link to any other reviewer yourself. The link shows the answers, even after the closing date."
-    )
+    def configure(self, about: Consultation) -> None:
+        reviewers = sending.list_unsent(about)
+        emailed = "; ".join(reviewer.name for reviewer in reviewers if reviewer.email)
+        others = "; ".join(reviewer.name for reviewer in reviewers if not reviewer.email)
+        sentences = ["New and corrected answers will appear at their reviewers’ links, even after the closing date."]
+        if emailed:
+            sentences.append(f"These reviewers will get one email, with the draft’s title and their link: {emailed}.")
+        if others:
+            sentences.append(f"These have no email address, so tell them yourself: {others}.")
+        self.intro = " ".join(sentences)

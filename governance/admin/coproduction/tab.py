@@ -14,6 +14,7 @@ from governance.admin.coproduction.readable import get_editions, list_readable_c
 from governance.admin.documents.page.facts import EditionFacts
 from governance.approvals.actions import workshops
 from governance.audit import timeline
+from governance.consultations import sending
 from governance.consultations.actions.circulations import validate_send_answers
 from governance.consultations.permissions import validate_shareable
 from governance.coproduction import selectors
@@ -82,6 +83,12 @@ def _list_events(facts: EditionFacts) -> dict[str, Any]:
         "may_plan_workshop": facts.workshop is None and not planning_errors,
         "may_consult": may_consult,
         "circulations": circulations,
+        "unsent_comments": {
+            row.comment
+            for circulation in circulations
+            for row in sending.list_comment_answers(circulation)
+            if row.unsent
+        },
         "to_send": [
             circulation
             for circulation in circulations

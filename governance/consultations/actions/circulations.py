@@ -7,14 +7,14 @@ from typing import Any, NamedTuple
 from django.db.models.functions import Lower
 from django.utils import timezone
 
-from governance.consultations import emails, permissions
+from governance.consultations import emails, permissions, sending
 from governance.consultations.actions import consultations
 from governance.coproduction import actions as coproduction_actions
 from governance.documents.actions import snapshots
 from governance.exceptions import raise_if_errors
 from governance.ledger import chain
 from governance.ledger.actors import Actor
-from governance.models import Consultation, Edition, FeedbackTheme, Person, Reviewer, StakeholderGroup
+from governance.models import Consultation, Edition, Person, Reviewer, StakeholderGroup
 from signpost.errors import ErrorDetail
 
 MAX_REVIEWERS = 100
@@ -76,17 +76,23 @@ def end_circulation(
 
 
 def send_answers(*, consultation: Consultation, by: Person) -> list[Reviewer]:
-    """Show the answers at the reviewers' links, and email them. Return the reviewers whose links still work."""
+    """Show the unsent answers at their reviewers' links, and email those reviewers. Return them."""
     with chain.write_transaction():
         current = Consultation.objects.get(pk=consultation.pk)
         raise_if_errors(validate_send_answers(consultation=current, by=by))
         current.answers_sent_on = timezone.localdate()
-        chain.save_with_entry(current, action="consultation.answers_sent", by=by)
-        reviewers = [reviewer for reviewer in current.reviewers.all() if not reviewer.is_revoked]
-        for reviewer in reviewers:
+        unsent = sending.list_unsent(current)
+        numbers = []
+        for reviewer, rows in unsent.items():
+            for row in rows:
+                row.comment.sent_themes.add(*row.unsent)
+                row.comment.answer_sent_on = current.answers_sent_on
+                row.comment.save(update_fields=["answer_sent_on"])
+                numbers.append(str(row.comment.pk))
             if reviewer.email:
                 emails.send_answers_link(reviewer)
-        return reviewers
+        chain.save_with_entry(current, action="consultation.answers_sent", by=by, why=f"Comments: {', '.join(numbers)}")
+        return list(unsent)
 
 
 def revoke_link(*, reviewer: Reviewer, by: Person) -> None:
@@ -133,9 +139,9 @@ def validate_send_answers(*, consultation: Consultation, by: Person) -> list[str
         return [ErrorDetail("A public consultation’s answers appear with its results.", code="not_circulation")]
     if consultation.cancelled_on or all(reviewer.is_revoked for reviewer in consultation.reviewers.all()):
         return [ErrorDetail("Every link has been revoked, so nobody could read the answers.", code="links_revoked")]
-    themes = FeedbackTheme.objects.filter(is_removed=False, comments__in=consultation.comments.for_officers())
-    if not themes.exclude(response_type="").exists():
-        return [ErrorDetail("Answer at least one reviewer’s comment first.", code="no_answers")]
+    if not sending.list_unsent(consultation):
+        message = "There are no answers waiting to be sent. Answer a reviewer’s comment first."
+        return [ErrorDetail(message, code="no_answers")]
     return permissions.validate_copy(consultation)
 
 

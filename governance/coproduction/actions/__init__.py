@@ -2,6 +2,7 @@
 
 from collections.abc import Collection
 from datetime import date
+from typing import Any
 
 from django.utils import timezone
 
@@ -22,9 +23,12 @@ from governance.models import (
     ThemeSource,
     Workshop,
 )
+from governance.models.redaction.context import unredacted
 from signpost.errors import ErrorDetail
 
 DEFAULT_GROUPS = ("Children and young people", "Families", "Education", "Health", "Care", "Voluntary sector")
+# The parts of an answer that a reviewer reads.
+WORDING = ("title", "you_said", "response_type", "response", "section", "action", "due_on")
 LINKED_ENGAGEMENT = ErrorDetail(
     "The group, method and date come from the workshop, consultation or circulation, so you cannot change them here.",
     code="engagement_linked",
@@ -183,9 +187,23 @@ def write_theme(
     raise_if_errors(quoting.validate_own_words(edition=row.edition, texts=changed))
     row.title = title.strip()
     row.you_said = you_said.strip()
-    chain.save_with_entry(row, action="feedbacktheme.updated" if row.pk else "feedbacktheme.created", by=by)
+    save_wording(row=row, action="feedbacktheme.updated" if row.pk else "feedbacktheme.created", by=by)
     set_sources(theme=row, engagement_ids={engagement.pk for engagement in engagements}, by=by)
     return row
+
+
+def save_wording(*, row: FeedbackTheme, *, action: str, by: Person, fields: Collection[str] = WORDING) -> FeedbackTheme:
+    """Save a theme, inside the caller's transaction. If any of `fields` changed, reviewers must be sent it again."""
+    before = _read_stored(row, fields)
+    chain.save_with_entry(row, action=action, by=by)
+    if _read_stored(row, fields) != before:
+        row.sent_to_comments.clear()
+    return row
+
+
+@unredacted()
+def _read_stored(row: FeedbackTheme, fields: Collection[str]) -> tuple[Any, ...] | None:
+    return FeedbackTheme.objects.filter(pk=row.pk).values_list(*fields).first()
 
 
 def set_sources(*, theme: FeedbackTheme, engagement_ids: set[int], by: Person) -> None:
@@ -230,7 +248,7 @@ def respond_to_theme(
         row.responded_on = timezone.localdate()
         row.section = section.strip()
         row.action = action
-        return chain.save_with_entry(row, action="feedbacktheme.responded", by=by)
+        return save_wording(row=row, action="feedbacktheme.responded", by=by)
 
 
 def validate_response_link(*, response_type: str, section: str, action: PlanAction | None) -> list[str]:

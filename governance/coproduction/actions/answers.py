@@ -124,7 +124,8 @@ def publish_answer(
         raise_if_errors(quoting.validate_own_words(edition=row.edition, texts=(row.title, row.you_said, row.response)))
         row.is_private = False
         row.published_on = timezone.localdate()
-        return chain.save_with_entry(row, action="feedbacktheme.published", by=by)
+        # A summary that is reworded for the public tells a reviewer nothing new.
+        return actions.save_wording(row=row, action="feedbacktheme.published", by=by, fields=["response"])
 
 
 def withdraw_summaries(*, comment: ConsultationComment, by: System) -> None:
@@ -135,6 +136,7 @@ def withdraw_summaries(*, comment: ConsultationComment, by: System) -> None:
     private = {*comment.themes.filter(is_private=True), *comment.former_themes.filter(is_private=True)}
     comment.themes.clear()
     comment.former_themes.clear()
+    comment.sent_themes.clear()
     for theme in private:
         theme.title = theme.you_said = WITHDRAWN_SUMMARY
         if not (theme.comments.exists() or theme.priorities or theme.engagements):

@@ -193,6 +193,11 @@ class ConsultationComment(models.Model):
     )
     # The answers that it had before it was reopened. Their private summaries go too if it is withdrawn.
     former_themes = models.ManyToManyField("governance.FeedbackTheme", blank=True, editable=False, related_name="+")
+    # The answers that its reviewer has been sent as they now read, and when any was last sent.
+    sent_themes = models.ManyToManyField(
+        "governance.FeedbackTheme", blank=True, editable=False, related_name="sent_to_comments"
+    )
+    answer_sent_on = models.DateField(null=True, blank=True, editable=False)
 
     objects = ConsultationCommentQuerySet.as_manager()
 

@@ -2,32 +2,41 @@
 
 from dataclasses import dataclass
 
+from governance.consultations import sending
 from governance.coproduction import selectors
-from governance.models import Reviewer
+from governance.models import ConsultationComment, Reviewer
 from governance.public.presenters.coproduction import Response, get_responses
 
 
 @dataclass(frozen=True, slots=True)
 class ReviewerAnswers:
-    """The answers to comments sent with one link, and the published answers to the other reviewers."""
+    """The answers that one link has been sent, and the published ones that other reviewers have been sent."""
 
     own: list[Response]
     others: list[Response]
     has_commented: bool
     waiting_count: int
+    updating_count: int
 
 
 def get_answers(reviewer: Reviewer) -> ReviewerAnswers:
     """The caller checks `can_read_answers()`."""
-    circulation = reviewer.consultation
-    edition = circulation.edition
-    comments = reviewer.comments.for_officers()
-    answered = selectors.get_themes(edition, with_private=True).exclude(response_type="")
-    own = answered.filter(comments__in=comments).distinct()
-    published = selectors.get_themes(edition).filter(comments__in=circulation.comments.for_officers())
+    edition = reviewer.consultation.edition
+    rows = sending.list_comment_answers(reviewer.consultation)
+    own_rows = [row for row in rows if row.comment.reviewer == reviewer]
+    own_ids = {theme.pk for row in own_rows for theme in row.sent}
+    other_ids = {theme.pk for row in rows for theme in row.sent} - own_ids
+    waiting = [row.comment for row in own_rows if _is_waiting(row)]
+    updating = [comment for comment in waiting if comment.answer_sent_on]
     return ReviewerAnswers(
-        own=get_responses(edition, own),
-        others=get_responses(edition, published.exclude(pk__in=own).distinct()),
+        own=get_responses(edition, selectors.get_themes(edition, with_private=True).filter(pk__in=own_ids)),
+        others=get_responses(edition, selectors.get_themes(edition).filter(pk__in=other_ids)),
         has_commented=reviewer.comments.counted().exists(),
-        waiting_count=comments.pending().exclude(themes__in=answered).count(),
+        waiting_count=len(waiting) - len(updating),
+        updating_count=len(updating),
     )
+
+
+def _is_waiting(row: sending.CommentAnswers) -> bool:
+    is_open = not row.sent and row.comment.status == ConsultationComment.Status.PENDING
+    return is_open or bool(row.unsent)

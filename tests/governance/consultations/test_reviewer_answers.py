@@ -1,8 +1,12 @@
 """The answers that reviewers and the public can read. All text is model-written."""
 
 from datetime import timedelta
+from importlib import import_module
+from types import SimpleNamespace
 
 import pytest
+from django.apps import apps
+from django.db import connection
 from django.test import Client
 from django.urls import reverse
 from django.utils import timezone
@@ -13,10 +17,12 @@ from governance.consultations import emails
 from governance.consultations.actions import circulations, comments, consultations
 from governance.coproduction.actions import answers
 from governance.coproduction.comments import list_comments
+from governance.exceptions import ActionError
 from governance.meetings.actions import agenda, papers, schedule
 from governance.models import Access, ConsultationComment
 from governance.redaction.actions import withhold
 from governance.rules.types import Privacy
+from tests.errors import raises_code
 from tests.governance.consultations.support import (
     CLINICIAN,
     COMMENT_TEXT,
@@ -74,6 +80,7 @@ def rewrite(cast, edition, text):
 
 def test_answers_are_recorded_as_sent_only_with_every_email_queued(cast, consultation, theme, queued, monkeypatch):
     consultation.reviewers.update(email="reviewer@example.org")
+    add_comment(consultation, reviewer=consultation.reviewers.last()).themes.add(theme)
     emails_waiting = DBTaskResult.objects.filter(queue_name="email")
     emails_waiting.delete()
     send_link = emails.send_answers_link
@@ -96,11 +103,13 @@ def test_answers_are_recorded_as_sent_only_with_every_email_queued(cast, consult
     assert emails_waiting.count() == consultation.reviewers.count() > 1
 
 
-def test_each_reviewer_with_an_address_gets_one_email_with_only_their_link(
+def test_only_a_reviewer_with_a_new_answer_gets_an_email_and_it_has_only_the_title_and_link(
     cast, consultation, reviewer, theme, mailoutbox, django_capture_on_commit_callbacks
 ):
     revoked = consultation.reviewers.create(name="Sam", email="sam@example.org")
+    add_comment(consultation, reviewer=revoked).themes.add(theme)
     circulations.revoke_link(reviewer=revoked, by=cast.lead)
+    consultation.reviewers.create(name="Silent", email="silent@example.org")
 
     with django_capture_on_commit_callbacks(execute=True):
         circulations.send_answers(consultation=consultation, by=cast.lead)
@@ -108,7 +117,8 @@ def test_each_reviewer_with_an_address_gets_one_email_with_only_their_link(
     (email,) = mailoutbox
     assert email.to == [CLINICIAN.email]
     assert reviewer.get_private_url() in email.body
-    for private in (ANSWER, COMMENT_TEXT, theme.title, consultation.title):
+    assert consultation.title in email.subject
+    for private in (ANSWER, COMMENT_TEXT, theme.title):
         assert private not in email.subject + email.body
 
 
@@ -120,6 +130,56 @@ def test_a_link_shows_no_answer_before_it_is_sent(reviewer, theme, days_later):
     shown = read(reviewer.get_private_url())
     assert ANSWER not in shown
     assert "Keep this link" in shown
+
+
+def test_a_later_answer_waits_to_be_sent_and_reaches_only_its_reviewer(cast, consultation, reviewer, sent, answer):
+    with raises_code(ActionError, "no_answers"):
+        circulations.send_answers(consultation=consultation, by=cast.lead)
+    forum = consultation.reviewers.last()
+    comments.submit_review(reviewer=forum, texts={0: "Can families turn down training?"}, form_id="later")
+
+    answer(response_type="will_not", response="Still to be checked.")
+
+    assert "Still to be checked" not in read(forum.get_private_url())
+    assert "not yet answered 1 comment " in read(forum.get_private_url())
+    assert circulations.send_answers(consultation=consultation, by=cast.lead) == [forum]
+    assert "Still to be checked" in read(forum.get_private_url())
+
+
+@pytest.mark.parametrize(
+    "change", [{"you_said": "Corrected."}, {"response_type": "will_not", "response": "Corrected."}]
+)
+def test_a_corrected_answer_leaves_the_link_until_it_is_sent(
+    cast, edition, consultation, reviewer, theme, sent, change
+):
+    answers.answer_comments(edition=edition, keys=[], theme=theme, by=cast.lead, **change)
+
+    shown = read(reviewer.get_private_url())
+    assert "We are updating our answer to 1 comment " in shown
+    assert "Corrected." not in shown
+    assert circulations.send_answers(consultation=consultation, by=cast.lead) == [reviewer]
+    assert "Corrected." in read(reviewer.get_private_url())
+
+
+def test_saving_without_a_change_or_publishing_needs_no_second_sending(cast, edition, reviewer, theme, sent):
+    values = {"response_type": "did", "response": ANSWER, "section": theme.section}
+    answers.answer_comments(edition=edition, keys=[], theme=theme, by=cast.lead, **values)
+    answers.publish_answer(theme=theme, you_said="People wanted things to do.", by=cast.lead)
+
+    assert ANSWER in read(reviewer.get_private_url())
+
+
+@pytest.mark.parametrize("was_sent", [True, False])
+def test_an_upgrade_keeps_readable_only_what_was_readable(cast, consultation, reviewer, theme, was_sent):
+    if was_sent:
+        circulations.send_answers(consultation=consultation, by=cast.lead)
+        theme.sent_to_comments.clear()
+
+    migration = import_module("governance.migrations.0079_answers_already_sent")
+    migration.mark_as_sent(apps, SimpleNamespace(connection=connection))
+
+    assert (ANSWER in read(reviewer.get_private_url())) == was_sent
+    assert theme.sent_to_comments.exists() == was_sent
 
 
 def test_an_open_link_shows_the_answers_and_the_draft(reviewer, sent):

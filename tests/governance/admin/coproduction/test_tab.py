@@ -116,10 +116,23 @@ def test_an_earlier_answer_can_be_used_again_and_sent(lead, edition, keys):
     assert "Send answers to reviewers" not in open_tab(lead, edition).text
 
     page = lead.post(url("answer", edition, keys[0]), {"theme": edition.feedback_themes.get().pk}, follow=True)
+    assert "Not sent" in page.text
     lead.post(select_element(page, "a[href*='send-answers']")["href"])
+
+    tab = open_tab(lead, edition).text
+    assert "Sent to the reviewer on" in tab
+    assert "Send answers to reviewers" not in tab
 
     assert list_open(edition) == []
     assert edition.consultations.get().answers_sent_on == timezone.localdate()
+
+
+def test_a_private_answer_is_marked_among_the_earlier_ones(lead, edition, keys):
+    lead.post(url("answer", edition, keys[0]), ANSWER)
+
+    earlier = select_element(lead.get(url("answer", edition, keys[1])), "select[name=theme]")
+
+    assert "(Private) " in earlier.get_text()
 
 
 def test_only_the_lead_closes_and_reopens_and_a_rows_button_ignores_the_ticks(lead, clerk, edition, keys):
