@@ -192,7 +192,7 @@ def write_theme(
     return row
 
 
-def save_wording(*, row: FeedbackTheme, *, action: str, by: Person, fields: Collection[str] = WORDING) -> FeedbackTheme:
+def save_wording(*, row: FeedbackTheme, action: str, by: Person, fields: Collection[str] = WORDING) -> FeedbackTheme:
     """Save a theme, inside the caller's transaction. If any of `fields` changed, reviewers must be sent it again."""
     before = _read_stored(row, fields)
     chain.save_with_entry(row, action=action, by=by)
