@@ -1,14 +1,36 @@
-from governance.indicators.defaults import DEFAULT_INDICATORS
+from cms.repairs.once import run_once
+from governance.indicators.defaults import DEFAULT_INDICATORS, EHC_REFUSAL_APPEALS
 from governance.ledger import chain
 from governance.ledger.actors import Command
 from governance.models import Indicator
 
+_DEFAULTS = {default.slug: default for default in DEFAULT_INDICATORS}
+# As version 7 supplied them.
+_OLD_APPEALS_FIELDS = {
+    "direction": Indicator.Direction.LOWER,
+    "definition": (
+        "Each calendar year’s requests for an education, health and care (EHC) needs assessment that went to the "
+        "SEND tribunal."
+    ),
+}
+
 
 def set_default_questions() -> None:
     """Give each usual indicator its scorecard heading and direction, unless a heading has been chosen."""
-    defaults = {default.slug: default for default in DEFAULT_INDICATORS}
     with chain.write_transaction():
-        for indicator in Indicator.objects.filter(slug__in=defaults, question=""):
-            indicator.question = defaults[indicator.slug].question
-            indicator.direction = defaults[indicator.slug].direction
+        for indicator in Indicator.objects.filter(slug__in=_DEFAULTS, question=""):
+            indicator.question = _DEFAULTS[indicator.slug].question
+            indicator.direction = _DEFAULTS[indicator.slug].direction
             chain.save_with_entry(indicator, action="indicator.updated", by=Command("set_up"))
+
+
+@run_once("appeals-verdict")
+def stop_judging_appeals() -> None:
+    """Correct the direction and definition of the appeals that councils report, where each is still as supplied."""
+    with chain.write_transaction():
+        for indicator in Indicator.objects.filter(slug=EHC_REFUSAL_APPEALS):
+            unchanged = [name for name, old in _OLD_APPEALS_FIELDS.items() if getattr(indicator, name) == old]
+            for name in unchanged:
+                setattr(indicator, name, getattr(_DEFAULTS[EHC_REFUSAL_APPEALS], name))
+            if unchanged:
+                chain.save_with_entry(indicator, action="indicator.updated", by=Command("set_up"))

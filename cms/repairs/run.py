@@ -35,6 +35,7 @@ _REPAIRS: tuple[Callable[[], object], ...] = (
     index_links,
     erasures.request_missed_versions,
     indicators.set_default_questions,
+    indicators.stop_judging_appeals,
     job_names.rename_jobs,
 )
 

@@ -37,6 +37,7 @@ IMPORTED_FIELDS = [
     "dfe_code",
     "value",
     "symbol",
+    "footnotes",
     "release",
     "release_period_start",
 ]
@@ -51,6 +52,8 @@ class ImportResult:
     kept: int = 0
     revisions: list[str] = field(default_factory=list)
     skipped: Counter[str] = field(default_factory=Counter)
+    # Why this indicator was left out of a release.
+    errors: list[str] = field(default_factory=list)
 
     def __str__(self) -> str:
         parts = [f"{self.new:,} new", f"{self.revised:,} revised", f"{self.unchanged:,} unchanged"]
@@ -216,6 +219,7 @@ def correct_reading(*, reading: Reading, value: Decimal, by: Actor) -> Reading:
             reading.previous_value = reading.value
             reading.value = value
             reading.symbol = ""
+            reading.footnotes = ""
             reading.release = LOCAL_RELEASE
             reading.revised_on = timezone.localdate()
             reading.save()
@@ -290,7 +294,7 @@ def validate_release_importer(by: Actor) -> list[str]:
     return validate_partnership_officer(by) or ([] if get_council() else [ErrorDetail(NO_COUNCIL, code="no_council")])
 
 
-def validate_release(*, release: Release, by: Actor) -> list[str]:
+def validate_release(*, release: Release, by: Actor, published_on: date | None) -> list[str]:
     errors = validate_release_importer(by)
     council = get_council()
     if errors or council is None:
@@ -302,27 +306,31 @@ def validate_release(*, release: Release, by: Actor) -> list[str]:
             "Ask an administrator to check the council’s ONS code under Settings."
         )
         return [ErrorDetail(message, code="council_not_in_release")]
-    name = release.name
-    return [
-        ErrorDetail(f"{indicator}: {error}", code="invalid_table")
-        for indicator, extract in release.extracts
-        for error in validate_import(indicator=indicator, extract=extract, release=name, by=by)
-    ]
+    return validate_release_date(published_on, release.latest)
 
 
 def import_release(
     *, release: Release, by: Actor, dry_run: bool = False, published_on: date | None = None
 ) -> list[ImportResult]:
-    """Store the figures of every indicator in a release, or none. Returns a result for each of its extracts."""
+    """Store each of a release's extracts that is valid, and return a result for every one."""
     name = release.name
+    results = []
     with chain.write_transaction():
-        raise_if_errors(validate_release(release=release, by=by))
-        return [
-            import_readings(
-                indicator=indicator, extract=extract, release=name, published_on=published_on, dry_run=dry_run, by=by
-            )
-            for indicator, extract in release.extracts
-        ]
+        raise_if_errors(validate_release(release=release, by=by, published_on=published_on))
+        for indicator, extract in release.extracts:
+            try:
+                result = import_readings(
+                    indicator=indicator,
+                    extract=extract,
+                    release=name,
+                    published_on=published_on,
+                    dry_run=dry_run,
+                    by=by,
+                )
+            except ActionError as error:
+                result = ImportResult(errors=list(error.reasons))
+            results.append(result)
+    return results
 
 
 def _merge(
@@ -352,6 +360,7 @@ def _merge(
                 period_start=observation.period.start,
                 value=observation.value,
                 symbol=observation.symbol,
+                footnotes=(extract.footnotes or {}).get(observation.area_name, ""),
                 release=release or f"Data to {latest.label}",
                 release_period_start=latest.start,
             )
@@ -370,6 +379,8 @@ def _merge(
             else:
                 result.unchanged += 1
                 reading.previous_value = old.previous_value
+                if extract.footnotes is None:
+                    reading.footnotes = old.footnotes
                 if not release and old.release_period_start == latest.start:
                     reading.release = old.release
                 if _get_imported_values(old) == _get_imported_values(reading):

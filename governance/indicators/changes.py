@@ -3,17 +3,17 @@
 from dataclasses import dataclass
 from decimal import Decimal
 from itertools import takewhile
-from statistics import mean
 
 from governance.indicators.neighbours import Values
 from governance.indicators.periods import Period
 from governance.indicators.series import Line, Point, Series
-from governance.indicators.values import TOTAL_UNITS, Unit, format_value, round_estimate
+from governance.indicators.values import NO_FIGURE, TOTAL_UNITS, Unit, format_value, round_as_shown
 from governance.models import Indicator
 
 BETTER = "Better"
 WORSE = "Worse"
 NO_CHANGE = "No change"
+NO_EARLIER_FIGURE = "No earlier figure"
 MAX_TREND_POINTS = 6
 
 
@@ -40,48 +40,66 @@ def list_trend(line: Line | None) -> list[Point]:
     return list(takewhile(lambda point: point.value is not None, reversed(points)))[::-1]
 
 
-def get_change(series: Series) -> Change | None:
-    """Return None unless the council's last two figures can both be shown."""
+def get_change(series: Series, direction: str) -> Change | None:
+    """Compare the council's last two figures as they are shown. Return None unless both can be."""
     trend = list_trend(series.council)
     if len(trend) < 2:
         return None
     previous, latest = trend[-2:]
     assert previous.value is not None
     assert latest.value is not None
-    difference = latest.value - previous.value
-    amount = _describe_difference(difference, previous.value, series.indicator.unit)
-    return Change(amount, _judge(difference, series.indicator.direction), previous)
+    before = round_as_shown(previous.value)
+    difference = round_as_shown(latest.value) - before
+    amount = _describe_difference(difference, before, series.indicator.unit)
+    return Change(amount, _judge(difference, direction), previous)
 
 
-def compare(series: Series, areas: list[Values]) -> str:
-    """Describe the areas' average rate, or the growth in their totals. Return "" if they have no figures.
+def explain_missing_change(line: Line | None) -> str:
+    """Return the reason that a line has no change or trend, or "" if it has them."""
+    points = line.points[-2:] if line else ()
+    for point in reversed(points):
+        if point.value is None:
+            return f"{point.text} in {point.period.label}"
+    if not points:
+        return NO_FIGURE
+    return NO_EARLIER_FIGURE if len(points) == 1 else ""
 
-    It is for the council's latest period if they have it. Otherwise it is their latest, and names its period.
+
+def compare(series: Series, other: Line) -> str:
+    """Give another area's rate or the growth in its total, or else the reason that there is none.
+
+    It is for the council's latest period if the area has it. Otherwise it is the area's latest, and names its period.
     """
-    periods = sorted(areas[0]) if areas else []
+    values = other.known
+    periods = sorted(values)
+    if not periods:
+        return NO_FIGURE
     own = [point.period for point in series.council.points] if series.council else []
     if own and own[-1] in periods:
         periods = periods[: periods.index(own[-1]) + 1]
     if series.indicator.unit in TOTAL_UNITS:
-        return _compare_growth(areas, periods, own[-2:])
-    if not periods:
-        return ""
-    value = mean(values[periods[-1]] for values in areas)
-    if len(areas) > 1:
-        value = round_estimate(value, series.indicator.unit)
-    text = format_value(value, series.indicator.unit)
+        return _compare_growth(values, periods, own[-2:])
+    text = format_value(values[periods[-1]], series.indicator.unit)
     return text if periods[-1:] == own[-1:] else f"{text} in {periods[-1].label}"
 
 
-def _compare_growth(areas: list[Values], periods: list[Period], own: list[Period]) -> str:
+def describe_growth(before: Decimal, after: Decimal) -> str:
+    if before == after:
+        return NO_CHANGE
+    direction = _up_or_down(after - before)
+    if not before:
+        return f"{direction} (was 0)"
+    growth = abs(after / before - 1)
+    return f"{direction} {growth:,.1%}" if round(growth, 3) else f"{direction} less than 0.1%"
+
+
+def _compare_growth(values: Values, periods: list[Period], own: list[Period]) -> str:
     is_like_for_like = len(own) == 2 and set(own) <= set(periods)
     pair = own if is_like_for_like else periods[-2:]
     if len(pair) < 2:
-        return ""
+        return NO_EARLIER_FIGURE
     start, end = pair
-    if any(values[start] <= 0 for values in areas):
-        return ""
-    text = _describe_growth(mean(values[end] / values[start] - 1 for values in areas))
+    text = describe_growth(values[start], values[end])
     return text if is_like_for_like else f"{text} from {start.label} to {end.label}"
 
 
@@ -89,15 +107,11 @@ def _describe_difference(difference: Decimal, previous: Decimal, unit: str) -> s
     if not difference:
         return NO_CHANGE
     if unit in TOTAL_UNITS and previous > 0:
-        return _describe_growth(difference / previous)
+        return describe_growth(previous, previous + difference)
     if unit == Unit.PERCENT:
         noun = "point" if abs(difference) == 1 else "points"
         return f"{_up_or_down(difference)} {format_value(abs(difference), Unit.NUMBER)} {noun}"
     return f"{_up_or_down(difference)} {format_value(abs(difference), unit)}"
-
-
-def _describe_growth(growth: Decimal) -> str:
-    return f"{_up_or_down(growth)} {abs(growth):,.1%}" if growth else NO_CHANGE
 
 
 def _up_or_down(difference: Decimal) -> str:

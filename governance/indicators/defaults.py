@@ -48,6 +48,7 @@ class DefaultIndicator:
 
 
 EHC_PLANS_WITHIN_20_WEEKS = "ehc-plans-within-20-weeks"
+EHC_REFUSAL_APPEALS = "ehc-refusal-appeals"
 
 DEFAULT_INDICATORS = (
     DefaultIndicator(
@@ -122,15 +123,15 @@ DEFAULT_INDICATORS = (
         direction=Indicator.Direction.HIGHER,
     ),
     DefaultIndicator(
-        "ehc-refusal-appeals",
+        EHC_REFUSAL_APPEALS,
         "Appeals against a refusal to assess",
         "Each calendar year’s requests for an education, health and care (EHC) needs assessment that went to the "
-        "SEND tribunal.",
+        "SEND tribunal, as councils report them. The Tribunal’s own count of appeals can move the other way, "
+        "so a fall here may not mean fewer appeals.",
         Unit.COUNT,
         "requests.csv",
         "tribunal_related_request",
         question=Indicator.Question.DEMAND,
-        direction=Indicator.Direction.LOWER,
     ),
     DefaultIndicator(
         "ehc-supported-internships",

@@ -15,7 +15,7 @@ from decimal import Decimal
 from typing import IO
 
 from governance.indicators.periods import Period, parse_period
-from governance.indicators.values import NUMBER, Unit, is_symbol, parse_value
+from governance.indicators.values import NUMBER, Unit, is_symbol, parse_value, round_estimate
 from governance.models import Reading
 from signpost.inputs import limits
 from signpost.inputs.exceptions import UnreadableInputError
@@ -42,7 +42,11 @@ TOTAL = re.compile(r"(total|all)\b", re.IGNORECASE)
 RENAMED_LABELS = {
     "all ehc plans issued": "all ehc plans",
     "all requests for ehc needs assessments": "all requests for an ehc needs assessment",
+    "all annual reviews": "all reviews of ehc plans",
 }
+# Percentages that the 2026 release gives only as two counts: those that met the limit, and the rest.
+SPLIT_PERCENTAGES = {"pc_decsion_4weeks": ("decision_4_weeks", "decision_over_4_weeks")}
+NOT_APPLICABLE = "z"
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,6 +73,16 @@ class Extract:
     skipped: Counter[str] = field(default_factory=Counter)
     # The unit shown by a "%" or "£" in the cells.
     marked_unit: str = ""
+    # The publisher's notes by area name. None for a table that came without its guidance.
+    footnotes: dict[str, str] | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Source:
+    """The positions of an indicator's column. For a split percentage, `rest` is the position of the second count."""
+
+    positions: list[int]
+    rest: int | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,6 +99,7 @@ def read_layout(file: IO[bytes]) -> Layout:
         values = _collect_values(table, table)
     filters = {heading: cells for heading, cells in values.items() if _is_filter(cells)}
     columns = [heading for heading in values if heading not in filters]
+    columns += [column for column in SPLIT_PERCENTAGES if _find_split_percentage(table, column)]
     if not columns or not any(values.values()):
         raise UnreadableInputError("The table has no figures.", code="no_figures")
     return Layout(columns, filters)
@@ -93,13 +108,14 @@ def read_layout(file: IO[bytes]) -> Layout:
 def read_extract(file: IO[bytes], *, column: str, filters: Mapping[str, str], progress: Progress = iter) -> Extract:
     """Read `column` from the rows that match `filters`. Raises UnreadableInputError if any of them is wrong."""
     with _open(file) as table:
-        positions = _find_column(table, column)
-        if table.columns[positions[0]] in TIME_AND_PLACE:
+        source = _find_split_percentage(table, column) or Source(_find_column(table, column))
+        if table.columns[source.positions[0]] in TIME_AND_PLACE:
             raise UnreadableInputError(
                 f"“{column}” gives the time or place. Choose a column of figures.", code="not_a_figure_column"
             )
-        extract = Extract(table.headings[positions[0]], dict(filters))
-        duplicate = _read_rows(progress(_filter_rows(table, table, filters)), positions, extract)
+        heading = table.headings[source.positions[0]] if source.rest is None else column
+        extract = Extract(heading, dict(filters))
+        duplicate = _read_rows(progress(_filter_rows(table, table, filters)), source, extract)
     if hidden := table.hidden_lines:
         extract.skipped[f"crossed out, hidden or filtered out ({format_lines(hidden)})"] = len(hidden)
     if duplicate:
@@ -173,18 +189,27 @@ def _find_column(table: Table, name: str) -> list[int]:
     )
 
 
+def _find_split_percentage(table: Table, column: str) -> Source | None:
+    """Return the two counts behind a percentage, if the table has them in its place."""
+    counts = [table.positions.get(normalise_heading(name)) for name in SPLIT_PERCENTAGES.get(column.casefold(), ())]
+    match counts:
+        case [int(part), int(rest)] if normalise_heading(column) not in table.positions:
+            return Source([part], rest)
+    return None
+
+
 def _filter_rows(table: Table, rows: Iterable[Row], filters: Mapping[str, str]) -> Iterator[Row]:
     wanted = [(_find_column(table, column)[0], _label_key(value)) for column, value in filters.items()]
     return (row for row in rows if all(_label_key(row.cells[position]) == value for position, value in wanted))
 
 
-def _read_rows(rows: Iterable[Row], positions: list[int], extract: Extract) -> tuple[Observation, Observation] | None:
+def _read_rows(rows: Iterable[Row], source: Source, extract: Extract) -> tuple[Observation, Observation] | None:
     """Fill `extract`, stopping to return the first two rows that share an area and period."""
     found: dict[tuple[str, str], Observation] = {}
     errors: list[str] = []
     for row in rows:
         try:
-            observation = _read_row(row, positions, extract)
+            observation = _read_row(row, source, extract)
         except ValueError as error:
             errors.append(f"Line {row.line}: {error}")
             if len(errors) == MAX_ERRORS:
@@ -205,7 +230,8 @@ def _read_rows(rows: Iterable[Row], positions: list[int], extract: Extract) -> t
     return None
 
 
-def _read_row(row: Row, positions: list[int], extract: Extract) -> Observation | None:
+def _read_row(row: Row, source: Source, extract: Extract) -> Observation | None:
+    positions = source.positions
     if positions[0] in row.crossed_out:
         extract.skipped["crossed out"] += 1
         return None
@@ -228,6 +254,8 @@ def _read_row(row: Row, positions: list[int], extract: Extract) -> Observation |
     if any(row.cells[position] != cell for position in positions[1:]):
         raise ValueError(f"There are two “{extract.column}” columns with different values. Rename one.")
     period = parse_period(row.get("time_period"), row.get("time_identifier"))
+    if source.rest is not None:
+        cell = _calculate_percentage(cell, row.cells[source.rest])
     value = parse_value(cell)
     if "%" in cell or "£" in cell:
         extract.marked_unit = Unit.PERCENT if "%" in cell else Unit.POUNDS
@@ -236,6 +264,18 @@ def _read_row(row: Row, positions: list[int], extract: Extract) -> Observation |
     # Interned, because each area comes once for every period.
     code, name, region, dfe_code = map(sys.intern, (code, name, region, dfe_code))
     return Observation(row.line, level, code, name, region, period, value, cell if value is None else "", dfe_code)
+
+
+def _calculate_percentage(part_cell: str, rest_cell: str) -> str:
+    """Return the cell that would have been published: a percentage to one decimal place, or a symbol."""
+    part = parse_value(part_cell)
+    rest = parse_value(rest_cell)
+    if part is None:
+        return part_cell
+    if rest is None:
+        return rest_cell
+    total = part + rest
+    return f"{round_estimate(100 * part / total, Unit.PERCENT)}%" if total else NOT_APPLICABLE
 
 
 def _get_area_code(row: Row) -> str:

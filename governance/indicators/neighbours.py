@@ -1,4 +1,4 @@
-"""Average the readings of a council's statistical neighbours: the ten that the DfE finds most similar to it."""
+"""Choose the readings of a council's statistical neighbours: the ten that the DfE finds most similar to it."""
 
 import csv
 from collections import Counter
@@ -6,7 +6,6 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from decimal import Decimal
 from functools import cache
-from statistics import mean
 
 from governance.indicators.periods import Period
 from signpost.resources import package_path
@@ -18,22 +17,27 @@ MIN_NEIGHBOURS = 5
 
 @dataclass(frozen=True, slots=True)
 class Neighbours:
-    """Figures by council name. Each has the same periods, so the average never moves because one drops out."""
+    """Figures by council name. Each has the same periods, so the comparison never moves because one drops out."""
 
     included: dict[str, Values]
     left_out: tuple[str, ...]
 
     @property
-    def label(self) -> str:
-        return f"Similar councils (average of {len(self.included)})"
+    def totals(self) -> Values:
+        councils = list(self.included.values())
+        return {period: sum((values[period] for values in councils), Decimal(0)) for period in councils[0]}
 
-    @property
-    def note(self) -> str:
+    def describe(self, *, is_total: bool) -> str:
+        method = "Their figures are added together" if is_total else "Each counts equally in the average"
         note = (
             "Similar councils are the Department for Education’s statistical neighbours. "
-            f"Each counts equally in the average: {'; '.join(self.included)}."
+            f"{method}: {'; '.join(self.included)}."
         )
-        return f"{note} Left out because figures are missing: {'; '.join(self.left_out)}." if self.left_out else note
+        return (
+            f"{note} Left out because figures are suppressed or missing: {'; '.join(self.left_out)}."
+            if self.left_out
+            else note
+        )
 
 
 def list_neighbours(dfe_code: str) -> dict[str, str]:
@@ -55,10 +59,6 @@ def select_comparable(figures: Mapping[str, Values]) -> Neighbours | None:
     if not periods or len(included) < MIN_NEIGHBOURS:
         return None
     return Neighbours(included, tuple(name for name in figures if name not in included))
-
-
-def average(councils: list[Values]) -> Values:
-    return {period: mean(values[period] for values in councils) for period in councils[0]}
 
 
 @cache

@@ -11,10 +11,13 @@ from django.db.models import Max, QuerySet
 
 from governance.indicators import dfe
 from governance.indicators.defaults import DEFAULT_INDICATORS, get_file_name
+from governance.indicators.footnotes import group_by_council, read_footnotes
+from governance.indicators.periods import Period
 from governance.models import Indicator
 from signpost.inputs.bounded_readers import check_archive
 from signpost.inputs.exceptions import UnreadableInputError
 from signpost.inputs.limits import LimitError
+from signpost.tables.cells import normalise_text
 
 TITLE = "Education, health and care plans"
 RIGHT_FILE = (
@@ -24,8 +27,8 @@ RIGHT_FILE = (
 # The release comes out in June, with the figures of the calendar or academic year that began the year before.
 OUT_BY_MONTH = 7
 ZIP_SIGNATURE = b"PK"
-# The errors of a sound table that lacks an indicator. The DfE renames a few columns each year.
-NOT_IN_TABLE = ("unknown_column", "no_matching_rows")
+GUIDANCE = "data-guidance.txt"
+MAX_GUIDANCE_BYTES = 1_000_000
 
 
 @dataclass(slots=True)
@@ -33,16 +36,20 @@ class Release:
     """The figures found for each indicator. An indicator is unsaved if the site does not have it yet."""
 
     extracts: list[tuple[Indicator, dfe.Extract]] = field(default_factory=list)
-    missing: list[Indicator] = field(default_factory=list)
+    # The other indicators, each with the reason that it could not be read.
+    unread: list[tuple[Indicator, str]] = field(default_factory=list)
+
+    @property
+    def latest(self) -> Period:
+        return max(observation.period for _, extract in self.extracts for observation in extract.observations)
 
     @property
     def name(self) -> str:
-        latest = max(observation.period for _, extract in self.extracts for observation in extract.observations)
-        return f"{TITLE}, reporting year {latest.start.year + 1}"
+        return f"{TITLE}, reporting year {self.latest.start.year + 1}"
 
 
 def read_release(file: IO[bytes]) -> Release:
-    """Raises UnreadableInputError if the file is damaged or has none of the indicators."""
+    """Raises UnreadableInputError if the file is damaged or none of the indicators can be read."""
     file.seek(0)
     if file.read(len(ZIP_SIGNATURE)) != ZIP_SIGNATURE:
         raise UnreadableInputError(f"This is not a ZIP file. {RIGHT_FILE}", code="not_an_archive")
@@ -87,29 +94,38 @@ def _list_indicators() -> list[Indicator]:
 
 def _read_tables(archive: ZipFile) -> Release:
     release = Release()
+    footnotes = _read_footnotes(archive)
     for indicator in _list_indicators():
-        member = _find_table(archive, get_file_name(indicator))
-        if member and (extract := _read_table(archive, member, indicator)):
-            release.extracts.append((indicator, extract))
-        else:
-            release.missing.append(indicator)
+        name = get_file_name(indicator)
+        member = _find_file(archive, name)
+        if member is None:
+            release.unread.append((indicator, f"The ZIP file has no {name}."))
+            continue
+        try:
+            with archive.open(member) as table:
+                extract = dfe.read_extract(table, column=indicator.import_column, filters=indicator.import_filters)
+        except UnreadableInputError as error:
+            release.unread.append((indicator, f"{name}: {error}"))
+            continue
+        if footnotes is not None:
+            councils = {row.area_name for row in extract.observations if row.level == dfe.Level.LOCAL_AUTHORITY}
+            extract.footnotes = group_by_council(footnotes.get(name, ()), councils)
+        release.extracts.append((indicator, extract))
     return release
 
 
-def _find_table(archive: ZipFile, name: str) -> ZipInfo | None:
-    """Find a table in any folder, as people unzip the download and zip it again. Windows may use backslashes."""
+def _read_footnotes(archive: ZipFile) -> dict[str, list[str]] | None:
+    member = _find_file(archive, GUIDANCE)
+    if member is None:
+        return None
+    with archive.open(member) as file:
+        guidance = file.read(MAX_GUIDANCE_BYTES).decode(errors="replace")
+    return read_footnotes(normalise_text(guidance))
+
+
+def _find_file(archive: ZipFile, name: str) -> ZipInfo | None:
+    """Find a file in any folder, as people unzip the download and zip it again. Windows may use backslashes."""
     members = [member for member in archive.infolist() if PureWindowsPath(member.filename).name.casefold() == name]
     if len(members) > 1:
         raise UnreadableInputError(f"The ZIP file has more than one {name}. {RIGHT_FILE}", code="repeated_table")
     return members[0] if members else None
-
-
-def _read_table(archive: ZipFile, member: ZipInfo, indicator: Indicator) -> dfe.Extract | None:
-    try:
-        with archive.open(member) as table:
-            return dfe.read_extract(table, column=indicator.import_column, filters=indicator.import_filters)
-    except UnreadableInputError as error:
-        if error.code in NOT_IN_TABLE:
-            return None
-        message = f"{get_file_name(indicator)} cannot be read. {RIGHT_FILE}\n{error}"
-        raise UnreadableInputError(message, code=error.code) from error

@@ -130,7 +130,7 @@ def _load_lines(
 def _load_neighbours(
     readings: Iterable[Reading], indicators: dict[int, Indicator], names: dict[str, str]
 ) -> dict[int, Neighbours | None]:
-    """Return the comparable neighbours by indicator. A small count is left out, as an average could reveal it."""
+    """Return the comparable neighbours by indicator. A small count is left out, as a total could reveal it."""
     figures: dict[int, dict[str, Values]] = defaultdict(lambda: {name: {} for name in names.values()})
     for reading in readings:
         if reading.value is not None and not is_small_count(reading.value, indicators[reading.indicator_id].unit):
@@ -156,4 +156,5 @@ def _make_point(reading: Reading, indicator: Indicator, public: bool) -> Point:
         reading.release,
         revised_from="" if reading.previous_value is None else format_value(previous, unit, previous_symbol),
         is_local=bool(indicator.import_column) and reading.release.startswith(LOCAL_RELEASE),
+        footnotes=reading.footnotes,
     )

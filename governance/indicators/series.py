@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 from statistics import linear_regression
 
-from governance.indicators.neighbours import Neighbours, Values, average
+from governance.indicators.neighbours import Neighbours, Values
 from governance.indicators.periods import PART_YEARS, Period
 from governance.indicators.values import NO_FIGURE, TOTAL_UNITS, Unit, format_value, round_estimate, suppress
 from governance.models import Indicator
@@ -25,6 +25,8 @@ class Point:
     revised_from: str = ""
     # Entered by an officer on an indicator whose other readings were imported from its source.
     is_local: bool = False
+    # The publisher's notes that name the area, one on each line.
+    footnotes: str = ""
 
     @property
     def marked_text(self) -> str:
@@ -102,12 +104,26 @@ class Series:
         return [self.council] if self.council else []
 
     @property
-    def lines(self) -> list[Line]:
-        """Every line in the indicator's unit. Neighbours' rates are averaged, but never their totals."""
-        lines = [*self.own_lines, *self.benchmarks]
+    def similar_councils(self) -> Line | None:
+        """The neighbours as one area: the sum of their totals, or the average of their rates."""
+        if self.neighbours is None:
+            return None
         unit = self.indicator.unit
-        if self.neighbours and unit not in TOTAL_UNITS:
-            lines.append(_average_line(self.neighbours.label, list(self.neighbours.included.values()), unit))
+        count = len(self.neighbours.included)
+        totals = self.neighbours.totals
+        if unit in TOTAL_UNITS:
+            return _build_line(f"Similar councils (total of {count})", totals, unit)
+        areas = [*self.neighbours.included.values(), *(line.known for line in (*self.own_lines, *self.benchmarks))]
+        beside = [value for values in areas for value in values.values()]
+        averages = {period: round_estimate(total / count, unit, beside) for period, total in totals.items()}
+        return _build_line(f"Similar councils (average of {count})", averages, unit)
+
+    @property
+    def lines(self) -> list[Line]:
+        """Every line in the indicator's unit. The neighbours' total is shown only as growth."""
+        lines = [*self.own_lines, *self.benchmarks]
+        if self.indicator.unit not in TOTAL_UNITS and (similar := self.similar_councils):
+            lines.append(similar)
         return lines
 
     @property
@@ -115,15 +131,23 @@ class Series:
         """The council's totals compared with other areas', if they have a period to start from."""
         if self.indicator.unit not in TOTAL_UNITS or not self.council:
             return None
-        areas = {line.label: [line.known] for line in (self.council, *self.benchmarks)}
-        similar = {self.neighbours.label: list(self.neighbours.included.values())} if self.neighbours else {}
-        return _compare_growth(areas | similar) or _compare_growth(areas)
+        areas = [self.council, *self.benchmarks]
+        if (similar := self.similar_councils) and (growth := _compare_growth([*areas, similar])):
+            return growth
+        return _compare_growth(areas)
 
     @property
     def neighbours_note(self) -> str:
-        """The councils in the neighbours' average, or "" if it is not shown."""
+        """The councils behind `similar_councils`, or "" if that line is not shown."""
+        similar = self.similar_councils
         labels = [line.label for line in (self.growth or self).lines]
-        return self.neighbours.note if self.neighbours and self.neighbours.label in labels else ""
+        if self.neighbours and similar and similar.label in labels:
+            return self.neighbours.describe(is_total=self.indicator.unit in TOTAL_UNITS)
+        return ""
+
+    @property
+    def footnotes(self) -> list[str]:
+        return list_footnotes(self.council.points if self.council else ())
 
     @property
     def has_chart(self) -> bool:
@@ -168,6 +192,10 @@ class Series:
         return _tabulate(lines)
 
 
+def list_footnotes(points: Sequence[Point]) -> list[str]:
+    return list(dict.fromkeys(note for point in points for note in point.footnotes.splitlines()))
+
+
 def _tabulate(lines: Sequence[Line]) -> Table:
     texts = [{point.period: point.marked_text for point in line.points} for line in lines]
     periods = sorted({period for column in texts for period in column}, reverse=True)
@@ -177,23 +205,23 @@ def _tabulate(lines: Sequence[Line]) -> Table:
     )
 
 
-def _average_line(label: str, areas: list[Values], unit: str) -> Line:
-    rounded = ((period, round_estimate(value, unit)) for period, value in average(areas).items())
-    return Line(label, tuple(Point(period, value, format_value(value, unit)) for period, value in rounded))
+def _build_line(label: str, values: Values, unit: str) -> Line:
+    return Line(label, tuple(Point(period, value, format_value(value, unit)) for period, value in values.items()))
 
 
-def _compare_growth(groups: dict[str, list[Values]]) -> Growth | None:
-    """Index every area to the first period that they all have, then average each group's indexes."""
-    areas = [values for group in groups.values() for values in group]
+def _compare_growth(lines: list[Line]) -> Growth | None:
+    """Index every area to the first period that they all have."""
+    areas = [line.known for line in lines]
     base = next((period for period in list(areas[0])[:-1] if all(area.get(period, 0) > 0 for area in areas)), None)
-    if base is None or len(groups) == 1:
+    if base is None or len(lines) == 1:
         return None
 
-    def index(values: Values) -> Values:
-        return {period: 100 * value / values[base] for period, value in values.items()}
+    def index(line: Line) -> Line:
+        known = line.known
+        indexes = {period: round_estimate(100 * value / known[base], Unit.NUMBER) for period, value in known.items()}
+        return _build_line(line.label, indexes, Unit.NUMBER)
 
-    lines = (_average_line(label, list(map(index, group)), Unit.NUMBER) for label, group in groups.items())
-    return Growth(base, tuple(lines))
+    return Growth(base, tuple(map(index, lines)))
 
 
 def project(line: Line, *, years: int, unit: str) -> Projection | None:
@@ -209,7 +237,7 @@ def project(line: Line, *, years: int, unit: str) -> Projection | None:
         estimate = float(last_value) + trend.slope * (period.start.year - last_period.start.year)
         if unit in (Unit.COUNT, Unit.PERCENT):
             estimate = max(0, min(estimate, 100) if unit == Unit.PERCENT else estimate)
-        value, symbol = suppress(round_estimate(Decimal(estimate), unit), "", unit)
+        value, symbol = suppress(round_estimate(Decimal(estimate), unit, line.known.values()), "", unit)
         points.append(Point(period, value, format_value(value, unit, symbol)))
     method = (
         f"Straight-line trend (least squares) through the {len(recent)} readings from {recent[0][0].label} to "

@@ -1,6 +1,7 @@
 """Parse, check, suppress and format the values of readings."""
 
 import re
+from collections.abc import Iterable
 from decimal import ROUND_HALF_UP, Decimal
 
 from governance.lib.small_counts import is_small
@@ -12,8 +13,10 @@ Unit = Indicator.Unit
 # Units that grow with the size of an area, so areas can be compared only by growth.
 TOTAL_UNITS = (Unit.COUNT, Unit.POUNDS)
 SUPPRESSED = "c"
+MAX_SYMBOL_LENGTH = 10
 MAX_VALUE = 10**13
 PRECISION = Decimal("0.000001")
+SHOWN_PLACES = 2
 LOCAL_RELEASE = "Local figures"
 NO_FIGURE = "No figure"
 # Publications disagree about which of x and z means "not available", so both are shown alike.
@@ -21,7 +24,7 @@ SYMBOLS = {
     SUPPRESSED: "Suppressed",
     "u": "No reliable figure",
     **dict.fromkeys(("low", "k", "~"), "Rounds to 0"),
-    **dict.fromkeys(("x", "z", ":", "", "-", ".", "..", "na", "n/a"), NO_FIGURE),
+    **dict.fromkeys(("x", "z", ":", "", "-", ".", "..", "na", "n/a", "no data"), NO_FIGURE),
 }
 _WHOLE_PART = r"([1-9][0-9]{0,2}(,[0-9]{3})+|[0-9]+)"
 _EXPONENT = r"([eE][-+]?[0-9]{1,3})"
@@ -29,7 +32,7 @@ NUMBER = re.compile(rf"[-+]?£?({_WHOLE_PART}(\.[0-9]*)?|\.[0-9]+){_EXPONENT}?\s
 
 
 def is_symbol(text: str) -> bool:
-    return len(text) <= 5 and text.lower().strip("[]") in SYMBOLS
+    return len(text) <= MAX_SYMBOL_LENGTH and text.lower().strip("[]") in SYMBOLS
 
 
 def parse_value(text: str) -> Decimal | None:
@@ -67,8 +70,19 @@ def suppress(value: Decimal | None, symbol: str, unit: str) -> tuple[Decimal | N
     return (None, SUPPRESSED) if is_small_count(value, unit) else (value, symbol)
 
 
-def round_estimate(value: Decimal, unit: str) -> Decimal:
-    return value.quantize(Decimal(1 if unit in TOTAL_UNITS else "0.1"), ROUND_HALF_UP)
+def round_as_shown(value: Decimal) -> Decimal:
+    return round(value, SHOWN_PLACES)
+
+
+def round_estimate(value: Decimal, unit: str, beside: Iterable[Decimal] = ()) -> Decimal:
+    """Round a total to a whole number, and a rate to one decimal place or as many as the figures `beside` it show."""
+    if unit in TOTAL_UNITS:
+        places = 0
+    elif any(round_as_shown(figure) != round(figure, 1) for figure in beside):
+        places = SHOWN_PLACES
+    else:
+        places = 1
+    return value.quantize(Decimal(10) ** -places, ROUND_HALF_UP)
 
 
 def to_number(value: Decimal) -> int | float:
@@ -80,7 +94,7 @@ def format_value(value: Decimal | None, unit: str, symbol: str = "") -> str:
     if value is None:
         return SYMBOLS.get(symbol.lower().strip("[]"), NO_FIGURE)
     sign = "-" if value < 0 else ""
-    digits = f"{abs(value):,.2f}"
+    digits = f"{abs(round_as_shown(value)):,}"
     if unit == Unit.POUNDS:
         return f"{sign}£{digits.removesuffix('.00')}"
     return f"{sign}{digits.rstrip('0').rstrip('.')}{'%' if unit == Unit.PERCENT else ''}"

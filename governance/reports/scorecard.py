@@ -17,17 +17,22 @@ def build_section(scorecard: Scorecard) -> Iterator[Part]:
 
 
 def describe(scorecard: Scorecard) -> str:
-    return " ".join([scorecard.summary, *scorecard.notes]).strip()
+    return " ".join([scorecard.summary, *scorecard.notes, *scorecard.footnotes]).strip()
 
 
 def build_tables(scorecard: Scorecard) -> tuple[Table, ...]:
-    return tuple(Table(question, COLUMNS, tuple(map(_cells, rows))) for question, rows in scorecard.groups.items())
+    return tuple(
+        Table(question, COLUMNS, tuple(_cells(row, scorecard) for row in rows))
+        for question, rows in scorecard.groups.items()
+    )
 
 
-def _cells(row: Row) -> tuple[str, ...]:
+def _cells(row: Row, scorecard: Scorecard) -> tuple[str, ...]:
     title = f"{row.indicator.title} (invented data)" if row.indicator.is_invented else row.indicator.title
     latest = f"{row.latest.marked_text} in {row.latest.period.label}" if row.latest else NO_FIGURE
     if row.is_old:
         latest += " (old figure)"
-    target = f"{row.measure.targets[-1]}. {row.measure.verdict.label}" if row.measure else ""
-    return (title, latest, str(row.change or ""), target, row.similar_councils, row.england)
+    if row.footnotes:
+        latest += f". {scorecard.cite_footnotes(row)}"
+    target = f"{row.measure.targets[-1]}. {row.measure.verdict.label}" if row.measure else "Not set"
+    return (title, latest, str(row.change or row.no_change_reason), target, row.similar_councils, row.england)

@@ -59,7 +59,7 @@ class IndicatorForm(ActionModelForm):
             "slug": "Used in the URL, for example ehc-plans. It cannot be changed later.",
             "unit": "Counts of 1 to 4 are suppressed in public. Other units are never suppressed.",
             "frequency": "How often the council has a new figure.",
-            "direction": "The scorecard calls a change “better” or “worse” only if you choose higher or lower.",
+            "direction": "The scorecard uses this to call a change “better” or “worse”, unless the plan says which is.",
             "owner": "Asked for the figures in each reporting round of a plan that uses this indicator.",
             "caveats": "Shown to the public, for example a change in how the data is collected.",
             "compare_with": "Shown on the same chart, for example demand beside places.",

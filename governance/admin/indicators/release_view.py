@@ -47,17 +47,19 @@ class ReleaseImportView(GovernanceImportView):
         day = self.details["published_on"]
         published_on = date.fromisoformat(day) if day else None
         results = actions.import_release(release=found, published_on=published_on, dry_run=dry_run, by=self.by)
+        rows = []
+        problems = list(found.unread)
+        for (indicator, extract), result in zip(found.extracts, results, strict=True):
+            if result.errors:
+                problems.append((indicator, " ".join(result.errors)))
+            else:
+                rows.append(_build_row(indicator, extract, result))
         self.warnings += [
-            f"This file has no figures for “{indicator}”. If they have moved, open that indicator and select "
-            "“Import a DfE table”."
-            for indicator in found.missing
+            f"“{indicator}” is left out. To update it, open the indicator and select “Import a DfE table”. {reason}"
+            for indicator, reason in problems
         ]
         if any(result.kept for result in results):
             self.warnings.append("You already have a later release. Its figures are kept.")
-        rows = [
-            _build_row(indicator, extract, result)
-            for (indicator, extract), result in zip(found.extracts, results, strict=True)
-        ]
         new = sum(result.new for result in results)
         revised = sum(result.revised for result in results)
         summary = f"{found.name}: {new:,} new and {revised:,} revised figures, for all councils and England"

@@ -5,6 +5,7 @@ from pathlib import Path
 from typing import Any
 
 from django.core.management.base import CommandError, CommandParser
+from django.utils import timezone
 from tqdm import tqdm
 
 from governance.exceptions import ActionError
@@ -13,6 +14,7 @@ from governance.ledger import actors
 from governance.management.arguments import iso_date
 from governance.models import Indicator
 from signpost.cli.base import QuickStartCommand
+from signpost.dates import format_date
 from signpost.inputs.exceptions import UnreadableInputError
 
 
@@ -80,6 +82,11 @@ class Command(QuickStartCommand):
             raise SystemExit(2) from None
         for revision in result.revisions:
             self.stdout.write(f"Revised {revision}")
+        if not options["published_on"] and (result.new or result.revised):
+            self.stdout.write(
+                f"Assumed that this release was published today, {format_date(timezone.localdate())}. "
+                "If it came out earlier, import it again with --published-on."
+            )
         target = f"new indicator {indicator.slug} (unit: {indicator.unit})" if is_new else indicator.slug
         self.stdout.write(f"{'Would import' if dry_run else 'Imported'} readings for {target}: {result}.")
 

@@ -103,6 +103,8 @@ class Reading(models.Model):
     value = models.DecimalField(max_digits=20, decimal_places=6, null=True, blank=True)
     # The publisher's symbol for a missing value, such as "x", kept as published.
     symbol = models.CharField(max_length=10, blank=True)
+    # The publisher's notes on the table that name this area, one on each line.
+    footnotes = models.TextField(blank=True)
     release = models.CharField(max_length=200, blank=True)
     # The start of the latest period in the imported file. It orders releases, so an older one cannot overwrite a newer.
     release_period_start = models.DateField(null=True, blank=True)

@@ -594,7 +594,8 @@ _WITHOUT_ENTRIES = (
         "Reading",
         _FREE,
         never_public=dict.fromkeys(
-            ("area_code", "area_name", "dfe_code", "region_code", "release", "symbol"), "the label of a statistic"
+            ("area_code", "area_name", "dfe_code", "region_code", "release", "symbol", "footnotes"),
+            "the label of a statistic",
         ),
     ),
     # Anonymous answers with no text, which are only ever counted.

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator, Sequence
 from datetime import date
-from decimal import Decimal
 
+from governance.indicators.changes import describe_growth
 from governance.indicators.series import Series
 from governance.indicators.values import TOTAL_UNITS
 from governance.plan.scorecard import get_scorecard
@@ -53,7 +53,7 @@ def _trend(series: Series) -> str:
     earlier = f"{first.marked_text} in {first.period.label}"
     if series.indicator.unit in TOTAL_UNITS and first != last and first.value:
         growth = {
-            line.label: _growth(line.known[first.period], line.known[last.period])
+            line.label: describe_growth(line.known[first.period], line.known[last.period]).lower()
             for line in lines
             if line.known.get(first.period) and last.period in line.known
         }
@@ -68,9 +68,3 @@ def _trend(series: Series) -> str:
             if point.period == last.period and point.value is not None
         ]
     return f"{text} ({'; '.join(compared)})." if compared else f"{text}."
-
-
-def _growth(before: Decimal, after: Decimal) -> str:
-    if before == after:
-        return "unchanged"
-    return f"{'up' if after > before else 'down'} {abs(after / before - 1):.1%}"

@@ -25,7 +25,7 @@ def test_the_figures_are_shown_with_their_neighbours_and_credited(client):
     page = words(client.get("/plan/indicators/ehc-plans/"))
 
     assert "2024/25 3,477 66,710 638,745" in page
-    assert "Similar councils (average of 10)" in page
+    assert "Similar councils (total of 10)" in page
     assert "Department for Education, Education, health and care plans (Open Government Licence v3.0)" in page
 
 

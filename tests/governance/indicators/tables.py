@@ -1,6 +1,7 @@
 """Small model-written tables in the Department for Education's format."""
 
 import io
+from datetime import date
 from pathlib import Path
 from zipfile import ZIP_DEFLATED, ZipFile
 
@@ -8,6 +9,7 @@ from wagtail.models import Site
 
 from cms.models import SiteSettings
 from governance.indicators import actions, dfe
+from governance.indicators.neighbours import list_neighbours
 from governance.ledger.actors import Command
 from governance.models import Indicator
 
@@ -37,6 +39,21 @@ def load(*rows, slug="plans", release="", published_on=None, **fields):
         indicator=indicator, extract=extract, release=release, published_on=published_on, by=BY
     )
     return Indicator.objects.get(slug=slug), result
+
+
+def load_similar(*figures, own=(100, 150), slug="plans", **fields):
+    """Import Coventry's figures for 2023 and 2024, and a pair for each of its nearest statistical neighbours."""
+    areas = {"E08000026,331": own} | {
+        f"E99000{code},{code}": pair for code, pair in zip(list_neighbours("331"), figures, strict=False)
+    }
+    lines = ["time_period,time_identifier,geographic_level,new_la_code,old_la_code,la_name,plans"]
+    for codes, pair in areas.items():
+        for year, value in zip((2023, 2024), pair, strict=True):
+            lines.append(f"{year},Calendar year,Local authority,{codes},Council {codes[-3:]},{value}")
+    extract = dfe.read_extract(io.BytesIO("\n".join(lines).encode()), column="plans", filters={})
+    indicator = Indicator(slug=slug, title=slug.title(), **fields)
+    actions.import_readings(indicator=indicator, extract=extract, published_on=date(2025, 6, 26), by=BY)
+    return indicator
 
 
 def set_council(code):

@@ -56,9 +56,9 @@ def test_counts_are_compared_with_neighbours_only_as_growth(client):
     totals, growth = charts.build_panels(import_caseload("ehc-plans"))
 
     assert [trace.label for trace in totals.traces] == ["Coventry"]
-    assert (growth.traces[-1].label, growth.traces[-1].values[-1][1]) == ("Similar councils (average of 10)", 140.6)
+    assert (growth.traces[-1].label, growth.traces[-1].values[-1][1]) == ("Similar councils (total of 10)", 153)
     assert series("ehc-plans").table.columns == ["Period", "Coventry", "West Midlands", "England"]
-    assert "140.6" in words(client.get("/plan/indicators/ehc-plans/"))
+    assert " 153 " in words(client.get("/plan/indicators/ehc-plans/"))
 
 
 def test_a_neighbour_that_misses_a_year_is_left_out_of_every_year():
@@ -82,7 +82,7 @@ def test_the_published_tables_give_the_usual_indicators_and_their_neighbours():
 
     latest = [series(default.slug).latest.text for default in in_extracts]
     assert latest == ["3,477", "40.6%", "41.6%", "1,144", "25.2%", "63.4%"]
-    assert (growth.traces[-1].label, growth.traces[-1].values[-1][1]) == ("Similar councils (average of 10)", 175.8)
+    assert (growth.traces[-1].label, growth.traces[-1].values[-1][1]) == ("Similar councils (total of 10)", 174.8)
     assert special.table.rows[0][-1] == "31.8%"
     assert special.neighbours_note.endswith("missing: Peterborough.")
 

@@ -4,14 +4,16 @@ from datetime import date, timedelta
 from decimal import Decimal
 
 import pytest
+from django.core.management import call_command
 from django.utils import timezone
 
 from governance.exceptions import ActionError
 from governance.indicators import actions, selectors
 from governance.indicators.areas import ENGLAND as AREA
 from governance.indicators.periods import parse_period
+from signpost.dates import format_date
 from tests.errors import raises_code
-from tests.governance.indicators.tables import BY, ENGLAND, load, row
+from tests.governance.indicators.tables import BY, ENGLAND, INVENTED, load, row
 
 pytestmark = pytest.mark.django_db
 
@@ -52,3 +54,12 @@ def test_a_local_figure_counts_from_the_day_it_was_entered():
 def test_an_impossible_publication_date_is_rejected(day):
     with raises_code(ActionError, "invalid_publication_date"):
         release(day, 10)
+
+
+@pytest.mark.parametrize(("published_on", "is_assumed"), [(None, True), (date(2025, 6, 26), False)])
+def test_the_command_says_which_date_it_assumed(capsys, published_on, is_assumed):
+    path = INVENTED / "annual_reviews.csv"
+
+    call_command("import_indicator", path, indicator="reviews", column="pc_decsion_4weeks", published_on=published_on)
+
+    assert (f"published today, {format_date(timezone.localdate())}" in capsys.readouterr().out) is is_assumed

@@ -1,19 +1,22 @@
 """The scorecard's rows and page."""
 
 from datetime import date
-from decimal import Decimal
 
 import pytest
 from django.contrib.auth.models import Permission
+from django.utils import timezone
 
-from cms.repairs.indicators import set_default_questions
+from cms.repairs.indicators import set_default_questions, stop_judging_appeals
 from governance.admin.meetings.papers.my_papers import PAPERS
-from governance.indicators import actions, changes
-from governance.indicators.periods import parse_period
+from governance.indicators import actions
 from governance.indicators.selectors import get_series
-from governance.models import Indicator
+from governance.models import Indicator, LedgerEntry
+from governance.plan.actions import content
 from governance.plan.scorecard import get_scorecard
-from tests.governance.indicators.tables import BY, ENGLAND, load, row, set_council
+from governance.reports.scorecard import build_tables
+from search.models import LoadedTable
+from tests.governance.indicators.tables import BY, ENGLAND, load, load_similar, row, set_council
+from tests.governance.support import approval_rounds, plans
 from tests.governance.support.officers import words
 
 pytestmark = pytest.mark.django_db
@@ -53,12 +56,61 @@ def test_counts_are_compared_by_growth():
     assert (result.change.amount, result.england) == ("Up 50.0%", "Up 10.0%")
 
 
-def test_each_similar_council_counts_equally():
-    indicator, _ = load(row(2023, 100), row(2024, 150))
-    before, after = (parse_period(year, "Calendar year") for year in ("2023", "2024"))
-    areas = [{before: Decimal(10), after: Decimal(13)}, {before: Decimal(1000), after: Decimal(1100)}]
+@pytest.mark.parametrize(
+    ("unit", "before", "after", "expected"),
+    [
+        ("number", 0.12104, 0.12391, "No change from 0.12"),
+        ("number", 0.124, 0.126, "Worse: up 0.01 from 0.12"),
+        ("count", 10000, 10001, "Worse: up less than 0.1% from 10,000"),
+    ],
+)
+def test_a_change_is_between_the_figures_shown_and_is_never_up_zero(unit, before, after, expected):
+    result = score(row(2023, before), row(2024, after), unit=unit, direction="lower")
 
-    assert changes.compare(get_series(indicator), areas) == "Up 20.0%"
+    assert str(result.change) == f"{expected} in 2023"
+
+
+@pytest.mark.parametrize("own_direction", ["", "lower"])
+def test_a_change_is_judged_in_the_direction_that_the_plan_gives(own_direction):
+    cast = approval_rounds.boards()
+    plan = plans.draft_plan(cast)
+    indicator, _ = load(row(2023, 10), row(2024, 20), direction=own_direction, published_on=RELEASED_ON)
+    content.add_measure(priority=plan.priority, indicator=indicator, baseline=20, target=30, direction="higher", by=BY)
+    approval_rounds.adopt(cast, plan.year.edition)
+
+    rows = {result.indicator: result for result in get_scorecard(timezone.localdate()).rows}
+
+    assert rows[indicator].judgement == "Better"
+
+
+def test_similar_councils_are_compared_by_their_total_even_if_one_had_none():
+    indicator = load_similar((0, 20), (10, 50), (90, 90), (100, 100), (800, 840))
+
+    assert get_scorecard(RELEASED_ON).rows[0].similar_councils == "Up 10.0%"
+    assert get_series(indicator).growth.table.rows[0] == ["2024", "150", "110"]
+
+
+def test_an_average_has_as_many_decimal_places_as_the_figures_beside_it():
+    indicator = load_similar(*[(0.04, 0.058), (0.04, 0.062)] * 3, own=(0.11, 0.09), unit="number")
+
+    assert get_scorecard(RELEASED_ON).rows[0].similar_councils == "0.06"
+    assert get_series(indicator).table.rows[0] == ["2024", "0.09", "0.06"]
+
+
+@pytest.mark.parametrize(
+    ("rows", "change", "england"),
+    [
+        ([row(2024, 10), row(2024, 900, ENGLAND)], "No earlier figure", "No earlier figure"),
+        ([row(2023, 3), row(2024, 10)], "Suppressed in 2023", "No figure"),
+        ([row(2023, 10), row(2024, "x"), row(2024, "x", ENGLAND)], "No figure in 2024", "No figure"),
+    ],
+)
+def test_a_cell_with_no_figure_says_why(client, rows, change, england):
+    score(*rows)
+    expected = (change, "Not set", "Too few figures", england)
+
+    assert build_tables(get_scorecard(RELEASED_ON))[0].rows[0][2:] == expected
+    assert "{} Target {} Similar councils {} England {}".format(*expected) in words(client.get("/plan/indicators/"))
 
 
 @pytest.mark.parametrize(("unit", "expected"), [("percent", "55% in 2023"), ("count", "Up 10.0% from 2022 to 2023")])
@@ -116,6 +168,23 @@ def test_set_up_gives_an_older_site_the_defaults_and_keeps_a_choice():
     stored = {indicator.title: (indicator.question, indicator.direction) for indicator in Indicator.objects.all()}
     assert stored["On time"] == ("waiting", "higher")
     assert stored["Plans"] == ("money", "")
+
+
+@pytest.mark.parametrize(("stored", "expected"), [("lower", ""), ("higher", "higher")])
+def test_set_up_stops_judging_appeals_once_and_keeps_what_an_officer_changed(stored, expected):
+    LoadedTable.objects.filter(name="appeals-verdict").delete()
+    appeals = Indicator(slug="ehc-refusal-appeals", title="Appeals", definition="Ours", direction=stored)
+    actions.save_indicator(indicator=appeals, by=BY)
+
+    stop_judging_appeals()
+
+    appeals.refresh_from_db()
+    assert (appeals.direction, appeals.definition) == (expected, "Ours")
+    assert LedgerEntry.objects.filter(action="indicator.updated").exists() is (stored != expected)
+    appeals.direction = "lower"
+    actions.save_indicator(indicator=appeals, by=BY)
+    stop_judging_appeals()
+    assert Indicator.objects.get(pk=appeals.pk).direction == "lower"
 
 
 def test_a_board_member_reaches_the_scorecard_from_the_home_page(client, django_user_model):

@@ -272,6 +272,6 @@ def test_the_scorecard_has_the_same_rows_in_each_report_and_on_the_page(cast, ye
     assert tables[0] == tables[1] == tables[2]
     measured, unmeasured = tables[0][0].rows
     assert measured[3].startswith(f"100 by {format_date(year.ends_on)}")
-    assert unmeasured[2:4] == ("Up 20.0% from 50 in 2023", "")
+    assert unmeasured[2:4] == ("Up 20.0% from 50 in 2023", "Not set")
     assert f"100 by {format_date(year.ends_on)}" in officers.words(client.get("/plan/indicators/"))
     assert "Unmeasured" in as_text(pack_pages.indicators(today))

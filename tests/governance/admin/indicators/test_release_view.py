@@ -6,12 +6,17 @@ from zipfile import ZIP_DEFLATED, ZipFile
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
+from django.core.management import call_command
+from django.utils import timezone
 
 from governance.admin.dashboard.todo import get_tasks
-from governance.indicators import actions, release, selectors
+from governance.indicators import actions, dfe, release, selectors
+from governance.indicators.footnotes import group_by_council
 from governance.models import Indicator, Reading
+from governance.plan.scorecard import get_scorecard
+from governance.reports.scorecard import describe
 from signpost.inputs.exceptions import UnreadableInputError
-from tests.governance.indicators.tables import BY, INVENTED, build_release, set_council
+from tests.governance.indicators.tables import BY, INVENTED, build_release, row, set_council, table
 from tests.governance.support import approval_rounds, officers
 from tests.published import find_published
 
@@ -90,9 +95,8 @@ def test_the_release_can_be_zipped_again(folder):
         (build_release()[:-200], "bad_archive"),
         (build_release(folder="data/sen_"), "wrong_release"),
         (build_release({"last year/caseload.csv": b""}), "repeated_table"),
-        (build_release(edit("work_based_placements.csv", b",25", b",lots")), "invalid_rows"),
     ],
-    ids=["one table", "cut short", "another release", "two releases", "bad cell"],
+    ids=["one table", "cut short", "another release", "two releases"],
 )
 def test_the_wrong_file_changes_nothing_and_names_the_right_one(lead, content, code):
     with pytest.raises(UnreadableInputError) as raised:
@@ -103,21 +107,65 @@ def test_the_wrong_file_changes_nothing_and_names_the_right_one(lead, content, c
     assert not Reading.objects.exists()
 
 
-def test_a_bad_figure_in_the_last_table_stops_them_all(lead):
-    found = release.read_release(io.BytesIO(build_release(edit("annual_reviews.csv", b",55", b",155"))))
+@pytest.mark.parametrize(
+    ("old", "new", "reason"),
+    [
+        (b",55", b",155", "between 0 and 100"),
+        (b",55", b",lots", "“lots” is not a number"),
+        (b"decsion", b"other", "has no column “pc_decsion_4weeks”"),
+    ],
+)
+def test_an_unreadable_indicator_is_reported_and_the_rest_are_imported(lead, old, new, reason):
+    response = preview(lead, build_release(edit("annual_reviews.csv", old, new)))
 
-    with pytest.raises(actions.ActionError, match="Annual reviews decided on time"):
-        actions.import_release(release=found, by=BY)
-
-    assert not Reading.objects.exists()
-
-
-def test_a_renamed_column_is_reported_and_the_rest_are_imported(lead):
-    response = preview(lead, build_release(edit("annual_reviews.csv", b"decsion", b"other")))
-
-    assert "no figures for “Annual reviews decided on time”" in officers.words(response)
+    assert "“Annual reviews decided on time” is left out" in officers.words(response)
+    assert reason in officers.words(response)
     confirm(lead, response)
     assert Indicator.objects.exclude(readings=None).count() == 8
+
+
+@pytest.mark.parametrize(("counts", "expected"), [("1,2", "33.3%"), ("0,0", "No figure"), ("7,no data", "No figure")])
+def test_annual_reviews_are_worked_out_from_the_two_counts_of_the_2026_release(lead, counts, expected):
+    reviews = table(
+        row(2025, f"All reviews of EHC plans,All reviews of EHC plans,{counts}"),
+        columns="breakdown_topic,breakdown,decision_4_weeks,decision_over_4_weeks",
+    )
+
+    confirm(lead, preview(lead, build_release({"annual_reviews.csv": reviews.getvalue()})))
+
+    assert get_latest("ehc-reviews-on-time") == [expected]
+    assert "pc_decsion_4weeks" in dfe.read_layout(reviews).columns
+
+
+def test_a_footnote_that_names_the_council_is_shown_until_a_release_drops_it(lead, client):
+    note = "Coventry and Derby sent their reviews late."
+    guidance = f"Filename: annual_reviews.csv\r\n\r\nFootnotes:\r\n\r\n1. Luton sent none.\r\n2. {note}\r\n"
+    confirm(lead, preview(lead, build_release({"data-guidance.txt": guidance})))
+    call_command("import_indicator", INVENTED / "annual_reviews.csv", indicator="ehc-reviews-on-time")
+
+    page = officers.words(client.get("/plan/indicators/"))
+    assert "See note 1" in page.partition("Annual reviews decided on time")[2].partition("Target")[0]
+    assert (page.count("See note"), page.count(note), page.count("Luton")) == (1, 1, 0)
+    assert note in officers.words(client.get("/plan/indicators/ehc-reviews-on-time/"))
+    assert note in describe(get_scorecard(timezone.localdate()))
+
+    confirm(lead, preview(lead, build_release({"data-guidance.txt": ""})))
+    assert not get_scorecard(timezone.localdate()).footnotes
+
+
+def test_a_footnote_names_a_council_only_by_its_whole_name():
+    note = "North East Lincolnshire, North Yorkshire and Bristol sent no data."
+    councils = ["Lincolnshire", "North East Lincolnshire", "York", "Bristol, City of"]
+
+    found = group_by_council([note], councils)
+
+    assert [council for council in councils if found[council]] == ["North East Lincolnshire", "Bristol, City of"]
+
+
+def test_the_appeals_that_councils_report_get_no_verdict(lead):
+    confirm(lead, preview(lead, build_release()))
+
+    assert not Indicator.objects.get(slug="ehc-refusal-appeals").direction
 
 
 def test_it_needs_an_officer_and_a_council_that_is_in_the_release(lead, cast):
