@@ -115,7 +115,30 @@ def _read_json(file: IO[bytes]) -> Iterator[Any]:
     start = file.tell()
     prefix = _find_prefix(file)
     file.seek(start)
-    yield from bounded_json.read_records(file, prefix) if prefix in ("", "item") else _read_saved_page(file, prefix)
+    if prefix == "":
+        yield from map(_check_single_service, bounded_json.read_records(file, prefix))
+    elif prefix == "item":
+        yield from bounded_json.read_records(file, prefix)
+    else:
+        yield from _read_saved_page(file, prefix)
+
+
+def _check_single_service(record: dict[str, Any]) -> dict[str, Any]:
+    """Refuse an object that wraps another standard's records, as a page of an OpenActive feed does."""
+    has_records = any(isinstance(value, list) for value in record.values())
+    if has_records and record.keys().isdisjoint(("id", "name")):
+        raise _build_format_error(
+            "an OpenActive feed" if {"items", "next"} <= record.keys() else "another kind of JSON"
+        )
+    return record
+
+
+def _build_format_error(name: str) -> UnreadableInputError:
+    return UnreadableInputError(
+        f"it is {name}, a format that Signpost does not read. "
+        "Use a CSV file, an Excel workbook, or Open Referral UK or Outpost JSON",
+        code="other_format",
+    )
 
 
 def _read_saved_page(file: IO[bytes], prefix: str) -> Iterator[Any]:
@@ -140,8 +163,11 @@ def _read_saved_page(file: IO[bytes], prefix: str) -> Iterator[Any]:
 def _find_prefix(file: IO[bytes]) -> str:
     """Return the JSON path of the rows. Reads the whole file, so that a malformed one yields no rows."""
     start = file.tell()
-    if not file.read(1000).strip():
+    opening = file.read(1000)
+    if not opening.strip():
         raise UnreadableInputError("it is empty", code="empty")
+    if match := csv_table.OTHER_FORMAT_START.match(opening):
+        raise _build_format_error("a calendar" if match["calendar"] else "XML")
     file.seek(start)
     try:
         prefix = bounded_json.find_records(file, LIST_KEYS)

@@ -48,6 +48,7 @@ OWN_EXPORT_MESSAGE = (
 )
 REMAP_ADVICE = "To change this, upload the file in the admin and map its columns"
 JSON_START = re.compile(rb'\s*(?:\[\s*)?\{\s*["}]|\s*\[\s*\]\s*$')
+OTHER_FORMAT_START = re.compile(rb"\s*(?:(?P<calendar>BEGIN:VCALENDAR)|<\?xml|<rss)", re.IGNORECASE)
 HOLIDAY_SUBHEADING = re.compile(
     r"(?:(?:\w+ )?half.term|easter|summer|christmas)(?: holidays?)?(?: 20\d\d)?:?", re.IGNORECASE
 )
@@ -59,11 +60,13 @@ class UnmappedColumnsError(UnreadableInputError):
 
 
 def is_table(file: IO[bytes], name: str) -> bool:
-    """Return whether a file is a table and not JSON. Its content counts for more than its name."""
+    """Return whether a file is a table, and not JSON, XML or a calendar. Its content counts for more than its name."""
     start = file.read(1_000).removeprefix(codecs.BOM_UTF8)
     file.seek(0)
     if start.startswith((ZIP_SIGNATURE, OLD_EXCEL_SIGNATURE)):
         return True
+    if OTHER_FORMAT_START.match(start):
+        return False
     return not (JSON_START.match(start) or name.lower().endswith(JSON_EXTENSIONS))
 
 

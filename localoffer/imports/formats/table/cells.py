@@ -27,6 +27,10 @@ FINAL_POSTCODE = re.compile(
     r"\(?\b([a-z]{1,2}\d[a-z\d]? {0,2}\d[a-z]{2})\)?(?:[\s,.]+(?:uk|gb|united kingdom|england))?[\s,.]*$", re.IGNORECASE
 )
 ONLINE = re.compile(r"(?:(?:via |on )?(?:on-?line|virtual|zoom|(?:ms |microsoft )?teams)(?: only)?\W*)+")
+_JOINING_NOTE = re.compile(r"\s*(?:\(|[-–,] )[^()]*\b(?:links?|invit\w+|joining|log-?in)\b[^()]*\)?$")
+_JOINING_LINK = re.compile(
+    r"https?://(?:[\w-]+\.)*(?:meet|zoom|teams|webex|whereby|gotomeeting|discord)\.[a-z.]+/\S*", re.IGNORECASE
+)
 NO_ADDRESS = PLACEHOLDERS | {"not applicable"}
 NO_AGES = AgeRange(None, None)
 ADULT_AGE = 18
@@ -61,6 +65,10 @@ def repair_cells(entry: Entry) -> None:
         _repair_ages(entry, match[1])
     if entry.is_free is not None:
         _add_free_answer(entry)
+    if any(map(_JOINING_LINK.search, entry.values(PLACE))) and is_online(entry):
+        entry.warn(
+            "Venue", "is a link to a call, so the session is online. Anyone could join, so the link is not published"
+        )
 
 
 def _add_free_answer(entry: Entry) -> None:
@@ -289,8 +297,14 @@ def _read_phone(text: str) -> dict[str, str]:
 def is_online(entry: Entry) -> bool:
     """Return whether the row has “Online” or the like in place of an address. It may still name its town."""
     parts = _get_address_parts(entry)
-    others = {code for code, text in parts.items() if not ONLINE.fullmatch(text)}
+    others = {code for code, text in parts.items() if not _names_online_meeting(text)}
     return others <= {"city"} and len(others) < len(parts)
+
+
+def _names_online_meeting(text: str) -> bool:
+    """Match “Zoom”, “Zoom (link sent when you book)” and a link to a video call."""
+    without_link = _JOINING_LINK.sub("online", text)
+    return bool(ONLINE.fullmatch(_JOINING_NOTE.sub("", without_link)))
 
 
 def has_venue(entry: Entry) -> bool:
