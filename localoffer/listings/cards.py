@@ -11,6 +11,7 @@ from django.template.defaultfilters import pluralize
 from django.utils.text import capfirst, get_text_list
 
 from localoffer.lib.formatting import format_price
+from localoffer.lib.values.prices import get_remark
 from localoffer.listings.facets import (
     FULL_PRICE,
     SESSION_KINDS,
@@ -68,6 +69,7 @@ PATTERNS_SHOWN = 2
 WEEKS_IN_YEAR = 52
 MAX_WAIT_IN_WEEKS = 8
 MAX_WAIT_IN_MONTHS = 23
+_LONGEST_PRICE = 60
 PRICE_PERIOD = re.compile(r"(?:an?|per) (?:hour|day|week|month|term|year)\b")
 DIAGNOSES = {
     Diagnosis.NOT_NEEDED: "No diagnosis needed",
@@ -236,7 +238,7 @@ def summarise_prices(service: Service, current: list[CostOption]) -> str:
     amounts = sorted({price.amount for price in prices if price.amount})
     if not amounts:
         words = get_price_words(service, current)
-        return words if len(words) <= 60 else ""
+        return words if len(words) <= _LONGEST_PRICE else ""
     text = format_price(amounts[0])
     if len(amounts) > 1:
         text += f" to {format_price(amounts[-1])}"
@@ -244,6 +246,8 @@ def summarise_prices(service: Service, current: list[CostOption]) -> str:
     periods = {f" {match[0]}" if match else "" for match in matches}
     if len(periods) == 1:
         text += periods.pop()
+    if len(prices) == 1 and prices[0].stated_as and get_remark(prices[0].amount_description):
+        text = prices[0].text if len(prices[0].text) <= _LONGEST_PRICE else text
     # A free option at a club is usually a taster session. Elsewhere it is a funded place.
     if service.kind not in SESSION_KINDS and any(price.amount == 0 and price.payer in FULL_PRICE for price in prices):
         return f"Free or {text}"

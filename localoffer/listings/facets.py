@@ -26,6 +26,7 @@ from localoffer.models import (
 from localoffer.models.services.choices import NO_DIAGNOSIS, WITHOUT_DIAGNOSIS
 from localoffer.schedules.descriptions import is_upcoming
 from localoffer.schedules.occurrences import LONGEST_EVENT, SchoolCalendar, rule_days, weekdays
+from localoffer.schedules.openings import with_implied_days
 from localoffer.schedules.yearly_limits import get_yearly_limits
 from search.documents import DAY_PARTS, DAYS, PERIOD, half_hours, slots
 
@@ -60,7 +61,7 @@ def get_facet_codes(service: Service, *, on: date, calendar: SchoolCalendar) -> 
         "need": {NO_DIAGNOSIS} if service.diagnosis in WITHOUT_DIAGNOSIS else set(),
         "topic": set(),
         "kind": {service.kind},
-        "day": get_weekdays(in_season),
+        "day": get_weekdays(map(with_implied_days, in_season) if service.is_place_to_go else in_season),
         "time": get_day_parts(running),
         "slot": get_slots(in_season),
         "hour": set(half_hours(get_time_ranges(running))),
@@ -228,11 +229,16 @@ def _get_period_codes(running: Iterable[Schedule], on: date) -> set[str]:
 
 
 def get_current_prices(service: Service, on: date) -> list[CostOption]:
-    """Return the prices valid on a date, at all venues."""
-    venue_options = [option for place in service.places.all() for option in place.cost_options.all()]
-    options = [*service.cost_options.all(), *venue_options]
-    unexpired = [option for option in options if option.valid_to is None or option.valid_to >= on]
-    return [option for option in unexpired if option.valid_from is None or option.valid_from <= on]
+    """Return the prices to show on a date, at all venues."""
+    owners: list[Service | ServiceAtLocation] = [service, *service.places.all()]
+    return [price for owner in owners for price in select_current_prices(owner.cost_options.all(), on)]
+
+
+def select_current_prices(prices: Iterable[CostOption], on: date) -> list[CostOption]:
+    """Return the prices that are valid on a date, or future ones if none has started yet."""
+    unexpired = [price for price in prices if price.valid_to is None or price.valid_to >= on]
+    started = [price for price in unexpired if price.valid_from is None or price.valid_from <= on]
+    return started or unexpired
 
 
 def get_price_bands(amount: Decimal) -> set[str]:

@@ -12,7 +12,7 @@ from modelcluster.fields import ParentalKey
 
 from localoffer.lib.contacts import is_personal_name
 from localoffer.lib.formatting import format_price, format_price_label
-from localoffer.lib.values.prices import split_price
+from localoffer.lib.values.prices import fit_words, split_price
 from localoffer.models.base import History, PreDeleteMixin, PreDeleteQuerySet, Tracked
 from localoffer.models.fields import Dates, Ticks
 from localoffer.models.services.listing import AGE, Service
@@ -240,11 +240,23 @@ class CostOption(Part):
             self.stated_as = self.text
         super().save(*args, **kwargs)
 
+    def clean(self) -> None:
+        super().clean()
+        stored = CostOption.objects.filter(pk=self.pk).first() or CostOption()
+        try:
+            self.amount_description = fit_words(
+                self.amount, self.amount_description, old_amount=stored.amount, old_words=stored.amount_description
+            )
+        except ValidationError as error:
+            raise ValidationError({"amount_description": error}) from None
+
     @property
     def text(self) -> str:
         """The amount and its words, as they were written unless they have since been changed."""
         if self.stated_as and split_price(self.stated_as) == (self.amount, self.amount_description):
             return self.stated_as
+        if self.stated_as and self.amount == 0:
+            return format_price(self.amount)  # the words were about the price that it had before
         return f"{format_price(self.amount)} {self.amount_description}".strip()
 
     @property

@@ -4,6 +4,8 @@ import re
 from decimal import Decimal
 from typing import Any
 
+from django.core.exceptions import ValidationError
+
 from localoffer.lib.formatting import format_price
 
 POUNDS = re.compile(r"£?\s*(\d{1,5}|\d{1,2},\d{3})(?:[.,](\d{1,2}))?")
@@ -14,9 +16,12 @@ FREE_FOR_ALL = re.compile(
     r"^\W*(?:(?:it|this|the service|everything|coming) is )?free(?: of charge| for families| for everyone| to use)?\W*(?:$|[.!;:\n])",
     re.IGNORECASE,
 )
-_WITH_UNIT = re.compile(
-    r"(£\S+) ((?:an?|per) (?:session|visit|class|lesson|child|person|hour|day|week|month|term|year))"
-)
+_UNIT = r"(?:an?|per) (?:session|visit|class|lesson|child|person|hour|day|week|month|term|year)"
+_REMARK = r"\([^£()\n]+\)"
+_WITH_WORDS = re.compile(rf"(£\S+) ({_UNIT}|(?:{_UNIT} )?{_REMARK})")
+_OPENS_WITH_AMOUNT = re.compile(r"£|\d{1,2}p\b")
+# The words must not go on with a range or a choice, as in “£3 to 5”.
+_ONLY_AMOUNT = re.compile(r"(£\S+|\d{1,2}p)(?: (?!(?:[-–]|to|or) ?\d)([^£]+))?")
 _HELP_WITH_COSTS = re.compile(
     r"bursar|concession|discount|subsid|hardship|financial|help with|\bgrants\b", re.IGNORECASE
 )
@@ -51,16 +56,44 @@ def is_price(text: str) -> bool:
 
 
 def split_price(text: str) -> tuple[Decimal | None, str]:
-    """Return the amount and unit of a plain price, such as “£2.50 per session”. Otherwise return None and the text."""
+    """Split a plain price, such as “£2.50 per session” or “£6 (first class free)”. Otherwise return None and the text."""
     figure = text.strip().removesuffix(".")
-    unit = ""
-    if match := _WITH_UNIT.fullmatch(figure):
-        figure, unit = match.groups()
+    words = ""
+    if match := _WITH_WORDS.fullmatch(figure):
+        figure, words = match.groups()
     amount = parse_price(figure)
-    return (None, text) if amount is None else (amount, unit)
+    return (None, text) if amount is None else (amount, words)
 
 
 def read_price(text: str) -> dict[str, Any]:
     """Return the values of a `CostOption` for a price that was given as text."""
     amount, words = split_price(text)
     return {"amount": amount, "amount_description": words, "stated_as": text}
+
+
+def fit_words(amount: Decimal | None, words: str, *, old_amount: Decimal | None, old_words: str) -> str:
+    """Return the words to store with an amount that a person entered, so that a price never has two amounts.
+
+    If the words were the whole price, the amount replaces theirs. Raises ValidationError if it is not clear how.
+    """
+    has_same_words = words.split() == old_words.split()
+    if amount is None or (amount == old_amount and has_same_words):
+        return words
+    were_whole_price = old_amount is None and has_same_words
+    match = _ONLY_AMOUNT.fullmatch(words.removesuffix("."))
+    own_amount = parse_price(match[1]) if match else None
+    if match and own_amount is not None and (were_whole_price or own_amount == amount):
+        return match[2] or ""
+    if _OPENS_WITH_AMOUNT.match(words) or (were_whole_price and states_price(words)):
+        raise ValidationError(
+            "These words give another price. Keep only what the amount covers, such as “a session”, "
+            "or delete the amount and give the whole price in words.",
+            code="two_prices",
+        )
+    return words
+
+
+def get_remark(words: str) -> str:
+    """Return the brackets that end a price's words, such as “(first class free)”."""
+    match = re.search(rf"{_REMARK}$", words)
+    return match[0] if match else ""

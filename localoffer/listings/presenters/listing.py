@@ -10,6 +10,7 @@ from wagtail.images.models import AbstractImage
 
 from localoffer.listing_fields import BY_NAME, FIELDS
 from localoffer.listings.cards import format_availability, format_outside_area, format_wait
+from localoffer.listings.facets import get_cost_codes
 from localoffer.listings.freshness import Freshness, load_rules
 from localoffer.listings.pictures import choose_picture
 from localoffer.listings.presenters.confirmations import Confirmed, present_listing_confirmation
@@ -204,7 +205,7 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
         about_organisation=_about_organisation(service),
         is_about_danger=is_about_danger(service),
         is_closed=service.is_closed,
-        is_free=bool(prices) and all(price.amount == 0 for price in prices),
+        is_free="free" in get_cost_codes(service, today),
         is_short_break=bool(service.short_break),
         outside=format_outside_area(service),
         notice=service.alert,

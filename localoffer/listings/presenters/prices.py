@@ -6,7 +6,8 @@ from datetime import date
 from decimal import Decimal
 
 from localoffer.lib.formatting import format_price_label
-from localoffer.lib.values.prices import split_price
+from localoffer.lib.values.prices import get_remark, split_price
+from localoffer.listings.facets import select_current_prices
 from localoffer.listings.presenters.text import paragraphs
 from localoffer.models import CostOption, Payer
 
@@ -25,10 +26,7 @@ class Price:
 
 
 def present_prices(options: Iterable[CostOption], today: date) -> tuple[Price, ...]:
-    """Return the current prices, or future ones if none has started yet."""
-    unexpired = [option for option in options if option.valid_to is None or option.valid_to >= today]
-    current = [option for option in unexpired if option.valid_from is None or option.valid_from <= today]
-    shown = current or unexpired
+    shown = select_current_prices(options, today)
     is_free_for_all = [(option.payer, option.amount) for option in shown] == [(Payer.FAMILY, 0)]
     names_payer = not is_free_for_all and any(option.payer != Payer.CHILD for option in shown)
     return tuple(
@@ -43,9 +41,9 @@ def present_prices(options: Iterable[CostOption], today: date) -> tuple[Price, .
 
 def present_cost_note(note: str, prices: tuple[Price, ...]) -> tuple[str, ...]:
     """Return the paragraphs of the note about costs. A bare price there must not repeat or contradict the list."""
-    amount, _ = split_price(note)
+    amount, words = split_price(note)
     has_full_price = any(not price.whose for price in prices)
-    if amount is not None and has_full_price:
+    if amount is not None and has_full_price and not get_remark(words):
         return ()
     if not prices:
         return paragraphs(note)

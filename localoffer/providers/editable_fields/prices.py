@@ -8,6 +8,7 @@ from django import forms
 from django.core.exceptions import ValidationError
 
 from localoffer.lib.formatting import format_price_label
+from localoffer.lib.values.prices import fit_words
 from localoffer.listing_fields import COST
 from localoffer.models import CostOption, Payer
 from localoffer.providers.editable_fields.base import Input, Value, clean_text
@@ -55,7 +56,7 @@ class PricesField(RelatedField):
         if value and value["amount"] is None and value["per"]:
             return forms.CharField(
                 label="Price in words",
-                help_text="If you enter a price in pounds, say here only what it covers. For example, a session.",
+                help_text="If you enter a price in pounds, it replaces the amount in these words.",
                 widget=forms.Textarea(attrs={"rows": 3}),
                 required=False,
             )
@@ -70,7 +71,7 @@ class PricesField(RelatedField):
         return {
             "option": clean_text(cleaned.get("option") or ""),
             "amount": None if amount is None else f"{amount:.2f}",
-            "per": clean_text(cleaned.get("per") or ""),
+            "per": _clean_words(amount, clean_text(cleaned.get("per") or ""), old),
             "payer": cleaned.get("payer") or "",
         }
 
@@ -89,6 +90,16 @@ class PricesField(RelatedField):
 
     def get_label(self, key: str, value: Value) -> str:
         return f"Price: {self.format(value)}" if value else "A new price"
+
+
+def _clean_words(amount: Decimal | None, words: str, old: Value) -> str:
+    stored = CostOption()
+    if old:
+        PRICES.deserialize(stored, old)
+    try:
+        return fit_words(amount, words, old_amount=stored.amount, old_words=stored.amount_description)
+    except ValidationError as error:
+        raise ValidationError({"per": error}) from None
 
 
 PRICES = PricesField("price", "cost", "Prices", harm=COST)

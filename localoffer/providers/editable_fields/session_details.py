@@ -8,6 +8,7 @@ from django import forms
 from django.core.exceptions import ValidationError
 
 from localoffer.lib.values.ages import MAX_AGE
+from localoffer.lib.values.prices import split_price
 from localoffer.listing_fields import COST
 from localoffer.models import Schedule, Service
 from localoffer.providers.editable_fields.base import Change, Input, Value, clean_text
@@ -96,12 +97,21 @@ def clean_details(cleaned: Mapping[str, Any]) -> SessionDetails:
     if details.maximum_age is not None and details.maximum_age < (details.minimum_age or 0):
         message = "The oldest age cannot be lower than the youngest."
         raise ValidationError({"maximum_age": ValidationError(message, code="invalid_age_range")})
-    if read_cost(details.price_description)["price"] not in (None, details.price):
+    if _get_amount_in_words(details) not in (None, details.price):
         message = "Enter the same amount as the price of this session, or delete these words."
         raise ValidationError({"price_description": ValidationError(message, code="conflicting_price")})
     return details._replace(
         age_description=clean_text(details.age_description), price_description=clean_text(details.price_description)
     )
+
+
+def _get_amount_in_words(details: SessionDetails) -> Decimal | None:
+    """Families see the words instead of the amount, so “£6 (first class free)” must not hide a new one."""
+    amount, words = split_price(details.price_description)
+    if details.price is not None and words.startswith("("):
+        return amount
+    stated: Decimal | None = read_cost(details.price_description)["price"]
+    return stated
 
 
 def _build_words_input(label: str, max_length: int | None, *, example: str) -> forms.CharField:

@@ -1,10 +1,12 @@
 """A price that a source gives as text is one of the listing's prices."""
 
+from datetime import timedelta
 from decimal import Decimal
 from io import BytesIO
 
 import pytest
 from bs4 import BeautifulSoup
+from django.core.exceptions import ValidationError
 from django.urls import reverse
 from django.utils import timezone
 
@@ -13,15 +15,18 @@ from localoffer.imports.actions.run import import_services
 from localoffer.imports.actions.undo import undo
 from localoffer.imports.formats import csv_table
 from localoffer.imports.writer.undo_log import Changed
-from localoffer.lib.values.prices import split_price
+from localoffer.lib.values.prices import fit_words, split_price
 from localoffer.listings.actions.restore import restore
 from localoffer.listings.cards import format_cost
 from localoffer.listings.facets import get_cost_codes
 from localoffer.listings.presenters.prices import present_cost_note, present_prices
 from localoffer.models import CostOption, ImportPlan, Outcome, PlanState, RowKind, Service, Source
 from localoffer.oruk.serializers import ServiceSerializer
+from localoffer.providers.editable_fields.prices import PRICES
+from localoffer.providers.editable_fields.session_details import clean_details
 from localoffer.providers.editable_fields.values import save_values
 from localoffer.providers.forms.change import get_page_fields
+from localoffer.schedules.details import SessionDetails
 from search.lib import dates
 from search.models import LoadedTable
 from tests.localoffer.support.editors import form_of
@@ -110,6 +115,67 @@ def test_an_editor_changes_it_under_prices_and_imports_keep_that(editor):
 
     assert published() == ("£4.50", [])
     assert price_of(load("£3", "Diving")) == price_of(load("£5")) == "£4.50"
+
+
+def change_as_editor(editor, amount):
+    url = reverse("service:edit", args=[listing().pk])
+    return editor.post(url, form_of(editor, url) | {"cost_options-0-amount": amount})
+
+
+def change_as_provider(editor, amount):
+    key = f"price-{CostOption.objects.get().pk}"
+    old = PRICES.read(listing(), key)
+    save_values(listing(), {key: PRICES.value(old | {"amount": Decimal(amount)}, old)}, by=None, reason="Provider")
+
+
+def read_everywhere(client):
+    service = listing()
+    page = BeautifulSoup(client.get(service.get_absolute_url()).text, "html.parser")
+    lines = {" ".join(line.text.split()) for line in page.select(".listing__lines li")}
+    return {*lines, format_cost(service, dates.today()), published()[0], price_of(service)}
+
+
+@pytest.mark.parametrize("change", [change_as_editor, change_as_provider])
+@pytest.mark.parametrize("is_all_words", [False, True])
+@pytest.mark.parametrize(("amount", "expected"), [("7", "£7 (first class free)"), ("0", "Free")])
+def test_a_new_amount_replaces_the_imported_one(client, editor, change, is_all_words, amount, expected):
+    assert load("£6 (first class free)").cost_options.get().amount == 6
+    if is_all_words:  # as release 7 stored it
+        CostOption.objects.update(amount=None, amount_description="£6 (first class free)")
+    assert read_everywhere(client) == {"£6 (first class free)"}
+
+    change(editor, amount)
+
+    assert read_everywhere(client) == {expected}
+
+
+@pytest.mark.parametrize("text", ["£3 or £5", "From £3", "£3 to 5 a week"])
+def test_an_amount_is_refused_beside_words_that_it_cannot_replace(editor, text):
+    load(text)
+
+    assert "These words give another price" in change_as_editor(editor, "7").text
+    with pytest.raises(ValidationError, match="These words give another price"):
+        change_as_provider(editor, "7")
+    assert price_of(listing()) == text
+
+
+def test_words_that_add_to_an_amount_are_kept():
+    words = "a session, or £40 a term"
+
+    assert fit_words(Decimal(6), words, old_amount=Decimal(5), old_words=words) == words
+
+
+def test_a_sessions_words_cannot_hide_its_new_amount():
+    details = SessionDetails(price=Decimal(7), price_description="£6 (first class free)")
+
+    with pytest.raises(ValidationError, match="Enter the same amount"):
+        clean_details(details._asdict())
+
+
+def test_a_card_gives_the_future_price_that_the_page_gives():
+    CostOption.objects.create(service=load(""), amount=4, valid_from=dates.today() + timedelta(days=30))
+
+    assert format_cost(listing(), dates.today()) == "£4"
 
 
 def test_a_provider_is_shown_it_as_a_price():
