@@ -38,7 +38,7 @@ from localoffer.places_to_go.links import get_places_url
 from localoffer.places_to_go.selectors import has_places
 from localoffer.schools.selectors import has_schools
 from localoffer.search import browse
-from localoffer.search.carried import add_to_url, select_carried
+from localoffer.search.carried import add_to_url, select_carried, write_date_range, write_open_days
 from localoffer.search.fragments import render_card, render_choices
 from localoffer.shared_contacts.presenters import get_letter_recipient
 from localoffer.shortlist.cookie import MyList, my_list
@@ -182,6 +182,8 @@ def environment(**options: Any) -> Environment:
         "has_sessions": has_sessions,
         "has_places": has_places,
         "places_url": get_places_url,
+        "write_date_range": write_date_range,
+        "write_open_days": write_open_days,
         "has_schools": has_schools,
         "has_waiting_times": has_waiting_times,
         "section_links": topic_selectors.get_filled_sections,

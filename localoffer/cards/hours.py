@@ -6,9 +6,10 @@ from datetime import date, datetime, timedelta
 from localoffer.listings.cards import SCHOOL_DATES
 from localoffer.models import Schedule
 from localoffer.schedules.descriptions import is_upcoming, join_with_and
-from localoffer.schedules.occurrences import Occurrence, SchoolCalendar, get_horizon, occurrences_of
+from localoffer.schedules.occurrences import SchoolCalendar, get_horizon
+from localoffer.schedules.openings import Opening, find_openings
 from signpost.caching.expiry import has_passed
-from signpost.dates import format_hours, format_time, format_weekday_day_month
+from signpost.dates import format_time, format_weekday_day_month
 
 CHECK_HOURS = "Check opening times before you go"
 _SOON_DAYS = 3
@@ -29,9 +30,10 @@ def describe_opening(
         return f"Open now, until {format_time(max(still_open))}"
 
     day = min(session.starts for session in upcoming).date()
-    hours = _list_hours([session for session in upcoming if session.starts.date() == day])
+    that_day = [session for session in upcoming if session.starts.date() == day]
+    hours = _list_hours(that_day)
     text = f"{_describe_day(day, today, chosen_day)}, {join_with_and(hours)}"
-    if calendar.is_public_holiday(day):
+    if calendar.is_public_holiday(day) and not any(session.never_closes for session in that_day):
         return f"{text}. Bank holiday hours may differ"
     if not all(calendar.is_certain(schedule.season, day) for schedule in current):
         return f"{text}. {SCHOOL_DATES}"
@@ -40,10 +42,8 @@ def describe_opening(
 
 def describe_hours_on(schedules: Sequence[Schedule], day: date, calendar: SchoolCalendar) -> str:
     """Return text such as "Open 9am to 5pm", which is true whenever it is read, or "" if the day has no times."""
-    sessions = []
-    for schedule in schedules:
-        sessions += occurrences_of(schedule, on=day, calendar=calendar, days=0)
-    hours = _list_hours([session for session in sessions if session.starts.date() == day])
+    sessions = find_openings(schedules, day, 0, calendar)
+    hours = _list_hours([session for session in sessions if session.hours and session.starts.date() == day])
     if not hours:
         return ""
     text = f"Open {join_with_and(hours)}"
@@ -54,13 +54,11 @@ def describe_hours_on(schedules: Sequence[Schedule], day: date, calendar: School
 
 def _find_upcoming(
     schedules: Sequence[Schedule], first: date, now: datetime, calendar: SchoolCalendar
-) -> list[Occurrence]:
+) -> list[Opening]:
     """Return the sessions from `first`. Most places open within days, so look further ahead only if none does."""
     for days in (_SOON_DAYS, get_horizon(schedules, first)):
-        sessions = []
-        for schedule in schedules:
-            sessions += occurrences_of(schedule, on=first, calendar=calendar, days=days)
-        upcoming = [session for session in sessions if not has_closed(session, now)]
+        sessions = find_openings(schedules, first, days, calendar)
+        upcoming = [session for session in sessions if session.hours and not has_closed(session, now)]
         if first > now.date():
             upcoming = [session for session in upcoming if session.starts.date() >= first]
         if upcoming:
@@ -68,7 +66,7 @@ def _find_upcoming(
     return []
 
 
-def has_closed(session: Occurrence, now: datetime) -> bool:
+def has_closed(session: Opening, now: datetime) -> bool:
     return session.ends is not None and has_passed(session.ends, now)
 
 
@@ -81,21 +79,15 @@ def _describe_day(day: date, today: date, chosen_day: date | None) -> str:
     return f"{opening} {format_weekday_day_month(day)}"
 
 
-def _list_hours(sessions: list[Occurrence]) -> list[str]:
+def _list_hours(sessions: list[Opening]) -> list[str]:
     """Leave out a session that falls within another, as a quiet hour does within the opening hours."""
     latest_end_first = sorted(sessions, key=_get_end, reverse=True)
-    shown: list[Occurrence] = []
+    shown: list[Opening] = []
     for session in sorted(latest_end_first, key=lambda session: session.starts):
         if not shown or _get_end(session) > _get_end(shown[-1]):
             shown.append(session)
-    return [_format_hours(session) for session in shown]
+    return [session.hours for session in shown]
 
 
-def _get_end(session: Occurrence) -> datetime:
+def _get_end(session: Opening) -> datetime:
     return session.ends or session.starts
-
-
-def _format_hours(session: Occurrence) -> str:
-    if session.ends is None:
-        return f"from {format_time(session.starts)}"
-    return format_hours(session.starts.time(), session.ends.time())

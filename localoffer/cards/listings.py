@@ -10,6 +10,7 @@ from django.utils import timezone
 from localoffer.cards.card import ListingCard, Tag, build_attendance_tags, drop_blanks, set_badges
 from localoffer.cards.hours import CHECK_HOURS, describe_opening
 from localoffer.listings.cards import FLAGGED_WARNING, FULL, LAST_DAY, read_access
+from localoffer.listings.chosen_day import add_day_to_url
 from localoffer.listings.facets import SESSION_KINDS
 from localoffer.listings.freshness import Freshness, load_rules
 from localoffer.listings.pictures import Picture
@@ -88,12 +89,14 @@ def present_listing(
     next_start: datetime | None = None,
     schedules: Sequence[Schedule] | None = None,
     day: date | None = None,
+    session_key: SessionKey | None = None,
     asked_access: Collection[str] = (),
 ) -> ListingCard:
     """Return a listing's card.
 
     An activity leads with `next_start`, and a place with its hours from `schedules`, today or on `day`. Without them,
-    the card gives the usual times, which stay true on a page that is saved.
+    the card gives the usual times, which stay true on a page that is saved. Its My list button saves `day` or
+    `session_key`, if there is one.
     """
     card = ListingCard(
         title=subject.title,
@@ -122,6 +125,8 @@ def present_listing(
     if subject.is_place:
         card = card._replace(lead=_describe_hours(subject, schedules, day))
         return _save_for_day(card, day) if day else card
+    if session_key:
+        card = _save_session(card, session_key)
     # A start at midnight is no time to arrive: the activity is on all day.
     if subject.kind in SESSION_KINDS and next_start and timezone.localtime(next_start).time() != time.min:
         return _lead_with_next(card, timezone.localtime(next_start))
@@ -158,11 +163,17 @@ def _describe_hours(subject: Subject, schedules: Sequence[Schedule] | None, day:
 
 
 def _save_for_day(card: ListingCard, day: date) -> ListingCard:
-    """Make the My list button save the day with the place."""
+    """Make the My list button save the day with the place, here and on the place's own page."""
     key = SessionKey.for_visit(UUID(card.list_id), day)
     if not key.can_be_saved(dates.today()):
         return card
-    return card._replace(list_id=str(key), list_name=f"{card.title} on {format_weekday_day_month(day)}")
+    name = f"{card.title} on {format_weekday_day_month(day)}"
+    return card._replace(href=add_day_to_url(card.href, day), list_id=str(key), list_name=name)
+
+
+def _save_session(card: ListingCard, key: SessionKey) -> ListingCard:
+    name = f"{card.title} on {format_weekday_day_month(key.starts)} at {format_time(key.starts)}"
+    return card._replace(list_id=str(key), list_name=name)
 
 
 def _lead_with_contact(card: ListingCard) -> ListingCard:

@@ -26,8 +26,8 @@ class Link:
 def build_links(listings: Iterable[Any]) -> dict[UUID, Link]:
     """Return a link with a masked name for each listing, by ID. A listing needs only `pk`, `name` and `slug`."""
     by_key = {listing.pk: listing for listing in listings}
-    confidential = Service.objects.needing_masking().order_by().values_list("pk", flat=True) if by_key else ()
-    to_mask = load_with_prices(Service.objects.filter(pk__in=by_key.keys() & confidential))
+    confidential = Service.objects.needing_masking().filter(pk__in=by_key).order_by().values_list("pk", flat=True)
+    to_mask = load_with_prices(Service.objects.filter(pk__in=list(confidential)))
     masked = {service.pk: get_text_masker(service)(service.name) for service in to_mask}
     return {
         key: Link(masked.get(key, listing.name), reverse("localoffer:service", args=[listing.slug]))

@@ -6,6 +6,8 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_safe
 from wagtail.images.shortcuts import get_rendition_or_not_found
 
+from localoffer.listings.chosen_day import read_visit
+from localoffer.listings.hosted import list_hosted_activities
 from localoffer.listings.ical import CONTENT_TYPE, build_calendar
 from localoffer.listings.loading import load_with_parts
 from localoffer.listings.presenters.listing import get_related_search_links, present_listing
@@ -40,6 +42,8 @@ def service(request: HttpRequest, slug: str) -> HttpResponse:
     listing = present_listing(instance, now=dates.now(), calendar=school_calendar())
     similar = get_similar_listings(instance)[:_SIMILAR_SHOWN]
     context = {"listing": listing, "slug": slug, "hits": similar, "today": dates.today()}
+    context["visit"] = read_visit(instance, request.GET)
+    context["hosted"] = list_hosted_activities(instance, dates.today())
     context["structured_data"] = build_structured_data(listing, settings.SITE_URL + instance.get_absolute_url())
     return render(request, "localoffer/listings/listing.html", context)
 

@@ -70,7 +70,7 @@ def whats_on_map(request: HttpRequest) -> JsonResponse:
 @request_cache_scope()
 def places_to_go_map(request: HttpRequest) -> JsonResponse:
     filters = parse_place_filters(request.GET)
-    matches = find_venues(filters.search.request, filters.day)
+    matches = find_venues(filters.search.request, filters.days)
     places = [match.place for match in matches if not match.is_unsure]
     venues: dict[UUID, set[UUID]] = {place.listing.pk: set() for place in places}
     for place in places:

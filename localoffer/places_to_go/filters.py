@@ -7,7 +7,7 @@ from urllib.parse import urlencode
 from django.http import QueryDict
 
 from localoffer.places_to_go.links import get_places_url
-from localoffer.search.carried import read_shared_filters
+from localoffer.search.carried import DAYS_SEPARATOR, MAX_DAYS, read_shared_filters
 from localoffer.search.query_string import QueryString
 from search.lib import dates
 from search.pipeline.parameters import SearchParameters
@@ -32,7 +32,14 @@ class PlaceFilters:
     search: SearchParameters
     problems: tuple[str, ...]
     query_string: QueryString
-    day: date | None = None
+    span: tuple[date, date] | None = None  # the first and last chosen day
+
+    @property
+    def days(self) -> list[date]:
+        if self.span is None:
+            return []
+        first, last = self.span
+        return [first + timedelta(days=offset) for offset in range((last - first).days + 1)]
 
 
 def parse_place_filters(parameters: QueryDict) -> PlaceFilters:
@@ -41,21 +48,32 @@ def parse_place_filters(parameters: QueryDict) -> PlaceFilters:
     query_string: QueryString = _PlacesQueryString(search.parameters)
     code = parameters.get("day", "").strip().lower()
     today = dates.today()
-    day = _parse_day(code, today)
-    if day and day < today:
-        problems.append(f"{describe_past_dates(day, day, today)} Showing places for any day.")
-        day = None
-    elif day:
+    span = _parse_span(code, today)
+    if span and span[1] < today:
+        problems.append(f"{describe_past_dates(*span, today)} Showing places for any day.")
+        span = None
+    elif span:
+        span = max(span[0], today), span[1]
         query_string = query_string.with_value("day", code)
     elif code:
         problems.append("Choose today or a day that is coming up. Showing places for any day.")
-    return PlaceFilters(search, tuple(problems), query_string, day)
+    return PlaceFilters(search, tuple(problems), query_string, span)
 
 
 def get_named_days(today: date) -> dict[str, date]:
     """Return today, tomorrow and the next of each weekday, soonest first."""
     week = [today + timedelta(days=ahead) for ahead in range(len(WEEKDAYS))]
     return {"today": week[0], "tomorrow": week[1]} | {WEEKDAYS[day.weekday()]: day for day in week}
+
+
+def _parse_span(code: str, today: date) -> tuple[date, date] | None:
+    """Parse a day, or a first and last day such as "2027-02-15..2027-02-19"."""
+    start, _, end = code.partition(DAYS_SEPARATOR)
+    first = _parse_day(start, today)
+    last = _parse_day(end or start, today)
+    if first and last and first <= last:
+        return first, min(last, first + timedelta(days=MAX_DAYS - 1))
+    return None
 
 
 def _parse_day(code: str, today: date) -> date | None:

@@ -1,13 +1,13 @@
 """Work out whether a place is open on a day."""
 
 from collections.abc import Sequence
-from copy import copy
-from datetime import date, datetime, time
+from datetime import date, datetime
 
 from localoffer.cards.hours import has_closed
 from localoffer.models import Schedule
 from localoffer.schedules.descriptions import is_upcoming
-from localoffer.schedules.occurrences import SchoolCalendar, occurrences_of
+from localoffer.schedules.occurrences import SchoolCalendar
+from localoffer.schedules.openings import find_openings, has_open_days
 
 
 def check_days(
@@ -17,12 +17,10 @@ def check_days(
     first = min(days)
     length = (max(days) - first).days
     current = [schedule for schedule in schedules if is_upcoming(schedule, first)]
-    dated = [schedule for schedule in current if _has_dates(schedule)]
-    open_days = set()
-    for schedule in dated:
-        for session in occurrences_of(_with_start_time(schedule), on=first, calendar=calendar, days=length):
-            if not has_closed(session, now):
-                open_days.add(session.starts.date())
+    dated = list(filter(has_open_days, current))
+    openings = [opening for opening in find_openings(dated, first, length, calendar) if not has_closed(opening, now)]
+    open_days = {opening.starts.date() for opening in openings}
+    certain_days = {opening.starts.date() for opening in openings if opening.never_closes}
 
     has_unknown_hours = not schedules or len(dated) < len(current)
     seasons = {schedule.season for schedule in dated}
@@ -30,24 +28,9 @@ def check_days(
     for day in days:
         if day in open_days:
             # Many places close on a bank holiday without saying so.
-            answers[day] = None if calendar.is_public_holiday(day) else True
+            answers[day] = None if calendar.is_public_holiday(day) and day not in certain_days else True
         elif has_unknown_hours or not all(calendar.is_certain(season, day) for season in seasons):
             answers[day] = None
         else:
             answers[day] = False
     return answers
-
-
-def _has_dates(schedule: Schedule) -> bool:
-    if schedule.freq:
-        return bool(schedule.byday or schedule.bymonthday or schedule.dtstart)
-    return bool(schedule.opens_at and (schedule.valid_from or schedule.dtstart))
-
-
-def _with_start_time(schedule: Schedule) -> Schedule:
-    """Give "Every day, dawn to dusk" a start time, without which it has no sessions."""
-    if schedule.opens_at is not None:
-        return schedule
-    timed = copy(schedule)
-    timed.opens_at = time.min
-    return timed

@@ -41,29 +41,29 @@ def present_place(match: Match, request: SearchRequest) -> _PlaceCard:
 
 
 def list_day_choices(filters: PlaceFilters, today: date) -> list[dict[str, Any]]:
-    """Return the items of the Day list: the next 7 days, and a later one that is in use."""
-    choices: dict[date, str] = {}
+    """Return the items of the Day list: the next 7 days, and any other days that are in use."""
+    choices: dict[tuple[date, date], str] = {}
     for code, day in get_named_days(today).items():
-        choices.setdefault(day, code)
-    if filters.day:
-        choices[filters.day] = dict(filters.query_string.parameters)["day"]
+        choices.setdefault((day, day), code)
+    if filters.span:
+        choices[filters.span] = dict(filters.query_string.parameters)["day"]
     items = [
-        {"value": code, "text": capfirst(_name_day(day, today)), "selected": day == filters.day}
-        for day, code in choices.items()
+        {"value": code, "text": capfirst(_name_days(*span, today)), "selected": span == filters.span}
+        for span, code in choices.items()
     ]
     return [{"value": "", "text": "Any day"}, *items]
 
 
 def list_chips(filters: PlaceFilters, today: date) -> list[Chip]:
     chips = list(iter_chips(filters.search, filters.query_string))
-    if filters.day:
-        chips.append(Chip("day", f"Open {_name_day(filters.day, today)}", filters.query_string.without("day")))
+    if filters.span:
+        chips.append(Chip("day", f"Open {_name_days(*filters.span, today)}", filters.query_string.without("day")))
     return chips
 
 
-def _name_day(day: date, today: date) -> str:
-    if day == today:
+def _name_days(first: date, last: date, today: date) -> str:
+    if first == last == today:
         return "today"
-    if day == today + timedelta(days=1):
+    if first == last == today + timedelta(days=1):
         return "tomorrow"
-    return format_weekday_days(day, day, today)
+    return format_weekday_days(first, last, today)

@@ -72,18 +72,27 @@ def get_places() -> list[PlaceToGo]:
     return _load_places(dates.today())
 
 
-def find_venues(request: SearchRequest, day: date | None = None) -> list[Match]:
+def find_venues(request: SearchRequest, days: Sequence[date] = ()) -> list[Match]:
     """Return sure matches first. Each group is nearest first if there is a location, and otherwise by name."""
     matches = _match_venues(request)
-    if day:
-        matches = _group_by_open_day(matches, [day])[day]
+    if days:
+        matches = _keep_first_open_day(_group_by_open_day(matches, days))
     return sorted(matches, key=_get_rank)
 
 
-def find_places(request: SearchRequest, day: date | None = None) -> list[Match]:
-    """Return each listing once, at its best venue. Without a day, the places that are open today come first."""
-    venues = find_venues(request, day)
-    if day:
+def _keep_first_open_day(by_day: Mapping[date, list[Match]]) -> list[Match]:
+    """Return each venue once, on the first day that it is sure to be open, or else may be."""
+    every_day = [match for matches in by_day.values() for match in matches]
+    first: dict[PlaceToGo, Match] = {}
+    for match in sorted(every_day, key=lambda match: match.is_unsure):
+        first.setdefault(match.place, match)
+    return list(first.values())
+
+
+def find_places(request: SearchRequest, days: Sequence[date] = ()) -> list[Match]:
+    """Return each listing once, at its best venue. Without days, the places that are open today come first."""
+    venues = find_venues(request, days)
+    if days:
         return _keep_best_venues(venues)
     return _keep_best_venues([*_find_open_today(venues), *venues])
 

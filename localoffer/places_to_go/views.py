@@ -27,7 +27,7 @@ def places_to_go(request: HttpRequest) -> HttpResponse:
 
     filters = parse_place_filters(request.GET)
     query = filters.search.request
-    matches = find_places(query, filters.day)
+    matches = find_places(query, filters.days)
     results = Paginator(matches, PAGE_SIZE).get_page(request.GET.get("page"))
     context = {
         "is_empty": not get_places(),

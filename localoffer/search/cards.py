@@ -12,13 +12,20 @@ from django.utils import timezone
 from localoffer.cards.card import ListingCard
 from localoffer.cards.listings import Subject, present_listing
 from localoffer.listings.cards import read_access
+from localoffer.listings.facets import SESSION_KINDS
 from localoffer.listings.freshness import Freshness, Rules, freshness
-from localoffer.models import Schedule
+from localoffer.listings.sessions import DAYS_IN_WEEK
+from localoffer.models import Schedule, Service
 from localoffer.models.services.choices import PLACE_TO_GO
 from localoffer.schedules.closures import with_requested_closures
+from localoffer.schedules.openings import find_openings
+from localoffer.schedules.school_calendar import school_calendar
+from localoffer.schedules.session_keys import SessionKey
+from localoffer.schedules.slots import Slot, load_slots
 from localoffer.search.filter_form import name_code
 from localoffer.search.unconfirmed import Unconfirmed
 from search import registry
+from search.backends.next_occurrence import OccurrenceFilter, occurrence_filter
 from search.documents import PARTLY_PREFIX
 from search.lib import dates
 from search.lib.formatting import miles
@@ -41,7 +48,8 @@ class Card:
     has_begun: bool  # on the requested day, so show its times instead of its next date
     caveats: tuple[str, ...]  # for the requested facts that are unknown, met partly or met at only some venues
     asked_access: tuple[str, ...]  # the codes that have a badge because the family asked for them
-    names_a_day: bool  # the search asks for a day, so a place to go shows that day's hours
+    asked_days: OccurrenceFilter | None  # set if the search names days, so that the card shows and saves one
+    session_key: SessionKey | None = None  # of the session that it shows on those days
     near_duplicates: tuple["Card", ...] = ()  # near-duplicates, grouped under this card
 
     @property
@@ -52,6 +60,7 @@ class Card:
 def build_card(hit: Hit, asked: SearchParameters, terms: Terms, review_rules: Rules, today: date) -> Card:
     without_badge = tuple(preference for preference in hit.unknown if not preference.is_access_need)
     names_a_date = any(preference.dates for preference in asked.request.preferences)
+    names_a_day = names_a_date or bool(asked.request.wanted_codes("day"))
     return Card(
         with_requested_closures(hit, asked.request),
         PLACE_TO_GO if "is_place" in hit.card else _term_name(terms, "kind", hit.kind),
@@ -60,7 +69,7 @@ def build_card(hit: Hit, asked: SearchParameters, terms: Terms, review_rules: Ru
         has_begun=_has_begun(hit, today),
         caveats=list_caveats(hit._replace(unknown=without_badge), asked),
         asked_access=_get_asked_access(hit, asked),
-        names_a_day=names_a_date or bool(asked.request.wanted_codes("day")),
+        asked_days=occurrence_filter(asked.request) if names_a_day else None,
     )
 
 
@@ -134,13 +143,47 @@ def present_result(result: Card) -> ListingCard:
         distance=miles(hit.distance_miles),
         next_start=None if result.has_begun else hit.next,
         schedules=_get_opening_times(hit) if subject.is_place else None,
-        day=_get_requested_day(hit) if result.names_a_day else None,
+        day=_get_requested_day(hit, result.asked_days) if subject.is_place and result.asked_days else None,
+        session_key=result.session_key,
         asked_access=result.asked_access,
     )
 
 
-def _get_requested_day(hit: Hit) -> date | None:
-    return timezone.localdate(hit.next) if hit.next else None
+def _get_requested_day(hit: Hit, asked: OccurrenceFilter) -> date | None:
+    """Return the first requested day on which a place is open. The index has no dates for hours in words."""
+    days = [timezone.localdate(hit.next)] if hit.next else []
+    first = timezone.localdate(asked.since)
+    length = (asked.last - first).days if asked.last else DAYS_IN_WEEK
+    in_words = [schedule for schedule in _get_opening_times(hit) if schedule.opens_at is None]
+    for opening in find_openings(in_words, first, length, school_calendar()):
+        if not asked.weekdays or opening.starts.weekday() in asked.weekdays:
+            days.append(opening.starts.date())
+    return min(days, default=None)
+
+
+def add_session_keys(cards: Sequence[Card]) -> list[Card]:
+    """Let each activity's My list button save the session that its card shows, if the search names days."""
+    shown = {card.hit.id: card.hit.next for card in cards if card.hit.next and _shows_asked_session(card)}
+    if not shown:
+        return list(cards)
+    days = [timezone.localdate(start) for start in shown.values()]
+    slots = defaultdict(list)
+    for slot in load_slots(Service.objects.filter(pk__in=shown), min(days), max(days), school_calendar()):
+        if slot.starts == shown[str(slot.service_id)] and not slot.is_cancelled:
+            slots[str(slot.service_id)].append(slot)
+    return [replace(card, session_key=_choose_key(card.hit, slots[card.hit.id])) for card in cards]
+
+
+def _shows_asked_session(card: Card) -> bool:
+    is_activity = card.hit.kind in SESSION_KINDS and "is_place" not in card.hit.card
+    return is_activity and card.asked_days is not None and not card.has_begun
+
+
+def _choose_key(hit: Hit, slots: Sequence[Slot]) -> SessionKey | None:
+    """Of sessions that start together, prefer the one at the venue that the card names."""
+    at_venue = [slot for slot in slots if any(location.label == hit.place for location in slot.locations)]
+    keys = (slot.key for slot in at_venue or slots)
+    return next((key for key in keys if key.can_be_saved(dates.today())), None)
 
 
 def _get_opening_times(hit: Hit) -> list[Schedule]:

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import replace
+from datetime import date
 from urllib.parse import urlencode, urlsplit
 
 from django.http import HttpRequest, QueryDict
@@ -18,6 +19,9 @@ from signpost.inputs.csrf import get_safe_referer
 _OUTING_FILTERS = ("cost", "access")
 CARRIED = ("near", "miles", "age", *_OUTING_FILTERS)
 MAX_TEXT = 200
+# A little longer than the longest holiday. Later dates are rarely confirmed.
+MAX_DAYS = 92
+DAYS_SEPARATOR = ".."
 Parameters = tuple[tuple[str, str], ...]
 
 
@@ -76,6 +80,21 @@ def add_to_url(url: str, parameters: Parameters) -> str:
         return url
     separator = "&" if "?" in url else "?"
     return url + separator + urlencode(parameters)
+
+
+def write_date_range(span: tuple[date, date] | None) -> Parameters:
+    """Return the parameters that limit What's on to the days from the first to the last."""
+    if span is None:
+        return ()
+    first, last = span
+    return (("from", first.isoformat()), ("to", last.isoformat()))
+
+
+def write_open_days(span: tuple[date, date] | None) -> Parameters:
+    """Return the parameter that does the same for Places to go."""
+    if span is None:
+        return ()
+    return (("day", DAYS_SEPARATOR.join(day.isoformat() for day in dict.fromkeys(span))),)
 
 
 def carry_to_new_query(parameters: QueryDict) -> QueryDict:

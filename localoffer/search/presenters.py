@@ -10,18 +10,16 @@ from datetime import date
 from itertools import takewhile
 
 from django.template.defaultfilters import pluralize
-from django.urls import reverse
 from django.utils.text import Truncator
 
 from localoffer.listings.freshness import load_rules
 from localoffer.listings.open_activities import ACTIVITY_KINDS
 from localoffer.listings.related import INFORMATION_KINDS
-from localoffer.listings.sessions import has_sessions
 from localoffer.models import Kind, Reach
 from localoffer.schedules.descriptions import describe_missing_terms
 from localoffer.schedules.occurrences import SchoolCalendar
-from localoffer.search.cards import Card, build_card, describe_unconfirmed, group_duplicates
-from localoffer.search.carried import Parameters, add_to_url, get_carried
+from localoffer.search.cards import Card, add_session_keys, build_card, describe_unconfirmed, group_duplicates
+from localoffer.search.carried import Parameters, get_carried
 from localoffer.search.changes import WiderRadius, find_wider_radius, suggest_changes
 from localoffer.search.controls import build_facets, build_filter_chips, build_sort_links
 from localoffer.search.filter_form import SHARED_FACETS, Chip, Facet, FilterForm, build_filter_form
@@ -79,7 +77,7 @@ class Results:
     wider_radius: WiderRadius | None
     changes: tuple[SearchLink, ...]  # those that give more results, such as "Any day"
     see_also: tuple[SearchLink, ...]
-    whats_on_url: str
+    outing_days: tuple[date, date] | None  # the first and last, for the links to What's on and Places to go
     could_not_find: str  # signed token for the "could not find" form; contains no typed text
 
     @property
@@ -186,7 +184,7 @@ class Results:
         """True if the page links to What's on and Places to go."""
         if self.urgent:
             return False
-        return bool(self.whats_on_url) or _may_be_an_outing(self.asked, self.carried)
+        return bool(self.outing_days) or _may_be_an_outing(self.asked, self.carried)
 
     @property
     def filter_form_fields(self) -> tuple[tuple[str, str], ...]:
@@ -217,7 +215,7 @@ def build_results(
 
     is_guess = bool(request.cutoff and request.cutoff.is_guess) and not answer.unlisted
     guesses = tuple(hit for hit in result.hits if is_guess and hit.only_fills and hit.id not in answer.support_ids)
-    cards = [card_for(hit) for hit in result.hits if hit not in guesses]
+    cards = add_session_keys([card_for(hit) for hit in result.hits if hit not in guesses])
     support = tuple(replace(card, lacks=()) for card in cards if card.hit.id in answer.support_ids)
     others = [card for card in cards if card.hit.id not in answer.support_ids]
     grouped = group_duplicates(others, lambda card: not (card.hit.only_fills or _lacks_distance(card, answer)))
@@ -263,7 +261,7 @@ def build_results(
         wider_radius=None if answer.unlisted else find_wider_radius(asked, answer),
         changes=changes,
         see_also=tuple(SearchLink(term, QueryString((("q", term),)).href) for term in asked.related),
-        whats_on_url="" if answer.urgent else _build_whats_on_url(asked, carried),
+        outing_days=None if answer.urgent else _find_outing_days(asked),
         could_not_find="" if answer.urgent else sign_summary(summarize_search(asked)),
     )
 
@@ -284,17 +282,13 @@ def _may_be_an_outing(asked: SearchParameters, carried: Parameters) -> bool:
     return request.intent == Intent.UNKNOWN and (bool(carried) or not asked.parameters)
 
 
-def _build_whats_on_url(asked: SearchParameters, carried: Parameters) -> str:
-    """Return What's on for the query's dates, if it asks for a school holiday or things to do on a date."""
+def _find_outing_days(asked: SearchParameters) -> tuple[date, date] | None:
+    """Return the query's dates, if it asks for a school holiday or things to do on a date."""
     request = asked.request
     wanted = [preference for preference in request.preferences if not preference.refused]
     is_outing = not set(ACTIVITY_KINDS).isdisjoint(request.wanted_codes("kind"))
     spans = [span for preference in wanted if is_outing or preference.filter == "season" for span in preference.dates]
-    if not spans or not has_sessions():
-        return ""
-    first, last = min(spans)
-    days = (("from", first.isoformat()), ("to", last.isoformat()))
-    return add_to_url(reverse("localoffer:whats-on"), days + carried)
+    return min(spans, default=None)
 
 
 def _named_decisions(answer: SearchResponse) -> list[Hit]:

@@ -11,7 +11,7 @@ from django.urls import reverse
 
 from localoffer.listings.session_filters import NO_FILTERS, SessionFilters
 from localoffer.listings.sessions import DAYS_IN_WEEK
-from localoffer.search.carried import read_shared_filters
+from localoffer.search.carried import MAX_DAYS, read_shared_filters
 from localoffer.search.query_string import QueryString
 from search.lib import dates
 from search.parser.dates.school_holidays import named_break
@@ -31,8 +31,6 @@ HOLIDAYS = {
     "summer": "Summer holidays",
 }
 _HOLIDAY = re.compile(rf"(?P<code>{'|'.join(HOLIDAYS)})(?:-(?P<year>[0-9]{{4}}))?")
-# A little longer than the longest holiday. Later dates are rarely confirmed.
-MAX_DAYS = 92
 LAST_PAGE = 100_000
 
 

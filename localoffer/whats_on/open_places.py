@@ -5,10 +5,11 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, timedelta
 
+from localoffer.listings.chosen_day import add_day_to_url
 from localoffer.places_to_go.links import get_places_url
 from localoffer.places_to_go.selectors import find_places_by_day, rotate_by_day
 from localoffer.schedules.slots import Slot
-from localoffer.search.carried import add_to_url, get_carried
+from localoffer.search.carried import add_to_url, get_carried, write_open_days
 from localoffer.search.query_string import SearchLink
 from localoffer.whats_on.filters import ParsedSelection
 
@@ -45,7 +46,7 @@ def find_open_places(parsed: ParsedSelection, slots: Iterable[Slot]) -> dict[dat
             continue
         candidates = others[:_BEST_PLACES] if is_ranked else others
         chosen = rotate_by_day(candidates, day, step=_PLACES_NAMED)[:_PLACES_NAMED]
-        named = tuple(SearchLink(listing.name, listing.get_absolute_url()) for listing in chosen)
-        href = add_to_url(get_places_url(), (*carried, ("day", day.isoformat())))
+        named = tuple(SearchLink(listing.name, add_day_to_url(listing.get_absolute_url(), day)) for listing in chosen)
+        href = add_to_url(get_places_url(), (*carried, *write_open_days((day, day))))
         lines[day] = OpenPlaces(named, len(others) - len(named), href)
     return lines

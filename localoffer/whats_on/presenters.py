@@ -69,6 +69,7 @@ class WhatsOnResults:
     form: FilterForm
     needs: Facet
     carried: Parameters  # the filters that links take to other pages
+    chosen_days: tuple[date, date] | None  # the first and last, unless the family chose none
     wider: tuple[SearchLink, ...]  # if nothing matches, links to fewer filters or later dates
     selection: Selection
     further_page: int | None  # the page on which the sessions beyond `nearby_miles` start
@@ -167,6 +168,7 @@ def build_whats_on_page(
         form=build_filter_form(asked),
         needs=build_facet("need", "Need", asked),
         carried=get_carried(asked),
+        chosen_days=None if parsed.is_next_week else (parsed.span.first, parsed.span.last),
         typed_ages=parsed.ages,
         wider=() if matches else tuple(_relaxed_links(parsed, chips, now, calendar, breaks)),
         selection=parsed.selection,

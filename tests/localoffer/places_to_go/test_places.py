@@ -62,7 +62,10 @@ def get_menu_link(client):
 def test_a_spreadsheet_fills_the_page_and_the_menu(client, sheet):
     cards = get_cards(client)
     assert sorted(cards) == ["Abbey Park", "Clock Museum", "Colliery Pool", "Tumbles"]
-    assert "CV3 Dawn to dusk Swings and a lake. Free Step-free access Changing Places toilet" in cards["Abbey Park"]
+    assert (
+        "CV3 Open today, dawn to dusk Swings and a lake. Free Step-free access Changing Places toilet"
+        in cards["Abbey Park"]
+    )
     assert "9am to 6pm" in cards["Tumbles"]
     assert get_menu_link(client)["href"] == PLACES
 
@@ -94,6 +97,7 @@ def test_a_search_card_gives_a_places_hours_and_not_its_next_start(client):
 
 def test_the_page_starts_with_what_is_open_today(client, sheet):
     Schedule.objects.filter(opens_at="10:00").update(byday="SA")
+    Schedule.objects.filter(description="Dawn to dusk").update(description="Hours vary")
 
     soup = page(client, PLACES)
 
@@ -198,8 +202,8 @@ def test_todays_hours(sheet):
 
 def test_a_day_leaves_out_what_is_shut_and_puts_unknown_hours_last(client, sheet):
     for day in ("monday", "2027-02-15"):
-        assert list(get_cards(client, day=day)) == ["Tumbles", "Abbey Park", "Colliery Pool"]
-        assert get_mapped(client, day=day) == {"Tumbles"}
+        assert list(get_cards(client, day=day)) == ["Abbey Park", "Tumbles", "Colliery Pool"]
+        assert get_mapped(client, day=day) == {"Abbey Park", "Tumbles"}
     assert "Open Tuesday 16 February, 10am to 4pm" in get_cards(client, day="2027-02-16")["Clock Museum"]
 
 

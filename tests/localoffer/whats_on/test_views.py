@@ -15,7 +15,8 @@ from localoffer.listings.sessions import find_slots
 from localoffer.models import AccessFact, Answer, CostOption, Flag, Location, Schedule, Service
 from localoffer.reviews.actions.flag import flag
 from localoffer.schedules.school_calendar import school_breaks, school_calendar
-from localoffer.whats_on.filters import MAX_DAYS, parse_selection
+from localoffer.search.carried import MAX_DAYS
+from localoffer.whats_on.filters import parse_selection
 from localoffer.whats_on.rows import MAX_PAGE_ROWS, PAGE_SIZE
 from localoffer.whats_on.selectors import get_week_highlights
 from search.lib.dates import LONDON
