@@ -120,6 +120,8 @@ def run_checks(options: argparse.Namespace) -> tuple[list[str], str]:
     trusted = load_trusted_checkpoint(options.checkpoint)
     data = read_file(options.file)
     report = check(data, trusted)
+    if report.findings and is_decision_record(data):
+        raise UnreadableError(f"This is one decision, not an exported ledger. Check it with: --record {options.file}")
     if isinstance(trusted, Checkpoint):
         report.findings.extend(check_signatures(trusted, keys))
     if report.findings:
@@ -582,6 +584,13 @@ def parse_record(data: bytes) -> dict[str, Any]:
     if not isinstance(record, dict):
         raise UnreadableError("This is not the record of a decision.")
     return record
+
+
+def is_decision_record(data: bytes) -> bool:
+    try:
+        return {"id", "record"} <= parse_record(data).keys()
+    except UnreadableError:
+        return False
 
 
 def compare_with_entry(record: dict[str, Any], entry: dict[str, Any]) -> list[str]:

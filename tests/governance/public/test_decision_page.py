@@ -75,6 +75,7 @@ def test_decision_links_to_its_papers(client, send_board, settings, tmp_path):
     record = tmp_path / "record.json"
     record.write_bytes(client.get(f"/decisions/{decision.pk}.json").content)
     assert verify.main(["--record", str(record)]) == verify.EXIT_OK
+    assert verify.main([str(record)]) == verify.EXIT_UNREADABLE
     paper = f"/meetings/{listed.meeting_id}/papers/1/"
     assert "Decided, not yet confirmed" in client.get(paper).content.decode()
     making.settle(send_board, decision)
