@@ -19,6 +19,9 @@ MAX_WEBP_SIDE = 16_383
 
 YOUTUBE_HOSTS = {"youtube.com", "m.youtube.com", "youtube-nocookie.com", "youtu.be"}
 VIMEO_HOSTS = {"vimeo.com", "player.vimeo.com"}
+# A playlist and a channel's broadcast. Each word is as long as a video's ID.
+_NOT_VIDEO_IDS = {"videoseries", "live_stream"}
+_START_TIME = re.compile(r"(?:([0-9]{1,2})h)?(?:([0-9]{1,4})m)?(?:([0-9]{1,6})s?)?")
 
 
 def _get_rendition(image: Any, spec: str) -> Any:
@@ -96,16 +99,31 @@ def parse_video_url(url: str) -> Video | None:
         return None
     host = (parts.hostname or "").removeprefix("www.")
     query = parse_qs(parts.query)
+    start = _read_start(parse_qs(parts.fragment) | query)
     if host in YOUTUBE_HOSTS:
         path = f"/embed/{query.get('v', [''])[0]}" if parts.path == "/watch" else parts.path
         prefix = "/(?:embed/)?" if host == "youtu.be" else "/(?:embed|shorts|live)/"
-        if match := re.fullmatch(rf"{prefix}([\w-]{{11}})/?", path, re.ASCII):
-            return Video("YouTube", f"https://www.youtube-nocookie.com/embed/{match[1]}?autoplay=1&rel=0")
+        match = re.fullmatch(rf"{prefix}([\w-]{{11}})/?", path, re.ASCII)
+        if match and match[1] not in _NOT_VIDEO_IDS:
+            suffix = f"&start={start}" if start else ""
+            return Video("YouTube", f"https://www.youtube-nocookie.com/embed/{match[1]}?autoplay=1&rel=0{suffix}")
     if host in VIMEO_HOSTS and (match := re.fullmatch(r"(?:/video)?/([0-9]+)(?:/([0-9a-f]+))?/?", parts.path)):
         key = match[2] or query.get("h", [""])[0]  # an unlisted video plays only with its key
         suffix = f"&h={key}" if re.fullmatch("[0-9a-f]+", key) else ""
+        if start:
+            suffix += f"#t={start}s"
         return Video("Vimeo", f"https://player.vimeo.com/video/{match[1]}?autoplay=1&dnt=1{suffix}")
     return None
+
+
+def _read_start(parameters: dict[str, list[str]]) -> int:
+    """Return the seconds in a start time such as 754 or 12m34s, or 0 if there is none."""
+    values = parameters.get("t") or parameters.get("start") or [""]
+    match = _START_TIME.fullmatch(values[0])
+    if match is None:
+        return 0
+    hours, minutes, seconds = map(int, match.groups("0"))
+    return hours * 3600 + minutes * 60 + seconds
 
 
 def validate_video_url(url: str) -> None:

@@ -107,7 +107,28 @@ def test_video_links_map_to_a_player(url, player):
 
 
 @pytest.mark.parametrize(
-    "url", ["https://youtube.com.example.org/watch?v=abcdefghijk", "https://youtube.com/@channel", "https://[", ""]
+    ("url", "ending"),
+    [
+        ("https://youtu.be/abcdefghijk?t=754", "&start=754"),
+        ("https://www.youtube.com/watch?v=abcdefghijk&t=1h2m34s", "&start=3754"),
+        ("https://www.youtube.com/embed/abcdefghijk?start=754", "&start=754"),
+        ("https://youtu.be/abcdefghijk?t=soon", "&rel=0"),
+        ("https://vimeo.com/123#t=12m34s", "#t=754s"),
+    ],
+)
+def test_a_player_starts_where_its_link_does(url, ending):
+    assert parse_video_url(url).embed_url.endswith(ending)
+
+
+@pytest.mark.parametrize(
+    "url",
+    [
+        "https://www.youtube.com/embed/videoseries?list=PLinvented0001",
+        "https://youtube.com.example.org/watch?v=abcdefghijk",
+        "https://youtube.com/@channel",
+        "https://[",
+        "",
+    ],
 )
 def test_other_links_are_not_videos(url):
     with raises_code(ValidationError, "unsupported_video"):
