@@ -28,8 +28,15 @@ def answer_remaining(site_import: SiteImport, progress: Progress) -> None:
     progress.start(len(old_pages))
     for old_page in old_pages:
         with batch_transaction():
-            redirects.redirect_address(old_page, nearest.find(old_page), is_permanent=False)
+            redirects.redirect_for_now(old_page, nearest.find(old_page))
         progress.advance()
+
+
+def answer_lost(old_page_ids: list[int]) -> None:
+    """Redirect the addresses that led to a page that has been unpublished or deleted."""
+    nearest = NearestPages(only_live=True)
+    for old_page in OldPage.objects.filter(pk__in=old_page_ids).defer("compressed_html"):
+        redirects.redirect_for_now(old_page, nearest.find(old_page))
 
 
 def get_unanswered(site_import: SiteImport) -> list[OldPage]:

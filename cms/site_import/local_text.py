@@ -30,6 +30,10 @@ def list_parts(title: str, parts: Sequence[Part]) -> dict[str, Part]:
     return parts_by_key
 
 
+def get_block_id(old_page: OldPage, position: int) -> str:
+    return str(uuid5(NAMESPACE_URL, f"{old_page.key}/{position}"))
+
+
 def hash_blocks(blocks: Sequence[Block]) -> str:
     return _hash([(block["type"], block["value"]) for block in blocks])
 
@@ -62,7 +66,7 @@ def _add_to_guide(guide: Page, old_pages: list[OldPage], by: Any) -> None:
     blocks = []
     for old_page in old_pages:
         for position, block in enumerate(old_page.local_blocks):
-            block_id = str(uuid5(NAMESPACE_URL, f"{old_page.key}/{position}"))
+            block_id = get_block_id(old_page, position)
             if block_id not in known_ids:
                 blocks.append(block | {"id": block_id})
     if blocks:

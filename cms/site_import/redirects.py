@@ -15,6 +15,7 @@ from cms.models import OldFile, OldPage
 from cms.models.operations import MAX_PATH_LENGTH
 from cms.site_import.old_urls import get_query, hash_key
 from cms.site_import.sources.addresses import get_host, get_origin
+from governance.documents.attachments import is_shown
 from signpost.pages.approval import has_publish_permission
 from signpost.pages.old_urls import OldUrl
 from signpost.reserved_urls import is_reserved
@@ -48,7 +49,7 @@ def validate_file_permission(old_page: OldPage, page: Page, by: Any) -> None:
 
 def add_redirects(old_page: OldPage, page: Page) -> None:
     """Redirect the addresses of an old page and of the documents that it links to."""
-    redirect_address(old_page, page, is_permanent=not old_page.needs_decision)
+    _redirect_address(old_page, page, is_permanent=not old_page.needs_decision)
     for old_file, document in _get_documents(old_page).items():
         file_paths = _get_file_paths(old_file, document.file_extension)
         _set_redirects(old_file, file_paths, document.url, new_path=document.url)
@@ -56,7 +57,28 @@ def add_redirects(old_page: OldPage, page: Page) -> None:
         _redirect_download_page(download_page, old_page, page)
 
 
-def redirect_address(old_page: OldPage, page: Page, *, is_permanent: bool) -> None:
+def redirect_for_now(old_page: OldPage, page: Page) -> None:
+    """Send the addresses of an old page, and of its files that are not public, to a page that is not its own."""
+    _redirect_address(old_page, page, is_permanent=False)
+    waiting = {
+        old_file: _get_file_paths(old_file, document.file_extension)
+        for old_file, document in _get_documents(old_page).items()
+        if not (document.url in old_file.redirects.values() and is_shown(document))
+    }
+    for download_page in old_page.files.exclude(file_links=[]):
+        if not _has_clashing_path(download_page, old_page):
+            waiting[download_page] = {get_old_path(download_page.url)}
+    for old_file, paths in waiting.items():
+        if not _is_on_live_page(old_file):
+            _set_redirects(old_file, paths, page.pk, new_path=_get_new_path(page), is_permanent=False)
+
+
+def _is_on_live_page(old_file: OldFile) -> bool:
+    old_pages = OldPage.objects.filter(files__key=old_file.key).defer("compressed_html")
+    return any(old_page.destination and old_page.destination.live for old_page in old_pages)
+
+
+def _redirect_address(old_page: OldPage, page: Page, *, is_permanent: bool) -> None:
     """Browsers remember a permanent redirect, so it is only for a destination that will not change."""
     paths = {get_old_path(url) for url in (old_page.url, *old_page.aliases)}
     _set_redirects(old_page, paths, page.pk, new_path=_get_new_path(page), is_permanent=is_permanent)

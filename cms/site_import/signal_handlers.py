@@ -1,12 +1,13 @@
-"""Give an imported page its redirects and its old date when it is published, from whichever screen."""
+"""Give an imported page its redirects and its old date when it is published, and move the redirects when it goes."""
 
 from datetime import datetime, time
 from typing import Any
 
 from django.db.models import Q
+from django.db.models.signals import post_delete
 from django.utils import timezone
 from wagtail.models import Page, Revision
-from wagtail.signals import page_published
+from wagtail.signals import page_published, page_unpublished
 
 from cms.models import OldPage, SiteImport
 
@@ -14,6 +15,8 @@ from cms.models import OldPage, SiteImport
 def connect() -> None:
     page_published.connect(_redirect_to_page)
     page_published.connect(_keep_old_date)
+    page_unpublished.connect(_redirect_elsewhere)
+    post_delete.connect(_redirect_elsewhere, sender=Page)
 
 
 def _keep_old_date(instance: Page, revision: Revision | None = None, **kwargs: Any) -> None:
@@ -40,3 +43,14 @@ def _redirect_to_page(instance: Page, **kwargs: Any) -> None:
         from cms.site_import.redirects import add_redirects  # noqa: PLC0415 (slow to import)
 
         add_redirects(old_page, instance)
+
+
+def _redirect_elsewhere(instance: Page, **kwargs: Any) -> None:
+    # Wagtail also announces an unpublishing just before a deletion, without saving it.
+    if Page.objects.live().filter(pk=instance.pk).exists():
+        return
+    redirected = OldPage.objects.exclude(redirects={}).values_list("pk", "redirects")
+    if old_page_ids := [pk for pk, targets in redirected if instance.pk in targets.values()]:
+        from cms.site_import.answers import answer_lost  # noqa: PLC0415 (slow to import)
+
+        answer_lost(old_page_ids)

@@ -68,6 +68,16 @@ def build_blocks(
     return blocks
 
 
+def retarget_anchors(parts: Iterable[Part], anchors: Mapping[str, str]) -> list[Part]:
+    """Return the parts with each link within the page changed to its new anchor, if it has one."""
+
+    def replace(match: re.Match[str]) -> str:
+        anchor = anchors.get(match["url"][1:]) if match["url"].startswith("#") else None
+        return f'<a href="#{anchor}">{match["text"]}</a>' if anchor else match[0]
+
+    return [_map_rich_text(part, lambda html: _LINK.sub(replace, html)) for part in parts]
+
+
 def _can_join(block: dict[str, Any], part: Part) -> bool:
     """Two numbered lists meet when the image between them is left out. One block would number them as one."""
     if block["type"] != "paragraph" or part.type != "paragraph":

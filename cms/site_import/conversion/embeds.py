@@ -76,6 +76,15 @@ def remove_forms(body: Tag, notices: Notices) -> None:
     for field in body.find_all([*_FIELDS, "datalist"]):
         field.extract()
     _remove_buttons(body, notices)
+    for form in forms.values():
+        _remove_bare_headings(form)
+
+
+def _remove_bare_headings(form: Tag) -> None:
+    """Remove the headings of a form that has nothing else left, because they named its questions."""
+    has_text = any(not text.find_parent(HEADINGS) for text in form.find_all(string=re.compile(r"\S")))
+    if form.name == "form" and not has_text and not form.find(["a", "img", "video"]):
+        form.extract()
 
 
 def _is_content(control: Tag) -> bool:

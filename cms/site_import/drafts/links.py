@@ -25,7 +25,9 @@ class SiteLinks:
 
     def __init__(self, old_pages: Sequence[OldPage], drafts: Mapping[OldPage, Draft], files: FileImporter) -> None:
         self.files = files
-        self.anchors = {old_page: draft.anchors for old_page, draft in drafts.items() if old_page.is_to_import}
+        self.anchors = {
+            old_page: draft.anchors for old_page, draft in drafts.items() if old_page.choice != OldPage.Choice.REDIRECT
+        }
         self._section = tuple(commonprefix([get_segments(page.url) for page in old_pages]))  # noqa: RUF071 (whole segments)
 
         others = OldPage.objects.exclude(site_import=files.site_import).exclude(page=None, redirect_to=None)

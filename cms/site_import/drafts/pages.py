@@ -12,7 +12,7 @@ from wagtail.models import Page, Site
 from cms.models import OldPage, SiteImport, StandardPage
 from cms.site_import import local_text, redirects, selectors, stored_copies
 from cms.site_import.conversion import build_blocks
-from cms.site_import.drafts import placement, removal
+from cms.site_import.drafts import anchors, placement, removal
 from cms.site_import.drafts.content import Draft, prepare_draft
 from cms.site_import.drafts.files import FileImporter
 from cms.site_import.drafts.links import PageLinks, SiteLinks
@@ -49,6 +49,7 @@ class DraftWriter:
                         self._apply_choice(old_page, prepared[old_page], ancestors)
                 progress.advance()
 
+        self.drafts |= anchors.place_in_guides(self.drafts)
         site_links = SiteLinks(self.old_pages, self.drafts, self.files)
         progress.start(len(self.drafts))
         for old_page, draft in self.drafts.items():

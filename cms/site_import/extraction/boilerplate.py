@@ -48,8 +48,9 @@ _BREADCRUMB = r"you are here.{0,150}"
 _TOOL_TEXT = re.compile(rf"(?:{_TO_TOP}|{_PAGE_ACTION}|{_SKIP_LINK}|share on \w+|{_BREADCRUMB})\W*")
 _ASKS_IF_USEFUL = r"(?:was|is|did you find) this (?:\w+ )?(?:useful|helpful)|did you find what you"
 _ASKS_FOR_RATING = r"rate this (?:page|information)|how (?:useful|helpful) (?:was|is) this"
+_ASKS_HOW_IT_DID = r"how (?:did this page do|(?:would|do) you rate this page|(?:can|could) we improve this page)"
 _ASKS_FOR_PROBLEMS = r"(?:is there anything wrong|report a problem) with this page"
-_FEEDBACK_TEXT = re.compile(rf"{_ASKS_IF_USEFUL}|{_ASKS_FOR_RATING}|{_ASKS_FOR_PROBLEMS}")
+_FEEDBACK_TEXT = re.compile(rf"{_ASKS_IF_USEFUL}|{_ASKS_FOR_RATING}|{_ASKS_HOW_IT_DID}|{_ASKS_FOR_PROBLEMS}")
 _ABOUT_PAGE = re.compile(r"\b(?:this page|webmaster|yes no)\b")
 _COOKIE_TEXT = re.compile(r"\b(?:we|site|website) uses? (?:\w+ ){0,2}cookies")
 _COPYRIGHT = re.compile(r"©|all rights reserved|\bcopyright \d")
@@ -134,7 +135,7 @@ def _is_frame(element: HtmlElement, names: str, layout: Layout) -> bool:
 
 def _is_widget(element: HtmlElement, names: str, layout: Layout) -> bool:
     if element.tag in HEADINGS:
-        return False
+        return _is_feedback_heading(element)
     text = get_text(element).lower()
     if _HISTORY.search(names) or _is_cookie_banner(element, names, text, layout):
         return True
@@ -197,6 +198,8 @@ def _is_page_control(element: HtmlElement, text: str) -> bool:
 
 
 def _is_feedback_box(element: HtmlElement, names: str, text: str, layout: Layout) -> bool:
+    if _is_feedback_form(element, text):
+        return True
     if not _FEEDBACK.search(names):
         return bool(_FEEDBACK_TEXT.match(text)) and measure_prose(element) < 200
     if _FEEDBACK_TEXT.search(text[:100]):
@@ -206,3 +209,19 @@ def _is_feedback_box(element: HtmlElement, names: str, text: str, layout: Layout
     is_about_page = _ABOUT_PAGE.search(text) and measure_prose(element) < 100
     has_control = contains(element, "a", "button", "input")
     return bool(is_about_page and has_control) or is_repeated(element, layout.repeated)
+
+
+def _is_feedback_form(element: HtmlElement, text: str) -> bool:
+    """Say whether the element is a form under a question about the page, or a box that holds only those two."""
+    if element.tag == "form":
+        return bool(_FEEDBACK_TEXT.match(text)) or _is_feedback_heading(element.getprevious())
+    form = element.find(".//form")
+    if form is None or not _FEEDBACK_TEXT.match(text):
+        return False
+    return measure_prose(element) - measure_prose(form) < 200
+
+
+def _is_feedback_heading(element: HtmlElement | None) -> bool:
+    if element is None or element.tag not in HEADINGS or not element.xpath("following-sibling::*[1][self::form]"):
+        return False
+    return bool(_FEEDBACK_TEXT.match(get_text(element).lower()))

@@ -183,6 +183,7 @@ def test_links_within_the_page_follow_their_headings():
     ("html", "codes", "text"),
     [
         ("<form><p>By May</p><label>Name<input></label><button>Send</button></form>", ["form"], "By May"),
+        ("<p>By May</p><form><h2>Tell us</h2><h3>Badly</h3><textarea></textarea></form>", ["form"], "By May"),
         ('<form><input type="hidden">By May</form>', [], "By May"),
         (f'<iframe src="{URL}"></iframe>', ["embed"], ""),
         (f'<object data="{URL}.pdf" title="Policy"></object>', [], "Policy"),

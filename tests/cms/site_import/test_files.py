@@ -209,7 +209,8 @@ def test_unattached_file_is_as_private_as_its_guide(redirected, guide):
     assert open_file(FORM) is None
     restriction.delete()
     guide.unpublish()
-    assert open_file(FORM) is None
+    assert open_file(Document.objects.get().url) is None
+    assert Client().get(FORM).url == "/local-offer/"
 
 
 def test_file_that_arrives_after_the_redirect_can_be_published(old, other, editor, guide):

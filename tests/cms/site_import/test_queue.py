@@ -15,6 +15,7 @@ from wagtail.models import GroupPagePermission, Page, Site
 from cms.models import HomePage, SiteSettings, User
 from cms.models.settings_form import SiteSettingsForm
 from cms.site_import import actions
+from cms.site_import.extraction import extract_content
 from cms.starter.actions import add_drafts
 from cms.starter.files import read_files
 from localoffer.models import GuidePage, GuideTerm
@@ -160,11 +161,71 @@ def test_a_draft_guide_keeps_the_text_and_takes_the_address_when_published(edito
     finish(client, site_import)
     assert not GuidePage.objects.get().live
     assert client.get("/send/0.html").url == "/local-offer/"
+    waiting = client.get("/times.txt")
+    assert (waiting.status_code, waiting.url) == (302, "/local-offer/")
 
     actions.discard(site_import=site_import, by=editor)
     GuidePage.objects.get().latest_revision.publish()
 
+    assert client.get("/times.txt").url == Document.objects.get().url
     assert Document.objects.get().url in client.get("/send/0.html", follow=True).text
+
+
+def test_an_address_still_leads_somewhere_after_its_page_goes(editor, guide, client):
+    site_import = read(editor)
+    decide(client, site_import, TRAVEL)
+    decide(client, site_import, OFFICE)
+    finish(client, site_import)
+    client.logout()
+
+    GuidePage.objects.get().unpublish()
+    Page.objects.get(title=OFFICE).delete()
+
+    for address in ("/send/0.html", "/send/2.html", "/times.txt"):
+        response = client.get(address)
+        assert (response.status_code, response.url) == (302, "/local-offer/")
+    GuidePage.objects.get().latest_revision.publish()
+    assert client.get("/send/0.html").url == guide.url
+    assert client.get("/times.txt", follow=True).getvalue() == b"Every hour"
+
+
+def test_a_link_to_added_text_opens_at_its_own_heading(editor, guide, client):
+    site = {
+        TRAVEL: '<p>Apply by 12 June.</p><h2>Stage 2</h2><p>Wait, <a href="1.html#panel">ask for a panel</a>, '
+        'check <a href="1.html#dates">the dates</a> or read <a href="1.html">about taxis</a> before you apply.</p>',
+        TAXIS: '<p>The school taxi driver waits, or see <a href="#panel">below</a>.</p><h2 id="panel">Stage 2</h2>'
+        '<p>A panel hears it.</p><h3 id="dates">Dates</h3><p>Monthly.</p>',
+    }
+    site_import = read(editor, site)
+    for title in site:
+        decide(client, site_import, title, decision="add", guide=guide.pk)
+    finish(client, site_import)
+
+    page = BeautifulSoup(read_draft(guide), "lxml")
+    expected = {"ask for a panel": "A panel", "the dates": "A panel", "below": "A panel", "about taxis": "The school"}
+    for text, opening in expected.items():
+        anchor = page.find("a", string=text)["href"].partition("#")[2]
+        assert page.find(id=anchor).find_next("p").get_text().startswith(opening)
+    finish(client, site_import)
+    assert [note for old_page in site_import.pages.all() for note in old_page.notes if "have changed" in note] == []
+
+
+@pytest.mark.parametrize(
+    "box",
+    [
+        "<div><h2>How did this page do?</h2><form>{questions}</form></div>",
+        "<h2>How did this page do?</h2><form>{questions}</form>",
+        "<form><h2>How did this page do?</h2>{questions}</form>",
+    ],
+)
+def test_a_feedback_box_goes_with_its_form(box):
+    thanks = "<p>Tell us what went wrong, but do not include any personal details.</p>" * 4
+    questions = f'<button aria-expanded="false">Badly</button>{thanks}<textarea></textarea>'
+    html = f"<main><h1>Travel</h1><p>Apply by 12 June.</p>{box.format(questions=questions)}<p>Ask us.</p></main>"
+
+    content = extract_content(html, "https://old.example.org/travel")
+
+    assert content.body.get_text(" ").split() == ["Apply", "by", "12", "June.", "Ask", "us."]
 
 
 def test_several_pages_go_for_approval_together(editor, guide, client):
