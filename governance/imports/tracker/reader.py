@@ -2,6 +2,7 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Mapping
+from itertools import combinations
 
 from governance.imports.tracker import cells
 from governance.imports.tracker.cells import match_key, quote
@@ -103,20 +104,12 @@ def _match_actions(preview: Preview, existing: list[PlanAction], hidden_titles: 
     by_title = defaultdict(list)
     for existing_action in existing:
         by_title[existing_action.priority.number, match_key(existing_action.title)].append(existing_action)
-    first_rows: dict[tuple[int, str], TrackerRow] = {}
+    rows_by_title = defaultdict(list)
     for action in preview.actions:
-        row = action.row
-        key = action.priority.number, match_key(cells.shorten_title(row.cells["title"]))
-        if row.cells["title"] and (first := first_rows.setdefault(key, row)) is not row:
-            message = (
-                f"{row.place} repeats the action on {first.place.replace('Line ', 'line ')}. Remove or reword one."
-            )
-            preview.errors.append(ErrorDetail(message, code="duplicate_row"))
-        elif len(by_title[key]) > 1:
-            message = f"{row.place} matches more than one action in the plan. Rename one of them."
-            preview.errors.append(ErrorDetail(message, code="ambiguous_row"))
-        elif by_title[key]:
-            action.existing = by_title[key].pop()
+        if title := action.row.cells["title"]:
+            rows_by_title[action.priority.number, match_key(cells.shorten_title(title))].append(action)
+    for key, namesakes in rows_by_title.items():
+        preview.errors += _validate_own_references(namesakes) or _match_namesakes(namesakes, by_title[key])
     unmatched = [
         candidate for (_, title), group in by_title.items() if title not in hidden_titles for candidate in group
     ]
@@ -134,6 +127,37 @@ def _match_actions(preview: Preview, existing: list[PlanAction], hidden_titles: 
         names = ", ".join(f"{candidate.reference} {quote(candidate.title)}" for candidate in unmatched)
         preview.warnings.append(f"These actions are not in the file, and stay in the plan: {names}.")
     return unmatched
+
+
+def _get_reference(action: ImportedAction) -> str:
+    return action.row.cells.get("own_reference", "")
+
+
+def _validate_own_references(namesakes: list[ImportedAction]) -> list[str]:
+    """Rows with one title need their own references, or the next import could not tell them apart."""
+    for first, action in combinations(namesakes, 2):
+        references = {_get_reference(first), _get_reference(action)} - {""}
+        if len(references) < 2:
+            repeat = f"{action.row.place} repeats the action on {first.row.place.replace('Line ', 'line ')}."
+            message = f"{repeat} Give each its own reference, or remove or reword one."
+            return [ErrorDetail(message, code="duplicate_row")]
+    return []
+
+
+def _match_namesakes(rows: list[ImportedAction], candidates: list[PlanAction]) -> list[str]:
+    """Pair rows with the existing actions of the same title, and take those out of `candidates`."""
+    by_reference = {candidate.reference: candidate for candidate in candidates}
+    is_renumbered = len(rows) == len(candidates) and set(map(_get_reference, rows)) != set(by_reference)
+    candidates.sort(key=lambda candidate: candidate.number)
+    for action in rows:
+        action.existing = candidates[0] if is_renumbered else by_reference.get(_get_reference(action))
+        if action.existing:
+            candidates.remove(action.existing)
+    left_over = [action for action in rows if not action.existing]
+    if left_over and candidates:
+        message = f"{left_over[0].row.place} shares its title with other actions. Give it its reference from the plan."
+        return [ErrorDetail(message, code="ambiguous_row")]
+    return []
 
 
 class _RowReader:

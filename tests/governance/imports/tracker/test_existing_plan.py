@@ -29,6 +29,25 @@ def csv_file(rows, headings=HEADINGS):
     return BytesIO((headings + rows).encode())
 
 
+def test_actions_with_one_title_are_told_apart_by_reference(send_board, year):
+    def build_file(first, second):
+        rows = f"{first},2,Hold a conference,October 2026\n{second},2,Hold a conference,March 2027"
+        return csv_file(rows, "Ref,Priority,Action,Due date\n")
+
+    tracker.import_actions(year=year, file=build_file("2.1", "2.3"), by=send_board.lead)
+
+    assert [action.reference for action in PlanAction.objects.order_by("due_on")] == ["2.1", "2.3"]
+    assert read_actions(build_file("2.1", "2.3"), year).summary == "0 new actions, 0 changed, 2 unchanged"
+    renumbered = read_actions(build_file("2.3", "2.4"), year)
+    assert [action.changes for action in renumbered.actions] == [{"own_reference": "2.3"}, {"own_reference": "2.4"}]
+
+
+def test_a_row_that_is_there_twice_is_one_action(year):
+    preview = read_actions(csv_file("2,Train staff,01/02/2027\n2,Train staff,01/02/2027"), year)
+
+    assert (len(preview.actions), preview.errors) == (1, [])
+
+
 def test_one_month_first_date_decides_the_column(year):
     preview = read_actions(csv_file("2,Train staff,01/02/2027\n2,Open a hub,02/13/2027"), year)
     assert [action.values["due_on"] for action in preview.actions] == [date(2027, 1, 2), date(2027, 2, 13)]
