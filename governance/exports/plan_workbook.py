@@ -175,7 +175,7 @@ def _identify(action: PlanAction) -> list[str]:
 def _describe_due(progress: ActionProgress) -> str:
     lines = [
         (progress.due_text, True),
-        ("Overdue", progress.is_overdue),
+        (progress.timing_label, bool(progress.timing_label)),
         (f"Was {progress.action.due_text}", progress.is_rescheduled),
         ("Added after approval", progress.is_added),
         (progress.action.carried_note, bool(progress.action.carried_from_id)),

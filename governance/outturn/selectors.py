@@ -3,7 +3,6 @@
 from datetime import date
 
 from django.db.models import Max, Q, QuerySet
-from django.utils import timezone
 
 from governance.indicators import frozen
 from governance.models import Outturn, PlanAmendment, PlanYear, ProgressUpdate, ReportingRound
@@ -24,11 +23,6 @@ def find_outturn(year: PlanYear, as_at: date | None = None) -> Outturn | None:
     return list_outturns(year, as_at).last()
 
 
-def find_public_successor(year: PlanYear, as_at: date) -> PlanYear | None:
-    """Return the plan that was started from this one, if it was public by the date."""
-    return next((later_year for later_year in plans.approved_years(as_at) if later_year.follows_id == year.key), None)
-
-
 def draft_outturn(year: PlanYear, as_at: date) -> Outturn:
     """Return an unsaved outturn. A next plan that is not public yet decides nothing."""
     outturn = Outturn(
@@ -38,22 +32,17 @@ def draft_outturn(year: PlanYear, as_at: date) -> Outturn:
         last_amendment_id=PlanAmendment.objects.aggregate(last=Max("pk", default=0))["last"],
         figures=frozen.dump_series([measure.indicator for measure in list_measures(year)], year.ends_on),
     )
-    successor = find_public_successor(year, as_at)
-    continued = map_continued_actions(successor, as_at)
-    chosen_on = None
-    if successor:
-        created = PlanYear.history.filter(id=successor.key, follows=year.key).earliest()
-        chosen_on = timezone.localdate(created.history_date)
     for progress in list_promised_actions(outturn):
         if progress.is_completed_earlier:  # it counts towards the plan that completed it
             continue
         key = progress.action.key
+        is_left_out_of_revision = progress.action.priority.year_id != year.pk
         if progress.is_complete:
             outcome = Outcome.COMPLETED
-        elif key in continued:
+        elif progress.continued_as:
             outcome = Outcome.CARRIED
-            outturn.carried_to[str(key)] = continued[key].action.pk
-        elif _was_dropped(progress, year, chosen_on):
+            outturn.carried_to[str(key)] = progress.continued_as.action.pk
+        elif progress.is_dropped or progress.is_withdrawn or is_left_out_of_revision:
             outcome = Outcome.DROPPED
         else:
             outcome = Outcome.UNFINISHED
@@ -69,16 +58,6 @@ def list_new_final_results(outturn: Outturn, as_at: date) -> list[MeasureProgres
         return []
     current = in_order(for_plan(outturn.year, as_at))
     return [progress for progress in current if progress.measure.pk in waiting and progress.verdict.is_final]
-
-
-def map_continued_actions(successor: PlanYear | None, as_at: date) -> dict[int, ActionProgress]:
-    """Return the next plan's actions, by the key of the action that each continues. Leave out withdrawn ones."""
-    if successor is None:
-        return {}
-    actions = (
-        progress for priority in plans.priorities_with_progress(successor, as_at) for progress in priority.actions
-    )
-    return {progress.action.carried_from_id: progress for progress in actions if progress.action.carried_from_id}
 
 
 def list_promised_actions(outturn: Outturn) -> list[ActionProgress]:
@@ -99,12 +78,3 @@ def list_promised_actions(outturn: Outturn) -> list[ActionProgress]:
             for progress in priority.all_actions:
                 by_key.setdefault(progress.action.key, progress)
     return list(by_key.values())
-
-
-def _was_dropped(progress: ActionProgress, year: PlanYear, chosen_on: date | None) -> bool:
-    """Return whether it was stopped or not needed. `chosen_on` is when the next plan's actions were chosen."""
-    if progress.is_withdrawn or progress.action.priority.year_id != year.pk:
-        return True
-    if chosen_on is None:
-        return False
-    return not progress.is_added or progress.amendments[0].dated <= chosen_on

@@ -48,9 +48,9 @@ class Lateness:
 
 
 def count_late(actions: Iterable[ActionProgress]) -> Lateness:
-    unfinished = [progress for progress in actions if progress.is_unfinished]
+    unfinished = [progress for progress in actions if progress.is_outstanding]
     late = [progress for progress in unfinished if progress.is_late]
-    late.sort(key=lambda progress: progress.first_due.due_on)
+    late.sort(key=lambda progress: progress.promised_on)
     return Lateness(late, [_get_status_date(progress) for progress in unfinished])
 
 

@@ -40,6 +40,9 @@ class ActionProgress:
     earlier_update: ProgressUpdate | None = None
     # Whether any version of its plan has had a reporting round.
     has_rounds: bool = False
+    # Once its plan has ended and the next is public, unfinished work is either continued there or dropped.
+    continued_as: "ActionProgress | None" = None
+    is_dropped: bool = False
 
     @property
     def due(self) -> Due:
@@ -155,9 +158,35 @@ class ActionProgress:
         return describe_due(*self.first_due)
 
     @property
+    def promised_on(self) -> date:
+        """The date first promised, unless it has been brought forward."""
+        return min(self.first_due.due_on, self.due_on)
+
+    @property
+    def is_delivered(self) -> bool:
+        """Whether the work was completed, in this plan or another."""
+        if self.continued_as:
+            return self.continued_as.is_delivered
+        return self.is_complete or self.is_completed_earlier
+
+    @property
+    def is_outstanding(self) -> bool:
+        """Whether the work is still expected, in this plan or a later one."""
+        if self.continued_as:
+            return self.continued_as.is_outstanding
+        return self.is_unfinished and not self.is_dropped
+
+    @property
     def is_late(self) -> bool:
-        """Whether it is unfinished after the date first promised. Colours and tasks follow `is_overdue` instead."""
-        return self.is_unfinished and not self.is_ongoing and self.first_due.due_on < self.as_at
+        """Whether it is still expected after the date promised. Everything that calls an action late asks this."""
+        return self.is_outstanding and not self.is_ongoing and self.promised_on < self.as_at
+
+    @property
+    def timing_label(self) -> str:
+        """Either "Late", or the reason that an unfinished action is no longer expected, or nothing."""
+        if self.is_unfinished and not self.is_outstanding:
+            return "Completed in a later plan" if self.is_delivered else "Dropped"
+        return "Late" if self.is_late else ""
 
     @property
     def promise_text(self) -> str:
@@ -173,11 +202,11 @@ class ActionProgress:
 
     @property
     def status(self) -> str:
-        """The reported status, except that an action cannot be on track if it is overdue.
+        """The reported status, except that an action cannot be on track after its current due date.
 
         A status that was carried over is about the old date, so that date applies until the action's first update.
         """
-        has_missed_date = self.is_overdue or (self.is_past_first_due and not self.updates)
+        has_missed_date = self.is_past_current_due or (self.is_past_first_due and not self.updates)
         return Status.AMBER if self.reported_status == Status.GREEN and has_missed_date else self.reported_status
 
     @property
@@ -189,8 +218,8 @@ class ActionProgress:
         return self.reported_status == Status.COMPLETE
 
     @property
-    def is_overdue(self) -> bool:
-        """Whether it is unfinished after its current due date."""
+    def is_past_current_due(self) -> bool:
+        """Whether it is unfinished after its current due date. This decides its colour, and never whether it is late."""
         return self.is_unfinished and not self.is_ongoing and self.due_on < self.as_at
 
     def missed_round(self, round: ReportingRound, previous: ReportingRound | None) -> bool:
@@ -244,12 +273,12 @@ class PriorityProgress:
     def status(self) -> str:
         """The worst status among the actions. A priority is complete only when all of them are.
 
-        One with a complete action has started, so it is on track unless an action is overdue.
+        One with a complete action has started, so it is on track unless an action has missed its current date.
         """
         counts = self.status_counts
         worst = next(iter(counts), NO_UPDATE)
         if worst == Status.NOT_STARTED and Status.COMPLETE in counts:
-            return Status.AMBER if any(progress.is_overdue for progress in self.actions) else Status.GREEN
+            return Status.AMBER if any(progress.is_past_current_due for progress in self.actions) else Status.GREEN
         return worst
 
     @property

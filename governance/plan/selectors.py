@@ -4,7 +4,7 @@ Only `public_versions` and the functions built on it check what the public may s
 """
 
 import re
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import replace
 from datetime import date
 from itertools import chain
@@ -29,6 +29,7 @@ from governance.models import (
     ReportingRound,
     SubmittedUpdate,
 )
+from governance.plan.lateness import count_late_in_plan
 from governance.plan.progress import ActionProgress, PriorityProgress
 from governance.states import EditionState
 from signpost.dates import AcademicYear
@@ -159,6 +160,15 @@ def progress_of_actions(year: PlanYear, keys: Collection[int]) -> list[ActionPro
     ]
 
 
+def progress_by_key(keys: Collection[int], as_at: date) -> dict[int, ActionProgress]:
+    """Return these actions, from any plans, each in its first version or the last revision to come into force."""
+    is_first = Q(pk__in=keys)
+    has_begun = Q(original__in=keys, priority__year__edition__state__in=approval_status.BEGUN)
+    is_waiting = Q(priority__year__edition__state=EditionState.ADOPTED)
+    versions = actions().filter(is_first | (has_begun & ~is_waiting)).select_related("priority__year").order_by("pk")
+    return {progress.action.key: progress for progress in load_progress(versions, as_at, latest_only=True)}
+
+
 def priority_progress(priority: Priority, as_at: date | None = None) -> PriorityProgress:
     return _by_priority([priority], as_at)[0]
 
@@ -174,9 +184,8 @@ def is_withdrawn(action: PlanAction) -> bool:
 
 
 def overdue_actions(plan: Iterable[PriorityProgress]) -> list[ActionProgress]:
-    """Return the overdue actions in the result of `priorities_with_progress`, longest overdue first."""
-    overdue = (progress for priority in plan for progress in priority.actions if progress.is_overdue)
-    return sorted(overdue, key=lambda progress: progress.due_on)
+    """Return the late actions in the result of `priorities_with_progress`, longest late first."""
+    return count_late_in_plan(plan).actions
 
 
 def carried_actions(plan: Iterable[PriorityProgress]) -> list[ActionProgress]:
@@ -265,7 +274,8 @@ def load_progress(
     as_at = as_at or timezone.localdate()
     plan_key = Coalesce(OuterRef("priority__year__original"), OuterRef("priority__year"))
     rounds = ReportingRound.objects.alias(plan_key=Coalesce("year__original", "year")).filter(plan_key=plan_key)
-    rows = _with_corrected_on(queryset).annotate(has_rounds=Exists(rounds))
+    following = PlanYear.objects.filter(follows=plan_key, edition__state__in=approval_status.BEGUN)
+    rows = _with_corrected_on(queryset).annotate(has_rounds=Exists(rounds), has_next_plan=Exists(following))
     by_key = {
         action.key: ActionProgress(
             action, [], [], as_at, corrected_on=action.corrected_on, has_rounds=action.has_rounds
@@ -299,7 +309,38 @@ def load_progress(
     prefetch_related_objects(kept, "carried_from__priority__year")
     for action_key, earlier in _find_earlier_updates(kept, as_at, frozen_by).items():
         by_key[action_key] = replace(by_key[action_key], earlier_update=earlier)
+    followed = [by_key[action.key] for action in rows if action.has_next_plan]
+    for progress in _follow_into_next_plans(followed, as_at):
+        by_key[progress.action.key] = progress
     return list(by_key.values())
+
+
+def _follow_into_next_plans(found: list[ActionProgress], as_at: date) -> Iterator[ActionProgress]:
+    """Yield the unfinished actions of ended plans that a public next plan has continued or dropped."""
+    unfinished = [progress for progress in found if progress.is_unfinished]
+    prefetch_related_objects([progress.action for progress in unfinished], "priority__year")
+    ended = [progress for progress in unfinished if progress.action.priority.year.ends_on < as_at]
+    if not ended:
+        return
+    plan_keys = {progress.action.priority.year.key for progress in ended}
+    next_plans = {year.follows_id: year for year in approved_years(as_at) if year.follows_id in plan_keys}
+    copies = actions_in(next_plans.values()).filter(carried_from__in=[progress.action.key for progress in ended])
+    continued = {copy.action.carried_from_id: copy for copy in load_progress(copies, as_at, latest_only=True)}
+    chosen_on = _find_days_started(next_plans.values())
+    for progress in ended:
+        plan_key = progress.action.priority.year.key
+        copy = continued.get(progress.action.key)
+        if copy and copy.is_counted:
+            yield replace(progress, continued_as=copy)
+        elif plan_key in next_plans:
+            was_considered = not progress.is_added or progress.amendments[0].dated <= chosen_on[plan_key]
+            yield replace(progress, is_dropped=was_considered)
+
+
+def _find_days_started(next_plans: Iterable[PlanYear]) -> dict[int, date]:
+    """Return the day on which each plan chose its actions, by the key of the plan that it follows."""
+    versions = PlanYear.history.filter(id__in=[year.key for year in next_plans]).order_by("-history_id")
+    return {follows: timezone.localdate(at) for follows, at in versions.values_list("follows", "history_date")}
 
 
 def _find_earlier_updates(

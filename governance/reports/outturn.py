@@ -54,7 +54,7 @@ def _build_row(result: ActionResult) -> tuple[str, ...]:
         reported = f"{progress.earlier_note or 'No progress was reported'}."
     return (
         sections.action_name(progress),
-        sections.due(progress, marks_overdue=False),
+        sections.due(progress, marks_late=False),
         ColouredText(result.outcome.label, _COLOURS[result.outcome]),
         sections.sentences(result.explanation, reported),
     )

@@ -140,9 +140,9 @@ def responsible(progress: ActionProgress) -> str:
     return ", ".join(filter(None, (progress.action.owner_title, progress.action.organisation)))
 
 
-def due(progress: ActionProgress, *, marks_overdue: bool = True) -> str:
+def due(progress: ActionProgress, *, marks_late: bool = True) -> str:
     text = progress.due_text
-    if marks_overdue and progress.is_late:
+    if marks_late and progress.is_late:
         # A carried-over action's note gives the first date.
         text = f"Late: now due {text}" if progress.action.is_carried else f"Late: {progress.promise_text}"
     elif progress.is_rescheduled:

@@ -9,11 +9,11 @@ from django.template.defaultfilters import pluralize
 from django.urls import reverse
 
 from governance.admin.dashboard.base import Task, TaskSource
+from governance.coproduction import promises
 from governance.coproduction.comments import count_open_comments
-from governance.models import Body, ConsultationComment, Edition, FeedbackTheme
-from governance.models.redaction.columns import ERASED
-from governance.plan import selectors as plan_selectors
+from governance.models import Body, ConsultationComment, Edition
 from governance.states import EditionState
+from signpost.home.tasks import Group
 
 
 def comment_tasks(bodies: list[Body], on: date) -> TaskSource:
@@ -40,35 +40,20 @@ def comment_tasks(bodies: list[Body], on: date) -> TaskSource:
 
 def missed_promise_tasks(bodies: list[Body], on: date) -> TaskSource:
     """Find the answers that still say "We will" after their own date or, if they have none, their plan action's."""
-    promises = FeedbackTheme.objects.filter(
-        Q(due_on__lt=on) | Q(due_on=None, action__isnull=False),
-        response_type=FeedbackTheme.ResponseType.WILL,
-        is_removed=False,
-        edition__in=Edition.objects.filter(document__overseen_by__in=bodies),
-    ).exclude(response=ERASED)
+    themes = promises.find_possibly_due(on).filter(edition__document__overseen_by__in=bodies)
 
     def build() -> Iterator[Task]:
-        for theme in promises.select_related("edition", "action__priority__year"):
-            due_on = theme.due_on or _get_action_date(theme)
-            if due_on and due_on < on:
-                yield Task(
-                    due_on,
-                    "A “We will” answer is overdue",
-                    "Update answer",
-                    theme.edition,
-                    reverse("themes_admin:change", args=[theme.pk]),
-                    context=f"{theme} ({theme.edition})",
-                    is_deadline=True,
-                )
+        for promise in promises.list_past_due(themes, on):
+            theme = promise.theme
+            yield Task(
+                promise.due_on,
+                "A “We will” answer is overdue" if promise.is_late else "Say what was done for a “We will” answer",
+                "Update answer",
+                theme.edition,
+                reverse("themes_admin:change", args=[theme.pk]),
+                context=f"{theme} ({theme.edition})",
+                is_deadline=promise.is_late,
+                group=None if promise.is_late else Group.HOUSEKEEPING,
+            )
 
-    return TaskSource(promises, build)
-
-
-def _get_action_date(theme: FeedbackTheme) -> date | None:
-    """Return the plan action's due date, allowing for revisions of the plan and rescheduling."""
-    if theme.action is None:
-        return None
-    year = plan_selectors.version_in_force(theme.action.priority.year)
-    for progress in plan_selectors.progress_of_actions(year, [theme.action.key]):
-        return progress.due_on
-    return theme.action.due_on
+    return TaskSource(themes, build)

@@ -1,4 +1,4 @@
-"""The conditions, confirmations, scrutiny responses and plan actions that are late."""
+"""The conditions, confirmations, meeting actions, promises and plan actions that are late."""
 
 from collections import defaultdict
 from collections.abc import Iterator
@@ -8,11 +8,13 @@ from enum import StrEnum
 from typing import Any
 
 from django.db.models import Model
+from django.urls import reverse
 from django.utils import timezone
 from django.utils.text import capfirst
 
 from governance.admin.plan.navigation import detail_url
 from governance.admin.record_urls import get_detail_url
+from governance.coproduction import promises
 from governance.decisions import selectors as decision_selectors
 from governance.decisions import sign_off
 from governance.ledger.serializers import subject_of
@@ -31,6 +33,8 @@ class Kind(StrEnum):
     CONDITION = "Condition"
     CONFIRMATION = "Decision to confirm"
     RESPONSE = "Response to scrutiny"
+    MEETING_ACTION = "Meeting action"
+    PROMISE = "“We will” promise"
     ACTION = "Plan action"
 
 
@@ -57,7 +61,7 @@ def list_late_items(user: Any, today: date) -> list[LateItem]:
     private = redactor_for(user).rights.private
     exempt = rights_of(frozenset()).private
     items = []
-    for find in (_find_conditions, _find_confirmations, _find_responses, _find_actions):
+    for find in (_find_conditions, _find_confirmations, _find_meeting_actions, _find_promises, _find_actions):
         for item in find(today):
             subjects = [subject_of(record) for record in (*item.records, item.edition) if record]
             if private.keys().isdisjoint(subjects):
@@ -108,11 +112,12 @@ def _find_confirmations(today: date) -> Iterator[LateItem]:
         )
 
 
-def _find_responses(today: date) -> Iterator[LateItem]:
-    for action in work_programme.overdue(None, today).filter(FROM_SCRUTINY).select_related("body", "asked_of"):
+def _find_meeting_actions(today: date) -> Iterator[LateItem]:
+    overdue = work_programme.overdue(None, today).select_related("body", "asked_of", "owner", "agenda_item")
+    for action in overdue.annotate(is_response=FROM_SCRUTINY):
         if action.due_on:
             yield LateItem(
-                kind=Kind.RESPONSE,
+                kind=Kind.RESPONSE if action.is_response else Kind.MEETING_ACTION,
                 what=action.text,
                 who=str(action.asked_of or _describe_owner(action)),
                 days=(today - action.due_on).days,
@@ -120,6 +125,23 @@ def _find_responses(today: date) -> Iterator[LateItem]:
                 note=f"Asked by the {action.body}",
                 boards=(action.body_id, action.asked_of_id),
                 records=(action,),
+            )
+
+
+def _find_promises(today: date) -> Iterator[LateItem]:
+    for promise in promises.list_past_due(promises.find_possibly_due(today), today):
+        theme = promise.theme
+        board = theme.edition.document.overseen_by
+        if promise.is_late:
+            yield LateItem(
+                kind=Kind.PROMISE,
+                what="A private answer to a reviewer" if theme.is_private else theme.response,
+                who=f"Lead officer, {board}",
+                days=(today - promise.due_on).days,
+                url=reverse("governance_admin:edition-people", args=[theme.edition_id]),
+                edition=theme.edition,
+                boards=(board.pk,),
+                records=(theme,),
             )
 
 
@@ -136,7 +158,7 @@ def _find_actions(today: date) -> Iterator[LateItem]:
                 kind=Kind.ACTION,
                 what=f"{action.reference} {action.title}",
                 who=_describe_owner(action),
-                days=(today - progress.first_due.due_on).days,
+                days=(today - progress.promised_on).days,
                 url=detail_url(action),
                 note=capfirst(progress.promise_text),
                 edition=action.priority.year.edition,

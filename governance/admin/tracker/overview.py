@@ -90,7 +90,7 @@ def build_overview(user: Any, today: date, board: Body | None = None) -> Overvie
 
 def _find_late_step(row: Row, items: list[LateItem]) -> Iterator[LateItem]:
     """Yield the row's step if it is late, unless it took its due date from one of the items and so would count twice."""
-    is_listed = any(item.days == row.days_late and item.kind != Kind.ACTION for item in items)
+    is_listed = any(item.days == row.days_late and item.kind in (Kind.CONDITION, Kind.CONFIRMATION) for item in items)
     if row.days_late and not is_listed:
         who = ", ".join(filter(None, [row.names, row.step.waits_for]))
         yield LateItem(

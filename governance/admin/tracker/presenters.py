@@ -10,7 +10,7 @@ from governance.admin.next_steps.edition_step import EditionStep
 from governance.admin.next_steps.editions import get_steps_by_edition
 from governance.admin.next_steps.jobs import Job
 from governance.admin.record_urls import get_detail_url
-from governance.admin.tracker.routes import NextMeeting, Progress, ProgressFinder
+from governance.admin.tracker.routes import NextMeeting, Progress, ProgressFinder, list_boards
 from governance.documents.review_dates import Review
 from governance.ledger.serializers import subject_of
 from governance.models import Document, Edition, Person, PriorApproval
@@ -45,7 +45,7 @@ class Row:
     is_exempt: bool = False
     other_drafts: int = 0
     edition_count: int = 0
-    # The IDs of the body that oversees it, and of those on its drafts' routes.
+    # The IDs of the body that oversees it, and of those on the routes of its drafts and its edition in force.
     boards: set[int] = field(default_factory=set)
 
     @property
@@ -130,11 +130,13 @@ class _Tracker:
         row = Row(edition.document, edition.title, get_detail_url(edition), edition.status_label)
         row.is_exempt = subject_of(edition) in self.exempt
         row.step = self.steps[edition.pk][0]
+        facts = self.facts[edition.pk]
+        row.boards = list_boards(facts)
         if edition.state == EditionState.IN_FORCE:
             row.is_in_force = True
             row.review = Review(edition, self.today)
         else:
-            self._add_route(row, self.finder.get_progress(self.facts[edition.pk]))
+            self._add_route(row, self.finder.get_progress(facts))
         row.days_late = row.step.get_days_late(self.today)
         if row.step.since and row.step.due_on is None:
             row.days_waiting = (self.today - row.step.since).days
@@ -143,7 +145,6 @@ class _Tracker:
     def _add_route(self, row: Row, progress: Progress) -> None:
         row.route = progress.stages
         row.stage = next((stage.title for stage in row.route if stage.state == "here"), row.stage)
-        row.boards = set(progress.body_ids)
         if progress.submission in self.private:
             row.step = _PRIVATE_STEP
             return

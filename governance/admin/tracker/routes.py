@@ -30,10 +30,18 @@ class NextMeeting:
 @dataclass(frozen=True, slots=True)
 class Progress:
     stages: tuple[Step, ...]
-    body_ids: frozenset[int]
     meeting: NextMeeting | None
     # The ledger's identifier for the submission at which it stands, which decides who may see the meeting.
     submission: str = ""
+
+
+def list_boards(facts: SharedFacts) -> set[int]:
+    """Return the IDs of the bodies that an edition will go to, or went to."""
+    with unredacted():
+        if facts.is_draft:
+            return {stage.body_id for stage in facts.expected_stages}
+        stages = approval_routes.stages(facts.passage) if facts.passage else ()
+        return {stage.body for stage in stages}
 
 
 class ProgressFinder:
@@ -47,13 +55,10 @@ class ProgressFinder:
         with unredacted():
             stages = tuple(replace(stage, detail="") for stage in list_steps(facts))
             if facts.is_draft:
-                expected = frozenset(stage.body_id for stage in facts.expected_stages)
-                return Progress(stages, expected, self._find_first_meeting(facts))
+                return Progress(stages, self._find_first_meeting(facts))
 
-            boards = approval_routes.stages(facts.passage) if facts.passage else ()
-            body_ids = frozenset(stage.body for stage in boards)
             submission = subject_of(facts.submission) if facts.submission else ""
-            return Progress(stages, body_ids, self._find_board_meeting(facts), submission)
+            return Progress(stages, self._find_board_meeting(facts), submission)
 
     def _find_first_meeting(self, facts: SharedFacts) -> NextMeeting | None:
         """Return an unsubmitted draft's planned workshop, or else the next meeting of the first body that it goes to."""

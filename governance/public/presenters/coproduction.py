@@ -1,7 +1,7 @@
 """Prepare "You said, we did" responses for the `you_said_we_did` macro."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from urllib.parse import quote
 
@@ -9,7 +9,7 @@ from bs4 import BeautifulSoup
 from django.urls import reverse
 from django.utils import timezone
 
-from governance.coproduction import selectors
+from governance.coproduction import promises, selectors
 from governance.coproduction.sections import Section, find_section
 from governance.documents import approval_status
 from governance.files import snapshot_html
@@ -27,10 +27,8 @@ class Response:
     section_url: str
     action: PlanAction | None
     changed_section: Section | None = None
-
-    @property
-    def is_overdue(self) -> bool:
-        return self.theme.due_on is not None and self.theme.due_on < timezone.localdate()
+    # The date that a "We will" answer has missed.
+    missed_on: date | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,7 +60,18 @@ def get_responses(edition: Edition, themes: Iterable[FeedbackTheme] | None = Non
     answered = [theme for theme in themes if theme.response_type]
     text = _find_public_text(edition) if any(theme.section for theme in answered) else None
     public_actions = plan_selectors.public_actions({theme.action_id for theme in answered if theme.action_id})
-    return [_build_response(theme, text, public_actions.get(theme.action_id or 0)) for theme in answered]
+    responses = [_build_response(theme, text, public_actions.get(theme.action_id or 0)) for theme in answered]
+    missed = _find_missed_dates(responses)
+    return [replace(response, missed_on=missed.get(response.theme.pk)) for response in responses]
+
+
+def _find_missed_dates(responses: list[Response]) -> dict[int, date]:
+    """By theme ID. The date of an action that is not public is left out."""
+    dated = [response.theme for response in responses if response.theme.due_on or response.action]
+    ids = [theme.pk for theme in dated if theme.response_type == FeedbackTheme.ResponseType.WILL]
+    today = timezone.localdate()
+    past_due = promises.list_past_due(promises.find_possibly_due(today).filter(pk__in=ids), today)
+    return {promise.theme.pk: promise.due_on for promise in past_due if promise.is_late}
 
 
 def _build_response(theme: FeedbackTheme, text: _PublicText | None, action: PlanAction | None) -> Response:

@@ -64,10 +64,10 @@ class Overview:
 
     @cached_property
     def slipping(self) -> list[ActionProgress]:
-        """The actions that are not late, but are off track, at risk or past an earlier new date. The worst is first."""
+        """The actions that are not late, but are off track or at risk. The worst is first."""
         statuses = action_statuses.STATUSES
-        in_time = [progress for progress in self.actions if not progress.is_late]
-        slipping = [progress for progress in in_time if progress.is_overdue or statuses[progress.status].is_concern]
+        in_time = [progress for progress in self.actions if progress.is_outstanding and not progress.is_late]
+        slipping = [progress for progress in in_time if statuses[progress.status].is_concern]
         return sorted(slipping, key=lambda progress: -statuses[progress.status].severity)
 
     @property

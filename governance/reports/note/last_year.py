@@ -32,15 +32,14 @@ def describe(year: PlanYear, as_at: date) -> Iterator[GeneratedParagraph]:
 
 def _describe_late_actions(year: PlanYear, as_at: date) -> Iterator[str]:
     """Give the position on the note's date, because work goes on after the outturn is frozen."""
-    continued = outturns.map_continued_actions(outturns.find_public_successor(year, as_at), as_at)
     for result in load_results(outturns.draft_outturn(year, as_at)).actions:
         progress = result.progress
-        if result.outcome in (Outcome.COMPLETED, Outcome.DROPPED) or not progress.is_late:
+        if result.outcome == Outcome.DROPPED or not progress.is_late:
             continue
         promise = f"Action {sections.action_name(progress)}, first due {progress.first_due_text}."
-        current = continued.get(progress.action.key)
+        current = progress.continued_as
         if current is None:
             yield f"{promise} It is not recorded as carried over. Its last status was “{progress.status_label}”."
-        elif current.is_late:
+        else:
             position = f"It is now action {current.action.reference} (due: {current.due_text})."
             yield f"{promise} {position} Its status is “{current.status_label}”."

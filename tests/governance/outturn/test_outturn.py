@@ -81,6 +81,17 @@ def test_the_page_gives_each_outcome_and_measure(client, outturn):
     assert "Start 20 Last figure 58 Target 60 Target missed" in text
 
 
+def test_last_years_plan_agrees_with_its_outturn_and_the_next_plan(client, cast, plan, outturn):
+    assert "1 action is late" in read(client, plan.year.get_absolute_url())
+    assert "Print a leaflet No update yet Dropped" in read(client, plan.priority.get_absolute_url())
+    assert selectors.action_progress(plan.unwanted, plan.year.ends_on).is_late
+
+    progress.add_update(action=selectors.actions().get(pk=plan.copy.pk), status="complete", text="Open.", by=cast.lead)
+
+    assert "No actions are late" in read(client, plan.year.get_absolute_url())
+    assert "Completed in a later plan" in read(client, plan.priority.get_absolute_url())
+
+
 @pytest.mark.slow
 def test_the_last_round_is_finished_after_the_new_plan_starts(client, lead, cast, plan, next_plan):
     adopt.bring_due_into_force(by=BY)

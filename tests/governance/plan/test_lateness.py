@@ -1,10 +1,14 @@
 """One meaning and one count of late actions."""
 
 from datetime import date
+from io import BytesIO
 
 import pytest
 from django.urls import reverse
+from openpyxl import load_workbook
 
+from governance.admin.plan.table.export import export_rows
+from governance.admin.plan.table.rows import load_rows
 from governance.models import BoardReport
 from governance.plan import selectors
 from governance.plan.actions import amendments, progress, revisions
@@ -12,6 +16,7 @@ from governance.plan.lateness import count_late_in_plan
 from governance.reports import briefing_note, highlight, pack_pages
 from governance.reports.actions import save_report
 from signpost.exports.outline import as_text
+from signpost.exports.to_xlsx import HEADING_ROW
 from tests.governance.support import approval_rounds, officers, plans
 
 NEW_DATE = date(2081, 7, 1)
@@ -57,7 +62,7 @@ def test_an_action_is_late_from_the_day_after_its_date(year):
 def test_a_rescheduled_action_is_still_late_but_its_colour_follows_the_new_date(year, rescheduled):
     [late] = count(year).actions
 
-    assert (late.status, late.is_overdue) == ("green", False)
+    assert (late.status, late.is_past_current_due) == ("green", False)
     assert late.promise_text == "first due 19 December 2080, now due 1 July 2081"
 
 
@@ -105,3 +110,19 @@ def test_the_public_priority_gives_the_new_date_beside_late(client, action, resc
     page = officers.words(client.get(action.priority.get_absolute_url()))
 
     assert "Late: first due 19 December 2080, now due 1 July 2081." in page
+
+
+def test_the_spreadsheet_and_the_python_api_call_a_rescheduled_action_late(year, action, rescheduled):
+    plan = selectors.priorities_with_progress(year)
+    _, content = export_rows(year, load_rows(year, plan))
+    headings, *rows = list(load_workbook(BytesIO(content))["Actions"].values)[HEADING_ROW - 1 :]
+
+    assert [row[0] for row in rows if row[headings.index("Late")] == "Yes"] == [action.reference]
+    assert [late.action for late in selectors.overdue_actions(plan)] == [action]
+
+
+def test_an_action_that_was_brought_forward_is_late_after_its_new_date(cast, year, action):
+    with plans.on_day(2080, 11, 1):
+        amendments.reschedule_action(action=action, due_on=date(2080, 11, 20), reason="It is urgent.", by=cast.lead)
+
+    assert count(year, date(2080, 11, 21)).count == 1

@@ -58,7 +58,7 @@ class ActionRow:
         keys = {self.status, self.reporting}
         if self.progress.is_late:
             keys.add("late")
-        if self.progress.is_overdue:
+        if self.progress.is_past_current_due:
             keys.add("overdue")
         if self.progress.counts_as_carried:
             keys.add("carried")

@@ -1,4 +1,4 @@
-"""The tracker's late conditions, confirmations, scrutiny responses and plan actions."""
+"""The tracker's late conditions, confirmations, meeting actions, promises and plan actions."""
 
 from datetime import timedelta
 from io import BytesIO
@@ -11,10 +11,13 @@ from openpyxl import load_workbook
 
 from governance.admin.tracker.late import Kind, list_late_items
 from governance.admin.tracker.overview import build_overview
+from governance.coproduction import actions as coproduction
 from governance.decisions.selectors import CONFIRM_WITHIN
-from governance.meetings.actions import private_session
-from governance.models import Access, LegalKind, Post, Withholding
-from governance.plan.actions import content
+from governance.ledger import chain
+from governance.meetings.actions import action_items, private_session
+from governance.models import Access, LegalKind, Post, Submission, Withholding
+from governance.plan.actions import content, progress
+from governance.public.presenters.coproduction import get_responses
 from governance.redaction.actions import withhold
 from governance.rules.types import NewCondition
 from governance.scrutiny.actions import recommendations
@@ -111,6 +114,61 @@ def test_a_late_response_needs_no_document_and_is_hidden_if_exempt(cast):
     assert build_overview(scrutiny.clerk.user, day).has_exempt
 
 
+def promise(cast, edition, title, **when):
+    theme = coproduction.save_theme(edition=edition, title=title, you_said="It is slow.", by=cast.lead)
+    return coproduction.respond_to_theme(theme=theme, response_type="will", response="Fix it.", by=cast.lead, **when)
+
+
+def test_an_overdue_meeting_action_is_late_for_its_board(cast):
+    board = making.board("Transport Board")
+    action_items.assign_action(
+        agenda_item=making.item(board), text="Book a room.", owner_title="NHS", due_on=in_days(1), by=board.clerk
+    )
+
+    assert summarise(build_overview(cast.chair.user, in_days(3), board.body).others) == [
+        (Kind.MEETING_ACTION, "NHS", 2)
+    ]
+
+
+def test_a_missed_promise_is_late_by_its_own_date_or_its_actions(cast):
+    plan = plans.draft_plan(cast)
+    edition = plan.year.edition
+    promise(cast, edition, "Waits", due_on=in_days(1))
+    promise(cast, edition, "Jobs", action=plan.action)
+    approval_rounds.adopt(cast, edition)
+
+    def list_days(day):
+        return [item.days for item in list_late_items(cast.chair.user, day) if item.kind == Kind.PROMISE]
+
+    assert list_days(in_days(1)) == []
+    day = plan.action.due_on + timedelta(days=2)
+    assert list_days(day) == [(day - in_days(1)).days, 2]
+    with making.clock(timezone.localtime() + (day - in_days(0))):
+        assert [response.missed_on for response in get_responses(edition)][1] == plan.action.due_on
+        progress.add_update(action=plan.action, status="complete", text="Done.", by=cast.lead)
+        assert len(list_days(day)) == 1
+
+
+def test_a_private_promise_is_counted_without_its_words(cast):
+    theme = promise(cast, approval_rounds.draft(cast), "Waits", due_on=in_days(1))
+    theme.is_private = True
+    with chain.write_transaction():
+        chain.save_with_entry(theme, action="theme.answered", by=cast.lead)
+
+    assert [item.what for item in list_late_items(cast.chair.user, in_days(2))] == ["A private answer to a reviewer"]
+
+
+def test_a_board_sees_the_plan_that_it_approved(cast):
+    edition = plans.draft_plan(cast).year.edition
+    approval_rounds.adopt(cast, edition)
+    boards = {submission.body for submission in Submission.objects.filter(passage__edition=edition)}
+    [other] = boards - {edition.document.overseen_by}
+
+    assert [entry.row.document for entry in build_overview(cast.chair.user, in_days(0), other).entries] == [
+        edition.document
+    ]
+
+
 def test_many_late_actions_are_folded_and_all_are_exported(cast):
     plan = plans.draft_plan(cast)
     for number in range(3):
@@ -135,7 +193,16 @@ def test_more_late_items_take_no_more_queries(cast):
     executive = making.cabinet()
 
     def add_and_count(slug):
-        approve_with_condition(cast, slug=slug)
+        edition, _ = approve_with_condition(cast, slug=slug)
+        promise(cast, edition, slug, due_on=in_days(1))
+        action_items.assign_action(
+            agenda_item=making.item(scrutiny),
+            text=slug,
+            owner=scrutiny.clerk,
+            owner_title="Clerk",
+            due_on=in_days(1),
+            by=scrutiny.clerk,
+        )
         approve_with_condition(cast, slug=f"{slug}-unconfirmed", confirmed=False)
         recommend(scrutiny, executive)
         list_late_items(cast.chair.user, in_days(100))  # loads the reader's rights
@@ -145,4 +212,4 @@ def test_more_late_items_take_no_more_queries(cast):
 
     _, queries = add_and_count("first")
 
-    assert add_and_count("second") == (6, queries)
+    assert add_and_count("second") == (10, queries)
