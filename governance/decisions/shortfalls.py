@@ -36,7 +36,16 @@ def suggest_reason(item: AgendaItem, found: list[str]) -> str:
     # A redacted decision has no safe name, and its reason must not be published again.
     if last and last.shortfalls == found and not exempt_information.is_private_decision(last) and get_safe_name(last):
         repeated = last.shortfall_reason
-    return item.urgent_reason or repeated or item.meeting.short_notice_reason
+    return item.urgent_reason or _get_late_reasons(item) or repeated or item.meeting.short_notice_reason
+
+
+def _get_late_reasons(item: AgendaItem) -> str:
+    """Return the reasons for the item's late supplementary papers, after any for the agenda."""
+    reasons = [paper.late_reason for paper in papers.current_papers(item.meeting).filter(agenda_item=item)]
+    if not any(reasons):
+        return ""
+    distinct = dict.fromkeys([papers.get_agenda_late_reason(item.meeting), *reasons])
+    return " ".join(filter(None, distinct))
 
 
 def find_for_decision(decision: Decision) -> list[str]:

@@ -33,7 +33,7 @@ def agenda(meeting: Meeting) -> Outline:
     return Outline(
         "Agenda",
         formatting.format_meeting(meeting),
-        (*details(meeting), *business(meeting)),
+        (*details(meeting), *describe_lateness(papers.get_agenda_late_reason(meeting)), *business(meeting)),
         describe_status(meeting, meeting.papers_published_at),
     )
 
@@ -46,6 +46,7 @@ def pack(meeting: Meeting) -> Outline:
         formatting.format_meeting(meeting),
         (
             *details(meeting),
+            *describe_lateness(papers.get_agenda_late_reason(meeting)),
             *_business(meeting, printed, has_cover_reports=True),
             *_minutes(meeting),
             *_papers(meeting, printed),
@@ -75,8 +76,11 @@ def details(meeting: Meeting) -> Iterator[Part]:
         yield Paragraph(meeting.body.how_to_attend, "How to attend")
     yield from attendance_list.list_members(meeting)
     yield from _contact(meeting.body)
-    if meeting.short_notice_reason:
-        yield Paragraph(meeting.short_notice_reason, "Reason for late publication")
+
+
+def describe_lateness(reason: str) -> Iterator[Part]:
+    if reason:
+        yield Paragraph(reason, "Reason for late publication")
 
 
 def _contact(body: Body) -> Iterator[Part]:
@@ -138,10 +142,10 @@ def _scrutiny_responses(meeting: Meeting) -> Iterator[Part]:
     yield Heading("Responses to earlier questions and recommendations")
     yield Paragraph(f"This was the position on {format_date(as_at)}.")
     for item in items:
-        yield from _scrutiny_item(item, as_at, timezone.localdate(meeting.starts_at))
+        yield from describe_scrutiny_item(item, as_at, timezone.localdate(meeting.starts_at))
 
 
-def _scrutiny_item(item: ScrutinyItem, as_at: date, meets_on: date) -> Iterator[Part]:
+def describe_scrutiny_item(item: ScrutinyItem, as_at: date, meets_on: date) -> Iterator[Part]:
     action = item.action
     heading = f"{item.kind} to {action.owner_title}"
     if action.agenda_item:
@@ -231,6 +235,8 @@ def _papers(meeting: Meeting, printed: list[Paper]) -> Iterator[Part]:
         if exempt_information.is_private_paper(paper):
             continue
         yield Heading(formatting.format_paper(paper))
+        if paper.late_reason:
+            yield Paragraph(paper.late_reason, "Why this paper was late")
         if paper.pin:
             yield from submitted_text(paper, paper.pin)
         elif file := papers.public_file(paper):

@@ -87,6 +87,13 @@ def is_late(meeting: Meeting) -> bool:
     return notice(meeting, at=timezone.now()).is_late
 
 
+def get_agenda_late_reason(meeting: Meeting) -> str:
+    """Return why the agenda and its pack were late. Before release 8, the column held supplements' reasons too."""
+    if meeting.short_notice_reason and notice(meeting).is_late:
+        return meeting.short_notice_reason
+    return ""
+
+
 def current_papers(meeting: Meeting) -> PaperQuerySet:
     """Return the meeting's papers, except superseded and removed ones, and those of removed items."""
     papers = meeting.papers.filter(replaced_by__isnull=True, is_removed=False, agenda_item__in=meeting.agenda)

@@ -6,7 +6,7 @@ from datetime import datetime
 
 from django.urls import reverse
 
-from governance.meetings.papers import is_to_follow
+from governance.meetings.papers import get_agenda_late_reason, is_to_follow
 from governance.models import CLOSED, Meeting, Paper
 from governance.rules.exempt_information import is_private_paper
 
@@ -35,6 +35,12 @@ class Volume:
     @property
     def is_public(self) -> bool:
         return self.published_at is not None and not self.is_exempt
+
+    @property
+    def late_reason(self) -> str:
+        if not self.supplement:
+            return get_agenda_late_reason(self.meeting)
+        return next((paper.late_reason for paper in self.papers if paper.late_reason), "")
 
     @property
     def url(self) -> str:

@@ -391,6 +391,8 @@ class Paper(Ledgered):
     access = models.CharField(max_length=20, choices=Access, default=Access.OPEN)
     is_background = models.BooleanField("background paper", default=False)
     is_supplementary = models.BooleanField("supplementary", default=False)
+    # Only for a supplementary paper. The meeting has the reason for a late agenda.
+    late_reason = models.TextField("reason for late publication", blank=True)
     is_removed = models.BooleanField("removed before publication", default=False)
     published_at = models.DateTimeField(null=True, blank=True)
     # For a draft: its comments and answers, counted at publication. See `governance.coproduction.tally`.

@@ -24,7 +24,7 @@ from signpost.exports.letterhead import Letterhead, get_letterhead
 from signpost.exports.outline import Heading, Outline, Paragraph, Part, PinnedText
 
 # Raise this when the same content must print differently, so that stored packs are rebuilt after an upgrade.
-BUILD_VERSION = 3
+BUILD_VERSION = 4
 # The key of the cover, contents and agenda.
 FRONT = "front"
 
@@ -105,7 +105,8 @@ def _cover(volume: Volume, published: list[Volume]) -> Outline:
     later = [other for other in published if other.supplement > volume.supplement]
     links = (formatting.link(supplement.title, supplement.url, label="Published later") for supplement in later)
     status = agenda.describe_status(meeting, volume.published_at, "Issued" if volume.is_exempt else "Published")
-    return Outline(volume.title, formatting.format_meeting(meeting), (*agenda.details(meeting), *links), status)
+    parts = (*agenda.details(meeting), *agenda.describe_lateness(volume.late_reason), *links)
+    return Outline(volume.title, formatting.format_meeting(meeting), parts, status)
 
 
 def _exempt_items(volume: Volume) -> Iterator[Part]:

@@ -18,6 +18,7 @@ from governance.reports.note.paragraphs import GeneratedParagraph
 from signpost.dates import format_date
 from signpost.errors import ErrorDetail
 from signpost.exports.letterhead import get_letterhead
+from signpost.exports.outline import Outline
 
 # The narrative that each kind of report must have, with the error for leaving it out.
 REQUIRED: dict[str, dict[str, str]] = {
@@ -128,16 +129,21 @@ def _list_clerks(report: BoardReport) -> list[Person]:
     return list(permissions.holders(post=Post.CLERK, body=report.body, on=timezone.localdate()))
 
 
+def render_paper(outline: Outline) -> tuple[str, bytes]:
+    """Return the extension and content of a file for an agenda."""
+    extension = formats.paper_extension()
+    try:
+        return extension, formats.render(outline, get_letterhead(None), extension)
+    except formats.FormatError as error:
+        raise ActionError([ErrorDetail(str(error), code="cannot_render")]) from error
+
+
 def attach_note(
     *, agenda_item: AgendaItem, report: BoardReport, by: Person, title: str = "", is_background: bool = False
 ) -> Paper:
     """Render a briefing note as at its own date, and make it a paper for the item."""
     outline = briefing_note.build(report, report.as_at)
-    extension = formats.paper_extension()
-    try:
-        data = formats.render(outline, get_letterhead(None), extension)
-    except formats.FormatError as error:
-        raise ActionError([ErrorDetail(str(error), code="cannot_render")]) from error
+    extension, data = render_paper(outline)
     return attach_report(
         agenda_item=agenda_item,
         title=title or f"{outline.title}: {outline.subtitle}"[:255],

@@ -1,16 +1,21 @@
 """Find the earlier questions and recommendations that go on a scrutiny board's agenda.
 
 A published agenda gives them as they were when it was published. Only corrections and redactions reach it later.
+A response that arrives afterwards can go in a supplement.
 """
 
 from datetime import datetime
 
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils import timezone
 
 from governance.meetings import work_programme
-from governance.models import Meeting, MeetingAction
+from governance.models import Meeting, MeetingAction, Paper
 from governance.scrutiny import selectors
 from governance.states import CALLED_OFF
+
+# The start of the file name of a paper that gives new responses.
+RESPONSES_FILE_NAME = "scrutiny-responses-"
 
 
 def get_cut_off(meeting: Meeting) -> datetime:
@@ -19,9 +24,7 @@ def get_cut_off(meeting: Meeting) -> datetime:
 
 def list_items(meeting: Meeting) -> list[selectors.ScrutinyItem]:
     """Return those that the board had not closed, and those due to report back, earliest first."""
-    earlier = selectors.list_actions(public=True).filter(body=meeting.body_id)
-    earlier = earlier.exclude(agenda_item__meeting__starts_at__gte=meeting.starts_at)
-    actions = list(earlier.order_by("agenda_item__meeting__starts_at", "pk"))
+    actions = list(_find_earlier(meeting))
     if not actions:
         return []
     if meeting.papers_published_at:
@@ -33,6 +36,27 @@ def list_items(meeting: Meeting) -> list[selectors.ScrutinyItem]:
         if action.state == MeetingAction.State.OPEN or action.pk in brought_forward or _returns_to(meeting, action)
     ]
     return selectors.build_items(listed, public=True)
+
+
+def find_new_responses(meeting: Meeting) -> QuerySet[MeetingAction]:
+    """Return those whose response is in neither the published agenda nor a paper of responses for this meeting."""
+    if meeting.papers_published_at is None or not meeting.agenda_has_responses:
+        return MeetingAction.objects.none()
+    later_papers = Paper.objects.filter(
+        agenda_item__in=meeting.agenda,
+        is_removed=False,
+        file__name__startswith=RESPONSES_FILE_NAME,
+        file__kept_at__gte=OuterRef("history_date"),
+    )
+    was_issued = Q(history_date__lte=meeting.papers_published_at) | Exists(later_papers)
+    issued = MeetingAction.history.filter(was_issued, answered_on__isnull=False)
+    return _find_earlier(meeting).filter(answered_on__isnull=False).exclude(pk__in=issued.values("id"))
+
+
+def _find_earlier(meeting: Meeting) -> QuerySet[MeetingAction]:
+    earlier = selectors.list_actions(public=True).filter(body=meeting.body_id)
+    earlier = earlier.exclude(agenda_item__meeting__starts_at__gte=meeting.starts_at)
+    return earlier.order_by("agenda_item__meeting__starts_at", "pk")
 
 
 def _rewind(actions: list[MeetingAction], at: datetime) -> list[MeetingAction]:

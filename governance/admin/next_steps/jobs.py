@@ -81,6 +81,7 @@ class Job(Enum):
     PREPARE_AGENDA = "Prepare the agenda", "Add agenda item"
     PUBLISH_PAPERS = "Publish the papers", "Publish agenda and papers"
     PUBLISH_SUPPLEMENT = "Publish the supplementary papers", "Publish agenda and papers"
+    ADD_RESPONSES = "Issue a response that arrived after the agenda", "Add responses as a supplement"
     PUBLISH_TABLED_PAPERS = "Publish the tabled papers", "Publish agenda and papers"
     REPLACE_PAPER = "Replace a withheld paper", "Replace paper"
     MOVE_ITEMS = "Move the items of this {about} meeting", "Move items"

@@ -27,6 +27,7 @@ from governance.meetings.actions import unfinished_business
 from governance.models import CLOSED, AgendaItem, Basis, Decision, Meeting, Minutes, Paper, Person
 from governance.models.redaction.reader import unredacted
 from governance.rules import attendance, exempt_information
+from governance.scrutiny import earlier_business
 from governance.states import CALLED_OFF, HAS_MET, TO_COME, MeetingState
 from signpost.caching.lookups import cache_until_changed
 from signpost.home.tasks import Group
@@ -127,6 +128,10 @@ def _iter_preparation(progress: Progress, step: MeetingStep) -> Iterator[Meeting
     if progress.lines and (withheld := papers.list_withheld(meeting)):
         url = reverse("governance_admin:act", args=["paper", withheld[0].pk, "correct"])
         yield replace(step, job=Job.REPLACE_PAPER, url=url)
+    if progress.lines and earlier_business.find_new_responses(meeting).exists():
+        url = reverse("governance_admin:act", args=["meeting", meeting.pk, "responses"])
+        detail = "The published agenda does not include it."
+        yield replace(step, job=Job.ADD_RESPONSES, url=url, detail=detail, group=None)
 
 
 def _wait_to_meet(meeting: Meeting) -> MeetingStep:

@@ -272,11 +272,14 @@ def publish_papers(*, meeting: Meeting, by: Person, short_notice_reason: str = "
         reason = short_notice_reason.strip()
         raise_if_errors(validate_publication(meeting=meeting, by=by, short_notice_reason=reason))
         now = timezone.now()
-        notify_members = emails.notify_late_papers if meeting.papers_published_at else emails.notify_papers_published
+        is_supplement = meeting.papers_published_at is not None
+        notify_members = emails.notify_late_papers if is_supplement else emails.notify_papers_published
         new_items = _list_items_to_publish(meeting)
         _number_in_agenda_order(meeting, by)
         for paper in papers.current_papers(meeting).unpublished():
             paper.published_at = now
+            if is_supplement:
+                paper.late_reason = reason
             if paper.pin:
                 paper.comment_tally = take_tally(paper.pin.edition)
                 if submission := paper.agenda_item.submission:
@@ -284,11 +287,10 @@ def publish_papers(*, meeting: Meeting, by: Person, short_notice_reason: str = "
             chain.save_with_entry(paper, action="paper.published", by=by, why=reason)
         if meeting.state == MeetingState.SCHEDULED:
             meeting.state = MeetingState.PUBLISHED
-        if meeting.papers_published_at is None:
+        if not is_supplement:
             meeting.papers_published_at = now
             meeting.agenda_has_responses = True
-        if reason:
-            meeting.short_notice_reason = f"{meeting.short_notice_reason} {reason}".strip()
+            meeting.short_notice_reason = reason
         chain.save_with_entry(meeting, action="meeting.published", by=by, why=reason)
         for submission in Submission.objects.filter(agenda_items__in=meeting.agenda, state=SubmissionState.SCHEDULED):
             submission.state = SubmissionState.PUBLISHED

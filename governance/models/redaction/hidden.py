@@ -33,7 +33,16 @@ from signpost.caching.lookups import cache_until_changed
 _OF_THE_DOCUMENT = ("document", "planneddecision", "agendaitem")
 _OF_THE_EDITION = ("edition", "pin")
 # Reports quote these models, as well as those that are declared as copied.
-_IN_REPORTS = ("document", "edition", "pin", "workshop", "nationaldocument", "boardreport", "reportparagraph")
+_IN_REPORTS = (
+    "document",
+    "edition",
+    "pin",
+    "workshop",
+    "nationaldocument",
+    "boardreport",
+    "reportparagraph",
+    "meetingaction",
+)
 # These models own a text's title. Other rows only repeat it.
 _SAY_THEIR_TITLE = ("document", *_OF_THE_EDITION)
 # The short paragraphs of a snapshot are its headings and table cells, and a slug only repeats a title.

@@ -277,7 +277,7 @@ _MEETINGS = (
         ModelPolicy(
             Mutability.LEDGERED, publishes=frozenset({"meeting_id", "pin_id", "file_id", "access", "published_at"})
         ),
-        public=("title",),
+        public=("title", "late_reason"),
         containers=(("meeting", "meeting"), *_edition_at("pin__edition")),
         depends_on=_AT_ITEM,
         read_by=("meeting__body", *_ITEM_BODIES),

@@ -10,6 +10,7 @@ from django.utils.html import format_html, format_html_join
 
 from governance.packs.content import FRONT, Content, Section
 from governance.packs.pdf.merger import SECTION_LINK, Merger
+from governance.packs.pdf.own_numbers import remove_numbers
 from governance.packs.pdf.sections import Rendered, render_link, render_outline, render_section
 from governance.packs.pdf.stamps import stamp
 from signpost.exports.outline import Heading, Paragraph, Part, PinnedText
@@ -108,6 +109,8 @@ def _merge(
             pages = merger.append(
                 key, source.file, f"{section.label}: {section.title}" if section else cover.title, numbers
             )
+            if source.has_own_numbers:
+                remove_numbers(pages)
             for page, number, footer in zip(pages, numbers, footers, strict=True):
                 stamp(
                     merger.writer, page, header=content.marking, footer=footer, number=number, shrink=source.is_uploaded

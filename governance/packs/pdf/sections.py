@@ -11,7 +11,7 @@ from pypdf import PdfReader
 
 from governance.files import storage, validators
 from governance.packs.content import Section
-from governance.packs.pdf import annotations
+from governance.packs.pdf import annotations, own_numbers
 from signpost.exports import to_pdf
 from signpost.exports.letterhead import Letterhead
 from signpost.exports.outline import Outline, Paragraph, Part, PinnedText
@@ -35,6 +35,7 @@ class Rendered:
     notices: list[str] = field(default_factory=list)
     # An uploaded PDF may have no margin for the pack's page numbers.
     is_uploaded: bool = False
+    has_own_numbers: bool = False
 
 
 def render_outline(outline: Outline, letterhead: Letterhead = NO_LETTERHEAD) -> Rendered:
@@ -108,7 +109,7 @@ def _open_pdf(section: Section) -> Rendered:
         return render_link(section, " ".join(errors))
     file = open_without_location(path)
     reader = PdfReader(file)
-    rendered = Rendered(file, len(reader.pages), is_uploaded=True)
+    rendered = Rendered(file, len(reader.pages), is_uploaded=True, has_own_numbers=own_numbers.is_typeset_here(reader))
     if "/StructTreeRoot" not in reader.root_object:
         rendered.notices.append(
             "This PDF has no accessibility tags, so screen readers may not read it. It may be a scan."

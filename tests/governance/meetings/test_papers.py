@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
 import pytest
+from django.urls import reverse
 from django.utils import timezone
 from docx import Document
 from hypothesis import HealthCheck, given
@@ -17,11 +18,14 @@ from governance.bodies.actions import registers
 from governance.exceptions import ActionError
 from governance.files import actions as file_actions
 from governance.files import storage
+from governance.ledger import chain
 from governance.meetings import papers as meeting_papers
 from governance.meetings.actions import agenda, papers, schedule, status
 from governance.models import Access, AgendaItem, KeptFile, Paper
+from governance.packs.content import load_content
 from governance.states import MeetingState, SubmissionState
 from signpost.errors import error_codes
+from signpost.exports.outline import as_text
 from signpost.inputs import limits
 from tests.errors import raises_code
 from tests.factories.files import pdf
@@ -93,6 +97,34 @@ def test_papers_that_come_late_need_the_chairs_reason(send_board, meeting, liste
     late = publish(meeting, send_board.clerk, at=TOO_LATE, short_notice_reason="The figures came on Tuesday.")
 
     assert late.short_notice_reason == "The figures came on Tuesday."
+
+
+@pytest.mark.parametrize("pack_reason", ["", "The chair was ill."])
+def test_a_pack_and_its_supplement_each_give_their_own_reason(client, send_board, meeting, listed, pack_reason):
+    when = {"at": TOO_LATE} if pack_reason else {}
+    publish(meeting, send_board.clerk, short_notice_reason=pack_reason, **when)
+    meeting.refresh_from_db()
+    listed.refresh_from_db()
+    papers.attach_paper(agenda_item=listed, file=report(send_board.clerk), by=send_board.clerk)
+    publish(meeting, send_board.clerk, at=TOO_LATE + timedelta(hours=1), short_notice_reason="The auditors were late.")
+
+    pack, supplement = (as_text(load_content(meeting.pk, slug).cover) for slug in ("pack", "supplement-1"))
+
+    assert ("Reason for late publication" in pack) == bool(pack_reason)
+    assert "auditors" not in pack
+    assert "The auditors were late." in supplement
+    assert "The chair was ill." not in supplement
+    page = client.get(reverse("governance:meeting", args=[meeting.pk]))
+    assert "Why this paper was late: The auditors were late." in page.text
+
+
+def test_an_older_pack_that_was_on_time_does_not_print_its_supplements_reason(send_board, meeting, listed):
+    published = publish(meeting, send_board.clerk)
+    published.short_notice_reason = "The auditors were late."
+    with chain.write_transaction():
+        chain.save_with_entry(published, action="meeting.published", by=send_board.clerk)
+
+    assert "auditors" not in as_text(load_content(meeting.pk, "pack").cover)
 
 
 def test_paper_to_follow_is_public_once_supplied_and_published(send_board, meeting, listed):

@@ -5,18 +5,27 @@ from datetime import timedelta
 import pytest
 from django.utils import timezone
 
+from governance.admin.dashboard.todo import get_tasks
+from governance.admin.next_steps.jobs import Job
+from governance.admin.next_steps.meetings import list_steps
+from governance.admin.record_urls import get_detail_url
 from governance.exceptions import ActionError
 from governance.exports.agenda import agenda
 from governance.exports.minutes import minutes
 from governance.meetings.actions import action_items, papers, private_session, schedule, status
 from governance.meetings.actions.agenda import list_item
-from governance.models import Access, Meeting, MeetingAction
+from governance.meetings.volumes import list_supplements
+from governance.models import Access, Meeting, MeetingAction, Post, Withholding
+from governance.redaction import report_files
+from governance.redaction.actions import withhold
+from governance.reports import new_responses
 from governance.scrutiny import selectors
 from governance.scrutiny.actions import questions, recommendations
 from signpost.exports.outline import as_text
 from tests.errors import raises_code
 from tests.factories import governance as making
 from tests.governance.scrutiny.support import ask_question, days_ago
+from tests.governance.support import officers
 
 
 @pytest.fixture(scope="module")
@@ -151,3 +160,41 @@ def test_business_is_recorded_once_the_meeting_has_begun(initial_data, committee
         ask_question(later.agenda.first(), committee.clerk, due_on=days_ago(-60))
     with raises_code(ActionError, "meeting_has_records"):
         status.cancel_meeting(meeting=begun.meeting, reason="Snow.", by=committee.clerk)
+
+
+def test_the_clerk_is_told_of_a_new_response_and_issues_it_once(committee, item, recommendation):
+    meeting = papers.publish_papers(meeting=plan_meeting(committee, days=13), by=committee.clerk)
+    assert list_jobs(meeting) == [Job.HOLD_MEETING]
+
+    respond(recommendation, committee)
+    [task] = [task for task in get_tasks(committee.clerk) if task.url.endswith("/responses/")]
+    clerk = officers.signed_in(committee.clerk, role=officers.GROUPS["clerk"])
+    assert "Add responses as a supplement" in clerk.get(get_detail_url(meeting)).text
+    assert "Publish the waits." in clerk.get(task.url).text
+    assert "From May." in as_text(new_responses.build(meeting))
+    clerk.post(task.url, {"agenda_item": meeting.agenda.get(number=2).pk})
+
+    assert list_jobs(meeting) == [Job.PUBLISH_SUPPLEMENT]
+    papers.publish_papers(meeting=meeting, by=committee.clerk)
+    assert list_jobs(meeting) == [Job.HOLD_MEETING]
+    [supplement] = list_supplements(meeting)
+    assert [paper.title for paper in supplement.papers] == [new_responses.TITLE]
+
+
+def test_redacting_a_response_withholds_the_paper_that_gave_it(committee, item, recommendation):
+    meeting = papers.publish_papers(meeting=plan_meeting(committee), by=committee.clerk)
+    answer = "Mia Lee has waited for two years, and we will write to her family."
+    recommendations.answer(
+        action=recommendation, answer=answer, outcome="accepted", answered_on=days_ago(0), by=committee.clerk
+    )
+    paper = new_responses.attach_responses(meeting=meeting, agenda_item=meeting.agenda.first(), by=committee.clerk)
+    assert not report_files.is_withheld(paper.file)
+
+    officer = making.council_officer(Post.MONITORING_OFFICER)
+    withhold(subject=recommendation, ground=Withholding.Ground.PERSONAL, by=officer)
+
+    assert report_files.is_withheld(paper.file)
+
+
+def list_jobs(meeting):
+    return [step.job for step in list_steps(meeting)]

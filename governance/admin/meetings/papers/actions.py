@@ -5,6 +5,7 @@ from typing import Any
 from governance.admin.action_views.base import Actions, RecordActionView
 from governance.admin.meetings.papers.forms import (
     CorrectPaperForm,
+    NewResponsesForm,
     PaperForm,
     PublishForm,
     RemovePaperForm,
@@ -17,6 +18,7 @@ from governance.meetings.actions import (
     papers,
     takedowns,
 )
+from governance.reports import new_responses
 from governance.reports.actions import attach_note
 
 
@@ -84,6 +86,14 @@ class AttachPaperView(RecordActionView):
         return super().run(file=file, **values)
 
 
+class NewResponsesView(RecordActionView):
+    page_title = "Add responses as a supplement"
+    form_class = NewResponsesForm
+    action = staticmethod(new_responses.attach_responses)
+    validator = staticmethod(new_responses.validate_attach)
+    success_message = "The paper has been added. Read it, then select Publish agenda and papers."
+
+
 class PublishPapersView(RecordActionView):
     page_title = "Publish agenda and papers"
     form_class = PublishForm
@@ -101,5 +111,5 @@ ACTIONS: Actions = {
         "restore": RestorePaperView,
     },
     "item": {"paper": AttachPaperView},
-    "meeting": {"publish": PublishPapersView},
+    "meeting": {"publish": PublishPapersView, "responses": NewResponsesView},
 }

@@ -13,10 +13,11 @@ from governance.admin.hidden_content import check_papers
 from governance.meetings import emails, papers
 from governance.meetings.paper_copies import describe_copies
 from governance.meetings.papers import current_papers, is_repeated
-from governance.models import AgendaItem, Meeting, Paper
+from governance.models import Access, AgendaItem, Meeting, Paper
 from governance.packs.file_warnings import HIDDEN_CONTENT, list_publication_warnings
 from governance.reports.selectors import list_notes_with_clerk
 from governance.rules import exempt_information
+from governance.scrutiny.earlier_business import find_new_responses
 from signpost.hidden_content.forms import HiddenContentMixin
 
 
@@ -51,6 +52,24 @@ class PublishForm(HiddenContentMixin, BaseActionForm):
                 f"These members have no email address: {names}. Add their addresses under People before you publish, "
                 "or send them the papers yourself."
             )
+
+
+class NewResponsesForm(BaseActionForm):
+    agenda_item = forms.ModelChoiceField(
+        AgendaItem.objects.none(),
+        empty_label=None,
+        widget=forms.RadioSelect,
+        label="Agenda item",
+        help_text="The item under which the board will consider them.",
+    )
+    button = "Add paper"
+
+    def configure(self, about: Meeting) -> None:
+        field = self.fields["agenda_item"]
+        assert isinstance(field, forms.ModelChoiceField)
+        field.queryset = about.agenda.filter(access=Access.OPEN).order_by("number")
+        texts = " ".join(f"“{action}”" for action in find_new_responses(about))
+        self.intro = f"Signpost will write a supplementary paper with the new responses to: {texts}"
 
 
 class PaperForm(BaseActionForm):

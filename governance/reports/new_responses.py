@@ -1,0 +1,43 @@
+"""Make a supplementary paper of the responses that have arrived since a scrutiny agenda was published."""
+
+from django.utils import timezone
+
+from governance import permissions
+from governance.exceptions import raise_if_errors
+from governance.exports import agenda, formatting
+from governance.models import AgendaItem, Meeting, Paper, Person, Post
+from governance.models.redaction.reader import as_the_public
+from governance.reports.actions import attach_report, render_paper
+from governance.scrutiny import earlier_business, selectors
+from signpost.dates import format_date
+from signpost.errors import ErrorDetail
+from signpost.exports.outline import Heading, Outline, Paragraph, Part
+
+TITLE = "Responses received since the agenda was published"
+
+
+def attach_responses(*, meeting: Meeting, agenda_item: AgendaItem, by: Person) -> Paper:
+    """Attach the paper to one of the meeting's items. It is public once the papers are next published."""
+    raise_if_errors(validate_attach(meeting=meeting, by=by))
+    extension, data = render_paper(build(meeting))
+    name = f"{earlier_business.RESPONSES_FILE_NAME}{timezone.localdate()}.{extension}"
+    return attach_report(agenda_item=agenda_item, title=TITLE, name=name, data=data, by=by)
+
+
+def validate_attach(*, meeting: Meeting, by: Person) -> list[str]:
+    errors = permissions.validate_post(by, post=Post.CLERK, body=meeting.body, on=timezone.localdate())
+    if not earlier_business.find_new_responses(meeting).exists():
+        errors.append(ErrorDetail("There are no new responses to issue.", code="no_new_responses"))
+    return errors
+
+
+@as_the_public()
+def build(meeting: Meeting) -> Outline:
+    today = timezone.localdate()
+    parts: list[Part] = [
+        Heading("Responses to earlier questions and recommendations"),
+        Paragraph(f"This was the position on {format_date(today)}."),
+    ]
+    for item in selectors.build_items(earlier_business.find_new_responses(meeting), public=True):
+        parts += agenda.describe_scrutiny_item(item, today, timezone.localdate(meeting.starts_at))
+    return Outline(TITLE, formatting.format_meeting(meeting), tuple(parts))
