@@ -18,6 +18,7 @@ class CmsConfig(AppConfig):
             document_search,
             ehc_timeliness,
             file_search,
+            guide_waits,
             letterhead,
             page_search,
             page_topics,
@@ -56,6 +57,7 @@ class CmsConfig(AppConfig):
         decision_search.register()
         document_search.register()
         ehc_timeliness.register()
+        guide_waits.register()
         page_search.register()
         page_topics.register()
         file_search.register()

@@ -12,6 +12,7 @@ from django.core.validators import MaxValueValidator, MinValueValidator
 from django.db import models
 from django.utils.text import capfirst
 
+from localoffer.lib.values.waits import MAX_WEEKS
 from localoffer.models import Kind, Service
 from localoffer.models.fields import Lines, OldUrls, Ticks
 from signpost.dates import format_date
@@ -207,15 +208,16 @@ FIELDS = (
     ),
     ListingField("carer", "eligibility", question=Question("asking", "Does a parent or carer stay?", at_once=True, harm=SAFETY)),
     ListingField("waiting_open", "waiting", api="send.waiting.open"),
-    ListingField("waiting_weeks", "waiting", same_row=True, api="send.waiting.weeks", maximum=2000),
+    ListingField("waiting_weeks", "waiting", same_row=True, api="send.waiting.weeks", maximum=MAX_WEEKS),
     ListingField("waiting_as_of", "waiting", same_row=True, api="send.waiting.as_of"),
     ListingField(
-        "wait_time", "waiting", heading="Waiting times", api=STANDARD,
-        columns=("waiting time", "wait", "waiting list"), column_code="wait",
-        question=Question("asking", "How long do people usually wait?", trusted=True),
+        "wait_time", "waiting", api=STANDARD,
+        columns=("waiting time", "wait", "waiting list", "waiting times", "wait time", "waiting time weeks", "waiting time in weeks", "wait weeks", "wait in weeks", "weeks to wait"),
+        column_code="wait",
+        question=Question("asking", "Is there anything to add about the wait?", "To change the wait itself, use “Update availability”.", trusted=True),
     ),
     ListingField(
-        "waiting_meanwhile", "waiting", heading="Waiting times", subheading="Support while you wait",
+        "waiting_meanwhile", "waiting", heading="Support while you wait",
         api="send.waiting.meanwhile", api_help="What to do while waiting.",
         question=Question("asking", "What can they do while they wait?", trusted=True),
     ),

@@ -25,6 +25,7 @@ from localoffer.shared_contacts.selectors import get_missing_contacts
 from localoffer.shared_contacts.standard import LOCAL_OFFER_TEAM
 from localoffer.topics.availability import get_empty_topics
 from localoffer.waiting_times.reminders import match_waits_to_check
+from localoffer.waiting_times.suggestions import get_suggestions
 from search.lib import dates
 
 NAMES_SHOWN = 5
@@ -48,6 +49,7 @@ def get_launch_steps(request: Any, questions: list[Question]) -> list[Step]:
         *_get_whats_on_steps(user),
         _get_access_step(user),
         _get_waiting_times_step(user),
+        _get_guide_waits_step(user),
         _get_questions_step(questions, starter_step),
         *_get_statutory_steps(user),
         _get_review_step(user),
@@ -244,6 +246,18 @@ def _get_waiting_times_step(user: User) -> Step:
         f"Services to check: {unchecked}. One screen asks for each wait, and the support that families can get meanwhile.",
         reverse("service:waiting_times"),
         is_done=not unchecked,
+        can_open=user.has_perm("localoffer.change_service"),
+    )
+
+
+def _get_guide_waits_step(user: User) -> Step:
+    undecided = sum(suggestion.is_undecided for suggestion in get_suggestions())
+    return Step(
+        "guide_waits",
+        "Show local waits in guides",
+        f"Guides with a suggested service: {undecided}. Tick it, or choose other services on the guide’s own page.",
+        reverse("service:waiting_times"),
+        is_done=not undecided,
         can_open=user.has_perm("localoffer.change_service"),
     )
 

@@ -2,6 +2,7 @@
 
 import time
 from collections.abc import Callable, Iterable
+from functools import partial
 from typing import Any
 
 from django.core.exceptions import PermissionDenied, ValidationError
@@ -123,9 +124,14 @@ def publish_or_submit(page: Page, by: Any) -> None:
         page.get_workflow().start(page, by)
 
 
-@transaction.atomic
 def add_local_text(page: Page, blocks: list[Block], *, by: Any) -> None:
-    """Add raw blocks to the "In your area" section of a guide or topic page, and save it as `save_local_change` does.
+    """Add raw blocks to the "In your area" section of a guide or topic page, as `change_page` does."""
+    change_page(page, partial(_change_body, lambda body: local_section.add_blocks(body, blocks)), by=by)
+
+
+@transaction.atomic
+def change_page(page: Page, change: Callable[[Any], None], *, by: Any) -> None:
+    """Make `change` to the latest draft of a page, and save it as `save_local_change` does.
 
     Raise ValidationError if the page is awaiting approval, locked or scheduled.
     """
@@ -137,7 +143,7 @@ def add_local_text(page: Page, blocks: list[Block], *, by: Any) -> None:
     lock = page.get_lock()
     if lock and (by is None or lock.for_user(by)):
         raise ValidationError(f"“{page.draft_title}” is locked or scheduled.", code="locked")
-    save_local_change(page, lambda body: local_section.add_blocks(body, blocks), by=by)
+    _save_change(page, change, by=by)
 
 
 def save_local_change(page: Page, change: Callable[[list[Block]], None], *, by: Any) -> None:
@@ -145,13 +151,21 @@ def save_local_change(page: Page, change: Callable[[list[Block]], None], *, by: 
 
     Publish or submit it, unless that would also publish a draft that nobody has finished.
     """
+    _save_change(page, partial(_change_body, change), by=by)
+
+
+def _change_body(change: Callable[[list[Block]], None], draft: Any) -> None:
+    body = list(draft.body.raw_data)
+    change(body)
+    draft.body = body
+
+
+def _save_change(page: Page, change: Callable[[Any], None], *, by: Any) -> None:
     page = Page.objects.get(pk=page.pk).specific
     is_draft = page.has_unpublished_changes or not page.live
     previous_revision_id = page.latest_revision_id
     draft = page.get_latest_revision_as_object()
-    body = list(draft.body.raw_data)
-    change(body)
-    draft.body = body
+    change(draft)
     revision = draft.save_revision(user=by, log_action=True, clean=not is_draft)
     # New starter text keeps local text, so it does not count as an edit that would be replaced.
     StarterRecord.objects.filter(page=page, revision=previous_revision_id).update(revision=revision)

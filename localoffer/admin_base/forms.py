@@ -11,6 +11,7 @@ from wagtail.admin.forms import WagtailAdminModelForm
 
 from localoffer.models import Vocabulary
 from localoffer.models.reports import CoverageRow
+from localoffer.models.services.availability import get_wait_changes
 from localoffer.models.services.choices import TYPE_CHOICES
 from localoffer.models.services.place_topics import get_default_topic
 from localoffer.models.taxonomy import Term
@@ -133,6 +134,9 @@ class ListingForm(TermsForm):
         super().__init__(*args, **kwargs)
         if "kind" in self.fields:
             self._offer_types()
+        if "wait_time" in self.fields:
+            self.fields["wait_time"].label = "Note about the wait"
+            self.fields["wait_time"].help_text = "Shown beside the wait. If you change the wait, check this too."
         if "waiting_as_of" in self.fields and self.instance.availability.is_out_of_date:
             self.fields["waiting_as_of"].help_text = "Out of date. Check with the provider, then enter today’s date."
 
@@ -143,9 +147,6 @@ class ListingForm(TermsForm):
             clear_default_type(self)
 
     def save(self, commit: bool = True) -> Any:
-        has_new_availability = "waiting_open" in self.changed_data or "waiting_weeks" in self.changed_data
-        if has_new_availability and "waiting_as_of" not in self.changed_data:
-            self.instance.waiting_as_of = dates.today()
         if self.instance.is_place_to_go:
             self._set_term_links()
         return super().save(commit=commit)
@@ -156,7 +157,7 @@ class ListingForm(TermsForm):
             store_type(self, cleaned["kind"])
         if self.instance.is_place_to_go and not cleaned.get("topics") and (topic := get_default_topic()):
             cleaned["topics"] = [topic]
-        return cleaned
+        return cleaned | get_wait_changes(self.instance, cleaned, dates.today())
 
 
 class GuideForm(TermsForm, PageForm):

@@ -1,11 +1,8 @@
 """Format prices and ages for public pages."""
 
-from datetime import date
 from decimal import Decimal
 
 from django.template.defaultfilters import pluralize
-
-from signpost.dates import format_date
 
 
 def format_price(amount: float | Decimal | None) -> str:
@@ -47,17 +44,6 @@ def _format_age(age: float) -> str:
 
 def _count(number: int, unit: str) -> str:
     return f"{number} {unit}{pluralize(number)}"
-
-
-def format_waiting(is_open: bool | None, weeks: int | None, as_of: date | None) -> str:
-    """Format the waiting list status, or return an empty string if unknown."""
-    known = f" (as of {format_date(as_of)})" if as_of else ""
-    about = f"about {_count(weeks, 'week')}" if weeks else ""
-    if is_open is None:
-        return f"Waiting time: {about}{known}" if about else ""
-    if is_open:
-        return f"Waiting list: {about}{known}" if about else f"Spaces available{known}"
-    return f"Full, with a wait of {about}{known}" if about else f"Currently full{known}"
 
 
 def format_price_label(payer: str, option: str) -> str:

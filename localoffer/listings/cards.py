@@ -26,6 +26,7 @@ from localoffer.listings.pictures import choose_picture
 from localoffer.listings.presenters.schools import present_school
 from localoffer.listings.presenters.text import opening_sentences
 from localoffer.listings.presenters.venue_names import describe_venue
+from localoffer.listings.presenters.waits import present_wait
 from localoffer.listings.presenters.wording import (
     choose_wording,
     describe_ages,
@@ -48,9 +49,8 @@ from localoffer.models import (
     Schedule,
     Service,
     ServiceAtLocation,
-    Tier,
 )
-from localoffer.models.services.availability import Availability, get_availability
+from localoffer.models.services.availability import Availability
 from localoffer.schedules.closures import describe_imminent_closures, serialize_closures
 from localoffer.schedules.day_runs import join_day_runs
 from localoffer.schedules.descriptions import describe_pattern, describe_season, future_start, is_upcoming, one_off_day
@@ -66,9 +66,6 @@ from signpost.dates import format_date, format_hours, format_weekday_day_month
 MAX_WRITTEN_DAYS_LENGTH = 80
 MAX_SUMMARY_LENGTH = 220
 PATTERNS_SHOWN = 2
-WEEKS_IN_YEAR = 52
-MAX_WAIT_IN_WEEKS = 8
-MAX_WAIT_IN_MONTHS = 23
 _LONGEST_PRICE = 60
 PRICE_PERIOD = re.compile(r"(?:an?|per) (?:hour|day|week|month|term|year)\b")
 DIAGNOSES = {
@@ -90,6 +87,7 @@ _WAITING_LIST = "waiting_list"
 def build_card(service: Service, *, on: date) -> Mapping[str, str]:
     """Return the card text for a listing (fetched `with_parts`), omitting unknown values."""
     picture = choose_picture(service)
+    wait = present_wait(service, on)
     fields = {
         "opening": opening_sentences(service.description),
         "photo": picture.photo,
@@ -99,8 +97,9 @@ def build_card(service: Service, *, on: date) -> Mapping[str, str]:
         "when": format_times(get_schedules(service), on),
         "not_on": format_cancellations(service, on),
         "closures": serialize_closures(get_cancellations(service, on)),
-        "waiting": format_availability(service, on),
-        "must_wait": _classify_wait(get_availability(service, on)),
+        "waiting": summarise(wait.for_card),
+        "wait_note": "" if wait.note in wait.for_card else summarise(wait.note),
+        "must_wait": _classify_wait(wait.availability),
         "booking": get_booking(service),
         "alert": service.alert,
         "referral": "Referral needed" if needs_referral(service) else "",
@@ -131,7 +130,7 @@ def build_card(service: Service, *, on: date) -> Mapping[str, str]:
 def _classify_wait(availability: Availability) -> str:
     if availability.is_full:
         return FULL
-    return _WAITING_LIST if availability.weeks else ""
+    return _WAITING_LIST if availability.has_waiting_list else ""
 
 
 def write_access(service: Service, venues: Collection[ServiceAtLocation], on: date) -> dict[str, str]:
@@ -252,42 +251,6 @@ def summarise_prices(service: Service, current: list[CostOption]) -> str:
     if service.kind not in SESSION_KINDS and any(price.amount == 0 and price.payer in FULL_PRICE for price in prices):
         return f"Free or {text}"
     return text
-
-
-def format_availability(service: Service, on: date | None = None) -> str:
-    """Return a listing's wait. Advice that is open to anyone has no spaces to offer."""
-    availability = get_availability(service, on) if on else service.availability
-    is_advice = service.kind == Kind.HELPLINE or (service.kind == Kind.SERVICE and service.tier == Tier.UNIVERSAL)
-    if is_advice and availability.is_open and not availability.weeks:
-        return ""
-    return describe_availability(availability)
-
-
-def describe_availability(availability: Availability) -> str:
-    return availability.warning or format_wait(availability.is_open, availability.weeks, availability.as_of)
-
-
-def format_wait(is_open: bool | None, weeks: int | None, as_of: date | None) -> str:
-    """Return "Waiting list: about 2 years (Nov 2026)", "Spaces available", or "" if unknown."""
-    if weeks:
-        label = "Full, with a wait of" if is_open is False else "Waiting list:"
-        text = f"{label} about {format_weeks(weeks)}"
-    elif is_open is None:
-        return ""
-    else:
-        text = "Spaces available" if is_open else "Currently full"
-    return f"{text} ({as_of:%b %Y})" if as_of else text
-
-
-def format_weeks(weeks: int) -> str:
-    """Round a wait to the unit that people would use: "6 weeks", "3 months", "2 and a half years"."""
-    if weeks <= MAX_WAIT_IN_WEEKS:
-        return f"{weeks} week{pluralize(weeks)}"
-    months = round(weeks * 12 / WEEKS_IN_YEAR)
-    if months <= MAX_WAIT_IN_MONTHS:
-        return "1 year" if months == 12 else f"{months} months"
-    years, half = divmod(round(months / 6), 2)
-    return f"{years}{' and a half' if half else ''} years"
 
 
 def format_times(timetable: Collection[Schedule], on: date) -> str:

@@ -16,7 +16,6 @@ from django.db.models import Q, QuerySet
 from localoffer.listings.cards import (
     FLAGGED_WARNING,
     SCHOOL_DATES,
-    describe_availability,
     format_contact,
     read_access,
     write_access,
@@ -34,6 +33,7 @@ from localoffer.listings.presenters.badges import Badge, build_outing_badges
 from localoffer.listings.presenters.session_prices import SessionPrices
 from localoffer.listings.presenters.text import first_sentence
 from localoffer.listings.presenters.venue_names import describe_venue
+from localoffer.listings.presenters.waits import WaitText
 from localoffer.listings.presenters.wording import describe_ages, describe_requirements, get_booking
 from localoffer.listings.session_filters import NO_FILTERS, SessionFilters, filter_slots
 from localoffer.models import Kind, Location, LocationType, Schedule, Service
@@ -203,8 +203,8 @@ def present_slots(slots: Sequence[Slot], calendar: SchoolCalendar) -> list[Listi
                 addresses=tuple(mask(address) for address in addresses if address),
                 venue_key=mask(slot.venue),
                 key=slot.key,
-                availability=describe_availability(availability),
-                has_waiting_list=bool(availability.weeks),
+                availability=WaitText(availability).summary,
+                has_waiting_list=availability.has_waiting_list,
                 suited_ages=slot.suited_ages,
                 is_general=slot.is_general,
                 is_for_all_ages=slot.age_fit == AgeFit.ALL_AGES and not slot.details.ages,

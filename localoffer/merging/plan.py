@@ -22,13 +22,14 @@ from localoffer.models import (
     Service,
     ServiceAtLocation,
 )
+from localoffer.models.services.availability import WAIT_FIELDS
 from localoffer.privacy.masking import must_be_whole, safe_texts, secrets
 from search.lib import dates
 
 # Each group is taken whole or not at all, because half from each listing could say something that neither did.
 FIELD_GROUPS = (
     ("minimum_age", "maximum_age", "maximum_age_with_plan"),
-    ("waiting_open", "waiting_weeks", "waiting_as_of", "wait_time"),
+    WAIT_FIELDS,
     ("short_break", "short_break_kinds"),
     ("photo_id", "photo_alt"),
     ("logo_id",),

@@ -156,7 +156,8 @@ class GuidePage(BasePage):
             "key_services",
             heading="Services that help",
             label="service",
-            help_text="If you choose none, the guide lists services that share its topics.",
+            help_text="If you choose none, the guide lists services that share its topics. "
+            "A chosen service’s wait is shown under the heading “How long it takes”.",
         ),
         FieldPanel("letter"),
         FieldPanel("is_about_danger"),

@@ -6,7 +6,6 @@ Clients that ignore the extension could otherwise send a family to a locked door
 from collections.abc import Iterable
 from datetime import date
 
-from django.template.defaultfilters import pluralize
 from django.utils.text import capfirst
 
 from localoffer.models import Answer, Season
@@ -33,17 +32,6 @@ def describe_schedule(season: str, cancelled: Iterable[str], limits: YearlyLimit
 def describe_access(point: str, answer: str) -> str:
     """Return text such as `Blue Badge parking: yes`, or an empty string if there is no access point."""
     return f"{point}: {Answer(answer).label.lower()}" if point else ""
-
-
-def describe_release_1_waiting(is_open: bool | None, weeks: int | None, as_of: date | None) -> str:
-    """Return the waiting list text that a release 1 feed generates, so that the importer can strip it."""
-    known = f" (as of {format_date(as_of)})" if as_of else ""
-    if weeks:
-        start = {None: "Waiting", True: "List open: waiting", False: "Full: waiting"}[is_open]
-        return f"{start} about {weeks} week{pluralize(weeks)}{known}"
-    if is_open is None:
-        return ""
-    return f"Places now{known}" if is_open else f"Full now{known}"
 
 
 def append_generated_text(own: str, generated: str) -> str:

@@ -10,8 +10,8 @@ from decimal import Decimal
 from typing import Any
 from uuid import UUID, uuid5
 
-from localoffer.lib.formatting import format_waiting
 from localoffer.listing_fields import API_FIELDS, nest_by_api_path
+from localoffer.listings.presenters.waits import WaitText
 from localoffer.models import (
     AccessFact,
     Contact,
@@ -80,10 +80,9 @@ class ServiceSerializer:
         organization = self.organization_of(service)
         values = nest_by_api_path({field.name: getattr(service, field.name) for field in API_FIELDS})
         availability = service.availability
-        waiting = availability.warning or format_waiting(availability.is_open, availability.weeks, availability.as_of)
         values["send"]["waiting"] |= {"open": availability.is_open, "weeks": availability.weeks}
         values["fees"] = get_fees(service)
-        values["wait_time"] = append_generated_text(service.wait_time, waiting)
+        values["wait_time"] = WaitText(availability).for_feed
         values["send"] |= {
             "answers": [{"question": answer.question, "answer": answer.answer} for answer in service.answers.all()],
             "checked": {"on": service.checked_on, "by": service.checked_by, "role": service.checked_role},

@@ -1,10 +1,11 @@
 """Quick updates: cancel or reinstate a date, mark a listing as full or with spaces, and close or reopen it."""
 
-from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import datetime
 
+from localoffer.exceptions import ActionError
 from localoffer.lib import clusters
+from localoffer.lib.values.waits import read_wait
 from localoffer.models import Service, Status
 from localoffer.providers.editable_fields import TIMES, Value
 from localoffer.schedules.occurrences import SchoolCalendar, get_horizon, planned_occurrences
@@ -12,6 +13,7 @@ from search.lib import dates as date_utils
 
 MAX_DATES = 100  # more than a term of a daily club
 MAX_WEEKS = 520
+AVAILABILITY_ACTIONS = ("space", "waiting", "full", "open")
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,20 +55,33 @@ def get_closure_values() -> dict[str, Value]:
     return {"status": Status.TEMPORARILY_CLOSED.value}
 
 
-def _availability_update(is_open: bool) -> Callable[[int | None], dict[str, Value]]:
-    def get_values(weeks: int | None) -> dict[str, Value]:
-        today = date_utils.today().isoformat()
-        return {"waiting_open": is_open, "waiting_weeks": weeks, "waiting_as_of": today}
-
-    return get_values
+def get_reopening_values() -> dict[str, Value]:
+    return {"status": Status.ACTIVE.value}
 
 
-# For each button, a function from the weeks to wait to the values to save.
-AVAILABILITY_UPDATES: dict[str, Callable[[int | None], dict[str, Value]]] = {
-    "full": _availability_update(is_open=False),
-    "space": _availability_update(is_open=True),
-    "open": lambda weeks: {"status": Status.ACTIVE.value},
-}
+def get_availability_values(service: Service, action: str, typed: str) -> dict[str, Value]:
+    """Return the values for one of `AVAILABILITY_ACTIONS`. Raises ActionError if the typed weeks do not fit it."""
+    if action == "open":
+        return get_reopening_values()
+    weeks = _parse_weeks(typed)
+    if action == "space" and weeks:
+        message = "You entered a wait. Select “We have a waiting list”, or leave the box empty if you have spaces now"
+        raise ActionError(message, code="spaces_with_wait")
+    if action == "waiting" and not weeks:
+        raise ActionError("Enter about how many weeks families wait", code="required")
+    if action == "full" and weeks == 0:
+        raise ActionError("If you are full, enter the wait or leave the box empty", code="full_with_no_wait")
+    if action == "space" and read_wait(service.wait_time).is_stated:
+        weeks = 0  # Only new weeks replace a wait that is in the note.
+    today = date_utils.today().isoformat()
+    return {"waiting_open": action != "full", "waiting_weeks": weeks, "waiting_as_of": today}
+
+
+def _parse_weeks(typed: str) -> int | None:
+    if typed and not (typed.isascii() and typed.isdigit() and int(typed) <= MAX_WEEKS):
+        message = f"Enter the weeks as a number from 0 to {MAX_WEEKS}, or leave the box empty"
+        raise ActionError(message, code="invalid")
+    return int(typed) if typed else None
 
 
 # The fields that each page of buttons changes.

@@ -17,9 +17,9 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from localoffer.exceptions import ActionError
-from localoffer.listings.cards import format_wait
 from localoffer.listings.link_checker import get_broken_links
 from localoffer.listings.presenters.listing import present_listing
+from localoffer.listings.presenters.waits import WaitText
 from localoffer.models import Flag, Patch, PatchRow, Provider, RowState, Service
 from localoffer.providers import auth, editable_fields, quick_updates
 from localoffer.providers.access_questions import AccessQuestions
@@ -256,11 +256,7 @@ def cancel(request: HttpRequest, provider: Provider, slug: str) -> HttpResponse:
         selected = next((session for session in sessions if session.code == code), None)
         if status_actions := {"closed", "open"} & set(request.POST):
             done = status_actions.pop()
-            values = (
-                quick_updates.get_closure_values()
-                if done == "closed"
-                else quick_updates.AVAILABILITY_UPDATES["open"](None)
-            )
+            values = quick_updates.get_closure_values() if done == "closed" else quick_updates.get_reopening_values()
             role = provider.role_for(service)
             sent = changes.apply_quick_update(service=service, provider=provider, values=values, role=role)
             return _redirect_after_update(service, done, sent)
@@ -281,25 +277,25 @@ def cancel(request: HttpRequest, provider: Provider, slug: str) -> HttpResponse:
 @require_http_methods(["GET", "HEAD", "POST"])
 @provider_required
 def availability(request: HttpRequest, provider: Provider, slug: str) -> HttpResponse:
-    """Mark a listing as full, with spaces or reopened, with an optional waiting time."""
+    """Mark a listing as having spaces or a waiting list, or as full or reopened."""
     service = _get_listing(provider, slug)
     _check_is_active(service)
     error = ""
     if request.method == "POST":
         action = request.POST.get("act", "")
-        weeks = request.POST.get("weeks", "").strip()
-        if action not in quick_updates.AVAILABILITY_UPDATES:
+        if action not in quick_updates.AVAILABILITY_ACTIONS:
             raise Http404
-        if weeks and not (weeks.isascii() and weeks.isdigit() and int(weeks) <= quick_updates.MAX_WEEKS):
-            error = f"Enter the weeks as a number from 0 to {quick_updates.MAX_WEEKS}, or leave the box empty"
-        else:
-            values = quick_updates.AVAILABILITY_UPDATES[action](int(weeks) if weeks else None)
+        try:
+            values = quick_updates.get_availability_values(service, action, request.POST.get("weeks", "").strip())
             role = provider.role_for(service)
             sent = changes.apply_quick_update(service=service, provider=provider, values=values, role=role)
+        except ActionError as invalid:
+            error = str(invalid)
+        else:
             return _redirect_after_update(service, action, sent)
     lead = _get_publication_notice(service, provider, quick_updates.AVAILABILITY_FIELDS)
     context = {"service": service, "lead": lead, "problem": error, "weeks": request.POST.get("weeks", "")}
-    context["last_answer"] = format_wait(service.waiting_open, service.waiting_weeks, service.waiting_as_of)
+    context["wait"] = WaitText(service.availability)
     return render(request, "localoffer/providers/places.html", context)
 
 

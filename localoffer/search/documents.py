@@ -260,7 +260,7 @@ def _get_availability_codes(service: Service, today: date) -> set[str]:
     availability = get_availability(service, today)
     if availability.is_full:
         codes.add(NO_SPACES)
-    if availability.weeks:
+    if availability.has_waiting_list:
         codes.add(HAS_WAIT)
     if last_day(get_schedules(service), today + timedelta(days=1), is_event=service.kind == Kind.EVENT):
         codes.add(ENDING)

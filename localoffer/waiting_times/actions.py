@@ -7,15 +7,19 @@ from django.db import transaction
 from wagtail.log_actions import log
 
 from localoffer.models import Service
+from localoffer.models.services.availability import get_wait_changes
+from search.lib import dates
 
 
 @transaction.atomic
-def update_waiting_time(*, service: Service, values: dict[str, Any], by: AbstractBaseUser) -> None:
-    """Set the fields named in `values`, as an ordinary edit. It does not confirm the rest of the listing."""
+def update_waiting_time(*, service: Service, values: dict[str, Any], by: AbstractBaseUser) -> Service:
+    """Set the fields named in `values`, and return the listing. It does not confirm the rest of the listing."""
     locked = Service.objects.select_for_update(of=("self",)).get(pk=service.pk)
-    for name, value in values.items():
+    changes = values | get_wait_changes(locked, values, dates.today())
+    for name, value in changes.items():
         setattr(locked, name, value)
     locked._history_user = by
     locked._change_reason = "Waiting time updated"
     locked.save()
     log(locked, "wagtail.edit", user=by, content_changed=True)
+    return locked

@@ -7,7 +7,8 @@ from django.utils.html import strip_tags
 
 from localoffer.models import GuidePage
 from localoffer.models.services.merge import get_current_listing_id
-from localoffer.waiting_times.presenters import State, Wait, get_waits
+from localoffer.waiting_times.presenters import Wait, get_waits
+from localoffer.waiting_times.selectors import has_clinical_name
 
 SECTION_ANCHOR = "how-long-it-takes"
 
@@ -20,12 +21,16 @@ _CANNOT_WAIT = re.compile(
 
 
 def get_guide_waits(guide: GuidePage) -> list[Wait]:
-    """Return the waits in the editor's order, without the services that have none."""
+    """Return the waits in the editor's order, with "no wait" only where families would expect one."""
     chosen = dict.fromkeys(get_current_listing_id(link.service_id) for link in guide.key_services.all())
     if not chosen:
         return []
-    waits = {wait.service.pk: wait for wait in get_waits() if wait.state != State.NO_WAIT}
+    waits = {wait.service.pk: wait for wait in get_waits() if _is_worth_showing(wait)}
     return [waits[pk] for pk in chosen if pk in waits]
+
+
+def _is_worth_showing(wait: Wait) -> bool:
+    return wait.may_have_wait or has_clinical_name(wait.service) or not wait.availability.has_no_wait
 
 
 def has_deadline_or_urgent_help(text: str) -> bool:

@@ -1,5 +1,6 @@
 """Find the services whose waits are published."""
 
+import re
 from datetime import date
 from typing import Any
 
@@ -15,7 +16,10 @@ from signpost.database.compiled import cache_sql, fetch_rows
 
 # Families expect a wait for these, so they are listed even when nobody has given one.
 _CLINICAL_TOPICS = ("diagnosis-and-after", "health-and-therapies", "mental-health-and-behaviour")
-_CLINICAL_NAME = r"assessment|diagnos|therap|neurodevelopment|paediatric|camhs"
+_CLINICAL_NAME = r"assessment|diagnos|therap|neurodevelopment|paediatric|camhs|counsell"
+# "A course after a diagnosis" is not where to get one.
+AFTER_SUBJECT = re.compile(r"\s(?:after|while)\s.*", re.IGNORECASE)
+_CLUB_NAME = r"(^| )clubs?( |$)"
 
 
 def get_waiting_time_services() -> ServiceQuerySet:
@@ -25,16 +29,21 @@ def get_waiting_time_services() -> ServiceQuerySet:
 
 def _build_services(today: date) -> ServiceQuerySet:
     """Leave out things to do. "Service" is an imported listing's default type, so they are taken for clubs."""
-    has_wait = Q(waiting_weeks__isnull=False) | Q(waiting_as_of__isnull=False) | ~Q(wait_time="")
-    has_clinical_name = Q(name__iregex=_CLINICAL_NAME)
-    is_club = _match_topics(LEISURE_TOPIC) & ~has_clinical_name
+    # An undated "no wait" is only a "No" in a spreadsheet's column, which every kind of listing has.
+    has_wait = Q(waiting_weeks__gt=0) | Q(waiting_as_of__isnull=False) | ~Q(wait_time="")
+    is_named_clinical = Q(name__iregex=_CLINICAL_NAME)
+    is_club = (_match_topics(LEISURE_TOPIC) | Q(name__iregex=_CLUB_NAME)) & ~is_named_clinical
     services = get_open_listings().not_over(today).of_kind(Kind.SERVICE).exclude(is_place_to_go=True)
-    return services.filter(has_wait | has_clinical_name | _match_topics(*_CLINICAL_TOPICS), ~is_club)
+    return services.filter(has_wait | is_named_clinical | _match_topics(*_CLINICAL_TOPICS), ~is_club)
 
 
 def get_clinical_services() -> ServiceQuerySet:
     """Return the assessments, therapies and health services among `get_waiting_time_services()`."""
     return get_waiting_time_services().filter(Q(name__iregex=_CLINICAL_NAME) | _match_topics(*_CLINICAL_TOPICS))
+
+
+def has_clinical_name(service: Service) -> bool:
+    return bool(re.search(_CLINICAL_NAME, service.name, re.IGNORECASE))
 
 
 def has_waiting_times() -> bool:

@@ -40,6 +40,7 @@ _TIMETABLE_WORDS = _SESSION_WORDS | {
     *("club", "group", "class", "course", "programme", "workshop", "event", "held", "open", "join", "together"),
     *("only", "fortnightly", "monthly", "dates"),
 }
+_WAIT_WORDS = {"wait", "waits", "waiting", "waitlist"}
 _EVENT_WORDS = {"holiday", "halloween", "hallowe'en", "bonfire", "fireworks", "festive", "santa", "annual", "festival"}
 _EVENT_TYPES = ("camp", "scheme", "playscheme", "party", "activities")
 # “Some Tuesdays”, “various dates”, “3rd week”, “not running”
@@ -138,6 +139,8 @@ def _read_sentence(sentence: list[Part], text: str, *, is_name: bool) -> Iterato
             phrase = _read_phrase(part, context, is_name=is_name)
             if phrase is None or _has_other_subject(phrase, context):
                 continue
+            if phrase.kind == Kind.UNIT and _is_wait(phrase, sentence, context):
+                continue
             if negation := _find_negation(context):
                 phrase = _join(negation, phrase)
             is_plain = _is_plain(clause if is_name else sentence)
@@ -235,6 +238,16 @@ def _has_other_subject(phrase: Part, context: _Context) -> bool:
         if part.text.startswith("£") or part.text.lower() in OTHER_SUBJECTS or context.follows("book", "since"):
             return True
     return False
+
+
+def _is_wait(length: Part, sentence: list[Part], context: _Context) -> bool:
+    """Detect “wait is 18 weeks” and “an 18-week waiting list”, but not “waiting list for the 6-week course”."""
+    before = [word for part in sentence if part.end <= length.start for word in split_words(part.text)]
+    after = [word for part in context.after if part.start >= length.end for word in split_words(part.text)]
+    if "sessions" in length.text.lower() or not _TIMETABLE_WORDS.isdisjoint(after[:1]):
+        return False
+    same_subject = takewhile(lambda word: word not in _TIMETABLE_WORDS, reversed(before))
+    return not _WAIT_WORDS.isdisjoint((*same_subject, *after[:1]))
 
 
 def _find_negation(context: _Context) -> Part | None:

@@ -8,9 +8,10 @@ from django.db import transaction
 from localoffer.admin.check_access.forms import AccessForm, Row
 from localoffer.admin.check_access.joining_forms import JoiningForm
 from localoffer.imports.access.joining import AVAILABLE, BOOKING, FULL, REFERRAL, WAITING_LIST
-from localoffer.imports.access.joining_evidence import WAITING_LIST_TEXT
+from localoffer.lib.values.waits import WAITING_LIST_TEXT
 from localoffer.models import Service
 from localoffer.models.base import Tracked
+from localoffer.models.services.availability import Availability, get_wait_changes, read_availability
 from localoffer.models.services.place_topics import build_missing_topic
 from search.lib import dates
 
@@ -80,14 +81,20 @@ def _convert_answer(listing: Service, question: str, answer: tuple[str, ...]) ->
     choice = next(iter(answer), "")
     if question == BOOKING:
         return {"booking": choice}
+    return _convert_spaces(listing, choice)
 
-    values: dict[str, Any] = {"waiting_open": _HAS_SPACES.get(choice)}
-    values["waiting_as_of"] = dates.today() if choice else None
-    if choice not in (FULL, WAITING_LIST):
-        values["waiting_weeks"] = None
-    if listing.wait_time in ("", WAITING_LIST_TEXT):
-        values["wait_time"] = WAITING_LIST_TEXT if choice == WAITING_LIST else ""
-    return values
+
+def _convert_spaces(listing: Service, choice: str) -> dict[str, Any]:
+    """A known length stays unless the answer says that there is no wait, or that it is not known."""
+    old = read_availability(listing)
+    new = Availability(note=old.note)
+    if choice in (FULL, WAITING_LIST) and (old.weeks or old.words not in ("", WAITING_LIST_TEXT)):
+        new = old
+    elif choice == WAITING_LIST:
+        new = Availability(words=WAITING_LIST_TEXT, note=old.note)
+    entered = {"waiting_open": _HAS_SPACES.get(choice), "waiting_weeks": new.weeks, "wait_time": new.text}
+    today = dates.today()
+    return get_wait_changes(listing, entered, today) | {"waiting_as_of": today if choice else None}
 
 
 def _save_row(row: Row, answer: str, by: AbstractBaseUser) -> None:

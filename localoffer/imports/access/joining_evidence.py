@@ -21,14 +21,13 @@ from localoffer.imports.access.joining import (
 from localoffer.imports.formats.table.entry import NOTES_HEADING, get_unpublished_cells
 from localoffer.imports.types import digest
 from localoffer.models import Referral, Schedule, Status
+from localoffer.models.services.availability import AVAILABILITY_COLUMNS, read_availability
 from localoffer.models.services.listing import ServiceQuerySet
 from localoffer.waiting_times.selectors import get_clinical_services
 
-# The waiting time of a clinic whose source gives no length.
-WAITING_LIST_TEXT = "There is a waiting list."
 _COLUMNS = (
     "pk", "name", "description", "application_process", "extra", "joining_read",
-    "booking", "referral", "waiting_open", "waiting_weeks", "wait_time",
+    "booking", "referral", *AVAILABILITY_COLUMNS,
 )  # fmt: skip
 
 
@@ -163,8 +162,9 @@ def _build_questions(row: Any, quotes: list[JoiningQuote], *, is_clinical: bool)
 
 
 def _get_saved_spaces(row: Any) -> tuple[str, ...]:
-    if row.waiting_open is False:
+    wait = read_availability(row)
+    if wait.is_full:
         return (FULL,)
-    if row.waiting_weeks or row.wait_time == WAITING_LIST_TEXT:
+    if wait.has_waiting_list:
         return (WAITING_LIST,)
-    return (AVAILABLE,) if row.waiting_open else ()
+    return (AVAILABLE,) if wait.has_no_wait else ()

@@ -21,6 +21,7 @@ from localoffer.imports.formats.csv_table import VERSION_HEADING
 from localoffer.listings.change_log import record_changes
 from localoffer.listings.provenance import bulk_change_reason
 from localoffer.models import Choice, ImportPlan, Outcome, PlanRow, RowKind, Service
+from localoffer.models.services.availability import WAIT_FIELDS, get_wait_changes
 from localoffer.models.services.choices import PUBLIC_STATUSES
 from localoffer.privacy.masking import get_text_masker
 from localoffer.schedules.conflicts import describe_conflict, find_conflicting_phrases
@@ -244,6 +245,7 @@ def _validate_together(service: Service, values: Mapping[Column, Any]) -> None:
         for name, value in fields.items():
             setattr(edited, name, value)
         edited.clean()
+        get_wait_changes(service, fields, dates.today())
 
 
 def apply_rows(plan: ImportPlan, rows: list[PlanRow], *, by: AbstractBaseUser | None) -> None:
@@ -284,8 +286,11 @@ def _queue_row(
     _validate_together(service, values)
     if edit := venues.find_edit(service, values):
         save_edit(edit, service, writer)
+    entered = {column.key: value for column, value in values.items()}
+    for name, value in get_wait_changes(service, entered, dates.today()).items():
+        writer.change(service, service, name, value)
     for column, value in values.items():
-        if not isinstance(column, VenueColumn):
+        if not isinstance(column, VenueColumn) and column.key not in WAIT_FIELDS:
             column.save(value, service, writer)
     if stale:
         row.reason = f"Skipped because these were edited after the preview: {', '.join(stale)}."

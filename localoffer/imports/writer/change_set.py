@@ -15,6 +15,7 @@ from localoffer.imports.writer.stored_rows import StoredRows, group_by
 from localoffer.imports.writer.undo_log import Changed, Created, Removed
 from localoffer.listings.provenance import WHOLE, get_manually_cancelled_dates
 from localoffer.models import Confirmation, Contact, Schedule, ServiceTerm
+from localoffer.models.services.availability import WAIT_FIELDS
 
 EDITED_LOCALLY = "Checked or edited locally"
 
@@ -81,9 +82,10 @@ class ChangeSet:
         model_field = row._meta.get_field(name)
         if not getattr(model_field, "editable", True):
             return ""
-        return self.current.confirmed or (
-            EDITED_LOCALLY if name in self.stored.edited_fields.get(type(row), {}).get(row.pk, ()) else ""
-        )
+        # A wait is one fact, so an edit to any part of it protects the rest.
+        names = WAIT_FIELDS if name in WAIT_FIELDS else (name,)
+        edited = self.stored.edited_fields.get(type(row), {}).get(row.pk, ())
+        return self.current.confirmed or (EDITED_LOCALLY if any(each in edited for each in names) else "")
 
     def assign(self, row: models.Model, values: Values, *, under: str = "", about: str = "") -> None:
         """Set the changed values that are unguarded or approved."""

@@ -36,13 +36,14 @@ from localoffer.models import (
     ServiceTerm,
     Term,
 )
+from localoffer.models.services.availability import WAIT_FIELDS
 from localoffer.privacy.actions import redact_former_contacts, would_reveal_address
 from localoffer.taxonomy.actions import resolve_merged_links, resolve_merged_points
 from signpost.dates import format_date, format_time
 
 UNVERSIONED_FIELDS = {
     "id", "slug", "status", "is_about_danger", "checked_on", "checked_by", "checked_role", "flagged_on", "hidden_on", "suspended_on",
-    "waiting_open", "waiting_weeks", "waiting_as_of", "assured_date", "assurer_email", "source", "source_id", "source_modified_at", "unmapped_terms", "extra",
+    *WAIT_FIELDS, "assured_date", "assurer_email", "source", "source_id", "source_modified_at", "unmapped_terms", "extra",
     "merged_into_id", "merged_sources", "joining_read",
     # An image may have been deleted since, or removed because consent was withdrawn.
     "photo_id", "photo_alt", "logo_id",

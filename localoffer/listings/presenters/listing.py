@@ -9,7 +9,7 @@ from django.urls import reverse
 from wagtail.images.models import AbstractImage
 
 from localoffer.listing_fields import BY_NAME, FIELDS
-from localoffer.listings.cards import format_availability, format_outside_area, format_wait
+from localoffer.listings.cards import format_outside_area
 from localoffer.listings.facets import get_cost_codes
 from localoffer.listings.freshness import Freshness, load_rules
 from localoffer.listings.pictures import choose_picture
@@ -31,10 +31,10 @@ from localoffer.listings.presenters.schedules import (
 from localoffer.listings.presenters.schools import SchoolFacts, present_school
 from localoffer.listings.presenters.sources import Provenance, present_provenance
 from localoffer.listings.presenters.text import normalise, paragraphs, split_introduction
+from localoffer.listings.presenters.waits import WaitText, present_wait
 from localoffer.listings.presenters.wording import Wording, choose_wording, describe_ages, is_about_danger
 from localoffer.listings.questionnaire import SEN_REPORT_QUESTION
 from localoffer.models import Kind, LocationType, Service, ServiceAtLocation
-from localoffer.models.services.availability import get_availability
 from localoffer.privacy.masking import masked
 from localoffer.schedules.occurrences import SchoolCalendar, last_day
 from localoffer.schedules.opening_hours import get_session_timetable
@@ -51,19 +51,6 @@ _FACTS_BY_SECTION: dict[str | None, str] = {
     "admissions": "joining",
     "waiting": "joining",
 }
-
-
-@dataclass(frozen=True, slots=True)
-class Waiting:
-    """Waiting list details. `is_open` and `has_wait` are None if unknown."""
-
-    is_open: bool | None
-    summary: str
-    words: tuple[str, ...]
-    meanwhile: tuple[str, ...]
-    has_wait: bool | None
-    # An answer that is out of date, for whoever checks the listing.
-    old_answer: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -121,7 +108,7 @@ class PublicListing:
     introduction: str
     rest_of_description: tuple[str, ...]
     sections: dict[str, list[Detail]]  # by heading
-    waiting: Waiting
+    waiting: WaitText
     next_dates: tuple[Session, ...]
     more_dates: tuple[Session, ...]
     cancelled: tuple[Cancellation, ...]
@@ -226,7 +213,7 @@ def present_listing(service: Service, *, now: datetime, calendar: SchoolCalendar
         introduction=introduction,
         rest_of_description=rest_of_description,
         sections=_present_sections(service),
-        waiting=_present_waiting(service, today),
+        waiting=present_wait(service, today),
         next_dates=sessions[:DATES_SHOWN_FIRST],
         more_dates=sessions[DATES_SHOWN_FIRST:MAX_DATES],
         term_dates_notice=present_term_dates_notice(service, today, calendar),
@@ -284,21 +271,6 @@ def _get_postal_addresses(service: Service) -> tuple[str, ...]:
     locations = [venue.location for venue in service.places.all()]
     addresses = [location.public_address for location in locations if location.location_type == LocationType.POSTAL]
     return tuple(", ".join(lines) for lines in addresses if lines)
-
-
-def _present_waiting(service: Service, today: date) -> Waiting:
-    availability = get_availability(service, today)
-    old_answer = ""
-    if availability.is_out_of_date:
-        old_answer = format_wait(service.waiting_open, service.waiting_weeks, service.waiting_as_of)
-    return Waiting(
-        is_open=availability.is_open,
-        has_wait=availability.must_wait,
-        summary=format_availability(service, today),
-        words=paragraphs(service.wait_time),
-        meanwhile=paragraphs(service.waiting_meanwhile),
-        old_answer=old_answer,
-    )
 
 
 def _present_sections(service: Service) -> dict[str, list[Detail]]:

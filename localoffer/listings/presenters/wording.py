@@ -83,9 +83,8 @@ def get_booking(service: Service) -> str:
     """Return the `Booking` value to show, or "" if that is unknown or would not get a family in."""
     if not service.booking or service.is_closed or needs_referral(service):
         return ""
-    availability = service.availability
-    may_have_wait = availability.must_wait or bool(availability.warning)
-    if may_have_wait and service.booking == Booking.TURN_UP:
+    last_known = service.availability.expired or service.availability
+    if last_known.must_wait and service.booking == Booking.TURN_UP:
         return ""
     return service.booking
 
@@ -132,7 +131,8 @@ def _has_sessions(service: Service) -> bool:
         return bool(get_session_timetable(service))
     if service.kind != Kind.SERVICE:
         return service.kind in SESSION_KINDS
-    is_by_appointment = service.tier == Tier.SPECIALIST or service.waiting_weeks
+    # An undated wait comes from a spreadsheet, where it is as likely to be a club's.
+    is_by_appointment = service.tier == Tier.SPECIALIST or (service.waiting_weeks and service.waiting_as_of)
     if needs_referral(service) or (is_by_appointment and not service.short_break):
         return False
     schedules = get_schedules(service)

@@ -94,7 +94,7 @@ class AvailabilityColumn(Column):
     def format(self, value: Value) -> str:
         if value is None:
             return ""
-        return "Spaces available" if value else "Full"
+        return "Not full" if value else "Full"
 
 
 def _to_json(value: Any) -> Value:

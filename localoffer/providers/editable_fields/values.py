@@ -1,6 +1,8 @@
 """Read, display, preview and save a listing's values by key."""
 
 from collections.abc import Mapping
+from contextlib import suppress
+from copy import copy
 from typing import Any
 from uuid import UUID
 
@@ -8,9 +10,11 @@ from django.core.exceptions import ValidationError
 
 from localoffer.lib import clusters
 from localoffer.models import PatchRow, Service
+from localoffer.models.services.availability import WAIT_FIELDS, get_wait_changes
 from localoffer.providers.editable_fields.base import DeletedRowError, Value
 from localoffer.providers.editable_fields.columns import Column
 from localoffer.providers.editable_fields.registry import get_field
+from search.lib import dates
 
 
 def get_row_label(service: Service, key: str, seen: Value, value: Value) -> str:
@@ -40,12 +44,21 @@ def read(service: Service, key: str) -> Value:
 
 def preview(service: Service, values: Mapping[str, Value]) -> Service:
     """Apply `values` in memory to `service` (fetched `with_parts`), skipping deleted rows."""
+    before = copy(service)
     for key, value in values.items():
         try:
             get_field(key).write(service, key, value)
         except DeletedRowError:
             continue
+    with suppress(ValidationError):  # `save_values()` reports it
+        for name, value in _get_wait_changes(before, service).items():
+            setattr(service, name, value)
     return service
+
+
+def _get_wait_changes(before: Service, after: Service) -> dict[str, Any]:
+    entered = {name: getattr(after, name) for name in WAIT_FIELDS}
+    return get_wait_changes(before, entered, dates.today())
 
 
 def save_values(service: Service, values: Mapping[str, Value], *, by: Any, reason: str) -> None:
@@ -58,6 +71,7 @@ def save_values(service: Service, values: Mapping[str, Value], *, by: Any, reaso
         get_field(key).write(service, key, value)
     if columns:
         fresh = Service.objects.get(pk=service.pk)  # without prefetched children, which would also be saved
+        _get_wait_changes(fresh, service)  # raises if they contradict each other
         previous_errors = get_validation_errors(fresh)
         if (errors := get_validation_errors(preview(fresh, columns))) and not previous_errors:
             raise ValidationError(errors)

@@ -10,8 +10,8 @@ from localoffer.schedules.details import includes_age
 from localoffer.search.answers.matching import HOW_LONG, QUESTION_FILLER
 from localoffer.search.answers.selectors import LEADING_RESULTS, Quote, get_leading_guides, get_question
 from localoffer.waiting_times.guides import SECTION_ANCHOR, get_guide_waits, has_deadline_or_urgent_help
-from localoffer.waiting_times.presenters import State, Wait, get_waits
-from localoffer.waiting_times.selectors import has_waiting_times
+from localoffer.waiting_times.presenters import Wait, get_waits
+from localoffer.waiting_times.selectors import AFTER_SUBJECT, has_waiting_times
 from search.lexicon import thesaurus
 from search.lib import analysis
 from search.pipeline.parameters import SearchParameters
@@ -25,8 +25,6 @@ ADULT_AGE = 16
 
 _WAITING_TIMES = re.compile(r"\bwait(?:ing)? ?(?:lists?|times?)\b", re.IGNORECASE)
 _WAIT = re.compile(rf"{_WAITING_TIMES.pattern}|\bwaits?\b", re.IGNORECASE)
-# "A course after a diagnosis" is not where to get one.
-_AFTER_SUBJECT = re.compile(r"\s(?:after|while)\s.*", re.IGNORECASE)
 _WORDING = (
     f"{QUESTION_FILLER} how long soon quickly list waitlist time queue current local get see seen appointment while"
 )
@@ -66,7 +64,7 @@ def find_wait_answer(asked: SearchParameters, response: SearchResponse, quote: Q
         # "How long does DLA take" is not about the wait for help with the form.
         waits = [wait for wait in waits if wait.is_clinical]
     if quote and has_deadline_or_urgent_help(" ".join(quote.excerpt.texts)):
-        waits = [wait for wait in waits if says_wait and wait.state == State.WAIT]
+        waits = [wait for wait in waits if says_wait and wait.may_have_wait]
     return WaitAnswer(waits[:MAX_WAITS]) if waits else None
 
 
@@ -103,7 +101,7 @@ def _find_named_waits(subjects: Sequence[Concept], chosen: Sequence[Wait], respo
             scores[candidate.wait] = _score(candidate, subjects, chosen, has_age=bool(ages))
     best = max(scores.values(), default=None)
     waits = [wait for wait, score in scores.items() if score == best]
-    return sorted(waits, key=lambda wait: wait.service.availability.weeks or 0, reverse=True)
+    return sorted(waits, key=lambda wait: wait.availability.weeks or 0, reverse=True)
 
 
 def _score(
@@ -117,7 +115,7 @@ def _score(
     organization = wait.service.organization
     is_public = organization is None or organization.sector != Sector.BUSINESS
     suits_age = has_age or (wait.service.minimum_age or 0) < ADULT_AGE
-    has_given_wait = wait.state == State.WAIT or wait.checked_on is not None
+    has_given_wait = wait.may_have_wait or wait.availability.as_of is not None
     named = _count_matches(subjects, candidate.name_tokens)
     return is_public, suits_age, has_given_wait, named, wait.is_clinical, wait in chosen
 
@@ -134,7 +132,7 @@ def _analyse(wait: Wait) -> _Candidate:
     """
     get_waits()  # so that the result leaves the cache with its wait
     service = wait.service
-    names = [_AFTER_SUBJECT.sub("", name) for name in (service.name, service.alternate_name, *service.also_called)]
+    names = [AFTER_SUBJECT.sub("", name) for name in (service.name, service.alternate_name, *service.also_called)]
     name_tokens = frozenset(analysis.tokens(" ".join(names)))
     introduction, _ = split_introduction(service.description)
     terms = [link.term.name for link in service.terms.all()]

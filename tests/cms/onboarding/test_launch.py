@@ -17,7 +17,7 @@ from cms.onboarding.questions import search_common_questions
 from governance.exceptions import ActionError
 from governance.models import Appointment, LedgerEntry
 from localoffer.bootstrap import set_up_coverage
-from localoffer.models import CoverageRow, Organization, ReviewSettings, Service
+from localoffer.models import CoverageRow, GuideIndexPage, GuidePage, Organization, ReviewSettings, Service
 from localoffer.reviews.actions.request import send_review_requests
 from search.models import UnmetNeed
 from search.query import Hit
@@ -153,6 +153,22 @@ def test_waiting_times_are_a_step_until_each_has_been_checked(settings, tmp_path
     assert not get_step().is_done
     editor.post(get_step().url, {f"{service.pk}-waiting_weeks": "104"})
     assert get_step().is_done
+
+
+def test_a_guide_with_a_suggested_wait_is_a_step(settings, tmp_path):
+    settings.DATA_DIR = tmp_path
+    editor = sign_in("Editor")
+    service = Service.objects.create(name="Autism assessment")
+    guide = GuidePage(title="Autism assessment", summary="How to ask.", body="## How long it takes\n\nAsk.", live=False)
+    GuideIndexPage.objects.get().add_child(instance=guide).save_revision()
+
+    def get_step():
+        return next(step for step in editor.get(URL).context["steps"] if step.code == "guide_waits")
+
+    assert not get_step().is_done
+    editor.post(get_step().url, {f"{service.pk}-guides": guide.pk})
+    assert get_step().is_done
+    assert not GuidePage.objects.get(pk=guide.pk).live
 
 
 def test_asking_providers_is_in_progress_until_all_have_been_asked(settings, tmp_path):

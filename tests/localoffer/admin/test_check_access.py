@@ -291,7 +291,7 @@ def test_clinic_with_no_venue_has_a_waiting_list_but_is_not_full(editor, load):
     answer(editor, url=joining_url())
 
     (wait,) = get_waits()
-    assert wait.text == "There is a waiting list."
+    assert wait.text.answer == "There is a waiting list"
     assert wait.referral == "You need a referral from a professional who knows you."
 
 

@@ -6,7 +6,7 @@ import pytest
 from django.core.management import call_command
 from django.urls import reverse
 
-from localoffer.listings.cards import format_availability
+from localoffer.listings.presenters.waits import present_wait
 from localoffer.listings.presenters.wording import get_booking
 from localoffer.models import Service
 from localoffer.models.services.availability import match_out_of_date
@@ -46,7 +46,7 @@ def test_spaces_are_dropped_and_a_wait_becomes_a_warning(swimming, settings, val
 
     settings.TODAY = EXPIRED
 
-    assert format_availability(swimming) == expected
+    assert present_wait(swimming).summary == expected
     assert get_booking(swimming) == ("" if expected else "turn_up")
     assert not _get_availability_codes(swimming, EXPIRED)
     assert Service.objects.get(match_out_of_date(EXPIRED)) == swimming
@@ -97,4 +97,4 @@ def test_an_editor_is_prompted_and_only_a_new_answer_is_dated_today(swimming, ed
     editor.post(url, form_of(editor, url) | {"waiting_weeks": "4"})
 
     swimming.refresh_from_db()
-    assert format_availability(swimming) == "Full, with a wait of about 4 weeks (May 2027)"
+    assert present_wait(swimming).summary == "Full, with a wait of about 4 weeks (May 2027)"

@@ -2,8 +2,9 @@
 
 import pytest
 
-from localoffer.listings.cards import format_wait
 from localoffer.listings.presenters.text import opening_sentences
+from localoffer.listings.presenters.waits import WaitText
+from localoffer.models.services.availability import Availability
 
 
 @pytest.mark.parametrize(
@@ -19,7 +20,7 @@ from localoffer.listings.presenters.text import opening_sentences
     ],
 )
 def test_a_long_wait_is_in_months_or_years(is_open, weeks, expected):
-    assert format_wait(is_open, weeks, None) == expected
+    assert WaitText(Availability(is_open, weeks)).summary == expected
 
 
 @pytest.mark.parametrize(

@@ -65,9 +65,12 @@ def test_the_table_has_each_wait_and_no_clubs(client, services):
     rows = read_rows(client)
 
     assert list(rows) == ["Adult autism assessment", TEAM, "Physiotherapy", "Speech therapy", "Help with DLA forms"]
+    shown = page(client, URL)
+    headings = [text(shown.select_one(link["href"])) for link in shown.select(".contents-list a")]
+    assert headings == ["Assessments and therapies", "Other support"]
     assert rows[TEAM] == ["About 2 years", "14 November 2026", "You need a referral from a GP.", "Call our <b> line."]
     assert rows["Physiotherapy"][0].startswith("We do not know")
-    assert "out of date" in rows["Speech therapy"][0]
+    assert rows["Speech therapy"][0] == "Had a waiting list in May 2026: ask about the wait"
 
 
 def test_a_wait_in_words_is_shown_until_it_is_too_old(client, services):
@@ -76,7 +79,7 @@ def test_a_wait_in_words_is_shown_until_it_is_too_old(client, services):
     assert read_rows(client)["Physiotherapy"][0] == "Two terms"
 
     physiotherapy.update(checked_on=TODAY - timedelta(days=200))
-    assert "out of date" in read_rows(client)["Physiotherapy"][0]
+    assert read_rows(client)["Physiotherapy"][0].startswith("Had a waiting list in May 2026")
 
 
 def test_the_footer_sitemap_and_search_lead_to_the_page(client, services):
@@ -121,7 +124,7 @@ def test_a_search_gives_the_local_wait_and_help_before_the_guide(client, service
 
     answer = page(client, q=QUESTION).find(id="local-waits")
 
-    assert text(answer).startswith(f"Local waiting times {TEAM} Wait: About 2 years")
+    assert text(answer).startswith(f"Local waiting times {TEAM} Waiting list: about 2 years")
     assert "While you wait: Call our <b> line." in text(answer)
     assert answer.find_next("a", href=lambda href: href.startswith(guide.address))
 

@@ -9,15 +9,11 @@ from localoffer.imports.formats.oruk.places import PlacesMapper
 from localoffer.imports.formats.row import InvalidRowError, Row
 from localoffer.imports.term_mapping import Terms, vocabularies_for
 from localoffer.imports.types import OLD_URLS_KEY, Listing, OrganisationRow, Values
-from localoffer.lib.formatting import format_waiting
+from localoffer.imports.values.waits import combine_wait
 from localoffer.lib.old_urls import parse_old_url
 from localoffer.lib.tokens import opaque_id
 from localoffer.listing_fields import API_FIELDS
 from localoffer.models import CheckedBy
-from localoffer.oruk.send_text import (
-    describe_release_1_waiting,
-    strip_generated_text,
-)
 
 # Fields found only on organisations, taxonomies and terms.
 NON_SERVICE_FIELDS = ("website", "organization_identifiers", "parent_organization_id", "services", "taxonomy", "term_uri", "version")  # fmt: skip
@@ -58,7 +54,7 @@ class _Mapper(PlacesMapper):
     def listing(self) -> Listing:
         row = self.row
         send = row.object("send") or Row({}, "send")
-        values = _strip_generated_wait(self.values(send))
+        values = combine_wait(self.values(send))
         terms, unmapped = self.vocabulary_terms()
         organisation = self.organisation()
         result = Listing(
@@ -229,12 +225,3 @@ class _Mapper(PlacesMapper):
             if question and answer:
                 answers.append({"question": question, "answer": answer})
         return answers
-
-
-def _strip_generated_wait(values: Values) -> Values:
-    """Remove the text that a Signpost feed generates from `send.waiting` from `wait_time`."""
-    waiting = [values.get(f"waiting_{name}") for name in ("open", "weeks", "as_of")]
-    own = strip_generated_text(
-        values.pop("wait_time", ""), format_waiting(*waiting), describe_release_1_waiting(*waiting)
-    )
-    return values | ({"wait_time": own} if own else {})

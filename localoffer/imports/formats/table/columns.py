@@ -90,7 +90,7 @@ SESSION = ("times", "day_hours", "day", *DATES, "opens", "closes", "frequency")
 # Headings that may mean when a session runs, or when the row was added.
 PLAIN_DATES = {"date", "dates"}
 # Fields that are often spread over several columns.
-REPEATABLE = {"address", "phone", "email", "status", "accessibility", "old_url", "day_hours"}
+REPEATABLE = {"address", "phone", "email", "status", "accessibility", "old_url", "day_hours", "wait"}
 # Headings that help to find the heading row. The words left out are also common values, under “Type” or “Status”.
 KNOWN_HEADINGS = {heading for field in FIELDS for heading in field.headings}.union(*OTHER_HEADINGS.values()) - {
     "accessible",

@@ -14,6 +14,7 @@ from localoffer.imports.term_mapping import key
 from localoffer.imports.values.access import Statement, parse_access, parse_column
 from localoffer.imports.values.booking import parse_booking
 from localoffer.imports.values.charges import parse_charge
+from localoffer.imports.values.waits import read_wait_cell
 from localoffer.lib.values.prices import states_price
 from localoffer.models.locations import format_postcode
 
@@ -88,6 +89,8 @@ class Entry:
                 entry._read_booking(heading, cell)
             elif cell and code in ("fees", "is_free"):
                 entry._read_cost(heading, cell, code)
+            elif cell and code == "wait":
+                entry._read_wait(heading, cell, units.get(heading, ""))
             elif cell and code in CODES:
                 entry._add(code, entry._read_text(heading, cell, code, units.get(heading, "")))
             elif cell and code != SKIP:
@@ -129,6 +132,13 @@ class Entry:
             self.rest[heading + COLUMN_SUFFIX] = cell
             self.warn(heading, f"“{cell[:40]}” is not published. If Yes means free, map this column to Free")
         self._add("fees", text)
+
+    def _read_wait(self, heading: str, cell: str, unit: str) -> None:
+        if text := read_wait_cell(f"{heading} {unit}", cell):
+            self._add("wait", text)
+        else:
+            self.rest[heading + COLUMN_SUFFIX] = cell
+            self.warn(heading, f"“{cell[:40]}” is not published. Add “weeks” or “months” to the cell or its heading")
 
     def _read_closed(self, heading: str, cell: str) -> str:
         """Return the status that a cell under a heading such as “Closed?” gives."""
