@@ -43,7 +43,7 @@ def get_clinical_services() -> ServiceQuerySet:
 
 
 def has_clinical_name(service: Service) -> bool:
-    return bool(re.search(_CLINICAL_NAME, service.name, re.IGNORECASE))
+    return bool(re.search(_CLINICAL_NAME, AFTER_SUBJECT.sub("", service.name), re.IGNORECASE))
 
 
 def has_waiting_times() -> bool:

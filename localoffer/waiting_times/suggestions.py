@@ -30,7 +30,7 @@ class Suggestion(NamedTuple):
 
 def get_suggestions() -> list[Suggestion]:
     """Return the guides that say how long something takes and show no wait, with the services named for their subject."""
-    names = {service: _get_words(AFTER_SUBJECT.sub("", service.name)) for service in get_waiting_time_services()}
+    names = {service: _get_name_words(service) for service in get_waiting_time_services()}
     if not names:
         return []
     listed_ids = {service.pk for service in names}
@@ -60,6 +60,12 @@ def link_services(*, guide: GuidePage, services: list[Service], by: AbstractBase
 def _get_subjects(guide: GuidePage) -> list[frozenset[str]]:
     names = (guide.title, *guide.also_called)
     return [_get_words(name) for name in names if len(_get_words(name)) > 1 or _SPECIALITY.fullmatch(name)]
+
+
+def _get_name_words(service: Service) -> frozenset[str]:
+    """Leave out when and where it helps: an "Eye clinic in special schools" is not a special school."""
+    subject, _, _ = AFTER_SUBJECT.sub("", service.name).partition(" in ")
+    return _get_words(subject)
 
 
 def _get_words(name: str) -> frozenset[str]:

@@ -215,8 +215,16 @@ def test_a_wait_is_not_the_length_of_a_course(note, lengths):
     assert [claim.words for claim in find_claims(note)] == lengths
 
 
+@pytest.mark.parametrize("heading", ["Notes", "Waiting time"])
+def test_a_club_with_a_wait_keeps_its_dates(load, client, heading):
+    load(f"When,{heading}", {"Rowan Chess": "Tuesdays 4pm-5pm,Wait is 18 weeks"})
+
+    assert "17 November" in text(page(client, Service.objects.get().get_absolute_url()).main)
+
+
 def test_a_guide_shows_a_suggested_wait_once_an_editor_ticks_it(load, editor, client):
-    load("Waiting time", {"Maple Autism Assessment": "2 years", "Autism-friendly dentist": "10 weeks"})
+    names = ("Maple Autism Assessment", "Autism-friendly dentist", "Cafe in the autism assessment centre")
+    load("Waiting time", dict.fromkeys(names, "2 years"))
     assessment = Service.objects.get(name="Maple Autism Assessment")
     guide = GuidePage(
         title="Autism or ADHD",
