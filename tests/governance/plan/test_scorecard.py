@@ -97,6 +97,12 @@ def test_an_average_has_as_many_decimal_places_as_the_figures_beside_it():
     assert get_series(indicator).table.rows[0] == ["2024", "0.09", "0.06"]
 
 
+def test_a_projection_has_as_many_decimal_places_as_its_readings():
+    indicator, _ = load(row(2022, 0.02), row(2023, 0.04), row(2024, 0.06), unit="number", projection_years=1)
+
+    assert get_series(indicator).projection.rows == [["2025", "0.08"]]
+
+
 @pytest.mark.parametrize(
     ("rows", "change", "england"),
     [
@@ -185,6 +191,19 @@ def test_set_up_stops_judging_appeals_once_and_keeps_what_an_officer_changed(sto
     actions.save_indicator(indicator=appeals, by=BY)
     stop_judging_appeals()
     assert Indicator.objects.get(pk=appeals.pk).direction == "lower"
+
+
+def test_set_up_explains_the_appeals_figure_if_its_definition_is_as_supplied():
+    LoadedTable.objects.filter(name="appeals-verdict").delete()
+    definition = (
+        "Each calendar year’s requests for an education, health and care (EHC) needs assessment that went to the "
+        "SEND tribunal."
+    )
+    actions.save_indicator(indicator=Indicator(slug="ehc-refusal-appeals", title="A", definition=definition), by=BY)
+
+    stop_judging_appeals()
+
+    assert "as councils report them" in Indicator.objects.get(slug="ehc-refusal-appeals").definition
 
 
 def test_a_board_member_reaches_the_scorecard_from_the_home_page(client, django_user_model):
