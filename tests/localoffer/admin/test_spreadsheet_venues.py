@@ -265,3 +265,14 @@ def test_a_facilitys_former_heading_is_still_read(editor):
     editor.post(reverse("imports:apply", args=[ImportPlan.objects.latest("pk").pk]), follow=True)
 
     assert listing("Chess").places.get().location.accessibility.get().point.code == "secure_site"
+
+
+def test_a_new_wait_replaces_the_one_in_the_note_and_can_be_undone(editor):
+    Service.objects.filter(name="Chess").update(wait_time="6 weeks")
+    assert preview(Chess={"Wait in weeks": "60", "Waiting time": "8 weeks"}).refused == 1
+
+    plan = apply(editor, Chess={"Wait in weeks": "60"})
+    assert (listing("Chess").waiting_weeks, listing("Chess").wait_time) == (60, "")
+
+    editor.post(reverse("imports:undo", args=[plan.pk]), follow=True)
+    assert (listing("Chess").waiting_weeks, listing("Chess").wait_time) == (None, "6 weeks")

@@ -293,6 +293,7 @@ def test_availability_and_closure_need_no_review(signed_in: Client, client: Clie
     url = url_for("provider-availability", swimming.slug)
     send(signed_in, url, act="space", weeks="")
     assert "Spaces available Updated Nov 2026" in text(page(client, swimming.get_absolute_url()).main)
+    assert "You entered a wait" in send(signed_in, url, act="space", weeks="12").text
     send(signed_in, url, act="full", weeks="8")
     assert "Full, with a wait of about 8 weeks (Nov 2026)" in text(page(client, swimming.get_absolute_url()).main)
     assert "Enter the weeks as a number" in send(signed_in, url, act="full", weeks="eight").content.decode()
