@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from localoffer.models import Location
+from localoffer.models import Location, Service
 from search.indexing.actions import rebuild
 from tests.localoffer.shortlist.support import MY_LIST
 from tests.localoffer.support.council import SEARCH, TODAY, page, text
@@ -104,6 +104,12 @@ def test_a_place_links_to_the_activities_at_its_venue_unless_that_is_confidentia
     href = find_card(page(client, PLACES), "Quillon Library").a["href"]
     assert [text(link) for link in page(client, href).select("#hosted a")] == ["Rhyme Rascals"]
 
-    Location.objects.update(mask_exact_address=True)
+    Service.objects.update(is_place_to_go=None)  # as after an import whose suggestions were not accepted
+    Service.objects.get(name="Rhyme Rascals").places.update(
+        location=Location.objects.create(name="Quillon library", postal_code="CV6 1AA")
+    )
+    assert [text(link) for link in page(client, href).select("#hosted a")] == ["Rhyme Rascals"]
+
+    Location.objects.filter(name="Quillon library").update(mask_exact_address=True)
 
     assert not page(client, href).select("#hosted")
