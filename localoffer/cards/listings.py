@@ -10,7 +10,6 @@ from django.utils import timezone
 from localoffer.cards.card import ListingCard, Tag, build_attendance_tags, drop_blanks, set_badges
 from localoffer.cards.hours import CHECK_HOURS, describe_opening
 from localoffer.listings.cards import FLAGGED_WARNING, FULL, LAST_DAY, read_access
-from localoffer.listings.chosen_day import add_day_to_url
 from localoffer.listings.facets import SESSION_KINDS
 from localoffer.listings.freshness import Freshness, load_rules
 from localoffer.listings.pictures import Picture
@@ -18,6 +17,7 @@ from localoffer.listings.presenters.badges import Badge, build_access_badges, bu
 from localoffer.listings.related import INFORMATION_KINDS
 from localoffer.models import Kind, Schedule, Service
 from localoffer.models.services.choices import PLACE_TO_GO
+from localoffer.schedules.chosen_day import add_day_to_url
 from localoffer.schedules.school_calendar import school_calendar
 from localoffer.schedules.session_keys import SessionKey
 from search import registry

@@ -6,10 +6,9 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.views.decorators.http import require_safe
 from wagtail.images.shortcuts import get_rendition_or_not_found
 
-from localoffer.listings.chosen_day import read_visit
-from localoffer.listings.hosted import list_hosted_activities
 from localoffer.listings.ical import CONTENT_TYPE, build_calendar
 from localoffer.listings.loading import load_with_parts
+from localoffer.listings.presenters.hosted import list_hosted_activities
 from localoffer.listings.presenters.listing import get_related_search_links, present_listing
 from localoffer.listings.presenters.schedules import present_term_dates_notice
 from localoffer.listings.presenters.structured_data import build_structured_data
@@ -18,6 +17,7 @@ from localoffer.listings.sessions import add_contacts, get_listing_sessions
 from localoffer.models import Service, ServiceSlug
 from localoffer.models.imports import SCHOOLS_SOURCE
 from localoffer.privacy.masking import get_text_masker
+from localoffer.schedules.chosen_day import read_visit
 from localoffer.schedules.school_calendar import school_calendar
 from search.lib import dates
 from search.pipeline.parameters import SearchParameters

@@ -5,9 +5,9 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from localoffer.listings.chosen_day import add_day_to_url
 from localoffer.places_to_go.links import get_places_url
 from localoffer.places_to_go.selectors import find_places_by_day, rotate_by_day
+from localoffer.schedules.chosen_day import add_day_to_url
 from localoffer.schedules.slots import Slot
 from localoffer.search.carried import add_to_url, get_carried, write_open_days
 from localoffer.search.query_string import SearchLink
