@@ -172,9 +172,9 @@ class ActionProgress:
     @property
     def is_outstanding(self) -> bool:
         """Whether the work is still expected, in this plan or a later one."""
-        if self.continued_as:
-            return self.continued_as.is_outstanding
-        return self.is_unfinished and not self.is_dropped
+        if self.is_dropped or not self.is_unfinished:
+            return False
+        return self.continued_as is None or self.continued_as.is_outstanding
 
     @property
     def is_late(self) -> bool:

@@ -317,7 +317,7 @@ def load_progress(
 
 def _follow_into_next_plans(found: list[ActionProgress], as_at: date) -> Iterator[ActionProgress]:
     """Yield the unfinished actions of ended plans that a public next plan has continued or dropped."""
-    unfinished = [progress for progress in found if progress.is_unfinished]
+    unfinished = [progress for progress in found if progress.is_unfinished or progress.is_withdrawn]
     prefetch_related_objects([progress.action for progress in unfinished], "priority__year")
     ended = [progress for progress in unfinished if progress.action.priority.year.ends_on < as_at]
     if not ended:

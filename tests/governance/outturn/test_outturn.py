@@ -219,6 +219,14 @@ def test_an_action_added_after_the_next_plan_was_chosen_is_not_called_dropped(ca
     assert publish_outturn(year=plan.year, by=cast.lead).outcomes[str(added.pk)] == Outturn.Outcome.UNFINISHED
 
 
+def test_an_action_that_was_withdrawn_because_it_moved_is_carried_over(cast, plan, next_plan):
+    with on("2024-08-06"):
+        amendments.withdraw_action(action=plan.late, reason="It is in the next plan.", by=cast.lead)
+
+    assert draft_outturn(plan.year, timezone.localdate()).outcomes[str(plan.late.pk)] == Outturn.Outcome.CARRIED
+    assert not selectors.action_progress(plan.late).is_late
+
+
 @pytest.mark.slow
 def test_a_revision_does_not_hide_a_promise(client, cast, plan):
     with on("2024-07-02"):
