@@ -9,7 +9,8 @@ from wagtail.admin.views.reports.aging_pages import AgingPagesView
 class AgeingPagesView(AgingPagesView):
     def get_queryset(self) -> QuerySet:
         editable = self.permission_policy.instances_user_has_permission_for(self.request.user, "change")
-        return super().get_queryset().filter(pk__in=editable)
+        # Only a strategy's own class knows its public address.
+        return super().get_queryset().filter(pk__in=editable).specific()
 
 
 # Included before Wagtail's patterns, to override the same URLs.

@@ -173,13 +173,14 @@ def get_council_step(request: Any) -> Step:
 
 def get_urgent_steps(user: Any) -> list[Step]:
     can_open = user.has_perms(["search.add_crisiscontact", "search.change_crisiscontact"])
+    has_numbers = not local_contacts.get_missing_slugs()
     return [
         Step(
             "local_numbers",
             "Add your council’s urgent numbers",
             "Enter the numbers for children’s social care, the out-of-hours team and the housing line.",
-            reverse("crisis_contacts:local"),
-            not local_contacts.get_missing_slugs(),
+            reverse("crisis_contacts:index" if has_numbers else "crisis_contacts:local"),
+            has_numbers,
             can_open=can_open,
         ),
         Step(

@@ -144,6 +144,7 @@ def open_pages(screen, clients):
 def _open_as_each(url, clients, follow):
     for client in clients:
         response = client.get(url, follow=follow)
+        response.getvalue()  # reading a download closes its file
         if response.status_code == 404:
             return
         if response.status_code in (200, 405):
