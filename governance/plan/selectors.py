@@ -10,7 +10,7 @@ from datetime import date
 from itertools import chain
 from typing import Any
 
-from django.db.models import Exists, OuterRef, Q, QuerySet, Window, prefetch_related_objects
+from django.db.models import Exists, OuterRef, Prefetch, Q, QuerySet, Window, prefetch_related_objects
 from django.db.models.functions import Coalesce, RowNumber
 from django.utils import timezone
 
@@ -240,7 +240,7 @@ def _by_priority(
         among = actions()
     plan = {priority.pk: PriorityProgress(priority, []) for priority in rows}
     retained = [progress.priority for progress in plan.values() if progress.priority.retained_from_id]
-    prefetch_related_objects(retained, "retained_from__year")
+    prefetch_related_objects(retained, Prefetch("retained_from", Priority._base_manager.select_related("year")))
     for progress in load_progress(among.filter(priority__in=plan), as_at, frozen_by, latest_only=latest_only):
         group = plan[progress.action.priority_id]
         progress.action.priority = group.priority
@@ -306,7 +306,7 @@ def load_progress(
         by_pk[milestone.action_id].milestones.append(milestone)
     prefetch_related_objects([action for action in rows if action.original_id], "original")
     kept = [action for action in rows if action.carried_from_id]
-    prefetch_related_objects(kept, "carried_from__priority__year")
+    prefetch_related_objects(kept, Prefetch("carried_from", PlanAction._base_manager.select_related("priority__year")))
     for action_key, earlier in _find_earlier_updates(kept, as_at, frozen_by).items():
         by_key[action_key] = replace(by_key[action_key], earlier_update=earlier)
     followed = [by_key[action.key] for action in rows if action.has_next_plan]
@@ -318,7 +318,8 @@ def load_progress(
 def _follow_into_next_plans(found: list[ActionProgress], as_at: date) -> Iterator[ActionProgress]:
     """Yield the unfinished actions of ended plans that a public next plan has continued or dropped."""
     unfinished = [progress for progress in found if progress.is_unfinished or progress.is_withdrawn]
-    prefetch_related_objects([progress.action for progress in unfinished], "priority__year")
+    with_year = Prefetch("priority", Priority._base_manager.select_related("year"))
+    prefetch_related_objects([progress.action for progress in unfinished], with_year)
     ended = [progress for progress in unfinished if progress.action.priority.year.ends_on < as_at]
     if not ended:
         return
@@ -326,7 +327,8 @@ def _follow_into_next_plans(found: list[ActionProgress], as_at: date) -> Iterato
     next_plans = {year.follows_id: year for year in approved_years(as_at) if year.follows_id in plan_keys}
     copies = actions_in(next_plans.values()).filter(carried_from__in=[progress.action.key for progress in ended])
     continued = {copy.action.carried_from_id: copy for copy in load_progress(copies, as_at, latest_only=True)}
-    chosen_on = _find_days_started(next_plans.values())
+    has_additions = any(progress.is_added for progress in ended)
+    chosen_on = _find_days_started(next_plans.values()) if has_additions else {}
     for progress in ended:
         plan_key = progress.action.priority.year.key
         copy = continued.get(progress.action.key)
