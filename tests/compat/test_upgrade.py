@@ -16,7 +16,7 @@ from wagtail.models import Page, PageLogEntry, Workflow
 from cms.models import SiteSettings
 from cms.safety_advice.corrections import CHECK_REQUESTED_ACTION
 from cms.starter.selectors import get_progress
-from governance.models import Passage, ReportingLink
+from governance.models import Indicator, Passage, ReportingLink
 from localoffer.models import AgePage, CostOption, CoverageRow, GuidePage, Service, Term
 from search.areas import current
 from search.lib import data_files
@@ -105,6 +105,7 @@ CHANGED_SINCE_RELEASE_4 = {
     "search_loadedtable": {"name = 'safety advice'": {"version"}},
     "wagtailcore_page": {f"id IN ({LATER_ADVICE_PAGES})": REVISION_COLUMNS},
 }
+CHANGED_SINCE_RELEASE_7 = {"governance_indicator": {"slug = 'ehc-refusal-appeals'": {"direction", "definition"}}}
 
 
 def columns_by_table(release):
@@ -129,7 +130,7 @@ def columns_by_table(release):
 
 def select_column(table, column, release):
     quoted = connection.ops.quote_name(column)
-    cells = []
+    cells = [*CHANGED_SINCE_RELEASE_7.get(table, {}).items()]
     if release < 5:
         cells += CHANGED_SINCE_RELEASE_4.get(table, {}).items()
     if release < 4:
@@ -216,6 +217,10 @@ def upgraded(release, sent_links, cost_details, django_db_setup, django_db_block
         finally:
             databases.drop(name)
             databases.use(usual)
+
+
+def test_appeals_that_councils_report_lose_their_verdict(upgraded):
+    assert not Indicator.objects.filter(slug="ehc-refusal-appeals", direction=Indicator.Direction.LOWER).exists()
 
 
 def test_every_row_is_unchanged(upgraded, release):
