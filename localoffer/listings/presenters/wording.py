@@ -13,6 +13,8 @@ from localoffer.models import Booking, Carer, Delivery, Diagnosis, Kind, Plan, R
 from localoffer.schedules.opening_hours import MAX_SESSION_DAYS, get_session_timetable
 from search.crisis.rules.phrases import is_crisis_service
 
+_LONGEST_CLUB_WAIT = 26  # weeks
+
 REFERRERS = {
     Referral.SCHOOL: "your school",
     Referral.GP: "a GP",
@@ -131,8 +133,10 @@ def _has_sessions(service: Service) -> bool:
         return bool(get_session_timetable(service))
     if service.kind != Kind.SERVICE:
         return service.kind in SESSION_KINDS
-    # An undated wait comes from a spreadsheet, where it is as likely to be a club's.
-    is_by_appointment = service.tier == Tier.SPECIALIST or (service.waiting_weeks and service.waiting_as_of)
+    # A short wait with no date comes from a spreadsheet, where it is as likely to be a club's.
+    weeks = service.waiting_weeks or 0
+    has_clinic_wait = weeks > _LONGEST_CLUB_WAIT or (weeks and service.waiting_as_of)
+    is_by_appointment = service.tier == Tier.SPECIALIST or has_clinic_wait
     if needs_referral(service) or (is_by_appointment and not service.short_break):
         return False
     schedules = get_schedules(service)
