@@ -33,7 +33,7 @@ class OpenCondition:
 
     @property
     def is_overdue(self) -> bool:
-        return self.condition.due_on is not None and self.condition.due_on < self.on
+        return self.condition.is_overdue(self.on)
 
 
 def get_version_to_publish(decision: Decision) -> Decision:

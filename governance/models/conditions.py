@@ -1,6 +1,9 @@
 """Conditions attached to decisions, and call-ins."""
 
+from datetime import date
+
 from django.db import models
+from django.utils import timezone
 
 from governance.models.base import Ledgered
 from governance.models.bodies import Person
@@ -61,6 +64,11 @@ class Condition(Ledgered):
         if self.state == ConditionState.OPEN and self.discharge_id:
             return "Open, awaiting confirmation"
         return self.get_state_display()
+
+    def is_overdue(self, on: date | None = None) -> bool:
+        """Return whether it is still open after its date."""
+        is_past = self.due_on is not None and self.due_on < (on or timezone.localdate())
+        return is_past and self.state == ConditionState.OPEN
 
     @property
     def is_external(self) -> bool:

@@ -193,7 +193,7 @@ def _iter_review_steps(condition: Condition, sent: Pin, today: date) -> Iterator
     able = {signer.pk for signer in signers if not delegates.validate_can_act(signer, condition)}
     if able:
         yield replace(step, people=able)
-    is_overdue = condition.due_on is not None and condition.due_on < today
+    is_overdue = condition.is_overdue(today)
     if not able or is_overdue or today >= sent_on + _DELEGATE_WAIT:
         chase = build_clerk_step(body, today, Job.ARRANGE_CHECK)
         yield replace(chase, since=sent_on, url=changes_url)

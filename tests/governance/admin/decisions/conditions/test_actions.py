@@ -33,6 +33,17 @@ def clerk(send_board):
     return signed_in(send_board.clerk, "Governance officer")
 
 
+def test_a_decisions_page_says_that_a_condition_is_overdue(send_board, edition, submission, clerk, monkeypatch):
+    decision = making.decide(send_board, edition, Outcome.APPROVED_WITH_CONDITIONS, conditions=[making.condition()])
+    url = reverse("governance_admin:decision", args=[decision.pk])
+    assert "Open, overdue" not in clerk.get(url).text
+
+    later = decision.conditions.get().due_on + timedelta(days=1)
+    monkeypatch.setattr(timezone, "localdate", lambda *args: later)
+
+    assert "Open, overdue" in clerk.get(url).text
+
+
 def test_a_condition_is_discharged(send_board, wellbeing, edition, submission, clerk):
     decision = making.decide(
         send_board,
