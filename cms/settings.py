@@ -360,6 +360,7 @@ MAP_ATTRIBUTION = env(
 # Wagtail
 
 WAGTAIL_SITE_NAME = "Signpost"
+FILTERS_EMPTY_CHOICE_LABEL = "All"
 WAGTAILADMIN_BASE_URL = SITE_URL
 WAGTAILADMIN_LOGIN_URL = "account_login"
 WAGTAIL_PASSWORD_RESET_ENABLED = False  # allauth handles password resets

@@ -151,6 +151,7 @@ class PlannedDecision(Ledgered):
 
     class Meta:
         verbose_name = "forward plan entry"
+        verbose_name_plural = "forward plan entries"
         ordering = ["decide_from", "pk"]
 
     @property
