@@ -4,7 +4,7 @@ import re
 
 from localoffer.imports.formats.warnings import warn
 from localoffer.imports.types import Values
-from localoffer.lib.values.waits import read_wait
+from localoffer.lib.values.waits import WAITING_LIST_TEXT, read_wait
 from localoffer.models.services.availability import build_availability
 
 _UNIT = re.compile(r"(?:day|week|wk|month|year)(?=s|\(s\))", re.IGNORECASE)
@@ -16,6 +16,11 @@ _GENERATED = re.compile(
     r"(?: \(as of \d+ \w+ \d+\))?\Z",
     re.MULTILINE,
 )
+# What a Signpost feed says once a wait is out of date. `send.waiting` then has only the date.
+_EXPIRED = re.compile(
+    r"^(?:(?P<full>Was full)|Had a waiting list) in \w+ \d+: ask about (?:spaces|the wait)\Z", re.MULTILINE
+)
+_EXPIRED_NOTE = re.compile(r"\ALast checked \w+ \d+: ")
 
 
 def read_wait_cell(heading: str, cell: str) -> str:
@@ -31,6 +36,14 @@ def combine_wait(values: Values) -> Values:
     others = dict(values)
     text = others.pop("wait_time", "")
     weeks = others.pop("waiting_weeks", None)
+    if others.get("waiting_as_of"):
+        text = _EXPIRED_NOTE.sub("", text)
+        if expired := _EXPIRED.search(text):
+            text = text[: expired.start()]
+            if expired["full"]:
+                others["waiting_open"] = False
+            else:
+                text = f"{WAITING_LIST_TEXT}\n{text}"
     is_open = others.get("waiting_open")
     if weeks is not None or is_open is not None:
         text = _GENERATED.sub("", text)
