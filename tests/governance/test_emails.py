@@ -175,7 +175,7 @@ def test_mail_failure_does_not_undo_decision(send_board, item, sent, monkeypatch
     def fails(*args, **kwargs):
         raise ConnectionRefusedError
 
-    monkeypatch.setattr("signpost.mail.EmailMessage.send", fails)
+    monkeypatch.setattr("django.core.mail.backends.locmem.EmailBackend.send_messages", fails)
 
     assert sent(making.record, before=send_board, agenda_item=item) == []
     assert item.decisions.exists()

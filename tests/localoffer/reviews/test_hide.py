@@ -219,7 +219,7 @@ def test_enabling_hiding_requires_checking_the_preview(editor: Client) -> None:
     rule.refresh_from_db()
     assert rule.hides
 
-    editor.post(address, {name: value for name, value in wanted.items() if name != "hides"})
+    editor.post(address, {name: value for name, value in form_of(editor, address).items() if name != "hides"})
     rule.refresh_from_db()
     assert not rule.hides
 

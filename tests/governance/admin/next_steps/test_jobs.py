@@ -41,7 +41,7 @@ from governance.plan.actions import years
 from governance.prior_approvals import actions as uploads
 from governance.redaction.actions import withhold
 from governance.rules.types import Resolution
-from governance.scrutiny.actions import call_in
+from governance.scrutiny.actions import call_in, recommendations
 from governance.states import CallInState, Outcome, SubmissionState
 from governance.text_corrections import actions as corrections
 from tests.factories import governance as making
@@ -375,6 +375,21 @@ def call_in_decision(cabinet, decision):
     return call_in.receive_call_in(
         decision=decision, received_at=timezone.now(), grounds="Costs.", signatories=signatories, by=cabinet.clerk
     )
+
+
+@covers({Job.ADD_RESPONSES: "Add responses as a supplement"})
+def hear_back_after_the_agenda(follow, cast):
+    scrutiny = making.board("Scrutiny", kind=LegalKind.SCRUTINY)
+    by = scrutiny.clerk
+    earlier = making.item(scrutiny, days_ago=10)
+    recommendation = recommendations.recommend(
+        agenda_item=earlier, to=making.cabinet().body, text="Publish the waits.", received_on=in_days(-9), by=by
+    )
+    meeting = schedule.schedule_meeting(body=scrutiny.body, starts_at=timezone.now() + timedelta(days=13), by=by)
+    agenda.list_item(meeting=meeting, title="School transport", by=by)
+    papers.publish_papers(meeting=meeting, by=by)
+    recommendations.answer(action=recommendation, answer="From May.", outcome="accepted", answered_on=in_days(0), by=by)
+    follow(Job.ADD_RESPONSES, meeting, scrutiny, "clerk")
 
 
 @covers({Job.RECONSIDER: "Actions"})
