@@ -377,7 +377,7 @@ def call_in_decision(cabinet, decision):
     )
 
 
-@covers({Job.ADD_RESPONSES: "Add responses as a supplement"})
+@covers({Job.ADD_RESPONSES: "Add paper"})
 def hear_back_after_the_agenda(follow, cast):
     scrutiny = making.board("Scrutiny", kind=LegalKind.SCRUTINY)
     by = scrutiny.clerk
