@@ -8,7 +8,8 @@ from localoffer.lib.values.waits import WAITING_LIST_TEXT, read_wait
 from localoffer.models.services.availability import build_availability
 
 _UNIT = re.compile(r"(?:day|week|wk|month|year)(?=s|\(s\))", re.IGNORECASE)
-_BARE_NUMBERS = re.compile(r"\d+(?:\.\d+)?(?:(?: ?[-–] ?| to )\d+)?\+?")
+_QUALIFIER = r"(?:(?:about|around|approx\.?|up to|over) )?"
+_BARE_NUMBERS = re.compile(rf"{_QUALIFIER}\d+(?:\.\d+)?(?:(?: ?[-–] ?| to )\d+)?\+?", re.IGNORECASE)
 # The last line of `wait_time` in a Signpost feed of any release, which repeats `send.waiting`.
 _GENERATED = re.compile(
     r"^(?:(?:Waiting(?: list:| time:)?|List open: waiting|Full: waiting|Full, with a wait of) about \d+ weeks?"
