@@ -37,8 +37,10 @@ def get_all(
 ) -> list[AvailableAction]:
     """Return every action for `about`, or those in `names` in that order, each with its blocking errors."""
     views = ACTIONS.get(kind, {})
+    if names is None:
+        names = views
     actions = []
-    for name in views if names is None else names:
+    for name in names:
         view = views[name](object=about, by=by)
         if not view.is_listed() or not applies_to(name, about):
             continue

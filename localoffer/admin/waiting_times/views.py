@@ -54,7 +54,10 @@ class WaitingTimesView(PermissionCheckedMixin, WagtailAdminTemplateMixin, Templa
 
     @cached_property
     def suggestions(self) -> list[Suggestion]:
-        return [each for each in get_suggestions() if each.guide.permissions_for_user(self.request.user).can_edit()]
+        user = self.request.user
+        return [
+            suggestion for suggestion in get_suggestions() if suggestion.guide.permissions_for_user(user).can_edit()
+        ]
 
     @property
     def editor(self) -> AbstractBaseUser:

@@ -85,7 +85,8 @@ class ChangeSet:
         # A wait is one fact, so an edit to any part of it protects the rest.
         names = WAIT_FIELDS if name in WAIT_FIELDS else (name,)
         edited = self.stored.edited_fields.get(type(row), {}).get(row.pk, ())
-        return self.current.confirmed or (EDITED_LOCALLY if any(each in edited for each in names) else "")
+        is_edited = any(field in edited for field in names)
+        return self.current.confirmed or (EDITED_LOCALLY if is_edited else "")
 
     def assign(self, row: models.Model, values: Values, *, under: str = "", about: str = "") -> None:
         """Set the changed values that are unguarded or approved."""

@@ -185,9 +185,9 @@ def test_bounce_is_a_task_until_the_address_is_corrected(editor: Client, clubs: 
     editor.post(reverse("reviews:bounced", args=[clubs.pk]))
     assert "1 organisation with a bounced email: find the correct address" in dashboard_links(editor)
 
-    mend = reverse("reviews:correct_email", args=[clubs.pk])
-    assert "Enter a valid email address" in editor.post(mend, {"address": "knots"}).content.decode()
-    editor.post(mend, {"address": "new@knots.example"})
+    correct_url = reverse("reviews:correct_email", args=[clubs.pk])
+    assert "Enter a valid email address" in editor.post(correct_url, {"address": "knots"}).content.decode()
+    editor.post(correct_url, {"address": "new@knots.example"})
 
     assert mail.outbox[-1].to == ["new@knots.example"]
     assert not any("bounced email" in line for line in dashboard_links(editor))
