@@ -6,8 +6,9 @@ from typing import Any
 from django.core.exceptions import PermissionDenied
 from django.http import HttpResponse
 
-from governance.admin.base import READ_ONLY_MESSAGE, can_view_governance, get_current_person
+from governance.admin.base import READ_ONLY_MESSAGE, can_view_governance, get_current_person, is_information_officer
 from governance.admin.base_forms import BaseActionForm
+from governance.data_protection.actions.erase import validate_officer
 from governance.permissions import validate_partnership_officer
 from signpost.screens.action_view import ActionView
 
@@ -50,3 +51,13 @@ class GovernanceActionView(ActionView):
         if isinstance(form, BaseActionForm) and form.needs_review:
             return self.render_to_response(self.get_context_data(form=form))
         return super().form_valid(form)
+
+
+class InformationOfficerView(GovernanceActionView):
+    """Only the monitoring officer and the data protection officer can open the screen."""
+
+    def user_has_permission(self, permission: str) -> bool:
+        return super().user_has_permission(permission) and is_information_officer(self.request)
+
+    def get_blocking_errors(self) -> list[str]:
+        return validate_officer(self.by)

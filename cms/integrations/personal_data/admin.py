@@ -14,9 +14,7 @@ from cms.integrations.personal_data.eraser import is_searchable
 from cms.integrations.personal_data.forms import EraseCommentForm, EraseContactForm, EraseNameForm, NameInPlace
 from cms.integrations.personal_data.places import Places
 from cms.integrations.personal_data.rules import get_readable_comments
-from governance.admin.action_view import GovernanceActionView
-from governance.admin.base import is_information_officer
-from governance.data_protection.actions.erase import validate_officer
+from governance.admin.action_view import InformationOfficerView
 from signpost.screens.action_view import Crumb
 
 
@@ -28,16 +26,10 @@ def admin_urls() -> list[URLPattern]:
     ]
 
 
-class _EraseView(GovernanceActionView):
+class _EraseView(InformationOfficerView):
     """Only the two information officers can open these, because the preview quotes personal data."""
 
     noun = ""
-
-    def user_has_permission(self, permission: str) -> bool:
-        return super().user_has_permission(permission) and is_information_officer(self.request)
-
-    def get_blocking_errors(self) -> list[str]:
-        return validate_officer(self.by)
 
     def get_page_title(self) -> str:
         return f"Erase {self.noun}"

@@ -10,8 +10,8 @@ from django.urls import URLPattern, path, reverse
 from django.utils import timezone
 
 from cms.operations.backup import restore_log
-from governance.admin.action_view import GovernanceActionView
-from governance.admin.base import get_person, is_information_officer
+from governance.admin.action_view import InformationOfficerView
+from governance.admin.base import get_person
 from governance.data_protection.actions.erase import validate_officer
 from signpost.dates import format_date_time
 from signpost.home.tasks import Group, TaskRow
@@ -44,14 +44,11 @@ def get_tasks(user: Any) -> Iterator[TaskRow]:
         yield TaskRow(Group.URGENT, TITLE, context, "See what to do", url, can_email_context=True, since=since)
 
 
-class ConfirmView(GovernanceActionView):
+class ConfirmView(InformationOfficerView):
     form_class = ConfirmationForm
     page_title = TITLE
     button = "Confirm"
     success_message = "Your confirmation is recorded. The task is closed for both officers."
-
-    def user_has_permission(self, permission: str) -> bool:
-        return super().user_has_permission(permission) and is_information_officer(self.request)
 
     def get_object(self) -> Any:
         return restore_log.get_unconfirmed_period()
@@ -61,9 +58,6 @@ class ConfirmView(GovernanceActionView):
 
     def post(self, *args: Any, **kwargs: Any) -> HttpResponse:
         return super().post(*args, **kwargs) if self.object else redirect("wagtailadmin_home")
-
-    def get_blocking_errors(self) -> list[str]:
-        return validate_officer(self.by)
 
     def run(self, **values: Any) -> None:
         user: Any = self.request.user
