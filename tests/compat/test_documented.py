@@ -1,4 +1,4 @@
-"""A program that follows release 7's user manual keeps working, as do the examples in today's."""
+"""A program that follows release 8's user manual keeps working, as do the examples in today's."""
 
 import argparse
 import re
@@ -16,10 +16,10 @@ from tests.databases import ROOT
 from tests.factories import governance as making
 from tests.governance.indicators.tables import row, table
 
-DOCUMENTED = yaml.safe_load(get_release_file(7, "documented.yaml").read_text())
+DOCUMENTED = yaml.safe_load(get_release_file(8, "documented.yaml").read_text())
 
 
-@pytest.mark.parametrize("page", ["tests/compat/release_7/examples.md", "docs/reference/python-api.md"])
+@pytest.mark.parametrize("page", ["tests/compat/release_8/examples.md", "docs/reference/python-api.md"])
 def test_the_python_examples_run_in_order(council, tmp_path, monkeypatch, page):
     # A Saturday club alone has no session left this week on a Saturday afternoon.
     Schedule.objects.filter(byday="SA").update(byday="SA,SU")
@@ -73,6 +73,11 @@ def test_the_settings_are_read():
     read = re.findall(r'env(?:\.\w+)?\(\s*"([A-Z_]+)"', (ROOT / "cms/settings.py").read_text())
 
     assert set(DOCUMENTED["settings"]) <= set(read)
+
+
+def test_the_deployment_settings_are_read():
+    for path, names in DOCUMENTED["deployment_settings"].items():
+        assert set(names) <= set(re.findall(r"\$\{([A-Z_]+)", (ROOT / path).read_text())), path
 
 
 def test_the_link_in_an_old_review_email_leads_to_the_same_form(db, client):

@@ -1,10 +1,10 @@
-"""The HTTP APIs that release 7's manual shows still answer. They need the demo, so they have a module of their own."""
+"""The HTTP APIs that release 8's manual shows still answer. They need the demo, so they have a module of their own."""
 
 import yaml
 
 from tests.compat.releases import get_release_file
 
-DOCUMENTED = yaml.safe_load(get_release_file(7, "documented.yaml").read_text())
+DOCUMENTED = yaml.safe_load(get_release_file(8, "documented.yaml").read_text())
 
 
 def list_fields(data):
@@ -23,5 +23,8 @@ def test_the_public_apis_answer_with_their_fields(demonstration, client):
     for url, media_type in DOCUMENTED["files"].items():
         response = client.get(url)
         assert (response.status_code, response["Content-Type"].partition(";")[0]) == (200, media_type), url
+    for url, columns in DOCUMENTED["csv"].items():
+        header = client.get(url).content.decode("utf-8-sig").splitlines()[0]
+        assert set(columns) <= set(header.split(",")), url
     decision = client.get("/decisions.json").json()["decisions"][0]
     assert client.get(f"/decisions/{decision['id']}.json").status_code == 200

@@ -1,4 +1,4 @@
-"""A task that release 7 left in the queue still runs. When a task moves, migrate its stored path."""
+"""A task that release 7 or 8 left in the queue still runs. When a task moves, migrate its stored path."""
 
 from importlib import import_module
 from types import SimpleNamespace
@@ -15,11 +15,12 @@ from governance.meetings.packs import storage
 pytestmark = pytest.mark.usefixtures("db", "queued")
 
 EMAIL = {"subject": "Papers", "body": "Text", "to": ["member@example.org"], "content_subtype": "plain"}
-# Release 7's other tasks, each with its queue and arguments. Their records have since been deleted.
-RELEASE_7_TASKS = {
+# The releases' other tasks, each with its queue and arguments. Their records have since been deleted.
+TASKS = {
     "cms.integrations.file_search.store_file_text": ("imports", {"pk": 0}),
     "cms.integrations.kept_files.actions.store_text": ("imports", {"pk": 0}),
-    "cms.integrations.personal_data.actions.rebuild_search_index": ("imports", {}),
+    "cms.integrations.personal_data.actions.rebuild_search_index": ("imports", {}),  # release 7
+    "cms.integrations.personal_data.writing.rebuild_search_index": ("imports", {}),  # release 8
     "cms.site_import.tasks.continue_import": ("imports", {"site_import_id": 0, "status": "reading", "user_id": None}),
     "localoffer.imports.tasks.load_import": ("imports", {"plan_id": 0}),
     "localoffer.imports.tasks.refresh_import": ("imports", {"plan_id": 0}),
@@ -30,16 +31,21 @@ RELEASE_7_TASKS = {
 }
 
 
-@pytest.mark.parametrize("path", RELEASE_7_TASKS)
-def test_a_task_queued_by_release_7_runs(path):
-    assert _upgrade_and_run(path, *RELEASE_7_TASKS[path]) is None
+@pytest.mark.parametrize("path", TASKS)
+def test_a_queued_task_runs(path):
+    assert _upgrade_and_run(path, *TASKS[path]) is None
 
 
-def test_a_pack_queued_by_release_7_is_built(monkeypatch):
+@pytest.mark.parametrize(
+    "path",
+    ["governance.packs.tasks.build_pack", "governance.meetings.packs.tasks.build_pack"],
+    ids=["release 7", "release 8"],
+)
+def test_a_queued_pack_is_built(monkeypatch, path):
     built = []
     monkeypatch.setattr(storage, "build", lambda *arguments: built.append(arguments))
 
-    _upgrade_and_run("governance.packs.tasks.build_pack", "packs", {"meeting_id": 4, "slug": "pack"})
+    _upgrade_and_run(path, "packs", {"meeting_id": 4, "slug": "pack"})
 
     assert built == [(4, "pack")]
 

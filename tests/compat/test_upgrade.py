@@ -29,8 +29,8 @@ from tests.crawler import crawl
 
 pytestmark = pytest.mark.slow
 
-MIDDLE_RELEASES = [pytest.param(release, marks=pytest.mark.middle_release) for release in (2, 3, 4, 5, 6)]
-RELEASES = [pytest.param(1, marks=pytest.mark.older_release), *MIDDLE_RELEASES, 7]
+MIDDLE_RELEASES = [pytest.param(release, marks=pytest.mark.middle_release) for release in range(2, 8)]
+RELEASES = [pytest.param(1, marks=pytest.mark.older_release), *MIDDLE_RELEASES, 8]
 only_release_1 = pytest.mark.parametrize("release", RELEASES[:1], indirect=True)
 only_release_4 = pytest.mark.parametrize("release", RELEASES[3:4], indirect=True)
 only_release_5 = pytest.mark.parametrize("release", RELEASES[4:5], indirect=True)
@@ -130,7 +130,9 @@ def columns_by_table(release):
 
 def select_column(table, column, release):
     quoted = connection.ops.quote_name(column)
-    cells = [*CHANGED_SINCE_RELEASE_7.get(table, {}).items()]
+    cells = []
+    if release < 8:
+        cells += CHANGED_SINCE_RELEASE_7.get(table, {}).items()
     if release < 5:
         cells += CHANGED_SINCE_RELEASE_4.get(table, {}).items()
     if release < 4:
@@ -228,7 +230,7 @@ def test_every_row_is_unchanged(upgraded, release):
     lost = {table: list(before - rows(table, columns, release)) for table, (columns, before) in upgraded.items()}
 
     assert {table: found for table, found in lost.items() if found} == {}
-    assert upgraded["governance_pin"][1].total() == {1: 3, 2: 5, 3: 8, 4: 9, 5: 10, 6: 11, 7: 11}[release]
+    assert upgraded["governance_pin"][1].total() == {1: 3, 2: 5, 3: 8, 4: 9, 5: 10, 6: 11, 7: 11, 8: 11}[release]
 
 
 def test_each_approval_round_still_finds_its_workflow(upgraded):

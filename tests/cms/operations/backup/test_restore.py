@@ -63,7 +63,7 @@ def test_demo_site_is_the_same_after_a_restore(demonstration, tmp_path, client):
 
 @pytest.mark.slow
 @pytest.mark.only_on("postgresql")
-@pytest.mark.parametrize(("release", "entries"), [(2, 589), (3, 1086), (7, 1552)])
+@pytest.mark.parametrize(("release", "entries"), [(2, 589), (3, 1086), (7, 1552), (8, 1594)])
 def test_an_earlier_releases_backup_is_restored(new_site, client, release, entries):
     run("restore", ROOT / f"tests/compat/release_{release}/postgresql-backup.zip")  # fails unless the ledger is intact
 

@@ -20,6 +20,7 @@ commands:
   import_word: [--parent]
   inspection_pack: [--output, --as-at]
   ledger checkpoint: [--mail-to]
+  ledger cosign: []
   ledger export: []
   ledger key: []
   ledger verify: []
@@ -39,7 +40,7 @@ commands:
   search sync: []
   send_safeguarding_reminders: []
   send_webhooks: [--queue]
-  serve: [--no-worker, --port, --workers, --threads]
+  serve: [--no-worker, --set-up, --host, --port, --workers, --threads]
   set_up: [--area, --area-name, --admin-email, --places, --accept-lost-files]
   shell: []
   worker: [--once]
@@ -57,6 +58,11 @@ settings: [
   CHECKPOINT_KEY, CHECKPOINT_PARTNER_KEYS, CHECKPOINT_MAIL_TO, DEBUG, TODAY
 ]
 
+# The variables that a deployment file reads instead of Django.
+deployment_settings:
+  compose.yaml: [POSTGRES_PASSWORD, POSTGRES_VERSION, POSTGRES_VOLUME]
+  ops/deploy/signpost: [SIGNPOST_CONFIG]
+
 # Each JSON API and the fields of its response on the demo. "a.b" is the field b of the object or list a.
 json:
   /local-offer/search.json?q=swimming&age=9&day=saturday: [
@@ -66,10 +72,14 @@ json:
   /local-offer/search.json?q=I+want+to+kill+myself: [
     urgent.level, urgent.theme, urgent.title, urgent.instruction, urgent.contacts
   ]
+  /local-offer/search.json?q=swimming+on+saturday&without=day:saturday: [total, results.id]
   /local-offer/search/openapi.json: [openapi, paths]
+  /local-offer/search/suggestions.json?q=swim: [query, suggestions.text, suggestions.kind]
+  /local-offer/services/quiet-swim-with-hoist-and-pool-lift/similar.json: [results]
   /local-offer/schools.json?type=special&phase=primary: [
     total, results.urn, results.name, results.type, results.needs, results.places, results.url
   ]
+  /local-offer/schools.json?age=9&need=autism: [total, results]
   /api/oruk/v3: [version, profile, openapi_url, send.schema_url]
   /api/oruk/v3/openapi.json: [openapi, paths]
   /api/oruk/v3/send.schema.json: [properties]
@@ -94,6 +104,12 @@ json:
 files:
   /news.atom: application/atom+xml
   /local-offer/changes.atom: application/atom+xml
+  /local-offer/search.atom?q=swimming: application/atom+xml
+  /sitemap.xml: application/xml
   /plan/indicators/ehc-plans.csv: text/csv
   /decisions/verify.py: text/x-python
   /help-now/: text/html
+
+# Each CSV download and its columns.
+csv:
+  /plan/indicators/ehc-plans.csv: [area_code, area_name, period, value, symbol, unit, source, release, kind]
