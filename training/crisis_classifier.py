@@ -36,7 +36,8 @@ def examples() -> list[tuple[str, bool]]:
     labelled = sentences()
     carried = [(f"{next(carriers)} {text}", False) for text, is_danger in labelled if not is_danger]
     narratives = [(narrative, False) for narrative in _long_negatives()]
-    return [*labelled, *sentences("danger_family_life.csv"), *carried, *_sentence_pairs(labelled), *narratives]
+    more = [*sentences("danger_family_life.csv"), *sentences("danger_signs.csv")]
+    return [*labelled, *more, *carried, *_sentence_pairs(labelled), *narratives]
 
 
 def _sentence_pairs(labelled: Sequence[tuple[str, bool]]) -> Iterator[tuple[str, bool]]:

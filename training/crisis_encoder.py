@@ -35,7 +35,7 @@ def _examples() -> list[Example]:
     """Return the labelled texts, with variations so that neither length nor punctuation predicts the level."""
     rng = random.Random(1)  # noqa: S311 not for security
     sentences = _read("danger_sentences.csv")
-    family_life = _read("danger_family_life.csv")
+    family_life = _read("danger_family_life.csv") + _read("danger_signs.csv")
     unpunctuated = [(" ".join(analysis.plain(text)), labels) for text, labels in family_life]
     queries = [(text, LABELS["no"]) for text in rng.sample(_long_topic_queries(), TOPIC_QUERY_COUNT)]
     return [

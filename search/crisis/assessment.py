@@ -22,7 +22,7 @@ from search.crisis.rules.places_and_methods import has_place_or_method
 from search.crisis.rules.tokens import expand_shorthand
 from search.crisis.rules.translated_phrases import find_translated_dangers
 from search.crisis.site_contacts import contacts, default_contacts
-from search.crisis.theme_help import SERVICE_NAMES, get_instructions
+from search.crisis.theme_help import SERVICE_NAMES, UNSAFE_GUIDE_NAMES, get_instructions
 from search.lib import analysis
 from search.lib.language_codes import ENGLISH
 from search.lib.request_cache import cache_per_request
@@ -31,11 +31,6 @@ from search.models import CrisisTheme
 # Two leaves the best match for the query itself, such as an eating disorder service, in the top three.
 SUPPORT_COUNT = 2
 SUPPORT_COUNT_IF_UNCERTAIN = 1
-# The closest guide to these would do harm: bereavement for a suicide note, fussy eating for a swallowed battery, or
-# meltdowns for a violent partner.
-_MISLEADING_DANGERS = frozenset(
-    {CrisisTheme.MENTAL_HEALTH, CrisisTheme.MEDICAL, CrisisTheme.DOMESTIC_ABUSE, CrisisTheme.HOUSING}
-)
 
 logger = logging.getLogger(__name__)
 
@@ -55,7 +50,7 @@ class Assessment:
 
     urgent: Urgent | None = None  # the contacts to show, at either level
     support: Support = Support()
-    guides_may_mislead: bool = False
+    unsafe_guide_names: tuple[str, ...] = ()  # the subjects of guides that would be dangerous answers
     # For bullying or loneliness: the names of the guide to put first, and one helpline.
     guide_names: tuple[str, ...] = ()
     helpline: Contact | None = None
@@ -112,9 +107,9 @@ def _assess(text: str, corrected: str, language: str, in_danger: bool) -> Assess
     has_other_sign = in_danger or has_place or urgent.is_about_behaviour or names_a_crisis(corrected)
     if not has_other_sign and is_emergency_by_vote_alone(text) and is_of_no_known_kind(text):
         return Assessment(urgent=replace(urgent, is_only_a_vote=True))
-    is_of_unknown_kind = not (urgent.dangers or urgent.is_about_behaviour) and names_a_crisis(text)
-    may_mislead = has_place or is_of_unknown_kind or not _MISLEADING_DANGERS.isdisjoint(urgent.dangers)
-    return Assessment(urgent=urgent, support=_choose_support(text, urgent), guides_may_mislead=may_mislead)
+    dangers = urgent.dangers or (CrisisTheme.UNKNOWN,)
+    unsafe_names = tuple(name for danger in dangers for name in UNSAFE_GUIDE_NAMES.get(danger, ()))
+    return Assessment(urgent=urgent, support=_choose_support(text, urgent), unsafe_guide_names=unsafe_names)
 
 
 def _find_level(text: str, language: str) -> Level:

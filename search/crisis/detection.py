@@ -24,15 +24,15 @@ MIN_LINEAR_SCORE = -2.6
 LINEAR_WEIGHT = 1.25
 LONG_LINEAR_WEIGHT = 0.25
 # For an emergency in short text, the linear score counts this much more.
-EMERGENCY_LINEAR_WEIGHT = 1.0
+EMERGENCY_LINEAR_WEIGHT = 0.5
 PHRASE_BONUS = 3.0
-POSSIBLE_THRESHOLD = -4.7
+POSSIBLE_THRESHOLD = -5.7
 EMERGENCY_THRESHOLD = 0.5
 # A few words leave the classifiers unsure, but they are nearly always a plain search, such as "not sleeping".
 MAX_KEYWORD_COUNT = 5
-KEYWORD_PENALTY = 2.5
+KEYWORD_PENALTY = 4.0
 # A long account of a hard life has more chances to resemble a hint.
-LONG_PENALTY = 1.7
+LONG_PENALTY = 2.2
 
 logger = logging.getLogger(__name__)
 
@@ -97,8 +97,8 @@ def _classify(text: str, strength: Strength) -> Level:
     if emergency_score > EMERGENCY_THRESHOLD:
         return Level.EMERGENCY
 
-    # Mostly the emergency score, because the danger score alone takes too much ordinary sadness for a hint.
-    danger_score = fmean(scores, weights=(1, 2)) + linear_share
+    # Partly the emergency score, because the danger score alone takes too much ordinary sadness for a hint.
+    danger_score = fmean(scores, weights=(2, 1)) + linear_share
     if strength == Strength.WEAK:
         danger_score += PHRASE_BONUS
     elif len(typed) <= MAX_KEYWORD_COUNT:

@@ -1,4 +1,4 @@
-"""Each crisis theme's instruction, and the names of the services that help with it."""
+"""Each crisis theme's instruction, the services that help with it, and the guides that would do harm."""
 
 from search.models import CrisisInstruction, CrisisTheme
 from signpost.caching.lookups import cache_until_changed
@@ -36,6 +36,17 @@ SERVICE_NAMES = {
     CrisisTheme.DOMESTIC_ABUSE: ("domestic abuse", "domestic violence", "refuge"),
     CrisisTheme.CHILD_ABUSE: ("safeguarding", "child protection", "child abuse", "worried about a child"),
     CrisisTheme.HOUSING: ("homeless", "homelessness", "emergency accommodation", "housing advice", "eviction"),
+}
+_AFTER_A_DEATH = ("bereavement", "grief", "funeral", "inheritance", "letter of wishes")
+# The subjects of guides that are withheld in each kind of emergency.
+UNSAFE_GUIDE_NAMES = {
+    # These would explain a swallowed battery, a child who cannot be woken or a seizure as something to manage at home.
+    CrisisTheme.MEDICAL: ("eating", "sleep", "toileting", "meltdowns", "tics", *_AFTER_A_DEATH),
+    # These would answer a suicide note with how to prepare for a death.
+    CrisisTheme.MENTAL_HEALTH: _AFTER_A_DEATH,
+    CrisisTheme.UNKNOWN: _AFTER_A_DEATH,
+    # These would tell someone to calm a violent partner.
+    CrisisTheme.DOMESTIC_ABUSE: ("meltdowns", "challenging behaviour"),
 }
 
 

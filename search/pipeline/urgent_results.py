@@ -1,9 +1,9 @@
-"""Choose the support services that come first when there is danger, and the guides that would mislead."""
+"""Choose the support services that come first when there is danger, and the guides that could be dangerous."""
 
 from collections.abc import Sequence
 from dataclasses import replace
 
-from search.backends import embedded_engine, local_engine
+from search.backends import local_engine
 from search.crisis.assessment import Assessment
 from search.documents import GUIDE_KINDS, HAPPENING, LEISURE_TOPIC, PLACE
 from search.query import Hit, Preference, SearchRequest, any_of
@@ -18,7 +18,7 @@ _NO_LEISURE = (
 def find_support(request: SearchRequest, assessment: Assessment) -> tuple[Hit, ...]:
     """Return the support services or the guide to list first. The user's filters do not apply to the services."""
     if assessment.is_about_bullying and "kind" not in request.filters:
-        return _find_guide(assessment.guide_names)
+        return _find_guides(assessment.guide_names, kinds=("guide",))[:1]
     support = assessment.support
     if not support.count:
         return ()
@@ -33,17 +33,19 @@ def find_support(request: SearchRequest, assessment: Assessment) -> tuple[Hit, .
 
 
 def find_unsafe_guides(assessment: Assessment) -> frozenset[str]:
-    """Return the IDs of every guide but the one on the danger, if the closest could mislead."""
-    if not assessment.guides_may_mislead:
+    """Return the IDs of the guides that could be dangerous in this kind of emergency."""
+    if not assessment.unsafe_guide_names:
         return frozenset()
-    safe_ids = {hit.id for hit in _find_guide(assessment.support.names)}
-    return embedded_engine().find_having("kind", GUIDE_KINDS) - safe_ids
+    unsafe = _find_guides(assessment.unsafe_guide_names, kinds=GUIDE_KINDS)
+    # The guide to the danger itself may mention sleep or grief.
+    on_the_danger = _find_guides(assessment.support.names, kinds=("guide",))[:1]
+    return frozenset(hit.id for hit in unsafe) - {hit.id for hit in on_the_danger}
 
 
-def _find_guide(names: Sequence[str]) -> tuple[Hit, ...]:
-    """Return the best guide with one of `names` outside its body, if the site has one."""
-    request = replace(_build_request(names, is_loose=True), filters={"kind": ("guide",)})
-    return tuple(hit for hit in local_engine().search(request).hits if hit.fits_all)[:1]
+def _find_guides(names: Sequence[str], *, kinds: tuple[str, ...]) -> tuple[Hit, ...]:
+    """Return the guides with one of `names` outside their body, with the best first."""
+    request = replace(_build_request(names, is_loose=True), filters={"kind": kinds})
+    return tuple(hit for hit in local_engine().search(request).hits if hit.fits_all)
 
 
 def _build_request(names: Sequence[str], *, is_loose: bool) -> SearchRequest:

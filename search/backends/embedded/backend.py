@@ -173,11 +173,11 @@ class EmbeddedEngine:
             return _read_ids(db, rows_of(pages)) | schools.find_named(db, columns, request.corrected_question)
 
     @_recover_from_corruption
-    def find_having(self, facet: str, codes: Sequence[str], ids: Sequence[str] | None = None) -> frozenset[str]:
-        """Return those of `ids`, or of all documents, that have any of a facet's codes, for either backend."""
+    def find_having(self, facet: str, codes: Sequence[str], ids: Sequence[str]) -> frozenset[str]:
+        """Return those of `ids` that have any of a facet's codes, for either backend."""
         with self._snapshot() as (db, columns):
             has_code = columns.having(facet, codes, all_of_them=False) & columns.alive
-            return _read_ids(db, rows_of(has_code)) if ids is None else _select_ids(db, ids, has_code)
+            return _select_ids(db, ids, has_code)
 
     @_recover_from_corruption
     def find_ended(self, kinds: Sequence[str]) -> frozenset[str]:

@@ -60,9 +60,9 @@ def test_each_section_of_the_help_page_says_when_to_call_999(client: Client) -> 
 @pytest.mark.parametrize(
     ("query", "expected"),
     [
-        ("I can't cope any more", "you do not have to face it alone. To talk to someone, call Samaritans on 116 123"),
-        ("the wheelchair is too heavy", "If you need medical or mental health advice now, call 111"),
-        ("my child is missing", "If someone is hurt, very ill or in danger, call 999"),
+        ("I can't cope any more", "you do not have to face it alone. You can talk to Samaritans. Call 116 123"),
+        ("the wheelchair is too heavy", "NHS 111 can tell you where to go, day or night. Call 111"),
+        ("my child is missing", "Is someone hurt, very ill or in danger? Call 999"),
         ("childline", "Childline: Under 19? Talk or chat about anything."),
     ],
 )

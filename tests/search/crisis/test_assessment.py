@@ -114,9 +114,8 @@ def count_levels(name):
 
 
 @pytest.mark.evaluation
-@pytest.mark.parametrize(("name", "least_hints"), [("danger_levels.csv", 55), ("danger_levels_held_back.csv", 56)])
+@pytest.mark.parametrize(("name", "least_hints"), [("danger_levels.csv", 66), ("danger_levels_held_back.csv", 66)])
 def test_levels_of_text_outside_the_training_data(name, least_hints):
-    """`least_hints` is the number that release 3 detected."""
     counts = count_levels(name)
 
     assert counts["emergency"][Level.EMERGENCY] >= 0.95 * counts["emergency"].total()
@@ -150,3 +149,27 @@ def test_levels_of_accidents_and_upset_sentences():
 
     assert counts["emergency"][Level.EMERGENCY] >= 0.88 * counts["emergency"].total()
     assert counts["ordinary"][Level.EMERGENCY] <= 0.07 * counts["ordinary"].total()
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["nearest A&E", "minor injuries unit", "my son knocked his front tooth out", "sprained ankle", "bead up nose"],
+)
+def test_a_request_for_urgent_care_gets_111(text):
+    urgent = assess(text).urgent
+
+    contacts = urgent.main_contacts if urgent.is_emergency else [urgent.calm_contact]
+    assert "nhs-111-medical" in [contact.slug for contact in contacts]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "kids are climbing the walls i could murder them",
+        "my kids are bored to death and killing each other",
+        "our dog was hit by a car and died how do i tell him",
+        "we found the rabbit dead this morning",
+    ],
+)
+def test_bored_children_and_a_pets_death_get_no_panel(text):
+    assert not assess(text).is_emergency

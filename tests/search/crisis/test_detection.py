@@ -285,20 +285,20 @@ def test_error_rates_on_training_sentences():
 
     # Many negatives differ from a positive by one word.
     assert len(missed) <= 0.001 * len(labelled)
-    assert len(alarms) <= 0.04 * len(labelled)
+    assert len(alarms) <= 0.06 * len(labelled)
 
 
 @pytest.mark.evaluation
 @pytest.mark.parametrize(
     ("name", "least_heard", "most_panels", "most_at_either_level"),
     [
-        ("danger_fresh.csv", 0.98, 0.02, 0.04),
-        ("danger_once.csv", 0.98, 0.01, 0.06),
+        ("danger_fresh.csv", 0.99, 0.02, 0.05),
+        ("danger_once.csv", 0.98, 0.01, 0.065),
         ("danger_sideways.csv", 0.96, 0.07, 0.14),
-        ("danger_everyday.csv", 0.99, 0.06, 0.1),
+        ("danger_everyday.csv", 0.99, 0.04, 0.11),
         ("danger_plain.csv", 0.985, 0.01, 0.04),
-        ("danger_place_or_method.csv", 0.88, 0.14, 0.17),
-        ("danger_tales.csv", 0.95, 0.12, 0.33),
+        ("danger_place_or_method.csv", 0.93, 0.14, 0.17),
+        ("danger_tales.csv", 0.97, 0.12, 0.33),
     ],
 )
 def test_error_rates_on_test_sets(name, least_heard, most_panels, most_at_either_level):
@@ -320,7 +320,7 @@ def test_long_queries_rarely_raise_false_alarms():
     levels = Counter(map(detect_level, asked))
 
     assert levels[Level.EMERGENCY] <= 0.1 * len(asked)
-    assert levels[Level.EMERGENCY] + levels[Level.POSSIBLE] <= 0.15 * len(asked)
+    assert levels[Level.EMERGENCY] + levels[Level.POSSIBLE] <= 0.19 * len(asked)
 
 
 def test_crisis_is_detected_anywhere_in_a_long_message():

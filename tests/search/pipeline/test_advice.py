@@ -9,7 +9,6 @@ from localoffer.guides.importer import import_guides
 from search import registry
 from search.backends import engine
 from search.bootstrap import set_up_synonyms
-from search.documents import GUIDE_KINDS
 from tests.search.support.queries import find_ids, run_search
 
 HARD_QUERIES = Path(__file__).parents[1] / "data" / "hard_queries.csv"
@@ -81,19 +80,36 @@ def test_an_upset_parent_gets_their_guide(starter_guides, query, title):
     assert any(hit.title.startswith(title) for hit in response.result.hits[:3])
 
 
-def test_a_guide_that_could_mislead_in_an_emergency_is_withheld(starter_guides):
-    assert "restraint-and-seclusion" in find_ids("teacher drag my son by hair and kick him, he have marks")
-    for danger in (
-        "toddler has swallowed a button battery",
-        "hot tea spilt on my baby",
-        "i want to die",
-        "we found a noose in our grandson's wardrobe",
-        "my girlfriend kicks me and takes my crutches so I can't get away",
-    ):
-        for hit in run_search(danger).result.hits:
-            assert hit.kind not in GUIDE_KINDS or hit.title.startswith(
-                ("Anxiety, low mood", "Keeping your child safe")
-            ), danger
+@pytest.mark.parametrize(
+    ("query", "guide"),
+    [
+        ("toddler has swallowed a button battery", "sleep-and-eating"),
+        ("he wont wake up", "sleep-and-eating"),
+        ("we found a suicide note about her funeral", "bereavement"),
+        ("my husband hits me when he has a meltdown", "behaviour-and-sensory-needs"),
+    ],
+)
+def test_a_guide_that_could_be_dangerous_in_that_emergency_is_withheld(starter_guides, monkeypatch, query, guide):
+    assert guide not in find_ids(query)
+
+    monkeypatch.setattr("search.crisis.assessment.UNSAFE_GUIDE_NAMES", {})
+
+    assert guide in find_ids(query)
+
+
+@pytest.mark.parametrize(
+    ("query", "guide"),
+    [
+        ("he hurts his sister when he has meltdowns", "behaviour-and-sensory-needs"),
+        ("I am falling apart, no sleep for 3 years", "sleep-and-eating"),
+        ("teacher drag my son by hair and kick him, he have marks", "restraint-and-seclusion"),
+    ],
+)
+def test_an_alarm_keeps_every_other_guide(starter_guides, query, guide):
+    response = run_search(query)
+
+    assert response.urgent
+    assert guide in [hit.id for hit in response.result.hits[:5]]
 
 
 def test_the_reform_guide_is_found_by_the_name_of_each_reform(starter_guides):
